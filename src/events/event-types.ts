@@ -75,8 +75,8 @@ export function defineEvent<const Type extends string, Declared extends Fields>(
 ): NoInfer<DeclaredEvent<Type, Declared>> & EventTraits;
 /** Defines an event with a handwritten codec, for a stored form that is not a plain list of its fields. */
 export function defineEvent<Event extends { readonly type: string }, Stored extends readonly unknown[]>(
-  definition: EventDefinition<Event, Stored>,
-): EventDefinition<Event, Stored>;
+  definition: EventDefinition<Event, Stored> & EventTraits,
+): EventDefinition<Event, Stored> & EventTraits;
 export function defineEvent(typeOrDefinition: string | object, declaration?: EventDeclaration<string, Fields>): object {
   return typeof typeOrDefinition === 'string' ? withCodec(typeOrDefinition, declaration!) : typeOrDefinition;
 }
@@ -119,28 +119,7 @@ export function defineIdEvent<Event extends { readonly type: string }>(
     personal: [],
     redaction,
     toFields: (event) => [event[name] as string],
-    fits: isOneId,
+    fits: (fields) => fields.length === 1 && isId(fields[0]),
     fromFields: ([id]) => ({ type, [name]: id }) as unknown as Event,
   };
-}
-
-export function isOneId(fields: readonly unknown[]): boolean {
-  return fields.length === 1 && isId(fields[0]);
-}
-
-/** Defines an event without fields. */
-export function defineEmptyEvent<Event extends { readonly type: string }>(
-  type: Event['type'],
-  generation: number,
-  redaction?: Redaction<Event>,
-) {
-  return defineEvent<Event, []>({
-    version: 1,
-    generation,
-    personal: [],
-    redaction,
-    toFields: () => [],
-    fits: (fields) => fields.length === 0,
-    fromFields: () => ({ type }) as Event,
-  });
 }

@@ -1,3 +1,4 @@
+import { isRecord } from '../platform/json.ts';
 import { parseUserId } from './ids.ts';
 
 // An event or a command declares each of its fields once, as in `{ otherId: field.userId, text: field.text.personal() }`. Its TypeScript
@@ -57,13 +58,13 @@ export class Field<Value> {
     });
   }
 
-  /** An array of such values. */
-  list(): Field<readonly Value[]> {
+  /** An array of such values. `lengthMax` applies to commands. */
+  list(lengthMax = Infinity): Field<readonly Value[]> {
     const { parse, fits } = this.rules;
     return new Field({
       ...this.rules,
       parse(value) {
-        const items = Array.isArray(value) ? value.map((item) => parse(item)) : undefined;
+        const items = Array.isArray(value) && value.length <= lengthMax ? value.map((item) => parse(item)) : undefined;
         return items?.every((item) => item !== undefined) ? items : undefined;
       },
       fits: (value) => Array.isArray(value) && value.every((item) => fits(item)),
@@ -109,9 +110,15 @@ function matching<Value>(isValid: (value: unknown) => value is Value): Field<Val
   return new Field({ parse: (value) => (isValid(value) ? value : undefined), fits: isValid });
 }
 
-/** A value that `parse` validates and rebuilds, such as a nested object. */
+/** A value that `parse` validates and rebuilds. */
 function parsedBy<Value>(parse: (value: unknown) => Value | undefined): Field<Value> {
   return new Field({ parse, fits: (value) => parse(value) !== undefined });
+}
+
+/** A nested object in a command. */
+function record<Declared extends Fields>(fields: Declared): Field<ValuesOf<Declared>> {
+  const parseInto = createFieldParser(fields);
+  return parsedBy((value) => (isRecord(value) ? (parseInto({}, value) as ValuesOf<Declared> | undefined) : undefined));
 }
 
 function oneOf<const Value>(values: readonly Value[]): Field<Value> {
@@ -123,11 +130,15 @@ export const field = {
   id,
   matching,
   parsedBy,
+  record,
   oneOf,
   userId: id(parseUserId),
   /** A string that can be stored. It may be empty, as personal text is once it has been erased. */
   text: new Field({ parse: (value) => parseString(value, storableText), fits: isText }),
   nonEmptyText: id(storableText),
+  /** For a command's field that is only compared or hashed, and never stored unchecked. */
+  anyString: matching((value) => typeof value === 'string'),
+  anyNumber: matching((value) => typeof value === 'number'),
   boolean: matching((value) => typeof value === 'boolean'),
   /** A safe integer, such as a count or a time in milliseconds. */
   integer: matching((value): value is number => Number.isSafeInteger(value)),
@@ -136,12 +147,15 @@ export const field = {
   flag: oneOf([true]).orAbsent(),
 };
 
-/** Rebuilds an event or a command from the declared fields of `body`. The parser returns undefined if one is missing or malformed. */
+/** Rebuilds a command from the declared fields of `body`. The parser returns undefined if one is missing or malformed. */
 export function createParser<Type extends string, Declared extends Fields>(type: Type, fields: Declared) {
+  const parseInto = createFieldParser(fields);
+  return (body: Readonly<Record<string, unknown>>) => parseInto({ type }, body) as Typed<Type, Declared> | undefined;
+}
+
+function createFieldParser(fields: Fields) {
   const declared = Object.entries(fields).map(([name, { rules }]) => ({ name, rules }));
-  return (body: Readonly<Record<string, unknown>>): Typed<Type, Declared> | undefined => {
-    const parsed: Record<string, unknown> = {};
-    parsed['type'] = type;
+  return (parsed: Record<string, unknown>, body: Readonly<Record<string, unknown>>): object | undefined => {
     for (const { name, rules } of declared) {
       const sent = body[name];
       if (sent === undefined && rules.isOptional) continue;
@@ -149,7 +163,7 @@ export function createParser<Type extends string, Declared extends Fields>(type:
       if (value !== undefined) parsed[name] = value;
       else if (!rules.ignoresMalformed) return undefined;
     }
-    return parsed as Typed<Type, Declared>;
+    return parsed;
   };
 }
 

@@ -7,6 +7,7 @@ import type { Config } from '../config/config.ts';
 import type { GatewayServices } from '../gateway/context.ts';
 import { noSiblings } from '../gateway/siblings.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
+import { eventsAffecting } from '../network/events.ts';
 import { decider } from '../network/commands.ts';
 import { ThreadWatchers } from '../network/content/threads/watchers.ts';
 import type { LoadedExtension } from '../network/extension/module/load.ts';
@@ -101,6 +102,7 @@ async function start(
   const bytesPerGateway = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
+    eventsAffecting,
     readModel: createTimelineReads(database, ports.log.id),
     indexBytesMax: bytesPerGateway(config.timelineMemoryMb),
     postsBytesMax: bytesPerGateway(config.postsMemoryMb),

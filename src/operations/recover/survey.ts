@@ -6,7 +6,7 @@ import { streamOwner, type StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { isRedacted } from '../../events/redaction.ts';
 import { generationOf } from '../../events/codec.ts';
-import { eventTypes } from '../../network/events.ts';
+import { eventsAffecting, eventTypes } from '../../network/events.ts';
 import { migrationGeneration } from '../../network/model/row-migration/row-migration.ts';
 import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
 import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
@@ -59,7 +59,6 @@ interface Omitted {
 
 /** Their migration has no command id by which to recognize it. */
 const migratedSettings = new Set<EventType>(['EmailAddressSet', 'InvitationCreated']);
-const revocations = new Set<EventType>(['PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountDeleted']);
 
 /** @throws {JobFailed} if no commit is within the bounds. */
 export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report }: JobContext): Promise<Survey> {
@@ -110,7 +109,7 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
       const { type } = event;
       if ('trackerId' in event) omitted.trackers.add(event.trackerId);
       omitted.events.set(type, (omitted.events.get(type) ?? 0) + 1);
-      if (revocations.has(type)) omitted.loggedOut.add(commit.stream);
+      if (eventsAffecting.sessions.has(type)) omitted.loggedOut.add(commit.stream);
     }
   }
 

@@ -43,7 +43,7 @@ import { fixedMembership } from '../../support/fixed-membership.ts';
 import { gql, gqlResponse } from '../../support/graphql-client.ts';
 import { startTestPostgres } from '../../support/postgres.ts';
 import { decider } from '../../../src/network/commands.ts';
-import { eventTypes } from '../../../src/network/events.ts';
+import { eventsAffecting, eventTypes } from '../../../src/network/events.ts';
 import { isRevoked } from '../../../src/network/identity/accounts/ended-sessions.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { networkRoutes } from '../../../src/api/routes.ts';
@@ -106,7 +106,16 @@ export async function startSystem(
   const { homeTimeline, publicTimeline, userTimelines } = createTimelineReads(counted, log.id);
   const pages = { ...createTimelineReads(database, log.id), homeTimeline, publicTimeline, userTimelines };
   const mutedWords = new MutedWords(database, ports.clock);
-  const timelines = startTimelines({ ...ports, mutedWords, database: counted, readModel: pages, indexBytesMax: 2 ** 26, log, caughtUp });
+  const timelines = startTimelines({
+    ...ports,
+    eventsAffecting,
+    mutedWords,
+    database: counted,
+    readModel: pages,
+    indexBytesMax: 2 ** 26,
+    log,
+    caughtUp,
+  });
   const settings = new CurrentSettings({ log, clock: systemClock }, followedSettings);
   await settings.load();
   const systemStreams = openSystemStreams({ log, database, clock: systemClock }, cluster);

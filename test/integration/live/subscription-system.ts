@@ -29,7 +29,7 @@ import { createLocalTransport } from '../../../src/transport/local-transport.ts'
 import { startMeters, subscribeMeters } from '../../../src/meters/meter-reports.ts';
 import type { TestPostgres } from '../../support/postgres.ts';
 import { createFakeSessions } from './live-gateway.ts';
-import { eventTypes } from '../../../src/network/events.ts';
+import { eventsAffecting, eventTypes } from '../../../src/network/events.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { PushCounts } from '../../../src/gateway/live/push-counts.ts';
@@ -104,7 +104,10 @@ export async function startSubscriptionSystem(postgres: TestPostgres) {
     const stopReports = await subscribeMeters({ transport, space: 'test' }, (report) => throughput.countReport(report));
     const feedPorts = { ...ports, metrics, log: watchedLog, readModel: watchedReadModel, caughtUp };
     // Live entries come from the index. Catch-up queries go to PostgreSQL, so that tests can count them.
-    const liveFeed = new LiveFeed(feedPorts, new LogSubscriber({ ...feedPorts, database, throughput, indexBytesMax: 2 ** 26 }));
+    const liveFeed = new LiveFeed(
+      feedPorts,
+      new LogSubscriber({ ...feedPorts, eventsAffecting, database, throughput, indexBytesMax: 2 ** 26 }),
+    );
     const services = {
       Loaders,
       ...ports,

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import { comparePositions } from '../../../src/events/position.ts';
+import { eventsAffecting } from '../../../src/network/events.ts';
 import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';
 import { LiveFeed } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { newPostId } from '../../../src/network/model/post-id.ts';
@@ -121,7 +122,13 @@ test('posts stay followers-only through an import, which makes the account priva
 
 test.each(['unfollow', 'removeFollower', 'block'])('a post queued for a slow client is not sent after %s', async (ending) => {
   const { node } = system;
-  const ports = { ...node, ...node.readSide!, readModel: createQueries(node.readSide!.database, node.log.id), indexBytesMax: 0 };
+  const ports = {
+    ...node,
+    ...node.readSide!,
+    readModel: createQueries(node.readSide!.database, node.log.id),
+    indexBytesMax: 0,
+    eventsAffecting,
+  };
   const feed = new LiveFeed(ports, new LogSubscriber(ports));
   onTestFinished(() => feed.close());
   const end = async () => (await node.log.tail())!.position;

@@ -1,5 +1,6 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { comparePositions, type Position } from '../../../src/events/position.ts';
+import { eventsAffecting } from '../../../src/network/events.ts';
 import { IndexedHydrationCache } from '../../../src/network/feeds/timelines/hydration/cache.ts';
 import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';
 import { loadTimelineIndex } from '../../../src/network/feeds/timelines/memory/load.ts';
@@ -94,7 +95,17 @@ async function observeAfterReplay({ database }: Projected): Promise<void> {
 
 function startGateway({ database, caughtUp }: Projected, indexBytesMax: number) {
   const readModel = createTimelineReads(database, log.id);
-  const ports = { log, database, readModel, caughtUp, indexBytesMax, clock, logger: silentLogger, metrics: createMetrics() };
+  const ports = {
+    log,
+    eventsAffecting,
+    database,
+    readModel,
+    caughtUp,
+    indexBytesMax,
+    clock,
+    logger: silentLogger,
+    metrics: createMetrics(),
+  };
   const subscriber = new LogSubscriber(ports);
   const feed = new LiveFeed(ports, subscriber);
   postgres.cleanUp(() => feed.close());

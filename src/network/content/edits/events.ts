@@ -1,8 +1,8 @@
 import { defineEvent, isId, isText, type EventType } from '../../../events/event-types.ts';
 import { userIdOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import { isPostDetails, isFederated, mentionedHandles, type PostDetails } from '../posts/details.ts';
-import { isPostHistory, editedElsewhereAt } from '../posts/history.ts';
+import { isFederated, isPostDetails, mentionedHandles, type PostDetails } from '../posts/details.ts';
+import { editedElsewhereAt, isPostHistory } from '../posts/history.ts';
 import type { PostHistory, PostRow } from '../../model/post-row.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { eraseContent, postImagesKey, postKey, removedImagesRule } from '../posts/redaction.ts';
@@ -37,6 +37,7 @@ export const editEvents = {
         : { version: 1, generation: 4 },
     upcasters: { 1: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
+    affects: ['cache', 'timelines'],
     redaction: {
       ends: postImagesKey,
       rules: [

@@ -1,25 +1,29 @@
-import { defineEvent, defineIdEvent, isId } from '../../../events/event-types.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { defineEvent, isId } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
 import { votesKey } from '../posts/redaction.ts';
 
 /** Appended to the voter's stream. `choices` has zero-based option indexes, and is absent if it has been erased. */
 export type PollVoted = { readonly type: 'PollVoted'; readonly postId: PostId; readonly choices?: readonly number[] };
-/** Appended to the author's stream when the poll expires. */
-export type PollEnded = { readonly type: 'PollEnded'; readonly postId: PostId };
-
-/** Precedes the `PollVoted` that adds a choice to a remote user's vote. */
-export type VoteReplaced = { readonly type: 'VoteReplaced'; readonly postId: PostId };
 
 export const pollEvents = {
-  VoteReplaced: defineIdEvent<VoteReplaced>('VoteReplaced', 'postId', 5, { placeholder: true }),
+  /** Precedes the `PollVoted` that adds a choice to a remote user's vote. */
+  VoteReplaced: defineEvent('VoteReplaced', {
+    generation: 5,
+    fields: { postId: field.id(parsePostId) },
+    affects: [],
+    redaction: { placeholder: true },
+  }),
   PollVoted: defineEvent<PollVoted, [PostId, readonly number[]]>({
     version: 1,
     generation: 4,
     personal: ['choices'],
+    affects: [],
     redaction: { rules: [{ fields: ['choices'], until: votesKey }], placeholder: true },
     toFields: ({ postId, choices = [] }) => [postId, choices],
     fits: ([postId, choices, ...rest]) => isId(postId) && Array.isArray(choices) && choices.every(Number.isInteger) && rest.length === 0,
     fromFields: ([postId, choices]) => ({ type: 'PollVoted', postId, ...(choices.length > 0 && { choices }) }),
   }),
-  PollEnded: defineIdEvent<PollEnded>('PollEnded', 'postId', 4),
+  /** Appended to the author's stream when the poll expires. */
+  PollEnded: defineEvent('PollEnded', { generation: 4, fields: { postId: field.id(parsePostId) }, affects: ['subscriptions'] }),
 };

@@ -3,7 +3,7 @@ import { isOperatorField, operatorField, type OperatorFlag } from '../../model/o
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
-import { isPublicOrUnlisted, isPostDetails, isFederated, type PostDetails } from './details.ts';
+import { isFederated, isPostDetails, isPublicOrUnlisted, type PostDetails } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { eraseContent, postKey, removedImagesRule, votesKey } from './redaction.ts';
 import { hasClips } from '../../model/image.ts';
@@ -33,6 +33,7 @@ export const postEvents = {
     version: 4,
     generation: 5,
     personal: ['text', 'details'],
+    affects: ['cache', 'timelines'],
     redaction: {
       rules: [
         { fields: ['text', 'details'], until: postKey, redact: ({ details, ...post }) => ({ ...post, ...eraseContent(details) }) },
@@ -76,6 +77,7 @@ export const postEvents = {
     version: 2,
     generation: 3,
     personal: [],
+    affects: ['cache', 'timelines'],
     redaction: { ends: (event) => [postKey(event), votesKey(event)] },
     oldest: ({ byOperator }) => (byOperator ? { version: 2, generation: 3 } : { version: 1, generation: 1 }),
     toFields: (event) => [event.postId, ...operatorField(event)],

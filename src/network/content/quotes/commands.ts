@@ -1,30 +1,25 @@
-import { accept, parseString, reject, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import type { PostsState } from '../posts/commands.ts';
-import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/post-id.ts';
 
 interface QuotesState {
   revokedQuotes: IdSet | undefined;
 }
 
 /** The gateway has already checked that `postId` quotes `quotedId`. */
-type RevokeQuote = { readonly type: 'RevokeQuote'; readonly postId: PostId; readonly quotedId: PostId };
-
-const revokeQuote: CommandDefinition<RevokeQuote, QuotesState & PostsState, 'not-quoted'> = {
-  type: 'RevokeQuote',
+const revokeQuote = defineCommand('RevokeQuote', {
   rateLimit: 'unlimited',
   format: 6,
-  parse(body) {
-    const [postId, quotedId] = [parseString(body['postId'], parsePostId), parseString(body['quotedId'], parsePostId)];
-    return postId && quotedId && { type: 'RevokeQuote', postId, quotedId };
-  },
-  fingerprintFields: ({ postId }) => [postId],
+  fields: { postId: field.id(parsePostId), quotedId: field.id(parsePostId) },
+  fingerprint: ['postId'],
   conflictKey: ({ quotedId }) => quotedId,
-  decide({ postId, quotedId }, state) {
+  decide({ postId, quotedId }, state: QuotesState & PostsState) {
     if (state.revokedQuotes?.has(postId) || state.deletedPosts?.has(quotedId)) return accept();
     return state.posts?.has(quotedId) ? accept({ type: 'QuoteRevoked', postId }) : reject('not-quoted');
   },
-};
+});
 
 const handlers: EventHandlers<QuotesState> = { QuoteRevoked: (state, { postId }) => (state.revokedQuotes ??= new IdSet()).add(postId) };
 

@@ -1,37 +1,31 @@
-import { defineEvent, defineIdEvent, isId } from '../../../events/event-types.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { defineEvent } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
+import { parsePostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { isQuotePolicy, type QuotePolicy } from '../../model/quote-policy.ts';
 
-/** Appended to the quoted author's stream. `postId` is the quoting post. */
-export type QuoteRevoked = { readonly type: 'QuoteRevoked'; readonly postId: PostId };
-
-export type QuotePolicyChanged = { readonly type: 'QuotePolicyChanged'; readonly postId: PostId; readonly policy: QuotePolicy };
-type DefaultQuotePolicyChosen = { readonly type: 'DefaultQuotePolicyChosen'; readonly policy: QuotePolicy };
-
 export const quoteEvents = {
-  QuoteRevoked: defineIdEvent<QuoteRevoked>('QuoteRevoked', 'postId', 4),
-  QuotePolicyChanged: defineEvent<QuotePolicyChanged, [PostId, QuotePolicy]>({
-    version: 1,
-    generation: 5,
-    personal: [],
-    redaction: { placeholder: true },
-    toFields: ({ postId, policy }) => [postId, policy],
-    fits: ([postId, policy, ...rest]) => isId(postId) && isQuotePolicy(policy) && rest.length === 0,
-    fromFields: ([postId, policy]) => ({ type: 'QuotePolicyChanged', postId, policy }),
+  /** Appended to the quoted author's stream. `postId` is the quoting post. */
+  QuoteRevoked: defineEvent('QuoteRevoked', {
+    generation: 4,
+    fields: { postId: field.id(parsePostId) },
+    affects: ['cache', 'subscriptions'],
   }),
-  DefaultQuotePolicyChosen: defineEvent<DefaultQuotePolicyChosen, [QuotePolicy]>({
-    version: 1,
+  QuotePolicyChanged: defineEvent('QuotePolicyChanged', {
     generation: 5,
-    personal: [],
+    fields: { postId: field.id(parsePostId), policy: field.matching(isQuotePolicy) },
+    affects: ['cache', 'timelines'],
     redaction: { placeholder: true },
-    toFields: ({ policy }) => [policy],
-    fits: (fields) => fields.length === 1 && isQuotePolicy(fields[0]),
-    fromFields: ([policy]) => ({ type: 'DefaultQuotePolicyChosen', policy }),
+  }),
+  DefaultQuotePolicyChosen: defineEvent('DefaultQuotePolicyChosen', {
+    generation: 5,
+    fields: { policy: field.matching(isQuotePolicy) },
+    affects: [],
+    redaction: { placeholder: true },
   }),
 };
 
 /** Applies the event to a row in memory, with the same result as the projection. */
-export function rowAfterPolicyChange({ quotePolicy: _policy, ...row }: PostRow, { policy }: Pick<QuotePolicyChanged, 'policy'>): PostRow {
+export function rowAfterPolicyChange({ quotePolicy: _policy, ...row }: PostRow, { policy }: { readonly policy: QuotePolicy }): PostRow {
   return policy === 'everybody' ? row : { ...row, quotePolicy: policy };
 }

@@ -1,11 +1,11 @@
 import { hash } from 'node:crypto';
-import { accept, parseString, reject, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type CommandOf, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import { isDataJson } from '../../model/data.ts';
 import { parsePostId } from '../../model/post-id.ts';
-import type { RecordCreated } from './events.ts';
-import { isCollectionName, isRecordKey, parseRecordId, type RecordId, type RecordKey } from './keys.ts';
+import { isCollectionName, isRecordKey, parseRecordId, type RecordKey } from './keys.ts';
 
 /** A record takes 32 bytes, and a deleted one leaves nothing. Erasing the key from both of its events therefore yields the same state. */
 interface RecordsState {
@@ -13,63 +13,43 @@ interface RecordsState {
   recordKeyHashes: IdSet | undefined;
 }
 
-export type CreateRecord = Omit<RecordCreated, 'type'> & {
-  readonly type: 'CreateRecord';
-  /** The user cannot see the post, so only a retry is accepted. */
-  readonly isPostUnavailable?: true;
-};
-
-/** `recordId` is the record that had the key when the gateway looked it up, if any. */
-type DeleteRecord = RecordKey & { readonly type: 'DeleteRecord'; readonly recordId?: RecordId };
-
 const rejections = ['post-not-found', 'record-exists', 'too-many-records'] as const;
 
-const createRecord: CommandDefinition<CreateRecord, RecordsState, (typeof rejections)[number]> = {
-  type: 'CreateRecord',
+const createRecord = defineCommand('CreateRecord', {
   format: 7,
-  parse(body) {
-    const { collection, key, data } = body;
-    const recordId = parseString(body['recordId'], parseRecordId);
-    const postId = parseString(body['postId'], parsePostId);
-    if (!recordId || !isCollectionName(collection) || !isRecordKey(key)) return undefined;
-    if ((body['postId'] !== undefined && !postId) || (data !== undefined && !isDataJson(data))) return undefined;
-    return {
-      type: 'CreateRecord',
-      recordId,
-      collection,
-      key,
-      ...(postId && { postId }),
-      ...(data && { data }),
-      ...(body['isPostUnavailable'] === true && { isPostUnavailable: true }),
-    };
+  fields: {
+    recordId: field.id(parseRecordId),
+    collection: field.matching(isCollectionName),
+    key: field.matching(isRecordKey),
+    postId: field.id(parsePostId).optional(),
+    data: field.matching(isDataJson).optional(),
+    /** The user cannot see the post, so only a retry is accepted. */
+    isPostUnavailable: field.flag,
   },
-  fingerprintFields: ({ collection, key, postId = null, data = null }) => [collection, key, postId, data],
+  fingerprint: ({ collection, key, postId = null, data = null }) => [collection, key, postId, data],
   // All of a user's records share one limit.
   conflictKey: () => 'records',
-  decide({ recordId, collection, key, postId, data, isPostUnavailable }, { recordIds, recordKeyHashes }) {
+  decide({ recordId, collection, key, postId, data, isPostUnavailable }, { recordIds, recordKeyHashes }: RecordsState) {
     if (isPostUnavailable) return reject('post-not-found');
     if (recordKeyHashes?.has(hashKey({ collection, key }))) return reject('record-exists');
     if ((recordIds?.size ?? 0) >= limits.recordsMax) return reject('too-many-records');
     return accept({ type: 'RecordCreated', recordId, collection, key, ...(postId && { postId }), ...(data && { data }) });
   },
-};
+});
 
-const deleteRecord: CommandDefinition<DeleteRecord, RecordsState, never> = {
-  type: 'DeleteRecord',
+export type CreateRecord = CommandOf<typeof createRecord>;
+
+/** `recordId` is the record that had the key when the gateway looked it up, if any. */
+const deleteRecord = defineCommand('DeleteRecord', {
   rateLimit: 'unlimited',
   format: 7,
-  parse(body) {
-    const { collection, key } = body;
-    const recordId = parseString(body['recordId'], parseRecordId);
-    if (!isCollectionName(collection) || !isRecordKey(key) || (body['recordId'] !== undefined && !recordId)) return undefined;
-    return { type: 'DeleteRecord', collection, key, ...(recordId && { recordId }) };
-  },
-  fingerprintFields: ({ collection, key }) => [collection, key],
+  fields: { collection: field.matching(isCollectionName), key: field.matching(isRecordKey), recordId: field.id(parseRecordId).optional() },
+  fingerprint: ['collection', 'key'],
   conflictKey: () => 'records',
   // If another record has the key by now, it was created during this request, and the deletion counts as having come first.
-  decide: ({ recordId, collection, key }, { recordIds }) =>
+  decide: ({ recordId, collection, key }, { recordIds }: RecordsState) =>
     recordId && recordIds?.has(recordId) ? accept({ type: 'RecordDeleted', recordId, collection, key }) : accept(),
-};
+});
 
 /** Returns 128 bits in hexadecimal, which an `IdSet` can hold. */
 function hashKey({ collection, key }: RecordKey): string {

@@ -1,18 +1,10 @@
-import {
-  accept,
-  parseString,
-  reject,
-  storableText,
-  type ActorState,
-  type CommandDefinition,
-  type Decision,
-  type EventHandlers,
-} from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type Decision, type EventHandlers } from '../../../actors/decider.ts';
+import { field, type ValuesOf } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
-import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { postCharges, withoutBystanders } from '../posts/charges.ts';
-import { createPost, type CreatePost, type postCommands, type PostsState, type QuoteDefaultState } from '../posts/commands.ts';
-import { parseScheduleId, type ScheduleId } from './schedule-id.ts';
+import { createPost, postFields, type CreatePost, type postCommands, type PostingState } from '../posts/commands.ts';
+import { parseScheduleId } from './schedule-id.ts';
+import { operatorOnly } from '../../model/operator-flag.ts';
 
 // Any number of gateways may try to publish a post, and their read models may be stale. Each names the revision that it has read. The
 // author's actor accepts only the current revision, and records the post and the end of its schedule in one commit. A post is therefore
@@ -23,39 +15,26 @@ interface ScheduleState {
   scheduledPosts: Readonly<Record<string, number>>;
 }
 
-type Content = Omit<CreatePost, 'type'>;
-type Revision = { readonly scheduleId: ScheduleId; readonly revision: number };
-type Schedule = Content & {
-  readonly scheduleId: ScheduleId;
-  readonly scheduledAt: number;
-  /** The time has passed on the sender's clock, so only a retry is accepted. */
-  readonly isPast: boolean;
-};
+const revisionFields = { scheduleId: field.id(parseScheduleId), revision: field.anyNumber };
 
-/** The sender proposes `scheduleId`. A retry returns the original id. */
-type SchedulePost = { readonly type: 'SchedulePost' } & Schedule;
-type UpdateScheduledPost = { readonly type: 'UpdateScheduledPost' } & Schedule;
-type CancelScheduledPost = { readonly type: 'CancelScheduledPost'; readonly scheduleId: ScheduleId };
-type PublishScheduledPost = { readonly type: 'PublishScheduledPost' } & Content & Revision;
-/** `byOperator` lets the command reach a suspended account. */
-type FailScheduledPost = { readonly type: 'FailScheduledPost'; readonly code: string; readonly byOperator: true } & Revision;
+const scheduleFields = {
+  ...postFields,
+  scheduleId: field.id(parseScheduleId),
+  scheduledAt: field.integer,
+  /** The time has passed on the sender's clock, so only a retry is accepted. */
+  isPast: field.boolean.orElse(false),
+};
 
 const rejections = ['scheduled-post-not-found', 'too-many-scheduled-posts', 'schedule-in-past'] as const;
 type Reason = (typeof rejections | typeof postCommands.rejections)[number];
-type State = ScheduleState & PostsState & LockState & QuoteDefaultState & ActorState;
-type Definition<Command extends { readonly type: string }> = CommandDefinition<Command, State, Reason>;
-type Body = Readonly<Record<string, unknown>>;
+type State = ScheduleState & PostingState;
 
-const schedulePost: Definition<SchedulePost> = {
-  type: 'SchedulePost',
+/** The sender proposes `scheduleId`. A retry returns the original id. */
+const schedulePost = defineCommand('SchedulePost', {
   format: 7,
-  parse(body) {
-    const schedule = parseSchedule(body);
-    return schedule && { ...schedule, type: 'SchedulePost' };
-  },
-  fingerprintFields: (command) => [command.scheduledAt, ...createPost.fingerprintFields(asCreatePost(command))],
-  conflictKey: () => undefined,
-  decide(command, state) {
+  fields: scheduleFields,
+  fingerprint: (command) => [command.scheduledAt, ...createPost.fingerprintFields(asCreatePost(command))],
+  decide(command, state: State) {
     if (command.scheduleId in state.scheduledPosts) return accept();
     if (Object.keys(state.scheduledPosts).length >= limits.scheduledPostsMax) return reject('too-many-scheduled-posts');
     return decideRevision(command, state, 1);
@@ -63,25 +42,20 @@ const schedulePost: Definition<SchedulePost> = {
   replyFields: ({ scheduleId }, recorded) => ({
     scheduleId: recorded.find((event) => event.type === 'PostScheduled')?.scheduleId ?? scheduleId,
   }),
-};
+});
 
-const updateScheduledPost: Definition<UpdateScheduledPost> = {
-  type: 'UpdateScheduledPost',
+const updateScheduledPost = defineCommand('UpdateScheduledPost', {
   format: 7,
-  parse(body) {
-    const schedule = parseSchedule(body);
-    return schedule && { ...schedule, type: 'UpdateScheduledPost' };
-  },
-  fingerprintFields: ({ scheduleId, scheduledAt, text }) => [scheduleId, scheduledAt, text],
-  conflictKey: () => undefined,
-  decide(command, state) {
+  fields: scheduleFields,
+  fingerprint: ['scheduleId', 'scheduledAt', 'text'],
+  decide(command, state: State) {
     const revision = state.scheduledPosts[command.scheduleId];
     return revision === undefined ? reject('scheduled-post-not-found') : decideRevision(command, state, revision + 1);
   },
-};
+});
 
 /** Decides as if the post were published now, which checks its text and fixes its visibility. */
-function decideRevision(command: Schedule, state: State, revision: number): Decision<Reason> {
+function decideRevision(command: ValuesOf<typeof scheduleFields>, state: State, revision: number): Decision<Reason> {
   if (command.isPast) return reject('schedule-in-past');
   const decision = createPost.decide(asCreatePost(command), state);
   if (!decision.accepted || decision.events[0]?.type !== 'PostCreated') return decision;
@@ -91,68 +65,43 @@ function decideRevision(command: Schedule, state: State, revision: number): Deci
   return accept({ type: 'PostScheduled', scheduleId, revision, scheduledAt, text, ...optional });
 }
 
-const cancelScheduledPost: Definition<CancelScheduledPost> = {
-  type: 'CancelScheduledPost',
+const cancelScheduledPost = defineCommand('CancelScheduledPost', {
   rateLimit: 'unlimited',
   format: 7,
-  parse(body) {
-    const scheduleId = parseString(body['scheduleId'], parseScheduleId);
-    return scheduleId && { type: 'CancelScheduledPost', scheduleId };
-  },
-  fingerprintFields: ({ scheduleId }) => [scheduleId],
-  conflictKey: () => undefined,
+  fields: { scheduleId: field.id(parseScheduleId) },
+  fingerprint: ['scheduleId'],
   // Success must mean that the post was not published, so an unknown id is an error.
-  decide: ({ scheduleId }, { scheduledPosts }) =>
+  decide: ({ scheduleId }, { scheduledPosts }: State) =>
     scheduleId in scheduledPosts ? accept({ type: 'ScheduledPostCanceled', scheduleId }) : reject('scheduled-post-not-found'),
-};
+});
 
-const publishScheduledPost: Definition<PublishScheduledPost> = {
-  type: 'PublishScheduledPost',
+const publishScheduledPost = defineCommand('PublishScheduledPost', {
   // Charging at this point keeps an account from saving up posts for one burst.
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 7,
-  parse(body) {
-    const [post, revision] = [createPost.parse(body), parseRevision(body)];
-    return post && revision && { ...post, ...revision, type: 'PublishScheduledPost' };
-  },
-  fingerprintFields: ({ scheduleId, revision }) => [scheduleId, revision],
-  conflictKey: () => undefined,
-  decide(command, state) {
+  fields: { ...postFields, ...revisionFields },
+  fingerprint: ['scheduleId', 'revision'],
+  decide(command, state: State) {
     const { scheduleId, revision } = command;
     if (state.scheduledPosts[scheduleId] !== revision) return reject('scheduled-post-not-found');
     const decision = createPost.decide(asCreatePost(command), state);
     return decision.accepted ? accept(...decision.events, { type: 'ScheduledPostPublished', scheduleId }) : decision;
   },
-};
+});
 
-const failScheduledPost: Definition<FailScheduledPost> = {
-  type: 'FailScheduledPost',
+/** `byOperator` lets the command reach a suspended account. */
+const failScheduledPost = defineCommand('FailScheduledPost', {
   rateLimit: 'unlimited',
   format: 7,
-  parse(body) {
-    const [revision, code] = [parseRevision(body), parseString(body['code'], storableText)];
-    return revision && code ? { type: 'FailScheduledPost', ...revision, code, byOperator: true } : undefined;
-  },
-  fingerprintFields: ({ scheduleId, revision }) => [scheduleId, revision],
-  conflictKey: () => undefined,
-  decide: ({ scheduleId, revision, code }, { scheduledPosts }) =>
+  fields: { ...revisionFields, code: field.nonEmptyText, byOperator: operatorOnly },
+  fingerprint: ['scheduleId', 'revision'],
+  decide: ({ scheduleId, revision, code }, { scheduledPosts }: State) =>
     scheduledPosts[scheduleId] === revision
       ? accept({ type: 'ScheduledPostFailed', scheduleId, code })
       : reject('scheduled-post-not-found'),
-};
+});
 
-const asCreatePost = (content: Content): CreatePost => ({ ...content, type: 'CreatePost' });
-
-function parseSchedule(body: Body): Schedule | undefined {
-  const [post, scheduleId, scheduledAt] = [createPost.parse(body), parseString(body['scheduleId'], parseScheduleId), body['scheduledAt']];
-  if (!post || !scheduleId || !Number.isSafeInteger(scheduledAt)) return undefined;
-  return { ...post, scheduleId, scheduledAt: scheduledAt as number, isPast: body['isPast'] === true };
-}
-
-function parseRevision(body: Body): Revision | undefined {
-  const [scheduleId, revision] = [parseString(body['scheduleId'], parseScheduleId), body['revision']];
-  return scheduleId && typeof revision === 'number' ? { scheduleId, revision } : undefined;
-}
+const asCreatePost = (content: ValuesOf<typeof postFields>): CreatePost => ({ ...content, type: 'CreatePost' });
 
 function remove(state: ScheduleState, { scheduleId }: { readonly scheduleId: string }): void {
   const { [scheduleId]: _removed, ...others } = state.scheduledPosts;

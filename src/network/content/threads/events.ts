@@ -1,5 +1,6 @@
-import { defineEvent, defineIdEvent, isId } from '../../../events/event-types.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { defineEvent } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
+import { parsePostId } from '../../model/post-id.ts';
 
 // A thread's id is the id of its first post. "Answer" in the stored event names means a reply.
 
@@ -9,20 +10,34 @@ export type ReplyRule = (typeof replyRules)[number];
 
 export const parseReplyRule = (value: unknown): ReplyRule | undefined => replyRules.find((rule) => rule === value);
 
-type PostEvent<Type> = { readonly type: Type; readonly postId: PostId };
-export type AnswerRuleChanged = PostEvent<'AnswerRuleChanged'> & { readonly rule: ReplyRule };
-
 export const threadEvents = {
-  AnswerRuleChanged: defineEvent<AnswerRuleChanged, [PostId, ReplyRule]>({
-    version: 1,
+  AnswerRuleChanged: defineEvent('AnswerRuleChanged', {
     generation: 4,
-    personal: [],
-    toFields: ({ postId, rule }) => [postId, rule],
-    fits: ([postId, rule, ...rest]) => isId(postId) && parseReplyRule(rule) !== undefined && rest.length === 0,
-    fromFields: ([postId, rule]) => ({ type: 'AnswerRuleChanged', postId, rule }),
+    fields: { postId: field.id(parsePostId), rule: field.parsedBy(parseReplyRule) },
+    affects: ['subscriptions'],
   }),
-  AnswerHidden: defineIdEvent<PostEvent<'AnswerHidden'>>('AnswerHidden', 'postId', 4, { placeholder: true }),
-  AnswerUnhidden: defineIdEvent<PostEvent<'AnswerUnhidden'>>('AnswerUnhidden', 'postId', 4, { placeholder: true }),
-  ThreadLeft: defineIdEvent<PostEvent<'ThreadLeft'>>('ThreadLeft', 'postId', 4, { placeholder: true }),
-  ThreadRejoined: defineIdEvent<PostEvent<'ThreadRejoined'>>('ThreadRejoined', 'postId', 4, { placeholder: true }),
+  AnswerHidden: defineEvent('AnswerHidden', {
+    generation: 4,
+    fields: { postId: field.id(parsePostId) },
+    affects: ['cache', 'subscriptions'],
+    redaction: { placeholder: true },
+  }),
+  AnswerUnhidden: defineEvent('AnswerUnhidden', {
+    generation: 4,
+    fields: { postId: field.id(parsePostId) },
+    affects: ['cache', 'subscriptions'],
+    redaction: { placeholder: true },
+  }),
+  ThreadLeft: defineEvent('ThreadLeft', {
+    generation: 4,
+    fields: { postId: field.id(parsePostId) },
+    affects: [],
+    redaction: { placeholder: true },
+  }),
+  ThreadRejoined: defineEvent('ThreadRejoined', {
+    generation: 4,
+    fields: { postId: field.id(parsePostId) },
+    affects: [],
+    redaction: { placeholder: true },
+  }),
 };

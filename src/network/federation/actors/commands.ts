@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
-import { accept, parseString, reject, storableText, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, parseString, reject, storableText, type CommandOf, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { isRecord } from '../../../platform/json.ts';
@@ -15,24 +16,20 @@ interface RemoteActorState {
   remoteActor: Pick<RemoteActorChanged, 'uriHash' | 'digest'> | null;
 }
 
-/** Creates or updates a remote account. */
-export type StoreRemoteActor = { readonly type: 'StoreRemoteActor'; readonly handle: Handle } & Omit<ActorDocument, 'address'>;
-
 export const shortHash = (text: string): string => hash('sha256', text, 'base64url').slice(0, 22);
 
-const storeRemoteActor: CommandDefinition<StoreRemoteActor, RemoteActorState & AccountState, 'handle-taken' | 'user-not-found'> = {
-  type: 'StoreRemoteActor',
+/** Creates or updates a remote account. */
+const storeRemoteActor = defineCommand('StoreRemoteActor', {
   rateLimit: 'profile',
   format: 7,
-  parse({ handle, actor, profile }) {
-    if (typeof handle !== 'string' || normalizeAddress(handle) !== handle || !isActorDetails(actor) || !isProfile(profile))
-      return undefined;
-    return { type: 'StoreRemoteActor', handle: handle as Handle, actor, profile };
+  fields: {
+    handle: field.anyString.where((handle) => normalizeAddress(handle) === handle).as<Handle>(),
+    actor: field.matching(isActorDetails),
+    profile: field.matching(isProfile),
   },
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
-  fingerprintFields: ({ handle }) => [handle],
-  conflictKey: () => undefined,
-  decide({ handle, actor, profile }, { registered, standing, remoteActor }) {
+  fingerprint: ['handle'],
+  decide({ handle, actor, profile }, { registered, standing, remoteActor }: RemoteActorState & AccountState) {
     const [uriHash, digest] = [shortHash(actor.shown.uri), shortHash(JSON.stringify([actor, profile]))];
     const changes = [
       { type: 'RemoteActorChanged', uriHash, digest, actor },
@@ -48,7 +45,9 @@ const storeRemoteActor: CommandDefinition<StoreRemoteActor, RemoteActorState & A
     if (standing === 'deleted') return reject('user-not-found');
     return standing === 'suspended' || remoteActor.digest === digest ? accept() : accept(...changes);
   },
-};
+});
+
+export type StoreRemoteActor = CommandOf<typeof storeRemoteActor>;
 
 function isProfile(value: unknown): value is ActorDocument['profile'] {
   if (!isRecord(value)) return false;

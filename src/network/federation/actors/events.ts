@@ -1,4 +1,5 @@
-import { defineEvent, isId, isText } from '../../../events/event-types.ts';
+import { defineEvent, isText } from '../../../events/event-types.ts';
+import { field, type Typed } from '../../../events/fields.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { isRemoteOrigin, type RemoteProfile } from '../../model/remote.ts';
 import type { RemoteActor } from './actor.ts';
@@ -7,20 +8,20 @@ export type ActorDetails = Pick<RemoteActor, 'inbox' | 'sharedInbox' | 'follower
   readonly shown: RemoteProfile;
 };
 
-/** Follows the `UserRegistered` of a remote account, and precedes each `ProfileChanged` from its server. */
-export type RemoteActorChanged = {
-  readonly type: 'RemoteActorChanged';
-  /** Binds the handle to one URI, even after the account is erased. */
-  readonly uriHash: string;
-  /** A hash of the details and the profile, to recognize a document that changes nothing. */
-  readonly digest: string;
-  /** Absent once the account is erased. */
-  readonly actor?: ActorDetails;
-};
-
 export function isActorDetails(value: unknown): value is ActorDetails {
   return isRecord(value) && isRemoteOrigin(value['shown']) && isText(value['inbox']) && Array.isArray(value['keys']);
 }
+
+const actorFields = {
+  /** Binds the handle to one URI, even after the account is erased. */
+  uriHash: field.nonEmptyText,
+  /** A hash of the details and the profile, to recognize a document that changes nothing. */
+  digest: field.text.personal(),
+  /** Absent once the account is erased. */
+  actor: field.matching(isActorDetails).optional().personal(),
+};
+
+export type RemoteActorChanged = Typed<'RemoteActorChanged', typeof actorFields>;
 
 const actorKey = () => 'remote actor';
 
@@ -32,17 +33,14 @@ function keepOnlyAddresses({ actor, ...event }: RemoteActorChanged): RemoteActor
 }
 
 export const remoteActorEvents = {
-  RemoteActorChanged: defineEvent<RemoteActorChanged, [string, string, ActorDetails | null]>({
-    version: 1,
+  /** Follows the `UserRegistered` of a remote account, and precedes each `ProfileChanged` from its server. */
+  RemoteActorChanged: defineEvent('RemoteActorChanged', {
     generation: 5,
-    personal: ['digest', 'actor'],
+    fields: actorFields,
+    affects: ['cache'],
     redaction: {
       ends: actorKey,
       rules: [{ fields: ['digest', 'actor'], until: actorKey, redact: keepOnlyAddresses }, { fields: ['digest', 'actor'] }],
     },
-    toFields: ({ uriHash, digest, actor = null }) => [uriHash, digest, actor],
-    fits: ([uriHash, digest, actor, ...rest]) =>
-      isId(uriHash) && isText(digest) && (actor === null || isActorDetails(actor)) && rest.length === 0,
-    fromFields: ([uriHash, digest, actor]) => ({ type: 'RemoteActorChanged', uriHash, digest, ...(actor && { actor }) }),
   }),
 };

@@ -1,26 +1,21 @@
-import { accept, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import type { AccountState } from '../../identity/accounts/commands.ts';
 import type { ModerationState } from '../../moderation/decisions/commands.ts';
 import type { DomainMeasure } from './events.ts';
+import { operatorOnly } from '../../model/operator-flag.ts';
 
 interface DomainMeasureState {
   /** The measure that the account has only because of its domain. Lifting the rule must not lift a moderator's decision. */
   domainMeasure: DomainMeasure;
 }
 
-type ApplyDomainMeasure = { readonly type: 'ApplyDomainMeasure'; readonly measure: DomainMeasure; readonly byOperator: true };
-
-const applyDomainMeasure: CommandDefinition<ApplyDomainMeasure, DomainMeasureState & AccountState & ModerationState, never> = {
-  type: 'ApplyDomainMeasure',
+const applyDomainMeasure = defineCommand('ApplyDomainMeasure', {
   rateLimit: 'unlimited',
   format: 7,
-  parse: ({ measure }) =>
-    measure === 'suspend' || measure === 'limit' || measure === 'none'
-      ? { type: 'ApplyDomainMeasure', measure, byOperator: true }
-      : undefined,
-  fingerprintFields: ({ measure }) => [measure],
-  conflictKey: () => undefined,
-  decide({ measure: wanted }, { domainMeasure, isRemote, standing, moderated }) {
+  fields: { measure: field.oneOf<DomainMeasure>(['suspend', 'limit', 'none']), byOperator: operatorOnly },
+  fingerprint: ['measure'],
+  decide({ measure: wanted }, { domainMeasure, isRemote, standing, moderated }: DomainMeasureState & AccountState & ModerationState) {
     if (!isRemote || wanted === domainMeasure) return accept();
     const isInForce = wanted === 'suspend' ? standing === 'suspended' : Boolean(moderated.limitedBy);
     const measure = isInForce ? 'none' : wanted;
@@ -28,7 +23,7 @@ const applyDomainMeasure: CommandDefinition<ApplyDomainMeasure, DomainMeasureSta
       ? accept()
       : accept(...lifting[domainMeasure], { type: 'DomainMeasureApplied', measure }, ...imposing[measure]);
   },
-};
+});
 
 const imposing = { suspend: [{ type: 'AccountSuspended' }], limit: [{ type: 'AccountLimited' }], none: [] } as const;
 const lifting = { suspend: [{ type: 'AccountRestored' }], limit: [{ type: 'AccountUnlimited' }], none: [] } as const;

@@ -1,16 +1,12 @@
 import type { StreamName } from '../../../events/ids.ts';
-import { defineEmptyEvent, defineEvent, defineIdEvent } from '../../../events/event-types.ts';
-import type { DomainRule } from '../../../text/domain-rule.ts';
+import { defineEvent, defineIdEvent } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
+import type { Severity } from '../../../text/domain-rule.ts';
 
 export const domainRulesStream = 'domain-rules' as StreamName;
 
 /** This many of the longest rules fit in a commit. */
 export const domainEventsPerCommit = 250;
-
-export type DomainRuleSet = { readonly type: 'DomainRuleSet' } & DomainRule;
-export type DomainRuleRemoved = { readonly type: 'DomainRuleRemoved'; readonly domain: string };
-export type AllowListEnabled = { readonly type: 'AllowListEnabled' };
-export type AllowListDisabled = { readonly type: 'AllowListDisabled' };
 
 export type DomainMeasure = 'suspend' | 'limit' | 'none';
 
@@ -18,23 +14,19 @@ export type DomainMeasure = 'suspend' | 'limit' | 'none';
 export type DomainMeasureApplied = { readonly type: 'DomainMeasureApplied'; readonly measure: DomainMeasure };
 
 export const domainEvents = {
-  DomainRuleSet: defineEvent<DomainRuleSet, [string, DomainRule['severity'], boolean, boolean, string]>({
-    version: 1,
+  DomainRuleSet: defineEvent('DomainRuleSet', {
     generation: 5,
-    personal: [],
-    toFields: ({ domain, severity, rejectMedia, rejectReports, comment }) => [domain, severity, rejectMedia, rejectReports, comment],
-    fits: (fields) => fields.map((field) => typeof field).join() === 'string,string,boolean,boolean,string',
-    fromFields: ([domain, severity, rejectMedia, rejectReports, comment]) => ({
-      type: 'DomainRuleSet',
-      domain,
-      severity,
-      rejectMedia,
-      rejectReports,
-      comment,
-    }),
+    fields: {
+      domain: field.text,
+      severity: field.text.as<Severity>(),
+      rejectMedia: field.boolean,
+      rejectReports: field.boolean,
+      comment: field.text,
+    },
+    affects: ['cache'],
   }),
-  DomainRuleRemoved: defineIdEvent<DomainRuleRemoved>('DomainRuleRemoved', 'domain', 5),
-  AllowListEnabled: defineEmptyEvent<AllowListEnabled>('AllowListEnabled', 5),
-  AllowListDisabled: defineEmptyEvent<AllowListDisabled>('AllowListDisabled', 5),
-  DomainMeasureApplied: defineIdEvent<DomainMeasureApplied>('DomainMeasureApplied', 'measure', 5),
+  DomainRuleRemoved: defineEvent('DomainRuleRemoved', { generation: 5, fields: { domain: field.nonEmptyText }, affects: ['cache'] }),
+  AllowListEnabled: defineEvent('AllowListEnabled', { generation: 5, fields: {}, affects: ['cache'] }),
+  AllowListDisabled: defineEvent('AllowListDisabled', { generation: 5, fields: {}, affects: ['cache'] }),
+  DomainMeasureApplied: { ...defineIdEvent<DomainMeasureApplied>('DomainMeasureApplied', 'measure', 5), affects: [] },
 };

@@ -1,23 +1,18 @@
-import { accept, parseString, type CommandDefinition } from '../../../actors/decider.ts';
+import { accept, defineCommand } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import type { PostsState } from '../../content/posts/commands.ts';
 import type { AccountState } from '../../identity/accounts/commands.ts';
-import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/post-id.ts';
 
-export type ExpirePost = { readonly type: 'ExpirePost'; readonly postId: PostId };
-
-const expirePost: CommandDefinition<ExpirePost, PostsState & AccountState, never> = {
-  type: 'ExpirePost',
+const expirePost = defineCommand('ExpirePost', {
   rateLimit: 'unlimited',
   format: 7,
-  parse(body) {
-    const postId = parseString(body['postId'], parsePostId);
-    return postId && { type: 'ExpirePost', postId };
-  },
-  fingerprintFields: ({ postId }) => [postId],
+  fields: { postId: field.id(parsePostId) },
+  fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,
-  decide: ({ postId }, { isRemote, posts }) =>
+  decide: ({ postId }, { isRemote, posts }: PostsState & AccountState) =>
     isRemote && posts?.has(postId) ? accept({ type: 'PostDeleted', postId }, { type: 'PostExpired', postId }) : accept(),
-};
+});
 
 export const expiryCommands = {
   initial: {},

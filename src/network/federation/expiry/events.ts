@@ -1,7 +1,8 @@
-import { defineIdEvent } from '../../../events/event-types.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { defineEvent } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
+import { parsePostId } from '../../model/post-id.ts';
 
-/** Follows a `PostDeleted` that removed only this server's copy of a remote post, which may therefore be fetched again. */
-export type PostExpired = { readonly type: 'PostExpired'; readonly postId: PostId };
-
-export const expiryEvents = { PostExpired: defineIdEvent<PostExpired>('PostExpired', 'postId', 5) };
+export const expiryEvents = {
+  /** Follows a `PostDeleted` that removed only this server's copy of a remote post, which may therefore be fetched again. */
+  PostExpired: defineEvent('PostExpired', { generation: 5, fields: { postId: field.id(parsePostId) }, affects: [] }),
+};

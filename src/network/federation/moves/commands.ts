@@ -1,64 +1,44 @@
-import { accept, parseString, reject, storableText, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
-import { parseUserId, type UserId } from '../../../events/ids.ts';
-import type { AliasAdded } from './events.ts';
+import type { UserId } from '../../../events/ids.ts';
 
 interface MoveState {
   aliases: IdSet | undefined;
   movedTo: UserId | null;
 }
 
-type AddAlias = { readonly type: 'AddAlias' } & Omit<AliasAdded, 'type'>;
-type RemoveAlias = { readonly type: 'RemoveAlias'; readonly aliasId: UserId };
-/** A `targetId` of null cancels the move. */
-type MoveAccount = { readonly type: 'MoveAccount'; readonly targetId: UserId | null };
-
-const addAlias: CommandDefinition<AddAlias, MoveState, 'too-many-aliases'> = {
-  type: 'AddAlias',
+const addAlias = defineCommand('AddAlias', {
   rateLimit: 'profile',
   format: 7,
-  parse(body) {
-    const aliasId = parseString(body['aliasId'], parseUserId);
-    const [handle, uri] = [parseString(body['handle'], storableText), parseString(body['uri'], storableText)];
-    return aliasId && handle && uri ? { type: 'AddAlias', aliasId, handle, uri } : undefined;
-  },
-  fingerprintFields: ({ aliasId }) => [aliasId],
-  conflictKey: () => undefined,
-  decide({ aliasId, handle, uri }, { aliases }) {
+  fields: { aliasId: field.userId, handle: field.nonEmptyText, uri: field.nonEmptyText },
+  fingerprint: ['aliasId'],
+  decide({ aliasId, handle, uri }, { aliases }: MoveState) {
     if (aliases?.has(aliasId)) return accept();
     return (aliases?.size ?? 0) < limits.aliasesMax ? accept({ type: 'AliasAdded', aliasId, handle, uri }) : reject('too-many-aliases');
   },
-};
+});
 
-const removeAlias: CommandDefinition<RemoveAlias, MoveState, never> = {
-  type: 'RemoveAlias',
+const removeAlias = defineCommand('RemoveAlias', {
   rateLimit: 'profile',
   format: 7,
-  parse(body) {
-    const aliasId = parseString(body['aliasId'], parseUserId);
-    return aliasId && { type: 'RemoveAlias', aliasId };
-  },
-  fingerprintFields: ({ aliasId }) => [aliasId],
-  conflictKey: () => undefined,
-  decide: ({ aliasId }, { aliases }) => (aliases?.has(aliasId) ? accept({ type: 'AliasRemoved', aliasId }) : accept()),
-};
+  fields: { aliasId: field.userId },
+  fingerprint: ['aliasId'],
+  decide: ({ aliasId }, { aliases }: MoveState) => (aliases?.has(aliasId) ? accept({ type: 'AliasRemoved', aliasId }) : accept()),
+});
 
-const moveAccount: CommandDefinition<MoveAccount, MoveState, never> = {
-  type: 'MoveAccount',
+/** A `targetId` of null cancels the move. */
+const moveAccount = defineCommand('MoveAccount', {
   rateLimit: 'profile',
   format: 7,
-  parse(body) {
-    const targetId = body['targetId'] === null ? null : parseString(body['targetId'], parseUserId);
-    return targetId === undefined ? undefined : { type: 'MoveAccount', targetId };
-  },
-  fingerprintFields: ({ targetId }) => [targetId ?? ''],
-  conflictKey: () => undefined,
-  decide({ targetId }, { movedTo }) {
+  fields: { targetId: field.userId.orNull() },
+  fingerprint: ({ targetId }) => [targetId ?? ''],
+  decide({ targetId }, { movedTo }: MoveState) {
     if (targetId === movedTo) return accept();
     return accept(targetId === null ? { type: 'AccountMoveCanceled' } : { type: 'AccountMoved', targetId });
   },
-};
+});
 
 const initial: MoveState = { aliases: undefined, movedTo: null };
 

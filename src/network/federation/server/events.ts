@@ -1,18 +1,16 @@
-import { defineEvent, isText } from '../../../events/event-types.ts';
+import { defineEvent, type EventOf } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
 
 export const serverIdentityStream = 'server-identity' as StreamName;
 
-/** `sealedKey` is the private key, encrypted with the site key so that a copy of the log cannot speak for the server. */
-export type ServerKeyCreated = { readonly type: 'ServerKeyCreated'; readonly origin: string; readonly sealedKey: string };
-
 export const serverIdentityEvents = {
-  ServerKeyCreated: defineEvent<ServerKeyCreated, [string, string]>({
-    version: 1,
+  /** `sealedKey` is the private key, encrypted with the site key so that a copy of the log cannot speak for the server. */
+  ServerKeyCreated: defineEvent('ServerKeyCreated', {
     generation: 5,
-    personal: [],
-    toFields: ({ origin, sealedKey }) => [origin, sealedKey],
-    fits: (fields) => fields.length === 2 && fields.every(isText),
-    fromFields: ([origin, sealedKey]) => ({ type: 'ServerKeyCreated', origin, sealedKey }),
+    fields: { origin: field.text, sealedKey: field.text },
+    affects: ['cache'],
   }),
 };
+
+export type ServerKeyCreated = EventOf<typeof serverIdentityEvents, 'ServerKeyCreated'>;

@@ -1,15 +1,11 @@
 import { defineEvent } from '../../../events/event-types.ts';
-
-type EmailDigestsChosen = { readonly type: 'EmailDigestsChosen'; readonly enabled: boolean };
+import { field } from '../../../events/fields.ts';
 
 export const digestEvents = {
-  EmailDigestsChosen: defineEvent<EmailDigestsChosen, [boolean]>({
-    version: 1,
+  EmailDigestsChosen: defineEvent('EmailDigestsChosen', {
     generation: 5,
-    personal: [],
+    fields: { enabled: field.boolean },
+    affects: [],
     redaction: { placeholder: true },
-    toFields: ({ enabled }) => [enabled],
-    fits: (fields) => fields.length === 1 && typeof fields[0] === 'boolean',
-    fromFields: ([enabled]) => ({ type: 'EmailDigestsChosen', enabled }),
   }),
 };

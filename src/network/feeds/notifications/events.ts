@@ -1,9 +1,12 @@
-import { defineIdEvent } from '../../../events/event-types.ts';
-import type { UserId } from '../../../events/ids.ts';
-
-/** The sender's notifications, including past ones, no longer count as coming from a stranger. */
-type NotificationSenderAccepted = { readonly type: 'NotificationSenderAccepted'; readonly senderId: UserId };
+import { defineEvent } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
 
 export const notificationEvents = {
-  NotificationSenderAccepted: defineIdEvent<NotificationSenderAccepted>('NotificationSenderAccepted', 'senderId', 5, { placeholder: true }),
+  /** The sender's notifications, including past ones, no longer count as coming from a stranger. */
+  NotificationSenderAccepted: defineEvent('NotificationSenderAccepted', {
+    generation: 5,
+    fields: { senderId: field.userId },
+    affects: [],
+    redaction: { placeholder: true },
+  }),
 };

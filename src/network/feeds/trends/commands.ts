@@ -1,28 +1,23 @@
-import { accept, type CommandDefinition } from '../../../actors/decider.ts';
+import { accept, defineCommand } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 import { parsePostId } from '../../model/post-id.ts';
-import { isTrendKind, type Trend } from './events.ts';
-
-type ModerateTrend = Trend & {
-  readonly type: 'ModerateTrend';
-  readonly removed: boolean;
-  /** The actor does not know what other staff members did, so the gateway looks it up. */
-  readonly changesNothing: boolean;
-};
+import { isTrendKind } from './events.ts';
 
 /** The gateway has checked that the user is a staff member. */
-const moderateTrend: CommandDefinition<ModerateTrend, object, never> = {
-  type: 'ModerateTrend',
+const moderateTrend = defineCommand('ModerateTrend', {
   format: 7,
-  parse({ kind, name, removed, changesNothing }) {
-    if (!isTrendKind(kind) || typeof name !== 'string' || typeof removed !== 'boolean') return undefined;
-    const isValid = (kind === 'post' ? parsePostId(name) : parseHashtag(name)) !== undefined;
-    return isValid ? { type: 'ModerateTrend', kind, name, removed, changesNothing: changesNothing === true } : undefined;
+  fields: {
+    kind: field.matching(isTrendKind),
+    name: field.anyString,
+    removed: field.boolean,
+    /** The actor does not know what other staff members did, so the gateway looks it up. */
+    changesNothing: field.boolean.orElse(false),
   },
-  fingerprintFields: ({ kind, name, removed }) => [kind, name, removed],
-  conflictKey: () => undefined,
+  isValid: ({ kind, name }) => (kind === 'post' ? parsePostId(name) : parseHashtag(name)) !== undefined,
+  fingerprint: ['kind', 'name', 'removed'],
   decide: ({ kind, name, removed, changesNothing }) =>
     changesNothing ? accept() : accept({ type: 'TrendModerated', kind, name, removed }),
-};
+});
 
 export const trendCommands = { initial: {}, rejections: [], commands: [moderateTrend], handlers: {} } as const;

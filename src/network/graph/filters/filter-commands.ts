@@ -1,17 +1,10 @@
-import {
-  accept,
-  parseString,
-  reject,
-  storableText,
-  type EventHandlers,
-  type CommandDefinition,
-  type Decision,
-} from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type CommandOf, type Decision, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
-import { isFilterId, type Filter, type FilterSettings, type Keyword } from './filter.ts';
-import { parseFilter, parseKeyword, parseList, parseSettings, parseStoredKeyword } from './parse-filter.ts';
+import { operatorOnly } from '../../model/operator-flag.ts';
+import { isFilterId, type Filter } from './filter.ts';
+import { parseFilter, parseKeyword, parseSettings, parseStoredKeyword } from './parse-filter.ts';
 
 interface FiltersState {
   /** The ids of each filter's keywords. */
@@ -20,79 +13,46 @@ interface FiltersState {
   deletedFilters: IdSet | undefined;
 }
 
-export type CreateFilter = {
-  readonly type: 'CreateFilter';
-  readonly filter: Filter;
-  /** Muted words that the filter takes over, in the same commit. */
-  readonly replacedWords: readonly string[];
-  /** Identifies a retry, whose new ids and expiry time differ from those of the first attempt. */
-  readonly inputHash: string;
-};
-
-type MigrateFilter = { readonly type: 'MigrateFilter' } & Pick<CreateFilter, 'filter' | 'replacedWords'> & Required<OperatorFlag>;
-
-type UpdateFilter = {
-  readonly type: 'UpdateFilter';
-  readonly filterId: string;
-  /** Null leaves the settings unchanged. */
-  readonly settings: FilterSettings | null;
-  readonly savedKeywords: readonly Keyword[];
-  readonly removedKeywordIds: readonly string[];
-  readonly inputHash: string;
-};
-
 const rejections = ['filter-not-found', 'too-many-filters', 'too-many-filter-keywords'] as const;
-type FilterCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
-  Command,
-  FiltersState,
-  (typeof rejections)[number]
->;
 
-const createFilter: FilterCommandDefinition<CreateFilter> = {
-  type: 'CreateFilter',
+const words = field.text.list(limits.filterKeywordsMax);
+
+const createFilter = defineCommand('CreateFilter', {
   rateLimit: 'own-counter',
   format: 7,
-  parse({ inputHash, ...body }) {
-    const filter = parseFilter(body['filter']);
-    const replacedWords = parseList(body['replacedWords'], (word) => parseString(word, storableText));
-    return filter && replacedWords && typeof inputHash === 'string'
-      ? { type: 'CreateFilter', filter, replacedWords, inputHash }
-      : undefined;
+  fields: {
+    filter: field.parsedBy(parseFilter),
+    /** Muted words that the filter takes over, in the same commit. */
+    replacedWords: words,
+    /** Identifies a retry, whose new ids and expiry time differ from those of the first attempt. */
+    inputHash: field.anyString,
   },
-  fingerprintFields: ({ inputHash }) => [inputHash],
-  conflictKey: () => undefined,
-  decide(command, state) {
-    const { id, keywords } = command.filter;
+  fingerprint: ['inputHash'],
+  decide({ filter, replacedWords }, state: FiltersState) {
+    const { id, keywords } = filter;
     if (state.filters?.[id]) return accept();
     if (Object.keys(state.filters ?? {}).length >= limits.filtersMax) return reject('too-many-filters');
     if (countKeywords(state) + keywords.length > limits.filterKeywordsMax) return reject('too-many-filter-keywords');
-    return acceptNewFilter(command);
+    return acceptNewFilter(filter, replacedWords);
   },
   replyFields: ({ filter }, recorded) => ({ filterId: recorded.find((event) => event.type === 'FilterSaved')?.filterId ?? filter.id }),
-};
+});
+
+export type CreateFilter = CommandOf<typeof createFilter>;
 
 /** Ignores the limits, because word groups could share their words and so have more keywords in total. */
-const migrateFilter: FilterCommandDefinition<MigrateFilter> = {
-  type: 'MigrateFilter',
+const migrateFilter = defineCommand('MigrateFilter', {
   rateLimit: 'unlimited',
   format: 7,
-  parse(body) {
-    const filter = parseFilter(body['filter'], parseStoredKeyword);
-    const replacedWords = parseList(body['replacedWords'], (word) => parseString(word, storableText));
-    return filter && replacedWords && { type: 'MigrateFilter', filter, replacedWords, byOperator: true };
+  fields: { filter: field.parsedBy((json) => parseFilter(json, parseStoredKeyword)), replacedWords: words, byOperator: operatorOnly },
+  fingerprint: ({ filter }) => [filter.id],
+  decide({ filter, replacedWords }, state: FiltersState) {
+    const { id } = filter;
+    return state.filters?.[id] || state.deletedFilters?.has(toSetId(id)) ? accept() : acceptNewFilter(filter, replacedWords);
   },
-  fingerprintFields: ({ filter }) => [filter.id],
-  conflictKey: () => undefined,
-  decide(command, state) {
-    const { id } = command.filter;
-    return state.filters?.[id] || state.deletedFilters?.has(toSetId(id)) ? accept() : acceptNewFilter(command);
-  },
-};
+});
 
-function acceptNewFilter({
-  filter: { id: filterId, keywords, ...settings },
-  replacedWords,
-}: CreateFilter | MigrateFilter): Decision<never> {
+function acceptNewFilter({ id: filterId, keywords, ...settings }: Filter, replacedWords: readonly string[]): Decision<never> {
   return accept(
     { type: 'FilterSaved', filterId, ...settings },
     ...keywords.map((keyword) => ({ type: 'FilterKeywordSaved' as const, filterId, ...keyword })),
@@ -100,20 +60,19 @@ function acceptNewFilter({
   );
 }
 
-const updateFilter: FilterCommandDefinition<UpdateFilter> = {
-  type: 'UpdateFilter',
+const updateFilter = defineCommand('UpdateFilter', {
   rateLimit: 'own-counter',
   format: 7,
-  parse({ filterId, inputHash, ...body }) {
-    const settings = body['settings'] === null ? null : parseSettings(body['settings']);
-    const savedKeywords = parseList(body['savedKeywords'], parseKeyword);
-    const removedKeywordIds = parseList(body['removedKeywordIds'], (id) => (isFilterId(id) ? id : undefined));
-    if (!isFilterId(filterId) || typeof inputHash !== 'string' || settings === undefined) return undefined;
-    return savedKeywords && removedKeywordIds && { type: 'UpdateFilter', filterId, settings, savedKeywords, removedKeywordIds, inputHash };
+  fields: {
+    filterId: field.matching(isFilterId),
+    /** Null leaves the settings unchanged. */
+    settings: field.parsedBy(parseSettings).orNull(),
+    savedKeywords: field.parsedBy(parseKeyword).list(limits.filterKeywordsMax),
+    removedKeywordIds: field.matching(isFilterId).list(limits.filterKeywordsMax),
+    inputHash: field.anyString,
   },
-  fingerprintFields: ({ filterId, inputHash }) => [filterId, inputHash],
-  conflictKey: () => undefined,
-  decide({ filterId, settings, savedKeywords, removedKeywordIds }, state) {
+  fingerprint: ['filterId', 'inputHash'],
+  decide({ filterId, settings, savedKeywords, removedKeywordIds }, state: FiltersState) {
     const ids = state.filters?.[filterId];
     if (ids === undefined) return reject('filter-not-found');
     const removed = ids.filter((id) => removedKeywordIds.includes(id));
@@ -126,16 +85,15 @@ const updateFilter: FilterCommandDefinition<UpdateFilter> = {
       ...removed.map((id) => ({ type: 'FilterKeywordRemoved' as const, filterId, id })),
     );
   },
-};
+});
 
-const deleteFilter: FilterCommandDefinition<{ readonly type: 'DeleteFilter'; readonly filterId: string }> = {
-  type: 'DeleteFilter',
+const deleteFilter = defineCommand('DeleteFilter', {
   format: 7,
-  parse: ({ filterId }) => (isFilterId(filterId) ? { type: 'DeleteFilter', filterId } : undefined),
-  fingerprintFields: ({ filterId }) => [filterId],
-  conflictKey: () => undefined,
-  decide: ({ filterId }, state) => (state.filters?.[filterId] ? accept({ type: 'FilterDeleted', filterId }) : reject('filter-not-found')),
-};
+  fields: { filterId: field.matching(isFilterId) },
+  fingerprint: ['filterId'],
+  decide: ({ filterId }, state: FiltersState) =>
+    state.filters?.[filterId] ? accept({ type: 'FilterDeleted', filterId }) : reject('filter-not-found'),
+});
 
 /** An `IdSet` holds ids of 32 hexadecimal digits. */
 const toSetId = (filterId: string): string => filterId.padStart(32, '0');

@@ -40,7 +40,7 @@ export function parseStoredKeyword(json: unknown): Keyword | undefined {
   return isFilterId(id) && keyword && typeof wholeWord === 'boolean' ? { id, keyword, wholeWord } : undefined;
 }
 
-export function parseList<Item>(json: unknown, parse: (item: unknown) => Item | undefined): Item[] | undefined {
+function parseList<Item>(json: unknown, parse: (item: unknown) => Item | undefined): Item[] | undefined {
   if (!Array.isArray(json) || json.length > limits.filterKeywordsMax) return undefined;
   const items = json.map((item) => parse(item));
   return items.every((item) => item !== undefined) ? items : undefined;

@@ -1,36 +1,30 @@
-import { accept, parseString, reject, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
-import { parseUserId, type UserId } from '../../../events/ids.ts';
+import { accept, defineCommand, reject, type ActorState, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 
 export interface LockState {
   locked: boolean;
 }
 
-const changeLock: CommandDefinition<{ readonly type: 'ChangeLock'; readonly locked: boolean }, LockState, never> = {
-  type: 'ChangeLock',
+const changeLock = defineCommand('ChangeLock', {
   rateLimit: 'own-counter',
   format: 6,
-  parse: ({ locked }) => (typeof locked === 'boolean' ? { type: 'ChangeLock', locked } : undefined),
-  fingerprintFields: ({ locked }) => [locked],
+  fields: { locked: field.boolean },
+  fingerprint: ['locked'],
   conflictKey: () => 'lock',
-  decide: ({ locked }, state) => (locked === state.locked ? accept() : accept({ type: locked ? 'AccountLocked' : 'AccountUnlocked' })),
-};
+  decide: ({ locked }, state: LockState) =>
+    locked === state.locked ? accept() : accept({ type: locked ? 'AccountLocked' : 'AccountUnlocked' }),
+});
 
 /** Followers are not part of the actor state. Each command therefore appends an event, whose effect depends on the order of the log. */
-function followerCommand<const Type extends string>(
-  type: Type,
-  event: 'FollowerAccepted' | 'FollowerRemoved',
-): CommandDefinition<{ readonly type: Type; readonly followerId: UserId }, { readonly userId: UserId }, 'cannot-follow-self'> {
-  return {
-    type,
+function followerCommand<const Type extends string>(type: Type, event: 'FollowerAccepted' | 'FollowerRemoved') {
+  return defineCommand(type, {
     format: 6,
-    parse(body) {
-      const followerId = parseString(body['followerId'], parseUserId);
-      return followerId && { type, followerId };
-    },
-    fingerprintFields: ({ followerId }) => [followerId],
+    fields: { followerId: field.userId },
+    fingerprint: ['followerId'],
     conflictKey: ({ followerId }) => followerId,
-    decide: ({ followerId }, { userId }) => (followerId === userId ? reject('cannot-follow-self') : accept({ type: event, followerId })),
-  };
+    decide: ({ followerId }, { userId }: ActorState) =>
+      followerId === userId ? reject('cannot-follow-self') : accept({ type: event, followerId }),
+  });
 }
 
 const handlers: EventHandlers<LockState> = {

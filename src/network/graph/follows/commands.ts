@@ -1,41 +1,28 @@
-import { parseUserId, type UserId } from '../../../events/ids.ts';
-import { accept, parseString, reject, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type ActorState, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 
 export interface FollowState {
   followees: IdSet | undefined;
 }
 
-// The gateway has already checked that the followee exists.
-export type FollowUser = {
-  readonly type: 'FollowUser';
-  readonly followeeId: UserId;
-  /**
-   * Records the follow even if the actor state already has it. The followee may have removed or blocked the follower, which this actor
-   * cannot see.
-   */
-  readonly again?: true;
-};
-export type UnfollowUser = { readonly type: 'UnfollowUser'; readonly followeeId: UserId };
-
 const rejections = ['cannot-follow-self'] as const;
-type FollowCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
-  Command,
-  FollowState & { readonly userId: UserId },
-  (typeof rejections)[number]
->;
 
-const followUser: FollowCommandDefinition<FollowUser> = {
-  type: 'FollowUser',
+// The gateway has already checked that the followee exists.
+const followUser = defineCommand('FollowUser', {
   rateLimit: 'follows',
   format: 3,
-  parse(body) {
-    const followeeId = parseString(body['followeeId'], parseUserId);
-    return followeeId && { type: 'FollowUser', followeeId, ...(body['again'] === true && { again: true }) };
+  fields: {
+    followeeId: field.userId,
+    /**
+     * Records the follow even if the actor state already has it. The followee may have removed or blocked the follower, which this actor
+     * cannot see.
+     */
+    again: field.flag,
   },
-  fingerprintFields: ({ followeeId }) => [followeeId],
+  fingerprint: ['followeeId'],
   conflictKey: ({ followeeId }) => followeeId,
-  decide({ followeeId, again }, state) {
+  decide({ followeeId, again }, state: FollowState & ActorState) {
     if (followeeId === state.userId) return reject('cannot-follow-self');
     const isFollowing = state.followees?.has(followeeId);
     if (isFollowing && !again) return accept();
@@ -43,24 +30,20 @@ const followUser: FollowCommandDefinition<FollowUser> = {
     if (isFollowing) return accept({ type: 'UserUnfollowed', followeeId }, { type: 'UserFollowed', followeeId });
     return accept({ type: 'UserFollowed', followeeId });
   },
-};
+});
 
-const unfollowUser: FollowCommandDefinition<UnfollowUser> = {
-  type: 'UnfollowUser',
+const unfollowUser = defineCommand('UnfollowUser', {
   rateLimit: 'unlimited',
   format: 3,
-  parse(body) {
-    const followeeId = parseString(body['followeeId'], parseUserId);
-    return followeeId && { type: 'UnfollowUser', followeeId };
-  },
-  fingerprintFields: ({ followeeId }) => [followeeId],
+  fields: { followeeId: field.userId },
+  fingerprint: ['followeeId'],
   conflictKey: ({ followeeId }) => followeeId,
-  decide({ followeeId }, state) {
+  decide({ followeeId }, state: FollowState & ActorState) {
     if (followeeId === state.userId) return reject('cannot-follow-self');
     if (!state.followees?.has(followeeId)) return accept();
     return accept({ type: 'UserUnfollowed', followeeId });
   },
-};
+});
 
 const handlers: EventHandlers<FollowState> = {
   UserFollowed(state, { followeeId }) {

@@ -1,27 +1,20 @@
-import { defineEvent, isOneId } from '../../../events/event-types.ts';
-import type { UserId } from '../../../events/ids.ts';
-
-export type UserFollowed = { readonly type: 'UserFollowed'; readonly followeeId: UserId };
-export type UserUnfollowed = { readonly type: 'UserUnfollowed'; readonly followeeId: UserId };
+import { defineEvent, type EventOf } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
 
 export const followEvents = {
-  UserFollowed: defineEvent<UserFollowed, [UserId]>({
-    version: 1,
+  UserFollowed: defineEvent('UserFollowed', {
     generation: 1,
-    personal: [],
+    fields: { followeeId: field.userId },
+    affects: ['cache', 'timelines'],
     redaction: { placeholder: true },
-    toFields: (event) => [event.followeeId],
-    fits: isOneId,
-    fromFields: ([followeeId]) => ({ type: 'UserFollowed', followeeId }),
   }),
 
-  UserUnfollowed: defineEvent<UserUnfollowed, [UserId]>({
-    version: 1,
+  UserUnfollowed: defineEvent('UserUnfollowed', {
     generation: 1,
-    personal: [],
+    fields: { followeeId: field.userId },
+    affects: ['cache', 'timelines'],
     redaction: { placeholder: true },
-    toFields: (event) => [event.followeeId],
-    fits: isOneId,
-    fromFields: ([followeeId]) => ({ type: 'UserUnfollowed', followeeId }),
   }),
 };
+
+export type UserFollowed = EventOf<typeof followEvents, 'UserFollowed'>;

@@ -1,8 +1,17 @@
-import type { Handle } from '../../../platform/handle.ts';
-import { parseHandle, parseUserId, userIdOf, type UserId } from '../../../events/ids.ts';
-import { accept, parseString, reject, storableText, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
+import { parseHandle, userIdOf } from '../../../events/ids.ts';
+import {
+  accept,
+  defineCommand,
+  parseString,
+  reject,
+  storableText,
+  type CommandDefinition,
+  type CommandOf,
+  type EventHandlers,
+} from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { hasValidDetails, profileDetailsOf, type ProfileDetails } from './profile-details.ts';
-import { parseOperatorFlag, type OperatorFlag } from '../../model/operator-flag.ts';
+import { operatorOnly, type OperatorFlag } from '../../model/operator-flag.ts';
 import { areProfileImages, type ProfileImages } from './events.ts';
 import { parseExternalId } from '../external-users/external-id.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
@@ -22,73 +31,37 @@ export interface AccountState {
   standing: 'active' | 'suspended' | 'deleted';
 }
 
-export type RegisterUser = {
-  readonly type: 'RegisterUser';
-  readonly handle: Handle;
-  readonly name: string;
-  readonly passwordHash: string;
-  /** The user's identity at the identity provider. It is linked in the same commit, because it may be the only login method. */
-  readonly identity?: string;
-  /** It is linked in the same commit, so that a crash cannot leave an account that the product cannot find. */
-  readonly externalId?: string;
-  /** The staff member whose invitation was used. */
-  readonly inviterId?: UserId;
-};
-
 /** Omitted fields are unchanged. */
 export type UpdateProfile = { readonly type: 'UpdateProfile'; readonly name?: string; readonly bio?: string } & ProfileDetails;
 /** Like `UpdateProfile`, with an avatar or header image (`faces`). */
 export type ChangeFaces = { readonly type: 'ChangeFaces'; readonly faces: ProfileImages } & Omit<UpdateProfile, 'type'>;
 
-/** The gateway must require reauthentication first. */
-export type ChangePassword = {
-  readonly type: 'ChangePassword';
-  readonly passwordHash: string;
-  /** The token hash of the current session. All other sessions end. */
-  readonly keptSession?: string;
-} & OperatorFlag;
-export type EndSessions = { readonly type: 'EndSessions' };
-/** The gateway must require reauthentication first. */
-export type DeleteAccount = { readonly type: 'DeleteAccount' } & OperatorFlag;
-export type SuspendAccount = { readonly type: 'SuspendAccount' } & Required<OperatorFlag>;
-export type RestoreAccount = { readonly type: 'RestoreAccount' } & Required<OperatorFlag>;
-
 const rejections = ['handle-taken', 'account-suspended', 'remote-account', 'restricted-by-domain'] as const;
-type AccountCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
-  Command,
-  AccountState,
-  (typeof rejections)[number]
->;
 
-const registerUser: AccountCommandDefinition<RegisterUser> = {
-  type: 'RegisterUser',
+/** SHA-256 in base64url. */
+export const parseDigest = (text: string): string | undefined => (/^[\w-]{43}$/.test(text) ? text : undefined);
+
+export const parsePasswordHash = (text: string): string | undefined =>
+  text.length <= passwordHashLengthMax ? storableText(text) : undefined;
+
+const registerUser = defineCommand('RegisterUser', {
   rateLimit: 'unlimited',
   format: 3,
-  parse(body) {
-    const handle = parseString(body['handle'], parseHandle);
-    const name = parseString(body['name'], storableText);
-    const passwordHash = parseString(body['passwordHash'], parsePasswordHash);
-    const identity = parseString(body['identity'], parseDigest);
-    const externalId = parseString(body['externalId'], parseExternalId);
-    const inviterId = parseString(body['inviterId'], parseUserId);
-    if (typeof externalId !== typeof body['externalId'] || typeof inviterId !== typeof body['inviterId']) return undefined;
-    if (!handle || name === undefined || !passwordHash) return undefined;
-    if (name.length > nameLengthMax || typeof identity !== typeof body['identity']) return undefined;
-    return {
-      type: 'RegisterUser',
-      handle,
-      name,
-      passwordHash,
-      ...(identity && { identity }),
-      ...(externalId && { externalId }),
-      ...(inviterId && { inviterId }),
-    };
+  fields: {
+    handle: field.id(parseHandle),
+    name: field.text.where((name) => name.length <= nameLengthMax),
+    passwordHash: field.id(parsePasswordHash),
+    /** The user's identity at the identity provider. It is linked in the same commit, because it may be the only login method. */
+    identity: field.id(parseDigest).optional(),
+    /** It is linked in the same commit, so that a crash cannot leave an account that the product cannot find. */
+    externalId: field.id(parseExternalId).optional(),
+    /** The staff member whose invitation was used. */
+    inviterId: field.userId.optional(),
   },
   // Handles are unique only if each is registered in the stream derived from it.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
-  fingerprintFields: ({ handle, name }) => [handle, name],
-  conflictKey: () => undefined,
-  decide({ handle, name, passwordHash, identity, externalId, inviterId }, state) {
+  fingerprint: ['handle', 'name'],
+  decide({ handle, name, passwordHash, identity, externalId, inviterId }, state: AccountState) {
     if (state.registered) return reject('handle-taken');
     const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
     if (externalId !== undefined) return accept(registered, { type: 'ExternalIdLinked', externalId });
@@ -96,7 +69,9 @@ const registerUser: AccountCommandDefinition<RegisterUser> = {
     const invited = inviterId === undefined ? [] : [{ type: 'InviterRecorded', inviterId } as const];
     return accept(registered, ...linked, ...invited);
   },
-};
+});
+
+export type RegisterUser = CommandOf<typeof registerUser>;
 
 /** A command without details keeps the fingerprint that earlier versions stored. */
 function detailsFingerprint(command: ProfileDetails): string[] {
@@ -104,7 +79,7 @@ function detailsFingerprint(command: ProfileDetails): string[] {
   return details ? [JSON.stringify(details)] : [];
 }
 
-const updateProfile: AccountCommandDefinition<UpdateProfile> = {
+const updateProfile: CommandDefinition<UpdateProfile, object, never> = {
   type: 'UpdateProfile',
   rateLimit: 'profile',
   format: 4,
@@ -124,7 +99,7 @@ const updateProfile: AccountCommandDefinition<UpdateProfile> = {
   },
 };
 
-const changeProfileImages: AccountCommandDefinition<ChangeFaces> = {
+const changeProfileImages: CommandDefinition<ChangeFaces, object, never> = {
   type: 'ChangeFaces',
   rateLimit: 'profile',
   format: 6,
@@ -142,68 +117,54 @@ const changeProfileImages: AccountCommandDefinition<ChangeFaces> = {
   decide: ({ faces, ...texts }) => accept({ ...texts, ...faces, type: 'ProfileChanged' }),
 };
 
-/** SHA-256 in base64url. */
-export const parseDigest = (text: string): string | undefined => (/^[\w-]{43}$/.test(text) ? text : undefined);
-
-export const parsePasswordHash = (text: string): string | undefined =>
-  text.length <= passwordHashLengthMax ? storableText(text) : undefined;
-
-const changePassword: AccountCommandDefinition<ChangePassword> = {
-  type: 'ChangePassword',
+/** The gateway must require reauthentication first. */
+const changePassword = defineCommand('ChangePassword', {
   rateLimit: 'unlimited',
   format: 4,
-  parse(body) {
-    const passwordHash = parseString(body['passwordHash'], parsePasswordHash);
-    const keptSession = parseString(body['keptSession'], parseDigest);
-    if (!passwordHash || typeof keptSession !== typeof body['keptSession']) return undefined;
-    return { type: 'ChangePassword', passwordHash, ...(keptSession !== undefined && { keptSession }), ...parseOperatorFlag(body) };
+  fields: {
+    passwordHash: field.id(parsePasswordHash),
+    /** The token hash of the current session. All other sessions end. */
+    keptSession: field.id(parseDigest).optional(),
+    byOperator: field.flag,
   },
-  fingerprintFields: () => [],
-  conflictKey: () => undefined,
+  fingerprint: [],
   decide: ({ passwordHash, keptSession, byOperator }) =>
     accept({ type: 'PasswordChanged', passwordHash, ...(keptSession !== undefined && { keptSession }), ...(byOperator && { byOperator }) }),
-};
+});
 
-const endSessions: AccountCommandDefinition<EndSessions> = {
-  type: 'EndSessions',
+const endSessions = defineCommand('EndSessions', {
   rateLimit: 'unlimited',
   format: 5,
-  parse: () => ({ type: 'EndSessions' }),
-  fingerprintFields: () => [],
-  conflictKey: () => undefined,
+  fields: {},
+  fingerprint: [],
   decide: () => accept({ type: 'SessionsEnded' }),
-};
+});
 
-const deleteAccount: AccountCommandDefinition<DeleteAccount> = {
-  type: 'DeleteAccount',
+/** The gateway must require reauthentication first. */
+const deleteAccount = defineCommand('DeleteAccount', {
   rateLimit: 'unlimited',
   format: 5,
-  parse: (body) => ({ type: 'DeleteAccount', ...parseOperatorFlag(body) }),
-  fingerprintFields: () => [],
-  conflictKey: () => undefined,
+  fields: { byOperator: field.flag },
+  fingerprint: [],
   decide: ({ byOperator }) => accept({ type: 'AccountDeleted', ...(byOperator && { byOperator }) }),
-};
+});
 
-const suspendAccount: AccountCommandDefinition<SuspendAccount> = {
-  type: 'SuspendAccount',
+const suspendAccount = defineCommand('SuspendAccount', {
   format: 5,
-  parse: () => ({ type: 'SuspendAccount', byOperator: true }),
-  fingerprintFields: () => [],
-  conflictKey: () => undefined,
-  decide: (_, { standing }) => (standing === 'suspended' ? accept() : accept({ type: 'AccountSuspended' })),
-};
+  fields: { byOperator: operatorOnly },
+  fingerprint: [],
+  decide: (_, { standing }: AccountState) => (standing === 'suspended' ? accept() : accept({ type: 'AccountSuspended' })),
+});
 
-const restoreAccount: AccountCommandDefinition<RestoreAccount> = {
-  type: 'RestoreAccount',
+const restoreAccount = defineCommand('RestoreAccount', {
   format: 5,
-  parse: () => ({ type: 'RestoreAccount', byOperator: true }),
-  fingerprintFields: () => [],
-  conflictKey: () => undefined,
-  decide(_, { standing, domainMeasure }) {
+  fields: { byOperator: operatorOnly },
+  fingerprint: [],
+  decide(_, { standing, domainMeasure }: AccountState) {
     if (domainMeasure === 'suspend') return reject('restricted-by-domain');
     return standing === 'suspended' ? accept({ type: 'AccountRestored' }) : accept();
   },
-};
+});
 
 /** These would give someone a way to log in to a remote account, or give it a role. */
 const localCommands: ReadonlySet<string> = new Set(

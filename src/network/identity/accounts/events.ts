@@ -1,79 +1,64 @@
-import { defineEmptyEvent, defineEvent, isId, isText } from '../../../events/event-types.ts';
+import { defineEvent, isText } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
 import { isOperatorField, operatorField, type OperatorFlag } from '../../model/operator-flag.ts';
-import type { Handle } from '../../../platform/handle.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { hasValidDetails, profileDetailsOf, type ProfileDetails } from './profile-details.ts';
 import { eraseImage, isImage, type Image } from '../../model/image.ts';
-import { type RedactionRule, wholeStream } from '../../../events/redaction-rules.ts';
+import { wholeStream, type RedactionRule } from '../../../events/redaction-rules.ts';
+import { parseHandle } from '../../../events/ids.ts';
 
-export type UserRegistered = {
-  readonly type: 'UserRegistered';
-  readonly handle: Handle;
-  readonly name: string;
-  readonly passwordHash: string;
-};
 /** Omitted fields are unchanged. */
 export type ProfileChanged = { readonly type: 'ProfileChanged'; readonly name?: string; readonly bio?: string } & ProfileImages &
   ProfileDetails;
 /** Null removes the image. */
 export type ProfileImages = { [Kind in (typeof profileImageKinds)[number]]?: Image | null };
 export const profileImageKinds = ['avatar', 'header'] as const;
-/** Ends all of the user's sessions except `keptSession` (a token hash). The next three events end them all. */
+/** Ends all of the user's sessions except `keptSession` (a token hash). */
 export type PasswordChanged = {
   readonly type: 'PasswordChanged';
   readonly passwordHash: string;
   readonly keptSession?: string;
 } & OperatorFlag;
-export type SessionsEnded = { readonly type: 'SessionsEnded' };
-/** The user and their content are hidden until the account is restored. */
-export type AccountSuspended = { readonly type: 'AccountSuspended' };
 /** Permanent. The handle is never reused. */
 export type AccountDeleted = { readonly type: 'AccountDeleted' } & OperatorFlag;
-export type AccountRestored = { readonly type: 'AccountRestored' };
-/** Replaces the previous code. */
-export type RecoveryCodeMade = { readonly type: 'RecoveryCodeMade'; readonly codeHash: string };
-/** Also recorded when a code is revoked. */
-export type RecoveryCodeUsed = { readonly type: 'RecoveryCodeUsed' };
 
 /** The parts of a profile that contain the user's own words or images. */
 export const profileParts = ['name', 'bio', ...profileImageKinds, 'fields'] as const;
 
 const passwordKey = () => 'password';
 const recoveryCodeKey = () => 'recovery code';
-const profileKey = (field: (typeof profileParts)[number]) => `profile ${field}`;
+const profileKey = (part: (typeof profileParts)[number]) => `profile ${part}`;
 
 /** An erased field stays present, because `profile_changes` records which fields each event changed. */
-const profileRules = profileParts.map((field): RedactionRule<ProfileChanged> => ({
-  fields: [field],
-  until: () => profileKey(field),
+const profileRules = profileParts.map((part): RedactionRule<ProfileChanged> => ({
+  fields: [part],
+  until: () => profileKey(part),
   redact(event) {
-    if (field === 'fields') return event.fields?.length ? { ...event, fields: [] } : event;
-    const value = event[field];
-    return value ? { ...event, [field]: typeof value === 'string' ? '' : eraseImage(value) } : event;
+    if (part === 'fields') return event.fields?.length ? { ...event, fields: [] } : event;
+    const value = event[part];
+    return value ? { ...event, [part]: typeof value === 'string' ? '' : eraseImage(value) } : event;
   },
 }));
 
 export const accountEvents = {
-  UserRegistered: defineEvent<UserRegistered, [Handle, string, string]>({
-    version: 1,
+  UserRegistered: defineEvent('UserRegistered', {
     generation: 1,
-    personal: ['name', 'passwordHash'],
+    fields: { handle: field.id(parseHandle), name: field.text.personal(), passwordHash: field.text.personal() },
+    affects: ['cache'],
     redaction: {
       rules: [
         { fields: ['name'], until: () => profileKey('name') },
         { fields: ['passwordHash'], until: passwordKey },
       ],
     },
-    toFields: (event) => [event.handle, event.name, event.passwordHash],
-    fits: ([handle, name, passwordHash, ...rest]) => isId(handle) && isText(name) && isText(passwordHash) && rest.length === 0,
-    fromFields: ([handle, name, passwordHash]) => ({ type: 'UserRegistered', handle, name, passwordHash }),
   }),
 
   ProfileChanged: defineEvent<ProfileChanged, [string | null, string | null, ProfileImages?, ProfileDetails?]>({
     version: 3,
     generation: 5,
     personal: profileParts,
-    redaction: { ends: (event) => profileParts.filter((field) => event[field] !== undefined).map(profileKey), rules: profileRules },
+    affects: ['cache', 'timelines'],
+    redaction: { ends: (event) => profileParts.filter((part) => event[part] !== undefined).map(profileKey), rules: profileRules },
     oldest(event) {
       if (profileDetailsOf(event)) return { version: 3, generation: 5 };
       return profileImagesOf(event) ? { version: 2, generation: 4 } : { version: 1, generation: 2 };
@@ -85,7 +70,7 @@ export const accountEvents = {
       return changed ? [name, bio, changed] : [name, bio];
     },
     fits: ([name, bio, images = {}, details = {}, ...rest]) =>
-      [name, bio].every((field) => field === null || isText(field)) &&
+      [name, bio].every((text) => text === null || isText(text)) &&
       areProfileImages(images) &&
       hasValidDetails(details) &&
       rest.length === 0,
@@ -104,6 +89,7 @@ export const accountEvents = {
     version: 2,
     generation: 3,
     personal: ['passwordHash'],
+    affects: ['sessions'],
     redaction: { ends: passwordKey, rules: [{ fields: ['passwordHash'], until: passwordKey }] },
     oldest: ({ byOperator, keptSession }) =>
       byOperator || keptSession !== undefined ? { version: 2, generation: 3 } : { version: 1, generation: 2 },
@@ -119,25 +105,31 @@ export const accountEvents = {
     upcasters: { 1: (fields) => fields },
   }),
 
-  RecoveryCodeMade: defineEvent<RecoveryCodeMade, [string]>({
-    version: 1,
+  /** Replaces the previous code. */
+  RecoveryCodeMade: defineEvent('RecoveryCodeMade', {
     generation: 4,
-    personal: ['codeHash'],
+    fields: { codeHash: field.text.personal() },
+    affects: [],
     redaction: { ends: recoveryCodeKey, rules: [{ fields: ['codeHash'], until: recoveryCodeKey }] },
-    toFields: (event) => [event.codeHash],
-    fits: (fields) => fields.length === 1 && isText(fields[0]),
-    fromFields: ([codeHash]) => ({ type: 'RecoveryCodeMade', codeHash }),
   }),
-  RecoveryCodeUsed: defineEmptyEvent<RecoveryCodeUsed>('RecoveryCodeUsed', 4, { ends: recoveryCodeKey }),
+  /** Also recorded when a code is revoked. */
+  RecoveryCodeUsed: defineEvent('RecoveryCodeUsed', {
+    generation: 4,
+    fields: {},
+    affects: ['cache'],
+    redaction: { ends: recoveryCodeKey },
+  }),
 
-  SessionsEnded: defineEmptyEvent<SessionsEnded>('SessionsEnded', 3),
-  AccountSuspended: defineEmptyEvent<AccountSuspended>('AccountSuspended', 3),
-  AccountRestored: defineEmptyEvent<AccountRestored>('AccountRestored', 3),
+  SessionsEnded: defineEvent('SessionsEnded', { generation: 3, fields: {}, affects: ['sessions'] }),
+  /** The user and their content are hidden until the account is restored. */
+  AccountSuspended: defineEvent('AccountSuspended', { generation: 3, fields: {}, affects: ['cache', 'sessions', 'timelines'] }),
+  AccountRestored: defineEvent('AccountRestored', { generation: 3, fields: {}, affects: ['cache', 'timelines'] }),
 
   AccountDeleted: defineEvent<AccountDeleted, [true?]>({
     version: 1,
     generation: 3,
     personal: [],
+    affects: ['cache', 'sessions', 'timelines'],
     redaction: { ends: wholeStream },
     toFields: operatorField,
     fits: isOperatorField,

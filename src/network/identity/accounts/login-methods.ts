@@ -1,6 +1,6 @@
-import { accept, parseString, reject, type EventHandlers, type CommandDefinition, type Decision } from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type Decision, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
-import { parseOperatorFlag, type OperatorFlag } from '../../model/operator-flag.ts';
 import { parseDigest, parsePasswordHash } from './commands.ts';
 
 /** A placeholder hash that no password matches. */
@@ -16,11 +16,6 @@ export interface LoginMethodsState {
   recoveryCode: string | null;
 }
 
-type RemovePassword = { readonly type: 'RemovePassword'; readonly keptSession: string };
-type MakeRecoveryCode = { readonly type: 'MakeRecoveryCode'; readonly codeHash: string };
-type RecoverAccount = { readonly type: 'RecoverAccount'; readonly codeHash: string; readonly passwordHash: string };
-type ResetWaysIn = { readonly type: 'ResetWaysIn'; readonly passwordHash: string } & KeptLoginMethods & OperatorFlag;
-
 export interface KeptLoginMethods {
   /** Passkey ids and the recovery code's hash. */
   readonly kept: readonly string[];
@@ -28,83 +23,59 @@ export interface KeptLoginMethods {
 }
 
 const rejections = ['last-way-in', 'wrong-recovery-code'] as const;
-export type LoginMethodCommand<Command extends { readonly type: string }, Rejection extends string = never> = CommandDefinition<
-  Command,
-  LoginMethodsState,
-  Rejection | (typeof rejections)[number]
->;
 
 /** Accepts `removal` unless it would remove the user's last login method. */
 export function removeUnlessLast({ hasPassword, passkeys, hasIdentity }: LoginMethodsState, removal: UserEvent): Decision<'last-way-in'> {
   return Number(hasPassword) + passkeys.length + Number(hasIdentity) > 1 ? accept(removal) : reject('last-way-in');
 }
 
-const removePassword: LoginMethodCommand<RemovePassword> = {
-  type: 'RemovePassword',
+const removePassword = defineCommand('RemovePassword', {
   format: 6,
-  parse(body) {
-    const keptSession = parseString(body['keptSession'], parseDigest);
-    return keptSession ? { type: 'RemovePassword', keptSession } : undefined;
-  },
-  fingerprintFields: () => [],
-  conflictKey: () => undefined,
-  decide: ({ keptSession }, state) =>
+  fields: { keptSession: field.id(parseDigest) },
+  fingerprint: [],
+  decide: ({ keptSession }, state: LoginMethodsState) =>
     state.hasPassword ? removeUnlessLast(state, { type: 'PasswordChanged', passwordHash: noPassword, keptSession }) : accept(),
-};
+});
 
-const makeRecoveryCode: LoginMethodCommand<MakeRecoveryCode> = {
-  type: 'MakeRecoveryCode',
+const makeRecoveryCode = defineCommand('MakeRecoveryCode', {
   format: 6,
-  parse(body) {
-    const codeHash = parseString(body['codeHash'], parseDigest);
-    return codeHash ? { type: 'MakeRecoveryCode', codeHash } : undefined;
-  },
-  fingerprintFields: () => [],
-  conflictKey: () => undefined,
+  fields: { codeHash: field.id(parseDigest) },
+  fingerprint: [],
   decide: ({ codeHash }) => accept({ type: 'RecoveryCodeMade', codeHash }),
-};
+});
 
-const recoverAccount: LoginMethodCommand<RecoverAccount> = {
-  type: 'RecoverAccount',
+const recoverAccount = defineCommand('RecoverAccount', {
   rateLimit: 'unlimited',
   format: 6,
-  parse(body) {
-    const codeHash = parseString(body['codeHash'], parseDigest);
-    const passwordHash = parseString(body['passwordHash'], parsePasswordHash);
-    return codeHash && passwordHash ? { type: 'RecoverAccount', codeHash, passwordHash } : undefined;
-  },
-  fingerprintFields: () => [],
-  conflictKey: () => undefined,
-  decide: ({ codeHash, passwordHash }, { recoveryCode }) =>
+  fields: { codeHash: field.id(parseDigest), passwordHash: field.id(parsePasswordHash) },
+  fingerprint: [],
+  decide: ({ codeHash, passwordHash }, { recoveryCode }: LoginMethodsState) =>
     codeHash === recoveryCode
       ? accept({ type: 'RecoveryCodeUsed' }, { type: 'PasswordChanged', passwordHash })
       : reject('wrong-recovery-code'),
-};
+});
 
 /**
  * Recovers a compromised account. The command lists the methods to keep and removes the rest in one commit, so an attacker cannot use one
  * method to add another in the meantime.
  */
-const resetLoginMethods: LoginMethodCommand<ResetWaysIn> = {
-  type: 'ResetWaysIn',
+const resetLoginMethods = defineCommand('ResetWaysIn', {
   rateLimit: 'unlimited',
   format: 6,
-  parse(body) {
-    const { kept, keepsIdentity } = body;
-    const passwordHash = parseString(body['passwordHash'], parsePasswordHash);
-    if (!passwordHash || typeof keepsIdentity !== 'boolean') return undefined;
-    if (!Array.isArray(kept) || !kept.every((id) => parseString(id, parseDigest))) return undefined;
-    return { type: 'ResetWaysIn', passwordHash, kept: kept as string[], keepsIdentity, ...parseOperatorFlag(body) };
+  fields: {
+    passwordHash: field.id(parsePasswordHash),
+    kept: field.id(parseDigest).list(),
+    keepsIdentity: field.boolean,
+    byOperator: field.flag,
   },
-  fingerprintFields: () => [],
-  conflictKey: () => undefined,
-  decide({ passwordHash, kept, keepsIdentity, byOperator }, { passkeys, hasIdentity, recoveryCode }) {
+  fingerprint: [],
+  decide({ passwordHash, kept, keepsIdentity, byOperator }, { passkeys, hasIdentity, recoveryCode }: LoginMethodsState) {
     const removals: UserEvent[] = passkeys.filter((id) => !kept.includes(id)).map((keyId) => ({ type: 'PasskeyRemoved', keyId }));
     if (hasIdentity && !keepsIdentity) removals.push({ type: 'IdentityUnlinked' });
     if (recoveryCode !== null && !kept.includes(recoveryCode)) removals.push({ type: 'RecoveryCodeUsed' });
     return accept(...removals, { type: 'PasswordChanged', passwordHash, ...(byOperator && { byOperator }) });
   },
-};
+});
 
 const handlers: EventHandlers<LoginMethodsState> = {
   UserRegistered: (state, { passwordHash }) => void (state.hasPassword = passwordHash !== noPassword),

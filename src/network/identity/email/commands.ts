@@ -1,7 +1,8 @@
-import { accept, parseString, storableText, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { languageOfTag } from '../../../i18n/text.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
-import { isRevision, isTrustedSince, type ConfirmedAddress } from './events.ts';
+import { operatorOnly } from '../../model/operator-flag.ts';
+import { isRevision } from './events.ts';
 
 /** A wire limit in UTF-16 code units. It covers everything that the gateway accepts. */
 const addressLengthMax = 1_024;
@@ -11,29 +12,25 @@ interface EmailState {
 }
 
 /** Records a change that is already in effect, so it also applies to a suspended account. An empty `address` is a removal. */
-type RecordEmailAddress = { readonly type: 'RecordEmailAddress'; readonly revision: number } & ConfirmedAddress & Required<OperatorFlag>;
-
-const recordEmailAddress: CommandDefinition<RecordEmailAddress, EmailState, never> = {
-  type: 'RecordEmailAddress',
+const recordEmailAddress = defineCommand('RecordEmailAddress', {
   rateLimit: 'unlimited',
   format: 7,
-  parse(body) {
-    const { revision, trustedSince } = body;
-    const address = parseString(body['address'], storableText);
-    const language = parseString(body['language'], languageOfTag);
-    if (address === undefined || address.length > addressLengthMax || !language) return undefined;
-    if (!isRevision(revision) || !isTrustedSince(trustedSince)) return undefined;
-    return { type: 'RecordEmailAddress', revision, address, language, trustedSince, byOperator: true };
+  fields: {
+    revision: field.matching(isRevision),
+    address: field.text.where((address) => address.length <= addressLengthMax),
+    language: field.id(languageOfTag),
+    trustedSince: field.integer.orNull(),
+    byOperator: operatorOnly,
   },
-  fingerprintFields: ({ revision }) => [revision],
+  fingerprint: ['revision'],
   conflictKey: () => 'email',
-  decide({ revision, address, language, trustedSince }, { emailRevision }) {
+  decide({ revision, address, language, trustedSince }, { emailRevision }: EmailState) {
     // Unlike a command id, the revision survives erasure and is never forgotten, so a stale row cannot revive an address.
     if (revision <= emailRevision) return accept();
     if (address === '') return accept({ type: 'EmailAddressRemoved', revision });
     return accept({ type: 'EmailAddressSet', revision, address, language, trustedSince });
   },
-};
+});
 
 function advance(state: EmailState, { revision }: { readonly revision: number }): void {
   state.emailRevision = revision;

@@ -1,5 +1,6 @@
-import { defineEvent, isId, isText } from '../../../events/event-types.ts';
-import type { Language } from '../../../i18n/text.ts';
+import { defineEvent } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
+import { languageOfTag } from '../../../i18n/text.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
 
 export interface ConfirmedAddress extends Recipient {
@@ -7,34 +8,28 @@ export interface ConfirmedAddress extends Recipient {
   readonly trustedSince: number | null;
 }
 
-/** An address was confirmed or restored, or its language or trust changed. `revision` increases with each change of a user's address. */
-export type EmailAddressSet = { readonly type: 'EmailAddressSet'; readonly revision: number } & ConfirmedAddress;
-export type EmailAddressRemoved = { readonly type: 'EmailAddressRemoved'; readonly revision: number };
-
 export const isRevision = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) > 0;
-export const isTrustedSince = (value: unknown): value is number | null => value === null || Number.isSafeInteger(value);
 
 const addressKey = () => 'email address';
 
 export const emailEvents = {
-  EmailAddressSet: defineEvent<EmailAddressSet, [number, string, Language, number | null]>({
-    version: 1,
+  /** An address was confirmed or restored, or its language or trust changed. `revision` increases with each change of a user's address. */
+  EmailAddressSet: defineEvent('EmailAddressSet', {
     generation: 5,
-    personal: ['address'],
+    fields: {
+      revision: field.matching(isRevision),
+      address: field.text.personal(),
+      language: field.id(languageOfTag),
+      trustedSince: field.integer.orNull(),
+    },
+    affects: [],
     redaction: { ends: addressKey, rules: [{ fields: ['address'], until: addressKey }] },
-    toFields: ({ revision, address, language, trustedSince }) => [revision, address, language, trustedSince],
-    fits: ([revision, address, language, trustedSince, ...rest]) =>
-      isRevision(revision) && isText(address) && isId(language) && isTrustedSince(trustedSince) && rest.length === 0,
-    fromFields: ([revision, address, language, trustedSince]) => ({ type: 'EmailAddressSet', revision, address, language, trustedSince }),
   }),
 
-  EmailAddressRemoved: defineEvent<EmailAddressRemoved, [number]>({
-    version: 1,
+  EmailAddressRemoved: defineEvent('EmailAddressRemoved', {
     generation: 5,
-    personal: [],
+    fields: { revision: field.matching(isRevision) },
+    affects: [],
     redaction: { ends: addressKey },
-    toFields: ({ revision }) => [revision],
-    fits: ([revision, ...rest]) => isRevision(revision) && rest.length === 0,
-    fromFields: ([revision]) => ({ type: 'EmailAddressRemoved', revision }),
   }),
 };

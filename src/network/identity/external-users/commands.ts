@@ -1,28 +1,22 @@
-import { accept, parseString, reject, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { parseExternalId } from './external-id.ts';
 
 interface ExternalUserState {
   hasExternalId: boolean;
 }
 
-/** For an existing account. A new account gets its external id from `RegisterUser`. */
-type LinkExternalId = { readonly type: 'LinkExternalId'; readonly externalId: string };
-
 const rejections = ['already-linked'] as const;
 
-const linkExternalId: CommandDefinition<LinkExternalId, ExternalUserState, (typeof rejections)[number]> = {
-  type: 'LinkExternalId',
+/** For an existing account. A new account gets its external id from `RegisterUser`. */
+const linkExternalId = defineCommand('LinkExternalId', {
   rateLimit: 'unlimited',
   format: 7,
-  parse(body) {
-    const externalId = parseString(body['externalId'], parseExternalId);
-    return externalId === undefined ? undefined : { type: 'LinkExternalId', externalId };
-  },
-  fingerprintFields: () => [],
-  conflictKey: () => undefined,
-  decide: ({ externalId }, { hasExternalId }) =>
+  fields: { externalId: field.id(parseExternalId) },
+  fingerprint: [],
+  decide: ({ externalId }, { hasExternalId }: ExternalUserState) =>
     hasExternalId ? reject('already-linked') : accept({ type: 'ExternalIdLinked', externalId }),
-};
+});
 
 const initial: ExternalUserState = { hasExternalId: false };
 

@@ -1,29 +1,23 @@
-import { accept, parseString, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { parseDigest } from '../accounts/commands.ts';
-import { removeUnlessLast, type LoginMethodCommand, type LoginMethodsState } from '../accounts/login-methods.ts';
+import { removeUnlessLast, type LoginMethodsState } from '../accounts/login-methods.ts';
 
 /** The gateway must first check that no other account has this identity. */
-const linkIdentity: LoginMethodCommand<{ readonly type: 'LinkIdentity'; readonly identity: string }> = {
-  type: 'LinkIdentity',
+const linkIdentity = defineCommand('LinkIdentity', {
   format: 6,
-  parse(body) {
-    const identity = parseString(body['identity'], parseDigest);
-    return identity ? { type: 'LinkIdentity', identity } : undefined;
-  },
-  fingerprintFields: ({ identity }) => [identity],
-  conflictKey: () => undefined,
+  fields: { identity: field.id(parseDigest) },
+  fingerprint: ['identity'],
   decide: ({ identity }) => accept({ type: 'IdentityLinked', identity }),
-};
+});
 
-const unlinkIdentity: LoginMethodCommand<{ readonly type: 'UnlinkIdentity' }> = {
-  type: 'UnlinkIdentity',
+const unlinkIdentity = defineCommand('UnlinkIdentity', {
   rateLimit: 'unlimited',
   format: 6,
-  parse: () => ({ type: 'UnlinkIdentity' }),
-  fingerprintFields: () => [],
-  conflictKey: () => undefined,
-  decide: (_, state) => (state.hasIdentity ? removeUnlessLast(state, { type: 'IdentityUnlinked' }) : accept()),
-};
+  fields: {},
+  fingerprint: [],
+  decide: (_, state: LoginMethodsState) => (state.hasIdentity ? removeUnlessLast(state, { type: 'IdentityUnlinked' }) : accept()),
+});
 
 const handlers: EventHandlers<LoginMethodsState> = {
   IdentityLinked: (state) => void (state.hasIdentity = true),

@@ -1,20 +1,15 @@
-import { defineEmptyEvent, defineEvent, isText } from '../../../events/event-types.ts';
-
-/** `identity` is a hash of the `iss` and `sub` claims. It replaces any previously linked identity. */
-export type IdentityLinked = { readonly type: 'IdentityLinked'; readonly identity: string };
-export type IdentityUnlinked = { readonly type: 'IdentityUnlinked' };
+import { defineEvent } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
 
 const identityKey = () => 'identity';
 
 export const identityEvents = {
-  IdentityLinked: defineEvent<IdentityLinked, [string]>({
-    version: 1,
+  /** `identity` is a hash of the `iss` and `sub` claims. It replaces any previously linked identity. */
+  IdentityLinked: defineEvent('IdentityLinked', {
     generation: 4,
-    personal: ['identity'],
+    fields: { identity: field.text.personal() },
+    affects: [],
     redaction: { ends: identityKey, rules: [{ fields: ['identity'], until: identityKey }] },
-    toFields: (event) => [event.identity],
-    fits: (fields) => fields.length === 1 && isText(fields[0]),
-    fromFields: ([identity]) => ({ type: 'IdentityLinked', identity }),
   }),
-  IdentityUnlinked: defineEmptyEvent<IdentityUnlinked>('IdentityUnlinked', 4, { ends: identityKey }),
+  IdentityUnlinked: defineEvent('IdentityUnlinked', { generation: 4, fields: {}, affects: ['cache'], redaction: { ends: identityKey } }),
 };

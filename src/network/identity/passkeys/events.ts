@@ -1,37 +1,32 @@
-import { defineEvent, isText, isId, defineIdEvent } from '../../../events/event-types.ts';
+import { defineEvent } from '../../../events/event-types.ts';
+import { field, type ValuesOf } from '../../../events/fields.ts';
 
-export interface Passkey {
+const passkeyFields = {
   /** A hash of the credential's id, which may be long. */
-  readonly keyId: string;
+  keyId: field.nonEmptyText,
   /** `credentialId` and `publicKey` are base64url. */
-  readonly credentialId: string;
-  readonly publicKey: string;
+  credentialId: field.text.personal(),
+  publicKey: field.text.personal(),
   /** The relying party id. The passkey works only on this domain. */
-  readonly domain: string;
-  readonly name: string;
-}
+  domain: field.text,
+  name: field.text.personal(),
+};
 
-export type PasskeyAdded = { readonly type: 'PasskeyAdded' } & Passkey;
-export type PasskeyRemoved = { readonly type: 'PasskeyRemoved'; readonly keyId: string };
+export type Passkey = ValuesOf<typeof passkeyFields>;
 
 const passkeyKey = ({ keyId }: Pick<Passkey, 'keyId'>) => `passkey ${keyId}`;
 
 export const passkeyEvents = {
-  PasskeyAdded: defineEvent<PasskeyAdded, [string, string, string, string, string]>({
-    version: 1,
+  PasskeyAdded: defineEvent('PasskeyAdded', {
     generation: 4,
-    personal: ['credentialId', 'publicKey', 'name'],
+    fields: passkeyFields,
+    affects: [],
     redaction: { rules: [{ fields: ['credentialId', 'publicKey', 'name'], until: passkeyKey }], placeholder: true },
-    toFields: (event) => [event.keyId, event.credentialId, event.publicKey, event.domain, event.name],
-    fits: ([keyId, ...texts]) => isId(keyId) && texts.length === 4 && texts.every(isText),
-    fromFields: ([keyId, credentialId, publicKey, domain, name]) => ({
-      type: 'PasskeyAdded',
-      keyId,
-      credentialId,
-      publicKey,
-      domain,
-      name,
-    }),
   }),
-  PasskeyRemoved: defineIdEvent<PasskeyRemoved>('PasskeyRemoved', 'keyId', 4, { ends: passkeyKey, placeholder: true }),
+  PasskeyRemoved: defineEvent('PasskeyRemoved', {
+    generation: 4,
+    fields: { keyId: field.nonEmptyText },
+    affects: ['cache'],
+    redaction: { ends: passkeyKey, placeholder: true },
+  }),
 };

@@ -1,54 +1,36 @@
-import { defineEvent, isText, type DomainEvent } from '../../../events/event-types.ts';
-
-const visibilities = ['followers', 'unlisted', 'public'] as const;
-type DefaultVisibility = (typeof visibilities)[number];
-
-const isDefaultVisibility = (value: unknown): value is DefaultVisibility => visibilities.includes(value as DefaultVisibility);
-
-type DefaultVisibilityChosen = {
-  readonly type: 'DefaultVisibilityChosen';
-  readonly visibility: DefaultVisibility;
-  /** A private account has a separate default, so that making an account private overrides a wider choice from before. */
-  readonly whileLocked: boolean;
-};
-type DefaultSensitivityChosen = { readonly type: 'DefaultSensitivityChosen'; readonly sensitive: boolean };
-/** An empty `language` removes the default. */
-type DefaultLanguageChosen = { readonly type: 'DefaultLanguageChosen'; readonly language: string };
-
-export type DefaultChosen = DefaultVisibilityChosen | DefaultSensitivityChosen | DefaultLanguageChosen;
+import { defineEvent, type DomainEvent, type EventOf } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
 
 const languageKey = () => 'default language';
 
 export const postingDefaultEvents = {
-  DefaultVisibilityChosen: defineEvent<DefaultVisibilityChosen, [DefaultVisibility, boolean]>({
-    version: 1,
+  DefaultVisibilityChosen: defineEvent('DefaultVisibilityChosen', {
     generation: 5,
-    personal: [],
+    fields: {
+      visibility: field.oneOf(['followers', 'unlisted', 'public']),
+      /** A private account has a separate default, so that making an account private overrides a wider choice from before. */
+      whileLocked: field.boolean,
+    },
+    affects: [],
     redaction: { placeholder: true },
-    toFields: ({ visibility, whileLocked }) => [visibility, whileLocked],
-    fits: ([visibility, whileLocked, ...rest]) => isDefaultVisibility(visibility) && typeof whileLocked === 'boolean' && rest.length === 0,
-    fromFields: ([visibility, whileLocked]) => ({ type: 'DefaultVisibilityChosen', visibility, whileLocked }),
   }),
 
-  DefaultSensitivityChosen: defineEvent<DefaultSensitivityChosen, [boolean]>({
-    version: 1,
+  DefaultSensitivityChosen: defineEvent('DefaultSensitivityChosen', {
     generation: 5,
-    personal: [],
+    fields: { sensitive: field.boolean },
+    affects: [],
     redaction: { placeholder: true },
-    toFields: ({ sensitive }) => [sensitive],
-    fits: (fields) => fields.length === 1 && typeof fields[0] === 'boolean',
-    fromFields: ([sensitive]) => ({ type: 'DefaultSensitivityChosen', sensitive }),
   }),
 
-  DefaultLanguageChosen: defineEvent<DefaultLanguageChosen, [string]>({
-    version: 1,
+  /** An empty `language` removes the default. */
+  DefaultLanguageChosen: defineEvent('DefaultLanguageChosen', {
     generation: 5,
-    personal: ['language'],
+    fields: { language: field.text.personal() },
+    affects: [],
     redaction: { ends: languageKey, rules: [{ fields: ['language'], until: languageKey }] },
-    toFields: ({ language }) => [language],
-    fits: (fields) => fields.length === 1 && isText(fields[0]),
-    fromFields: ([language]) => ({ type: 'DefaultLanguageChosen', language }),
   }),
 };
+
+export type DefaultChosen = EventOf<typeof postingDefaultEvents>;
 
 export const isDefaultChosen = (event: DomainEvent): event is DefaultChosen => event.type in postingDefaultEvents;

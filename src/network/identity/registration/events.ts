@@ -1,50 +1,36 @@
-import { defineEvent, isId } from '../../../events/event-types.ts';
-import type { StreamName, UserId } from '../../../events/ids.ts';
-import { registrationModes, type RegistrationMode } from './mode-cache.ts';
+import { defineEvent, type EventOf } from '../../../events/event-types.ts';
+import { field, type ValuesOf } from '../../../events/fields.ts';
+import type { StreamName } from '../../../events/ids.ts';
+import { registrationModes } from './mode-cache.ts';
 
 /** Holds nothing but changes of the registration mode, so its last event is the current mode. */
 export const registrationStream = 'registration' as StreamName;
 
-export type RegistrationModeChanged = { readonly type: 'RegistrationModeChanged'; readonly mode: RegistrationMode };
-
 export const registrationEvents = {
-  RegistrationModeChanged: defineEvent<RegistrationModeChanged, [RegistrationMode]>({
-    version: 1,
+  RegistrationModeChanged: defineEvent('RegistrationModeChanged', {
     generation: 5,
-    personal: [],
-    toFields: ({ mode }) => [mode],
-    fits: ([mode, ...rest]) => registrationModes.includes(mode as RegistrationMode) && rest.length === 0,
-    fromFields: ([mode]) => ({ type: 'RegistrationModeChanged', mode }),
+    fields: { mode: field.oneOf(registrationModes) },
+    affects: ['cache'],
   }),
 };
+
+export type RegistrationModeChanged = EventOf<typeof registrationEvents, 'RegistrationModeChanged'>;
 
 export const admissionKinds = ['INVITATION_CREATED', 'INVITATION_REVOKED', 'APPLICATION_APPROVED', 'APPLICATIONS_REFUSED'] as const;
 
 /** A staff decision about who may join. It holds no invitation code, and nothing about applicants who got no account. */
-export interface Admission {
-  readonly kind: (typeof admissionKinds)[number];
-  readonly by: UserId;
+export const admissionFields = {
+  kind: field.oneOf(admissionKinds),
+  by: field.userId,
   /** How many uses an invitation allowed, or how many applications were rejected. */
-  readonly count: number | null;
+  count: field.integer.orNull(),
   /** When an invitation was due to expire, in milliseconds since the epoch. */
-  readonly until: number | null;
-}
-
-/** An entry for the moderation record. An approval is in the new member's stream, and the other kinds are in the staff member's. */
-export type AdmissionRecorded = { readonly type: 'AdmissionRecorded' } & Admission;
-
-export const admissionEvents = {
-  AdmissionRecorded: defineEvent<AdmissionRecorded, [Admission['kind'], UserId, number | null, number | null]>({
-    version: 1,
-    generation: 5,
-    personal: [],
-    toFields: ({ kind, by, count, until }) => [kind, by, count, until],
-    fits: ([kind, by, count, until, ...rest]) => isAdmission({ kind, by, count, until }) && rest.length === 0,
-    fromFields: ([kind, by, count, until]) => ({ type: 'AdmissionRecorded', kind, by, count, until }),
-  }),
+  until: field.integer.orNull(),
 };
 
-export function isAdmission(fields: Record<keyof Admission, unknown>): fields is Admission {
-  const { kind, by, count, until } = fields;
-  return admissionKinds.some((known) => known === kind) && isId(by) && [count, until].every((n) => n === null || Number.isSafeInteger(n));
-}
+export type Admission = ValuesOf<typeof admissionFields>;
+
+export const admissionEvents = {
+  /** An entry for the moderation record. An approval is in the new member's stream, and the other kinds are in the staff member's. */
+  AdmissionRecorded: defineEvent('AdmissionRecorded', { generation: 5, fields: admissionFields, affects: ['cache'] }),
+};

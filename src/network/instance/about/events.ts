@@ -1,7 +1,8 @@
-import { defineEvent, isId, isText } from '../../../events/event-types.ts';
+import { defineEvent, isId, isText, type EventOf } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
 import type { StreamName, UserId } from '../../../events/ids.ts';
 import type { Language } from '../../../i18n/text.ts';
-import { isImage, type Image } from '../../model/image.ts';
+import { isImage } from '../../model/image.ts';
 
 /** This stream belongs to no user, so it survives the deletion of an operator's account. */
 export const siteStream = 'site' as StreamName;
@@ -25,21 +26,17 @@ export const logoStream = 'site-logo' as StreamName;
 /** Stands in for a user as the owner of the logo, which must outlast the account of the operator who uploaded it. */
 export const logoOwner = '00000000-0000-0000-0000-000000000000' as UserId;
 
-export type SiteLogoChanged = { readonly type: 'SiteLogoChanged'; readonly logo: Image | null };
-
 export const aboutEvents = {
-  SiteLogoChanged: defineEvent<SiteLogoChanged, [Image | null]>({
-    version: 1,
+  SiteLogoChanged: defineEvent('SiteLogoChanged', {
     generation: 5,
-    personal: [],
-    toFields: ({ logo }) => [logo],
-    fits: (fields) => fields.length === 1 && (fields[0] === null || isImage(fields[0])),
-    fromFields: ([logo]) => ({ type: 'SiteLogoChanged', logo }),
+    fields: { logo: field.matching(isImage).orNull() },
+    affects: ['cache'],
   }),
   SiteDescribed: defineEvent<SiteDescribed, [UserId, string, string, string, string, string, Language]>({
     version: 1,
     generation: 4,
     personal: [],
+    affects: ['cache'],
     // Rules cannot contain line breaks.
     toFields: (event) => [event.by, event.rules.join('\n'), event.name, event.description, event.contact, event.privacy, event.language],
     fits: ([by, ...texts]) => isId(by) && texts.length === 6 && texts.every(isText),
@@ -48,3 +45,5 @@ export const aboutEvents = {
     },
   }),
 };
+
+export type SiteLogoChanged = EventOf<typeof aboutEvents, 'SiteLogoChanged'>;

@@ -1,13 +1,10 @@
-import { defineEmptyEvent } from '../../../events/event-types.ts';
+import { defineEvent } from '../../../events/event-types.ts';
 import type { StreamName } from '../../../events/ids.ts';
 
 export const outboundStream = 'outbound' as StreamName;
 
-/** Only `starling recover` writes this, before any node can open the log. */
-export type OutboundBlocked = { readonly type: 'OutboundBlocked' };
-export type OutboundAllowed = { readonly type: 'OutboundAllowed' };
-
 export const outboundEvents = {
-  OutboundBlocked: defineEmptyEvent<OutboundBlocked>('OutboundBlocked', 5),
-  OutboundAllowed: defineEmptyEvent<OutboundAllowed>('OutboundAllowed', 5),
+  /** Only `starling recover` writes this, before any node can open the log. */
+  OutboundBlocked: defineEvent('OutboundBlocked', { generation: 5, fields: {}, affects: ['cache'] }),
+  OutboundAllowed: defineEvent('OutboundAllowed', { generation: 5, fields: {}, affects: ['cache'] }),
 };

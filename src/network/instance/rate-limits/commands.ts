@@ -1,23 +1,21 @@
-import { accept, reject, type CommandDefinition } from '../../../actors/decider.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
+import { accept, defineCommand, reject, type CommandDefinition } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
+import { operatorOnly } from '../../model/operator-flag.ts';
 
 // Only the actor knows whether a command is a retry or changes nothing. The gateway therefore flags a command that exceeds a limit with
 // `overRate`, and the actor rejects it only if it would record something new.
 
 type LimitedCommandDefinition = CommandDefinition<{ readonly type: string; readonly overRate?: true }, unknown, string>;
 
-type SetRateLimitExemption = { readonly type: 'SetRateLimitExemption'; readonly exempt: boolean } & Required<OperatorFlag>;
-
 /** Always records an event, because the actor does not know whether an upgrade has exempted the account. */
-const setExemption: CommandDefinition<SetRateLimitExemption, object, never> = {
-  type: 'SetRateLimitExemption',
+const setExemption = defineCommand('SetRateLimitExemption', {
   rateLimit: 'unlimited',
   format: 7,
-  parse: ({ exempt }) => (typeof exempt === 'boolean' ? { type: 'SetRateLimitExemption', exempt, byOperator: true } : undefined),
-  fingerprintFields: ({ exempt }) => [exempt],
+  fields: { exempt: field.boolean, byOperator: operatorOnly },
+  fingerprint: ['exempt'],
   conflictKey: () => 'rate limits',
   decide: ({ exempt }) => accept({ type: 'RateLimitExemptionSet', exempt }),
-};
+});
 
 export const rateCommands = { initial: {}, rejections: ['too-fast'], commands: [setExemption], handlers: {} } as const;
 

@@ -1,6 +1,7 @@
-import { accept, parseString, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
+import { operatorOnly } from '../../model/operator-flag.ts';
 import { parseConversationId, parseMessageId, type ConversationId, type MessageId } from '../direct-messages/events.ts';
 
 // The gateway checks that the user is a member of the conversation, and that the command changes something.
@@ -12,100 +13,70 @@ interface ConversationsState {
 
 type OfConversation = { readonly conversationId: ConversationId };
 
-type ArchiveConversation = { readonly type: 'ArchiveConversation'; readonly messageId: MessageId } & OfConversation;
-type UnarchiveConversation = { readonly type: 'UnarchiveConversation'; readonly messageId: MessageId } & OfConversation;
-type AcceptConversation = { readonly type: 'AcceptConversation' } & OfConversation;
-
-type MuteConversation = OfConversation & {
-  readonly type: 'MuteConversation';
-  readonly muted: boolean;
-  /** An outdated archive marker to remove, so that muting does not hide a conversation that has had new messages since. */
-  readonly unarchive: MessageId | null;
-};
-
 export type ConversationSettings = OfConversation & { readonly muted: boolean; readonly archivedUpTo: MessageId | null };
-type MigrateConversation = { readonly type: 'MigrateConversation' } & ConversationSettings & Required<OperatorFlag>;
 
-const parseMarker = (value: unknown) => (value === null ? null : parseString(value, parseMessageId));
-
-const archiveConversation: CommandDefinition<ArchiveConversation, ConversationsState, never> = {
-  type: 'ArchiveConversation',
+const archiveConversation = defineCommand('ArchiveConversation', {
   rateLimit: 'own-counter',
   format: 7,
-  parse(body) {
-    const conversationId = parseString(body['conversationId'], parseConversationId);
-    const messageId = parseString(body['messageId'], parseMessageId);
-    return conversationId && messageId && { type: 'ArchiveConversation', conversationId, messageId };
-  },
-  fingerprintFields: ({ conversationId, messageId }) => [conversationId, messageId],
+  fields: { conversationId: field.id(parseConversationId), messageId: field.id(parseMessageId) },
+  fingerprint: ['conversationId', 'messageId'],
   conflictKey: ({ conversationId }) => conversationId,
   decide: ({ conversationId, messageId }) => accept({ type: 'ConversationArchived', conversationId, messageId }),
-};
+});
 
-const unarchiveConversation: CommandDefinition<UnarchiveConversation, ConversationsState, never> = {
-  type: 'UnarchiveConversation',
+const unarchiveConversation = defineCommand('UnarchiveConversation', {
   format: 7,
-  parse(body) {
-    const conversationId = parseString(body['conversationId'], parseConversationId);
-    const messageId = parseString(body['messageId'], parseMessageId);
-    return conversationId && messageId && { type: 'UnarchiveConversation', conversationId, messageId };
-  },
-  fingerprintFields: ({ conversationId, messageId }) => [conversationId, messageId],
+  fields: { conversationId: field.id(parseConversationId), messageId: field.id(parseMessageId) },
+  fingerprint: ['conversationId', 'messageId'],
   conflictKey: ({ conversationId }) => conversationId,
   decide: ({ conversationId, messageId }) => accept({ type: 'ConversationUnarchived', conversationId, messageId }),
-};
+});
 
-const acceptConversation: CommandDefinition<AcceptConversation, ConversationsState, never> = {
-  type: 'AcceptConversation',
+const acceptConversation = defineCommand('AcceptConversation', {
   format: 7,
-  parse(body) {
-    const conversationId = parseString(body['conversationId'], parseConversationId);
-    return conversationId && { type: 'AcceptConversation', conversationId };
-  },
-  fingerprintFields: ({ conversationId }) => [conversationId],
+  fields: { conversationId: field.id(parseConversationId) },
+  fingerprint: ['conversationId'],
   conflictKey: ({ conversationId }) => conversationId,
   decide: ({ conversationId }) => accept({ type: 'ConversationAccepted', conversationId }),
-};
+});
 
-const muteConversation: CommandDefinition<MuteConversation, ConversationsState, never> = {
-  type: 'MuteConversation',
+const muteConversation = defineCommand('MuteConversation', {
   rateLimit: 'own-counter',
   format: 7,
-  parse({ muted, ...body }) {
-    const conversationId = parseString(body['conversationId'], parseConversationId);
-    const unarchive = parseMarker(body['unarchive']);
-    if (!conversationId || typeof muted !== 'boolean' || unarchive === undefined) return undefined;
-    return { type: 'MuteConversation', conversationId, muted, unarchive };
+  fields: {
+    conversationId: field.id(parseConversationId),
+    muted: field.boolean,
+    /** An outdated archive marker to remove, so that muting does not hide a conversation that has had new messages since. */
+    unarchive: field.id(parseMessageId).orNull(),
   },
-  fingerprintFields: ({ conversationId, muted }) => [conversationId, muted],
+  fingerprint: ['conversationId', 'muted'],
   conflictKey: ({ conversationId }) => conversationId,
   decide: ({ conversationId, muted, unarchive }) =>
     accept(
       { type: muted ? 'ConversationMuted' : 'ConversationUnmuted', conversationId },
       ...(unarchive ? [{ type: 'ConversationUnarchived' as const, conversationId, messageId: unarchive }] : []),
     ),
-};
+});
 
-const migrateConversation: CommandDefinition<MigrateConversation, ConversationsState, never> = {
-  type: 'MigrateConversation',
+const migrateConversation = defineCommand('MigrateConversation', {
   rateLimit: 'unlimited',
   format: 7,
-  parse({ muted, ...body }) {
-    const conversationId = parseString(body['conversationId'], parseConversationId);
-    const archivedUpTo = parseMarker(body['archivedUpTo']);
-    if (!conversationId || typeof muted !== 'boolean' || archivedUpTo === undefined) return undefined;
-    return { type: 'MigrateConversation', conversationId, muted, archivedUpTo, byOperator: true };
+  fields: {
+    conversationId: field.id(parseConversationId),
+    muted: field.boolean,
+    archivedUpTo: field.id(parseMessageId).orNull(),
+    byOperator: operatorOnly,
   },
-  fingerprintFields: ({ conversationId }) => [conversationId],
+  fingerprint: ['conversationId'],
   conflictKey: ({ conversationId }) => conversationId,
-  decide({ conversationId, muted, archivedUpTo }, state) {
+  decide({ conversationId, muted, archivedUpTo }, state: ConversationsState) {
     if (state.configuredConversations?.has(conversationId)) return accept();
     return accept(
       ...(muted ? [{ type: 'ConversationMuted' as const, conversationId }] : []),
       ...(archivedUpTo ? [{ type: 'ConversationArchived' as const, conversationId, messageId: archivedUpTo }] : []),
     );
   },
-};
+});
 
 function remember(state: ConversationsState, { conversationId }: OfConversation): void {
   (state.configuredConversations ??= new IdSet()).add(conversationId);

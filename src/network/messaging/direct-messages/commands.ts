@@ -1,12 +1,14 @@
 import {
   accept,
+  defineCommand,
   isStorable,
   parseString,
   reject,
   storableText,
-  type EventHandlers,
   type CommandDefinition,
+  type EventHandlers,
 } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
@@ -14,18 +16,17 @@ import { isTimedId, parseUserId, type UserId } from '../../../events/ids.ts';
 import { isLongerThan } from '../../../text/text-length.ts';
 import { isVisible } from '../../../text/visible-text.ts';
 import { createCharge, directCharge, type Charge } from '../../instance/rate-limits/charges.ts';
-import { isWithinMediaLimits, isImage } from '../../model/image.ts';
+import { isImage, isWithinMediaLimits } from '../../model/image.ts';
 import { changesMembers } from '../groups/change.ts';
 import {
   areMessageDetails,
-  pickMessageDetails,
   parseConversationId,
   parseMessageId,
+  pickMessageDetails,
   type MessageDetails,
   type MessageId,
   type MessageSent,
 } from './events.ts';
-import { parseOperatorFlag, type OperatorFlag } from '../../model/operator-flag.ts';
 
 export interface MessagesState {
   messages: IdSet | undefined;
@@ -47,9 +48,6 @@ export type SendMessage = Omit<MessageSent, 'type' | 'change'> & {
   /** The group's other founders. They replace `to` in the fingerprint, so that a retry is recognized after the members have changed. */
   readonly founders?: readonly UserId[];
 };
-type DeleteMessage = { readonly type: 'DeleteMessage'; readonly messageId: MessageId } & OperatorFlag;
-type LikeMessage = { readonly type: 'LikeMessage'; readonly messageId: MessageId; readonly senderId: UserId };
-type UnlikeMessage = { readonly type: 'UnlikeMessage'; readonly messageId: MessageId };
 
 const rejections = ['message-empty', 'message-too-long', 'message-not-found', 'conversation-closed'] as const;
 type Rejection = (typeof rejections)[number];
@@ -99,47 +97,35 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
 const isTooLong = (text: string): boolean =>
   Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.messageGraphemesMax);
 
-const deleteMessage: CommandDefinition<DeleteMessage, MessagesState, Rejection> = {
-  type: 'DeleteMessage',
+const deleteMessage = defineCommand('DeleteMessage', {
   rateLimit: 'unlimited',
   format: 6,
-  parse(body) {
-    const messageId = parseString(body['messageId'], parseMessageId);
-    return messageId && { type: 'DeleteMessage', messageId, ...parseOperatorFlag(body) };
-  },
-  fingerprintFields: ({ messageId }) => [messageId],
+  fields: { messageId: field.id(parseMessageId), byOperator: field.flag },
+  fingerprint: ['messageId'],
   conflictKey: ({ messageId }) => messageId,
-  decide({ messageId }, state) {
+  decide({ messageId }, state: MessagesState) {
     if (state.messages?.has(messageId)) return accept({ type: 'MessageDeleted', messageId });
     return hasSent(state, messageId) ? accept() : reject('message-not-found');
   },
-};
+});
 
-const likeMessage: CommandDefinition<LikeMessage, MessagesState, never> = {
-  type: 'LikeMessage',
+const likeMessage = defineCommand('LikeMessage', {
   format: 7,
-  parse(body) {
-    const messageId = parseString(body['messageId'], parseMessageId);
-    const senderId = parseString(body['senderId'], parseUserId);
-    return messageId && senderId && { type: 'LikeMessage', messageId, senderId };
-  },
-  fingerprintFields: ({ messageId }) => [messageId],
+  fields: { messageId: field.id(parseMessageId), senderId: field.userId },
+  fingerprint: ['messageId'],
   conflictKey: ({ messageId }) => messageId,
-  decide: ({ messageId, senderId }, state) =>
+  decide: ({ messageId, senderId }, state: MessagesState) =>
     state.likedMessages?.has(messageId) ? accept() : accept({ type: 'MessageLiked', messageId, senderId }),
-};
+});
 
-const unlikeMessage: CommandDefinition<UnlikeMessage, MessagesState, never> = {
-  type: 'UnlikeMessage',
+const unlikeMessage = defineCommand('UnlikeMessage', {
   format: 7,
-  parse(body) {
-    const messageId = parseString(body['messageId'], parseMessageId);
-    return messageId && { type: 'UnlikeMessage', messageId };
-  },
-  fingerprintFields: ({ messageId }) => [messageId],
+  fields: { messageId: field.id(parseMessageId) },
+  fingerprint: ['messageId'],
   conflictKey: ({ messageId }) => messageId,
-  decide: ({ messageId }, state) => (state.likedMessages?.has(messageId) ? accept({ type: 'MessageUnliked', messageId }) : accept()),
-};
+  decide: ({ messageId }, state: MessagesState) =>
+    state.likedMessages?.has(messageId) ? accept({ type: 'MessageUnliked', messageId }) : accept(),
+});
 
 export function hasSent(state: MessagesState, id: string): boolean {
   return Boolean(state.messages?.has(id) || state.deletedMessages?.has(id));

@@ -1,9 +1,10 @@
 import { hash } from 'node:crypto';
-import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
+import { defineEvent, isId, isText } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
 import { isTimedId, type UserId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { eraseImage, isImage, hasClips, type Image } from '../../model/image.ts';
+import { eraseImage, hasClips, isImage, type Image } from '../../model/image.ts';
 import { postTime, type PostId } from '../../model/post-id.ts';
 import { isGroupChange, type GroupChange } from '../groups/change.ts';
 import { isRemoteOrigin, type RemoteContent } from '../../model/remote.ts';
@@ -30,9 +31,6 @@ export type MessageSent = {
   readonly text: string;
   readonly media?: readonly Image[];
 } & MessageDetails;
-export type MessageDeleted = { readonly type: 'MessageDeleted'; readonly messageId: MessageId };
-export type MessageLiked = { readonly type: 'MessageLiked'; readonly messageId: MessageId; readonly senderId: UserId };
-export type MessageUnliked = { readonly type: 'MessageUnliked'; readonly messageId: MessageId };
 
 export const messageKey = ({ messageId }: { readonly messageId: string }) => `message ${messageId}`;
 
@@ -42,6 +40,7 @@ export const messageEvents = {
     version: 2,
     generation: 5,
     personal: ['text', 'media', 'contentWarning', 'remote'],
+    affects: ['subscriptions'],
     redaction: {
       rules: [
         {
@@ -73,19 +72,26 @@ export const messageEvents = {
     upcasters: { 1: (fields) => fields },
   }),
 
-  MessageDeleted: defineIdEvent<MessageDeleted>('MessageDeleted', 'messageId', 4, { ends: messageKey }),
-
-  MessageLiked: defineEvent<MessageLiked, [MessageId, UserId]>({
-    version: 1,
-    generation: 5,
-    personal: [],
-    redaction: { placeholder: true },
-    toFields: ({ messageId, senderId }) => [messageId, senderId],
-    fits: (fields) => fields.length === 2 && fields.every(isId),
-    fromFields: ([messageId, senderId]) => ({ type: 'MessageLiked', messageId, senderId }),
+  MessageDeleted: defineEvent('MessageDeleted', {
+    generation: 4,
+    fields: { messageId: field.id(parseMessageId) },
+    affects: ['subscriptions'],
+    redaction: { ends: messageKey },
   }),
 
-  MessageUnliked: defineIdEvent<MessageUnliked>('MessageUnliked', 'messageId', 5, { placeholder: true }),
+  MessageLiked: defineEvent('MessageLiked', {
+    generation: 5,
+    fields: { messageId: field.id(parseMessageId), senderId: field.userId },
+    affects: ['subscriptions'],
+    redaction: { placeholder: true },
+  }),
+
+  MessageUnliked: defineEvent('MessageUnliked', {
+    generation: 5,
+    fields: { messageId: field.id(parseMessageId) },
+    affects: ['subscriptions'],
+    redaction: { placeholder: true },
+  }),
 };
 
 /** Picks the details out of an event or command. Returns undefined if it has none. */

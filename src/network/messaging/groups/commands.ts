@@ -1,4 +1,5 @@
-import { accept, parseString, reject, storableText, type CommandDefinition } from '../../../actors/decider.ts';
+import { accept, defineCommand, parseString, reject, storableText, type CommandDefinition } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { createCharge, directCharge, type Charge } from '../../instance/rate-limits/charges.ts';
@@ -12,8 +13,6 @@ export type ChangeGroup = Pick<SendMessage, 'messageId' | 'to' | 'text' | 'stand
   readonly conversationId: ConversationId;
   readonly change: GroupChange;
 };
-
-type AllowGroupRejoin = { readonly type: 'AllowGroupRejoin'; readonly conversationId: ConversationId; readonly allowed: boolean };
 
 const changeGroup: CommandDefinition<ChangeGroup, object, 'conversation-closed' | 'group-name-invalid'> = {
   type: 'ChangeGroup',
@@ -43,18 +42,14 @@ const changeGroup: CommandDefinition<ChangeGroup, object, 'conversation-closed' 
   replyFields: replyWithMessageId,
 };
 
-const allowGroupRejoin: CommandDefinition<AllowGroupRejoin, object, never> = {
-  type: 'AllowGroupRejoin',
+const allowGroupRejoin = defineCommand('AllowGroupRejoin', {
   rateLimit: 'own-counter',
   format: 7,
-  parse({ allowed, ...body }) {
-    const conversationId = parseString(body['conversationId'], parseConversationId);
-    return conversationId && typeof allowed === 'boolean' ? { type: 'AllowGroupRejoin', conversationId, allowed } : undefined;
-  },
-  fingerprintFields: ({ conversationId, allowed }) => [conversationId, allowed],
+  fields: { conversationId: field.id(parseConversationId), allowed: field.boolean },
+  fingerprint: ['conversationId', 'allowed'],
   conflictKey: ({ conversationId }) => conversationId,
   decide: ({ conversationId, allowed }) => accept({ type: allowed ? 'GroupRejoinAllowed' : 'GroupRejoinForbidden', conversationId }),
-};
+});
 
 /** An empty name removes the current one. */
 export function isValidName(name: string): boolean {

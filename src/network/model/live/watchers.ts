@@ -12,7 +12,7 @@ export interface FeedEvent {
   readonly position: Position;
 }
 
-/** The open subscriptions of one feature. While there are any, it receives the live feed's events, at least once each. A new event type must be added to `relevantEvents`. */
+/** The open subscriptions of one feature. While there are any, it receives the live feed's events, at least once each. A new event type must list `subscriptions` under `affects`. */
 export interface Watchers {
   onEvents(events: readonly FeedEvent[]): Promise<void>;
 }

@@ -1,26 +1,20 @@
-import { accept, parseString, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
-import { parseAnnouncementId, type AnnouncementId } from './events.ts';
+import { parseAnnouncementId } from './events.ts';
 
 interface DismissalState {
   dismissedAnnouncements: IdSet | undefined;
 }
 
 /** The gateway has checked that the announcement exists, so members cannot accumulate more than the staff publishes. */
-type DismissAnnouncement = { readonly type: 'DismissAnnouncement'; readonly announcementId: AnnouncementId };
-
-const dismissAnnouncement: CommandDefinition<DismissAnnouncement, DismissalState, never> = {
-  type: 'DismissAnnouncement',
+const dismissAnnouncement = defineCommand('DismissAnnouncement', {
   format: 7,
-  parse(body) {
-    const announcementId = parseString(body['announcementId'], parseAnnouncementId);
-    return announcementId && { type: 'DismissAnnouncement', announcementId };
-  },
-  fingerprintFields: ({ announcementId }) => [announcementId],
-  conflictKey: () => undefined,
-  decide: ({ announcementId }, { dismissedAnnouncements }) =>
+  fields: { announcementId: field.id(parseAnnouncementId) },
+  fingerprint: ['announcementId'],
+  decide: ({ announcementId }, { dismissedAnnouncements }: DismissalState) =>
     dismissedAnnouncements?.has(announcementId) ? accept() : accept({ type: 'AnnouncementDismissed', announcementId }),
-};
+});
 
 const initial: DismissalState = { dismissedAnnouncements: undefined };
 

@@ -1,14 +1,19 @@
-import { accept, isStorable, parseString, reject, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type CommandOf, type EventHandlers } from '../../../actors/decider.ts';
+import { field } from '../../../events/fields.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
-import { parseUserId, type UserId } from '../../../events/ids.ts';
-import { limits } from '../../../config/limits.ts';
 import { checkAccountStatus, type AccountState } from '../../identity/accounts/commands.ts';
 import { hasSent, type MessagesState } from '../../messaging/direct-messages/commands.ts';
 import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import type { PostsState } from '../../content/posts/commands.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import { parseReportId } from '../../model/report-id.ts';
-import { areMeasures, commandLineDecisionId, isStrike, parseDecisionId, type DecisionFields, type DecisionId } from './events.ts';
+import {
+  commandLineDecisionId,
+  decisionFields,
+  isStrike,
+  moderationText,
+  parseDecisionId,
+  type DecisionFields,
+  type DecisionId,
+} from './events.ts';
 
 // These commands go to the actor of the user they concern. The use case has already checked the sender's permission.
 
@@ -29,37 +34,17 @@ export interface ModerationState {
 
 const rejections = ['already-decided', 'cannot-appeal', 'account-deleted', 'post-not-found', 'restricted-by-domain'] as const;
 type State = ModerationState & AccountState & PostsState & MessagesState;
-type ModerationCommand<Type extends string, Fields> = CommandDefinition<
-  { readonly type: Type } & Readonly<Fields>,
-  State,
-  (typeof rejections)[number]
->;
 
-const common = { format: 6, conflictKey: () => undefined };
-
-export interface Decide extends DecisionFields {
-  readonly type: 'Decide';
-  /** For optimistic concurrency: the last decision about this user that the moderator saw. */
-  readonly seen: DecisionId | null;
-}
-
-const decide: ModerationCommand<'Decide', Decide> = {
-  ...common,
-  type: 'Decide',
+const decide = defineCommand('Decide', {
   rateLimit: 'unlimited',
-  parse: createParser('Decide', {
-    decisionId: isDecisionId,
-    by: isUserId,
-    postId: (id) => id === null || parseString(id, parsePostId) !== undefined,
-    measures: areMeasures,
-    rule: isModerationText,
-    words: isModerationText,
-    until: (time) => time === null || Number.isSafeInteger(time),
-    reportIds: (ids) => Array.isArray(ids) && ids.every((id) => parseString(id, parseReportId)),
-    seen: (id) => id === null || isDecisionId(id),
-  }),
-  fingerprintFields: ({ by, postId, measures, rule, words, seen }) => [by, postId, measures, rule, words, seen],
-  decide({ seen, ...decided }, state) {
+  format: 6,
+  fields: {
+    ...decisionFields,
+    /** For optimistic concurrency: the last decision about this user that the moderator saw. */
+    seen: field.id(parseDecisionId).orNull(),
+  },
+  fingerprint: ['by', 'postId', 'measures', 'rule', 'words', 'seen'],
+  decide({ seen, ...decided }, state: State) {
     const { postId, measures } = decided;
     if (seen !== (state.moderated.lastDecision ?? null)) return reject('already-decided');
     // Reports outlive an account, and can still be closed.
@@ -72,7 +57,9 @@ const decide: ModerationCommand<'Decide', Decide> = {
       return reject('restricted-by-domain');
     return accept({ ...decided, type: 'ModerationDecided' }, ...profileRemovals(decided), ...effectsOf(decided, state));
   },
-};
+});
+
+export type Decide = CommandOf<typeof decide>;
 
 function profileRemovals({ measures }: DecisionFields): UserEvent[] {
   const events: UserEvent[] = [];
@@ -97,39 +84,36 @@ function effectsOf(
   return events;
 }
 
-const endMeasures: ModerationCommand<'EndMeasures', { decisionId: DecisionId }> = {
-  ...common,
-  type: 'EndMeasures',
-  parse: createParser('EndMeasures', { decisionId: isDecisionId }),
-  fingerprintFields: ({ decisionId }) => [decisionId],
-  decide({ decisionId }, { moderated }) {
+const endMeasures = defineCommand('EndMeasures', {
+  format: 6,
+  fields: { decisionId: field.id(parseDecisionId) },
+  fingerprint: ['decisionId'],
+  decide({ decisionId }, { moderated }: State) {
     const lifted = lift(decisionId, moderated);
     return lifted.length === 0 ? accept() : accept({ type: 'MeasuresEnded', decisionId }, ...lifted);
   },
-};
+});
 
-const appeal: ModerationCommand<'Appeal', { decisionId: DecisionId; words: string }> = {
-  ...common,
-  type: 'Appeal',
+const appeal = defineCommand('Appeal', {
   rateLimit: 'unlimited',
-  parse: createParser('Appeal', { decisionId: isDecisionId, words: isModerationText }),
-  fingerprintFields: ({ decisionId, words }) => [decisionId, words],
-  decide: (command, { moderated }) =>
+  format: 6,
+  fields: { decisionId: field.id(parseDecisionId), words: moderationText },
+  fingerprint: ['decisionId', 'words'],
+  decide: (command, { moderated }: State) =>
     moderated.appealable?.includes(command.decisionId) ? accept({ ...command, type: 'AppealMade' }) : reject('cannot-appeal'),
-};
+});
 
-const resolveAppeal: ModerationCommand<'AnswerAppeal', { decisionId: DecisionId; by: UserId; granted: boolean; words: string }> = {
-  ...common,
-  type: 'AnswerAppeal',
+const resolveAppeal = defineCommand('AnswerAppeal', {
   rateLimit: 'unlimited',
-  parse: createParser('AnswerAppeal', { decisionId: isDecisionId, by: isUserId, granted: isBoolean, words: isModerationText }),
-  fingerprintFields: ({ decisionId, by, granted, words }) => [decisionId, by, granted, words],
-  decide(command, { standing, moderated }) {
+  format: 6,
+  fields: { decisionId: field.id(parseDecisionId), by: field.userId, granted: field.boolean, words: moderationText },
+  fingerprint: ['decisionId', 'by', 'granted', 'words'],
+  decide(command, { standing, moderated }: State) {
     if (standing === 'deleted') return reject('account-deleted');
     if (!moderated.appealed?.includes(command.decisionId)) return reject('already-decided');
     return accept({ ...command, type: 'AppealAnswered' }, ...(command.granted ? lift(command.decisionId, moderated) : []));
   },
-};
+});
 
 /** Lifts the limit or suspension, if this decision is still the one that imposes it. */
 function lift(decisionId: DecisionId, { limitedBy, suspendedBy }: ModerationStatus): UserEvent[] {
@@ -139,44 +123,40 @@ function lift(decisionId: DecisionId, { limitedBy, suspendedBy }: ModerationStat
   return events;
 }
 
-const addNote: ModerationCommand<'MakeNote', { by: UserId; words: string }> = {
-  ...common,
-  type: 'MakeNote',
+const addNote = defineCommand('MakeNote', {
   rateLimit: 'unlimited',
-  parse: createParser('MakeNote', { by: isUserId, words: isModerationText }),
-  fingerprintFields: ({ by, words }) => [by, words],
-  decide: (command, state) => unlessDeleted(state, { ...command, type: 'NoteMade' }),
-};
+  format: 6,
+  fields: { by: field.userId, words: moderationText },
+  fingerprint: ['by', 'words'],
+  decide: (command, state: State) => unlessDeleted(state, { ...command, type: 'NoteMade' }),
+});
 
-const setRole: ModerationCommand<'SetRole', { by: UserId; moderator: boolean }> = {
-  ...common,
-  type: 'SetRole',
+const setRole = defineCommand('SetRole', {
   rateLimit: 'unlimited',
-  parse: createParser('SetRole', { by: isUserId, moderator: isBoolean }),
-  fingerprintFields: ({ by, moderator }) => [by, moderator],
-  decide: ({ by, moderator }, state) =>
+  format: 6,
+  fields: { by: field.userId, moderator: field.boolean },
+  fingerprint: ['by', 'moderator'],
+  decide: ({ by, moderator }, state: State) =>
     moderator === (state.moderated.isModerator ?? false)
       ? accept()
       : unlessDeleted(state, { type: moderator ? 'RoleGiven' : 'RoleTaken', by }),
-};
+});
 
-const recordResetLink: ModerationCommand<'RecordResetLink', { by: UserId | null }> = {
-  ...common,
-  type: 'RecordResetLink',
+const recordResetLink = defineCommand('RecordResetLink', {
   rateLimit: 'unlimited',
-  parse: createParser('RecordResetLink', { by: (id) => id === null || isUserId(id) }),
-  fingerprintFields: ({ by }) => [by],
-  decide: ({ by }, state) => unlessDeleted(state, { type: 'ResetLinkGiven', by }),
-};
+  format: 6,
+  fields: { by: field.userId.orNull() },
+  fingerprint: ['by'],
+  decide: ({ by }, state: State) => unlessDeleted(state, { type: 'ResetLinkGiven', by }),
+});
 
-const deleteSuspendedAccount: ModerationCommand<'DeleteSuspendedAccount', object> = {
-  ...common,
-  type: 'DeleteSuspendedAccount',
+const deleteSuspendedAccount = defineCommand('DeleteSuspendedAccount', {
   rateLimit: 'unlimited',
-  parse: () => ({ type: 'DeleteSuspendedAccount' }),
-  fingerprintFields: () => [],
-  decide: (_, state) => unlessDeleted(state, { type: 'AccountDeleted' }),
-};
+  format: 6,
+  fields: {},
+  fingerprint: [],
+  decide: (_, state: State) => unlessDeleted(state, { type: 'AccountDeleted' }),
+});
 
 function unlessDeleted({ standing }: State, event: UserEvent) {
   return standing === 'deleted' ? reject('account-deleted') : accept(event);
@@ -228,32 +208,4 @@ function updateModerated(state: ModerationState, update: (before: ModerationStat
 
 function without(id: DecisionId, ids: readonly DecisionId[] = []): DecisionId[] {
   return ids.filter((other) => other !== id);
-}
-
-/** Builds a command's `parse` function from a validator for each field. */
-function createParser<Parsed extends { readonly type: string }>(
-  type: NoInfer<Parsed['type']>,
-  checks: NoInfer<Record<Exclude<keyof Parsed, 'type'>, (value: unknown) => boolean>>,
-): (body: Readonly<Record<string, unknown>>) => Parsed | undefined {
-  const fields = Object.entries<(value: unknown) => boolean>(checks);
-  return (body) => {
-    if (!fields.every(([name, isValid]) => isValid(body[name]))) return undefined;
-    return { type, ...Object.fromEntries(fields.map(([name]) => [name, body[name]])) } as Parsed;
-  };
-}
-
-function isDecisionId(value: unknown): boolean {
-  return parseString(value, parseDecisionId) !== undefined;
-}
-
-function isUserId(value: unknown): boolean {
-  return parseString(value, parseUserId) !== undefined;
-}
-
-function isBoolean(value: unknown): boolean {
-  return typeof value === 'boolean';
-}
-
-function isModerationText(value: unknown): boolean {
-  return typeof value === 'string' && value.length <= limits.moderationWordsBytesMax && isStorable(value);
 }

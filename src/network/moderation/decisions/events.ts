@@ -1,8 +1,10 @@
-import { defineEmptyEvent, defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
-import { isTimedId, type UserId } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import { defineEvent, type EventOf } from '../../../events/event-types.ts';
+import { field, type ValuesOf } from '../../../events/fields.ts';
+import { isTimedId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { ReportId } from '../../model/report-id.ts';
+import { parsePostId } from '../../model/post-id.ts';
+import { parseReportId } from '../../model/report-id.ts';
 
 // These events are in the stream of the user they concern. The effects of a decision, an appeal or an expiry follow it in the same commit.
 
@@ -20,114 +22,80 @@ export const allMeasures = [
 ] as const;
 export type Measure = (typeof allMeasures)[number];
 
-export interface DecisionFields {
-  readonly decisionId: DecisionId;
-  readonly by: UserId;
-  /** Null if the decision is about the whole account. */
-  readonly postId: PostId | null;
-  /** The moderation actions taken. Empty if no violation was found. */
-  readonly measures: readonly Measure[];
-  /** A copy of the rule's text, because the site's rules can change. Empty if no rule was cited. */
-  readonly rule: string;
-  /** The moderator's message to the user. */
-  readonly words: string;
-  /** When a limit or suspension ends, in milliseconds since the epoch. */
-  readonly until: number | null;
-  /** The reports that this decision closes. */
-  readonly reportIds: readonly ReportId[];
-}
-export type ModerationDecided = { readonly type: 'ModerationDecided' } & DecisionFields;
-/** A temporary limit or suspension expired. */
-export type MeasuresEnded = { readonly type: 'MeasuresEnded'; readonly decisionId: DecisionId };
-/** The user's posts and notifications now reach only their followers. */
-export type AccountLimited = { readonly type: 'AccountLimited' };
-export type AccountUnlimited = { readonly type: 'AccountUnlimited' };
-/** A staff-only note, with no effect on the account. */
-export type NoteMade = { readonly type: 'NoteMade'; readonly by: UserId; readonly words: string };
-export type AppealMade = { readonly type: 'AppealMade'; readonly decisionId: DecisionId; readonly words: string };
-export type AppealAnswered = {
-  readonly type: 'AppealAnswered';
-  readonly decisionId: DecisionId;
-  readonly by: UserId;
-  readonly granted: boolean;
-  readonly words: string;
-};
-/** A password reset link was issued to a staff member. `by` is null for the command line. */
-export type ResetLinkGiven = { readonly type: 'ResetLinkGiven'; readonly by: UserId | null };
+export const moderationText = field.text.where((text) => text.length <= limits.moderationWordsBytesMax);
 
-type StoredDecisionFields = [DecisionId, UserId, PostId | null, readonly Measure[], string, string, number | null, readonly ReportId[]];
+export const decisionFields = {
+  decisionId: field.id(parseDecisionId),
+  by: field.userId,
+  /** Null if the decision is about the whole account. */
+  postId: field.id(parsePostId).orNull(),
+  /** The moderation actions taken. Empty if no violation was found. */
+  measures: field.oneOf(allMeasures).list(),
+  /** A copy of the rule's text, because the site's rules can change. Empty if no rule was cited. */
+  rule: moderationText,
+  /** The moderator's message to the user. */
+  words: moderationText.personal(),
+  /** When a limit or suspension ends, in milliseconds since the epoch. */
+  until: field.integer.orNull(),
+  /** The reports that this decision closes. */
+  reportIds: field.id(parseReportId).list(),
+};
+
+export type DecisionFields = ValuesOf<typeof decisionFields>;
 
 export const moderationEvents = {
-  ModerationDecided: defineEvent<ModerationDecided, StoredDecisionFields>({
+  ModerationDecided: defineEvent('ModerationDecided', {
     version: 2,
     generation: 5,
     oldest: ({ measures }) => (changesProfile(measures) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
     // Version 1 could not change profiles.
     upcasters: { 1: (fields) => fields },
-    personal: ['words'],
+    fields: decisionFields,
+    affects: ['cache', 'subscriptions'],
     redaction: { keepBecause: 'the moderation record outlives the account' },
-    toFields: (event) => [event.decisionId, event.by, event.postId, event.measures, event.rule, event.words, event.until, event.reportIds],
-    fits: ([decisionId, by, postId, measures, rule, words, until, reportIds, ...rest]) =>
-      Array.isArray(reportIds) &&
-      [decisionId, by, ...reportIds].every(isId) &&
-      (postId === null || isId(postId)) &&
-      areMeasures(measures) &&
-      [rule, words].every(isText) &&
-      (until === null || Number.isSafeInteger(until)) &&
-      rest.length === 0,
-    fromFields([decisionId, by, postId, measures, rule, words, until, reportIds]) {
-      return { type: 'ModerationDecided', decisionId, by, postId, measures, rule, words, until, reportIds };
-    },
   }),
 
-  NoteMade: defineEvent<NoteMade, [UserId, string]>({
-    version: 1,
+  /** A staff-only note, with no effect on the account. */
+  NoteMade: defineEvent('NoteMade', {
     generation: 4,
-    personal: ['words'],
+    fields: { by: field.userId, words: moderationText.personal() },
+    affects: ['cache'],
     redaction: { rules: [{ fields: ['words'] }] },
-    toFields: ({ by, words }) => [by, words],
-    fits: ([by, words, ...rest]) => isId(by) && isText(words) && rest.length === 0,
-    fromFields: ([by, words]) => ({ type: 'NoteMade', by, words }),
   }),
 
-  AppealMade: defineEvent<AppealMade, [DecisionId, string]>({
-    version: 1,
+  AppealMade: defineEvent('AppealMade', {
     generation: 4,
-    personal: ['words'],
+    fields: { decisionId: field.id(parseDecisionId), words: moderationText.personal() },
+    affects: ['cache'],
     redaction: { rules: [{ fields: ['words'] }] },
-    toFields: ({ decisionId, words }) => [decisionId, words],
-    fits: ([decisionId, words, ...rest]) => isId(decisionId) && isText(words) && rest.length === 0,
-    fromFields: ([decisionId, words]) => ({ type: 'AppealMade', decisionId, words }),
   }),
 
-  AppealAnswered: defineEvent<AppealAnswered, [DecisionId, UserId, boolean, string]>({
-    version: 1,
+  AppealAnswered: defineEvent('AppealAnswered', {
     generation: 4,
-    personal: ['words'],
+    fields: { decisionId: field.id(parseDecisionId), by: field.userId, granted: field.boolean, words: moderationText.personal() },
+    affects: ['cache', 'subscriptions'],
     redaction: { keepBecause: 'the moderation record outlives the account' },
-    toFields: ({ decisionId, by, granted, words }) => [decisionId, by, granted, words],
-    fits: ([decisionId, by, granted, words, ...rest]) =>
-      isId(decisionId) && isId(by) && typeof granted === 'boolean' && isText(words) && rest.length === 0,
-    fromFields: ([decisionId, by, granted, words]) => ({ type: 'AppealAnswered', decisionId, by, granted, words }),
   }),
 
-  ResetLinkGiven: defineEvent<ResetLinkGiven, [UserId | null]>({
-    version: 1,
+  /** A password reset link was issued to a staff member. `by` is null for the command line. */
+  ResetLinkGiven: defineEvent('ResetLinkGiven', {
     generation: 4,
-    personal: [],
-    toFields: ({ by }) => [by],
-    fits: ([by, ...rest]) => (by === null || isId(by)) && rest.length === 0,
-    fromFields: ([by]) => ({ type: 'ResetLinkGiven', by }),
+    fields: { by: field.userId.orNull() },
+    affects: ['cache', 'subscriptions'],
   }),
 
-  MeasuresEnded: defineIdEvent<MeasuresEnded>('MeasuresEnded', 'decisionId', 4),
-  AccountLimited: defineEmptyEvent<AccountLimited>('AccountLimited', 4),
-  AccountUnlimited: defineEmptyEvent<AccountUnlimited>('AccountUnlimited', 4),
+  /** A temporary limit or suspension expired. */
+  MeasuresEnded: defineEvent('MeasuresEnded', {
+    generation: 4,
+    fields: { decisionId: field.id(parseDecisionId) },
+    affects: ['cache', 'subscriptions'],
+  }),
+  /** The user's posts and notifications now reach only their followers. */
+  AccountLimited: defineEvent('AccountLimited', { generation: 4, fields: {}, affects: ['cache', 'timelines'] }),
+  AccountUnlimited: defineEvent('AccountUnlimited', { generation: 4, fields: {}, affects: ['cache', 'timelines'] }),
 };
 
-export function areMeasures(value: unknown): value is readonly Measure[] {
-  return Array.isArray(value) && value.every((each) => allMeasures.includes(each as Measure));
-}
+export type ModerationDecided = EventOf<typeof moderationEvents, 'ModerationDecided'>;
 
 export function changesProfile(measures: readonly Measure[]): boolean {
   return measures.includes('REMOVE_AVATAR') || measures.includes('REMOVE_HEADER') || measures.includes('CLEAR_PROFILE');

@@ -1,8 +1,9 @@
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
+import { defineEvent, isId, isText, type EventOf } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
 import { isRecord } from '../../../platform/json.ts';
-import type { ReportId } from '../../model/report-id.ts';
+import { parseReportId, type ReportId } from '../../model/report-id.ts';
 
 // These events are stored in the reporter's stream.
 
@@ -18,26 +19,20 @@ export type ReportMade = {
 };
 /** Versions are numbered by edit, and the original post is 0. Both ends are included. */
 export type VersionRange = { readonly first: number; readonly last: number };
-/** An operator closed the report. Closing it again has no effect. */
-export type ReportClosed = { readonly type: 'ReportClosed'; readonly reportId: ReportId };
-
-/** Follows a `ReportMade` about the remote user `userId`, if the reporter wants their server to get a copy. */
-export type ReportForwarded = { readonly type: 'ReportForwarded'; readonly reportId: ReportId; readonly userId: UserId };
 
 export const reportEvents = {
-  ReportForwarded: defineEvent<ReportForwarded, [ReportId, UserId]>({
-    version: 1,
+  /** Follows a `ReportMade` about the remote user `userId`, if the reporter wants their server to get a copy. */
+  ReportForwarded: defineEvent('ReportForwarded', {
     generation: 5,
-    personal: [],
-    toFields: ({ reportId, userId }) => [reportId, userId],
-    fits: (fields) => fields.length === 2 && fields.every(isId),
-    fromFields: ([reportId, userId]) => ({ type: 'ReportForwarded', reportId, userId }),
+    fields: { reportId: field.id(parseReportId), userId: field.userId },
+    affects: ['cache'],
   }),
   ReportMade: defineEvent<ReportMade, [ReportId, UserId, PostId | null, string, number?, number?]>({
     version: 2,
     generation: 5,
     oldest: ({ versions }) => (versions === undefined ? { version: 1, generation: 3 } : { version: 2, generation: 5 }),
     personal: ['reason'],
+    affects: [],
     redaction: { keepBecause: 'deleting an account must not remove reports' },
     toFields: ({ reportId, userId, postId, reason, versions }) =>
       versions === undefined
@@ -62,8 +57,15 @@ export const reportEvents = {
     upcasters: { 1: (fields) => fields },
   }),
 
-  ReportClosed: defineIdEvent<ReportClosed>('ReportClosed', 'reportId', 3),
+  /** An operator closed the report. Closing it again has no effect. */
+  ReportClosed: defineEvent('ReportClosed', {
+    generation: 3,
+    fields: { reportId: field.id(parseReportId) },
+    affects: ['cache', 'subscriptions'],
+  }),
 };
+
+export type ReportClosed = EventOf<typeof reportEvents, 'ReportClosed'>;
 
 export function isVersionRange(value: unknown): value is VersionRange {
   return isRecord(value) && isVersionNumber(value['first']) && isVersionNumber(value['last']);

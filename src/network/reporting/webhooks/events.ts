@@ -1,11 +1,10 @@
-import { defineIdEvent } from '../../../events/event-types.ts';
+import { defineEvent } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
 
 export const webhookStream = 'webhook' as StreamName;
 
-/** If the database is lost, delivery resumes after the feed cursor in the latest of these events. */
-export type WebhookCheckpointed = { readonly type: 'WebhookCheckpointed'; readonly cursor: string };
-
 export const webhookEvents = {
-  WebhookCheckpointed: defineIdEvent<WebhookCheckpointed>('WebhookCheckpointed', 'cursor', 5),
+  /** If the database is lost, delivery resumes after the feed cursor in the latest of these events. */
+  WebhookCheckpointed: defineEvent('WebhookCheckpointed', { generation: 5, fields: { cursor: field.nonEmptyText }, affects: [] }),
 };

@@ -5,6 +5,7 @@ import { comparePositions } from '../../../../src/events/position.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { createMetrics } from '../../../../src/platform/metrics.ts';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
+import { eventsAffecting } from '../../../../src/network/events.ts';
 import type { PostRow } from '../../../../src/network/model/post-row.ts';
 import { indexWaitMs } from '../../../../src/network/feeds/timelines/pages.ts';
 import { lateMs } from '../../../../src/network/feeds/timelines/subscriptions/item-loader.ts';
@@ -55,6 +56,7 @@ async function start({ indexBytesMax = 2 ** 26, counts = false, isLoading = fals
     return () => void timeOuts.splice(timeOuts.indexOf(work), 1);
   };
   const { liveFeed, timelinePages, close } = startTimelines({
+    eventsAffecting,
     log: {
       ...writer.log,
       async *subscribe(after, signal) {

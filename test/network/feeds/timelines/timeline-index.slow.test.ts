@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
+import { eventsAffecting } from '../../../../src/network/events.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { sized } from '../../../support/soak.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
@@ -34,6 +35,7 @@ function startPages({ log }: Writer, { database, readModel, caughtUp }: Projecte
     <Args extends unknown[], Value>(read: (...args: Args) => Value) =>
     (...args: Args) => ((fromSql += 1), read(...args));
   const { timelinePages: pages, close } = startTimelines({
+    eventsAffecting,
     metrics: createMetrics(),
     log,
     database,

@@ -1,5 +1,5 @@
 import type { Clock } from '../../../../platform/clock.ts';
-import type { DomainEvent, EventType } from '../../../../events/event-types.ts';
+import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
@@ -13,9 +13,9 @@ import { toNewPostRow } from '../../../content/posts/new-row.ts';
 import {
   isDeletionInProgress,
   readCounts,
+  readPosts,
   readRecentReactions,
   readUsers,
-  readPosts,
   type CachedCounts,
   type CachedUser,
   type RecentReactions,
@@ -64,7 +64,7 @@ export class IndexedHydrationCache implements HydrationCache {
 
   /**
    * Invalidates what the event changes. Call it after the read model has applied the event, and before the index does. Returns false for an
-   * unknown event, after which the whole cache must be discarded.
+   * event without a case. If such an event declares that it affects the cache, the whole cache must be discarded.
    */
   apply(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
     this.lists.apply(event, user);
@@ -125,7 +125,7 @@ export class IndexedHydrationCache implements HydrationCache {
         this.deletions.begin();
         return true;
       default:
-        return ignoredEventTypes.has(event.type);
+        return false;
     }
   }
 
@@ -264,50 +264,6 @@ export class IndexedHydrationCache implements HydrationCache {
     );
   }
 }
-
-/**
- * Events that change no post, profile or reaction. Only frequent ones need to be listed, because an unlisted event merely discards the cache.
- * Blocks and mutes are read from the index. `ListCache` and `SummaryCache` handle their own events.
- */
-const ignoredEventTypes: ReadonlySet<EventType> = new Set([
-  ...(['FilterSaved', 'FilterDeleted', 'FilterKeywordSaved', 'FilterKeywordRemoved'] as const),
-  ...(['CommandNoted', 'UserUnblocked', 'UserMuted', 'UserUnmuted', 'MuteTimed', 'WordMuted', 'WordUnmuted'] as const),
-  'ListReplyPolicyChanged',
-  ...(['FollowOptionChosen', 'DefaultQuotePolicyChosen', 'NotificationSenderAccepted'] as const),
-  'TrendModerated',
-  'PostExpired',
-  ...(['RecordCreated', 'RecordDeleted'] as const),
-  'WebhookCheckpointed',
-  'DomainMeasureApplied',
-  ...(['InviterRecorded', 'AnnouncementSaved', 'AnnouncementRemoved', 'AnnouncementDismissed'] as const),
-  ...(['ConversationAccepted', 'GroupRejoinAllowed', 'GroupRejoinForbidden'] as const),
-  ...(['ConversationMuted', 'ConversationUnmuted', 'ConversationArchived', 'ConversationUnarchived'] as const),
-  ...(['DefaultVisibilityChosen', 'DefaultSensitivityChosen', 'DefaultLanguageChosen', 'TrackerLaunched', 'TrackerStopped'] as const),
-  ...(['TagFollowed', 'TagUnfollowed', 'ListCreated', 'ListRenamed', 'ListDeleted', 'ListMemberAdded', 'ListMemberRemoved'] as const),
-  ...(['PostScheduled', 'ScheduledPostCanceled', 'ScheduledPostPublished', 'ScheduledPostFailed'] as const),
-  ...([
-    'PollVoted',
-    'VoteReplaced',
-    'PollEnded',
-    'PostPinned',
-    'PostUnpinned',
-    'AnswerRuleChanged',
-    'ThreadLeft',
-    'ThreadRejoined',
-  ] as const),
-  ...([
-    'MessageSent',
-    'MessageDeleted',
-    'MessageLiked',
-    'MessageUnliked',
-    'ReportMade',
-    'PrivacyChosen',
-    'EmailDigestsChosen',
-    'DefaultVisibilityChosen',
-  ] as const),
-  ...(['EmailAddressSet', 'EmailAddressRemoved', 'InvitationCreated', 'InvitationUsed', 'InvitationEnded', 'AppAuthorized'] as const),
-  ...(['PasswordChanged', 'SessionsEnded', 'RecoveryCodeMade', 'PasskeyAdded', 'IdentityLinked', 'ExternalIdLinked'] as const),
-]);
 
 function mergeCounts(row: PostRow, counts: PostCounts | null, author: CachedUser | null): PostRow | null {
   return counts && author && rowWithCounts(row, counts, author.row);

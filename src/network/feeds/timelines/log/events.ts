@@ -2,13 +2,8 @@ import type { RecordedCommit } from '../../../../events/event-log.ts';
 import { streamOwner, type LogId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { EventType } from '../../../../events/event-types.ts';
-import { filterEventTypes } from '../../../graph/filters/events.ts';
-import { followedTagEventTypes } from '../../../graph/followed-tags/events.ts';
-import { postChangeEventTypes } from '../../../content/edits/events.ts';
 import type { Entry, EntryRef } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
-import { listTimelineEventTypes } from '../../lists/events.ts';
-import { followerChangeEvents } from '../../../graph/follow-requests/effective-follows.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 
 /** An event that affects timelines, subscriptions or sessions, with the data that has been looked up for it. */
@@ -35,46 +30,13 @@ export interface Batch {
   readonly projectedAt: number;
 }
 
-export const timelineEvents: ReadonlySet<EventType> = new Set([
-  ...filterEventTypes,
-  ...(['PostCreated', 'PostEdited', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
-  ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
-  'LinkPreviewAttached',
-  ...(['FollowOptionChosen', 'QuotePolicyChanged'] as const),
-  ...followedTagEventTypes,
-  ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted', 'AccountLimited', 'AccountUnlimited'] as const),
-]);
-export const sessionRevokingEvents: ReadonlySet<EventType> = new Set([
-  'PasswordChanged',
-  'SessionsEnded',
-  'AccountSuspended',
-  'AccountDeleted',
-]);
-const threadChangeEvents: readonly EventType[] = ['AnswerRuleChanged', 'AnswerHidden', 'AnswerUnhidden'];
-const relevantEvents: ReadonlySet<EventType> = new Set([
-  ...timelineEvents,
-  ...threadChangeEvents,
-  ...followerChangeEvents,
-  ...listTimelineEventTypes,
-  ...sessionRevokingEvents,
-  ...postChangeEventTypes,
-  ...(['AnnouncementSaved', 'AnnouncementRemoved', 'AnnouncementDismissed'] as const),
-  'PostLiked',
-  'PostUnliked',
-  'MessageSent',
-  'MessageDeleted',
-  ...(['ModerationDecided', 'MeasuresEnded', 'AppealAnswered', 'ReportClosed', 'RoleGiven', 'RoleTaken', 'ResetLinkGiven'] as const),
-  'MessageLiked',
-  'MessageUnliked',
-]);
-
-export function extractEvents(logId: LogId, commits: readonly RecordedCommit[]): EnrichedEvent[] {
+export function extractEvents(logId: LogId, commits: readonly RecordedCommit[], relevant: ReadonlySet<EventType>): EnrichedEvent[] {
   const found: EnrichedEvent[] = [];
   for (const { commit, stream, time, events } of commits) {
     const owner = streamOwner(stream);
     for (const [index, event] of events.entries()) {
       const user = event.type === 'AnnouncementSaved' || event.type === 'AnnouncementRemoved' ? event.by : owner;
-      if (user === undefined || !relevantEvents.has(event.type)) continue;
+      if (user === undefined || !relevant.has(event.type)) continue;
       const position = { logId, commit, index };
       const repost = event.type === 'PostReposted' ? { by: user, at: time } : null;
       const isEntry = (event.type === 'PostCreated' && !event.history) || event.type === 'PostReposted';

@@ -7,7 +7,7 @@ import { toNewPostRow } from '../../../content/posts/new-row.ts';
 import type { IndexedHydrationCache } from '../hydration/cache.ts';
 import { loadTimelineIndex } from '../memory/load.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
-import { timelineEvents, type EnrichedEvent } from './events.ts';
+import type { EnrichedEvent } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
 import type { RetryingReader } from './retrying-reader.ts';
@@ -87,9 +87,11 @@ export class IndexUpdater {
     const { cache } = this;
     if (cache === undefined) return;
     const logId = this.#ports.log.id;
+    const mayChangeRows = this.#ports.eventsAffecting.cache;
     for (const { commit, stream, time, events } of commits) {
       const user = streamOwner(stream);
-      const isValid = user && events.every((event, index) => cache.apply(event, user, { logId, commit, index }, time));
+      const isValid =
+        user && events.every((event, index) => cache.apply(event, user, { logId, commit, index }, time) || !mayChangeRows.has(event.type));
       if (!isValid) this.cache = undefined;
     }
   }
@@ -140,7 +142,9 @@ export class IndexUpdater {
   async #applyTo(index: TimelineIndex, all: readonly EnrichedEvent[], end: Position): Promise<void> {
     // The tables may have been ahead of the subscriber.
     if (index.hasReached(end)) return;
-    const events = all.filter(({ event, position }) => timelineEvents.has(event.type) && !index.hasReached(position));
+    const events = all.filter(
+      ({ event, position }) => this.#ports.eventsAffecting.timelines.has(event.type) && !index.hasReached(position),
+    );
     const posts = await this.#loadPosts(events, index);
     for (const [at, enriched] of events.entries()) {
       const { event, user, position, posted } = enriched;

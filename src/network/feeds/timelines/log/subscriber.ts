@@ -3,7 +3,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { lastPositionOf, type Position } from '../../../../events/position.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
 import { toEffectiveFollows, followerChangeEvents, followStartEvents } from '../../../graph/follow-requests/effective-follows.ts';
-import { sessionRevokingEvents, extractEvents, type EnrichedEvent, type Batch } from './events.ts';
+import { extractEvents, type EnrichedEvent, type Batch } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
 import { IndexUpdater } from './index-updater.ts';
@@ -112,9 +112,9 @@ export class LogSubscriber {
   }
 
   async #processBatch(commits: readonly RecordedCommit[], feed: Feed): Promise<void> {
-    const { log, clock, sessions } = this.#ports;
+    const { log, clock, sessions, eventsAffecting } = this.#ports;
     const end = lastPositionOf(log.id, commits.at(-1)!);
-    const loggedEvents = extractEvents(log.id, commits);
+    const loggedEvents = extractEvents(log.id, commits, eventsAffecting.subscriptions);
     const receivedAt = clock.now();
 
     // 1. Wait for the read model, so that a client can query anything it receives from a subscription or a timeline.
@@ -129,7 +129,7 @@ export class LogSubscriber {
     const projectedAt = clock.now();
 
     // 2. Revalidate the sessions that these events may have revoked.
-    const revocations = events.filter(({ event }) => sessionRevokingEvents.has(event.type));
+    const revocations = events.filter(({ event }) => eventsAffecting.sessions.has(event.type));
     if (revocations.length > 0) sessions?.revalidate(new Set(revocations.map(({ user }) => user)));
 
     // 3. Update the in-memory state: muted words, the hydration cache (counts, authors and reactions) and the timeline index.

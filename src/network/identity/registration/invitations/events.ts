@@ -1,5 +1,6 @@
-import { defineEvent, defineIdEvent, isId, isText } from '../../../../events/event-types.ts';
-import type { StreamName, UserId } from '../../../../events/ids.ts';
+import { defineEvent, isId, isText, type EventOf } from '../../../../events/event-types.ts';
+import { field } from '../../../../events/fields.ts';
+import type { StreamName } from '../../../../events/ids.ts';
 import type { Issuer } from '../../accounts/issuers.ts';
 
 export const invitationStreamOf = (invitationId: string): StreamName => `invitation-${invitationId}` as StreamName;
@@ -17,15 +18,6 @@ export type InvitationCreated = {
   readonly issuer: Issuer;
 };
 
-/** A use is recorded before its account is created, so a user in this list may not exist. */
-export type InvitationUsed = { readonly type: 'InvitationUsed'; readonly invitationId: string; readonly userIds: readonly UserId[] };
-
-/** The invitation was revoked, has expired, or has lost its issuer. This is the last event of its stream, and may be the only one. */
-export type InvitationEnded = { readonly type: 'InvitationEnded'; readonly invitationId: string };
-
-/** In the new member's stream, in the commit that creates the account. It outlasts the invitation. */
-export type InviterRecorded = { readonly type: 'InviterRecorded'; readonly inviterId: UserId };
-
 type CreatedFields = [string, string, string, number, number, number, Issuer['id'], Issuer['role'], Issuer['term']];
 
 const invitationKey = () => 'invitation';
@@ -35,6 +27,7 @@ export const invitationEvents = {
     version: 1,
     generation: 5,
     personal: ['code', 'note'],
+    affects: [],
     redaction: { rules: [{ fields: ['code', 'note'], until: invitationKey }] },
     toFields: ({ invitationId, code, note, uses, createdAt, expiresAt, issuer }) => [
       invitationId,
@@ -66,17 +59,30 @@ export const invitationEvents = {
     }),
   }),
 
-  InvitationUsed: defineEvent<InvitationUsed, [string, readonly UserId[]]>({
-    version: 1,
+  /** A use is recorded before its account is created, so a user in this list may not exist. */
+  InvitationUsed: defineEvent('InvitationUsed', {
     generation: 5,
-    personal: ['userIds'],
+    fields: { invitationId: field.nonEmptyText, userIds: field.userId.list().personal() },
+    affects: [],
     redaction: { rules: [{ fields: ['userIds'], until: invitationKey, redact: (event) => ({ ...event, userIds: [] }) }] },
-    toFields: ({ invitationId, userIds }) => [invitationId, userIds],
-    fits: ([invitationId, userIds, ...rest]) => isId(invitationId) && Array.isArray(userIds) && userIds.every(isId) && rest.length === 0,
-    fromFields: ([invitationId, userIds]) => ({ type: 'InvitationUsed', invitationId, userIds }),
   }),
 
-  InvitationEnded: defineIdEvent<InvitationEnded>('InvitationEnded', 'invitationId', 5, { ends: invitationKey }),
+  /** The invitation was revoked, has expired, or has lost its issuer. This is the last event of its stream, and may be the only one. */
+  InvitationEnded: defineEvent('InvitationEnded', {
+    generation: 5,
+    fields: { invitationId: field.nonEmptyText },
+    affects: [],
+    redaction: { ends: invitationKey },
+  }),
 
-  InviterRecorded: defineIdEvent<InviterRecorded>('InviterRecorded', 'inviterId', 5, { placeholder: true }),
+  /** In the new member's stream, in the commit that creates the account. It outlasts the invitation. */
+  InviterRecorded: defineEvent('InviterRecorded', {
+    generation: 5,
+    fields: { inviterId: field.userId },
+    affects: [],
+    redaction: { placeholder: true },
+  }),
 };
+
+export type InvitationUsed = EventOf<typeof invitationEvents, 'InvitationUsed'>;
+export type InvitationEnded = EventOf<typeof invitationEvents, 'InvitationEnded'>;

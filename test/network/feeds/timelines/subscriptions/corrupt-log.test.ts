@@ -13,7 +13,7 @@ import type { TimelineReads } from '../../../../../src/network/feeds/timelines/r
 import { seededRandom } from '../../../../../src/platform/random.ts';
 import { eventually } from '../../../../support/wait-for.ts';
 import { userIdNumber } from './world.ts';
-import { eventTypes } from '../../../../../src/network/events.ts';
+import { eventsAffecting, eventTypes } from '../../../../../src/network/events.ts';
 import { startTimelines } from '../../../../../src/network/feeds/timelines/start.ts';
 
 const corruption = new LogCorrupt('commit 7: is not JSON');
@@ -36,6 +36,7 @@ function createFeed() {
   const common = { clock: systemClock, logger: silentLogger, metrics: createMetrics() };
   const throughput = new Throughput(common);
   const { liveFeed: feed } = startTimelines({
+    eventsAffecting,
     indexBytesMax: 0,
     database: undefined as never,
     log: corruptLog,

@@ -16,7 +16,7 @@ import type { RemovedEntry, CatchUp } from '../../../../../src/network/feeds/tim
 import type { PostRow } from '../../../../../src/network/model/post-row.ts';
 import type { TimelineReads } from '../../../../../src/network/feeds/timelines/reads.ts';
 import { seededRandom, type Random } from '../../../../../src/platform/random.ts';
-import { eventTypes } from '../../../../../src/network/events.ts';
+import { eventsAffecting, eventTypes } from '../../../../../src/network/events.ts';
 import { startTimelines } from '../../../../../src/network/feeds/timelines/start.ts';
 
 export interface HistoryEntry {
@@ -265,6 +265,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
   const metrics = createMetrics();
   const throughput = new Throughput({ clock: systemClock, metrics });
   const { liveFeed: feed } = startTimelines({
+    eventsAffecting,
     indexBytesMax: 0,
     database: undefined as never,
     log: watchedLog,
