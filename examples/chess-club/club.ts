@@ -1,5 +1,6 @@
-import { accept, createDecider, parseString, reject, type ActorState, type CommandDefinition } from '../../src/actors/decider.ts';
-import { defineIdEvent, engineEvents } from '../../src/events/event-types.ts';
+import { accept, createDecider, defineCommand, reject, type ActorState, type CommandOf } from '../../src/actors/decider.ts';
+import { defineEvent, engineEvents, type EventOf } from '../../src/events/event-types.ts';
+import { field } from '../../src/events/fields.ts';
 import { parseHandle, userIdOf } from '../../src/events/ids.ts';
 import { sendCommand } from '../../src/gateway/send-command.ts';
 import type { GatewayContext } from '../../src/gateway/context.ts';
@@ -8,25 +9,24 @@ import type { Application } from '../../src/node/application.ts';
 import { createProjection } from '../../src/projections/tables/create-projection.ts';
 import { table } from '../../src/projections/tables/table.ts';
 
-type Join = { readonly type: 'Join'; readonly name: string };
-type Joined = { readonly type: 'Joined'; readonly name: string };
 type Player = ActorState & { isMember: boolean };
+
+const events = { Joined: defineEvent('Joined', { generation: 1, fields: { name: field.nonEmptyText } }) };
+
+const join = defineCommand('Join', {
+  format: 3,
+  fields: { name: field.nonEmptyText },
+  fingerprint: ['name'],
+  decide: ({ name }, player: Player) => (player.isMember ? reject('already-a-member') : accept({ type: 'Joined', name })),
+});
 
 declare module '../../src/platform/registered.ts' {
   interface Registered {
-    command: Join;
-    event: Joined;
+    command: CommandOf<typeof join>;
+    event: EventOf<typeof events>;
   }
 }
 
-const join: CommandDefinition<Join, Player, string> = {
-  type: 'Join',
-  format: 3,
-  parse: (body) => parseString(body['name'], (name) => ({ type: 'Join', name })),
-  fingerprintFields: ({ name }) => [name],
-  conflictKey: () => undefined,
-  decide: ({ name }, player) => (player.isMember ? reject('already-a-member') : accept({ type: 'Joined', name })),
-};
 const handlers = { Joined: (player: Player) => void (player.isMember = true) };
 
 const members = table({
@@ -51,7 +51,7 @@ const Mutation = {
 };
 
 export const club: Application = {
-  eventTypes: { ...engineEvents, Joined: defineIdEvent<Joined>('Joined', 'name', 1) },
+  eventTypes: { ...engineEvents, ...events },
   decider: createDecider<Player>([{ initial: { isMember: false }, commands: [join], rejections: ['already-a-member'], handlers }]),
   projections: [createProjection({ name: 'club', schema: 'club', version: 1, tables: [members] })],
   loadApi: async () => ({ api: { typeDefs, resolvers: [{ Query, Mutation }] } }),

@@ -106,7 +106,7 @@ export type EventErased = EventOf<typeof engineEvents, 'EventErased'>;
 export type RunStarted = EventOf<typeof engineEvents, 'RunStarted'>;
 export type RunEnded = EventOf<typeof engineEvents, 'RunEnded'>;
 
-/** Defines an event whose only field is an id. */
+/** Defines an event whose only field is an id, for a type that is written by hand. */
 export function defineIdEvent<Event extends { readonly type: string }>(
   type: Event['type'],
   name: FieldOf<Event> & string,
