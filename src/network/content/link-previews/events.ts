@@ -45,4 +45,3 @@ export const linkPreviewEvents = {
 };
 
 export type LinkPreviewAttached = EventOf<typeof linkPreviewEvents, 'LinkPreviewAttached'>;
-export type LinkPreviewsSet = EventOf<typeof linkPreviewEvents, 'LinkPreviewsSet'>;

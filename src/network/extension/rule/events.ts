@@ -1,4 +1,4 @@
-import { defineEvent, type EventOf } from '../../../events/event-types.ts';
+import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
 
@@ -13,5 +13,3 @@ export const extensionEvents = {
     affects: ['cache'],
   }),
 };
-
-export type RequiredExtensionChanged = EventOf<typeof extensionEvents, 'RequiredExtensionChanged'>;

@@ -1,4 +1,4 @@
-import { defineEvent, type EventOf } from '../../../events/event-types.ts';
+import { defineEvent } from '../../../events/event-types.ts';
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
 import { registrationModes } from './mode-cache.ts';
@@ -13,8 +13,6 @@ export const registrationEvents = {
     affects: ['cache'],
   }),
 };
-
-export type RegistrationModeChanged = EventOf<typeof registrationEvents, 'RegistrationModeChanged'>;
 
 export const admissionKinds = ['INVITATION_CREATED', 'INVITATION_REVOKED', 'APPLICATION_APPROVED', 'APPLICATIONS_REFUSED'] as const;
 

@@ -1,4 +1,4 @@
-import { defineEvent, type EventOf } from '../../../events/event-types.ts';
+import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
 
@@ -11,5 +11,3 @@ export const roleEvents = {
   RoleGiven: defineEvent('RoleGiven', { generation: 4, fields: { by: field.userId }, affects: ['cache', 'subscriptions'] }),
   RoleTaken: defineEvent('RoleTaken', { generation: 4, fields: { by: field.userId }, affects: ['cache', 'subscriptions'] }),
 };
-
-export type OperatorsChanged = EventOf<typeof roleEvents, 'OperatorsChanged'>;

@@ -1,4 +1,4 @@
-import { defineEvent, isId, isText, type EventOf } from '../../../events/event-types.ts';
+import { defineEvent, isId, isText } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName, UserId } from '../../../events/ids.ts';
 import type { Language } from '../../../i18n/text.ts';
@@ -45,5 +45,3 @@ export const aboutEvents = {
     },
   }),
 };
-
-export type SiteLogoChanged = EventOf<typeof aboutEvents, 'SiteLogoChanged'>;

@@ -41,7 +41,6 @@ export const erasureEvents = {
   }),
 };
 
-export type ErasureScheduled = EventOf<typeof erasureEvents, 'ErasureScheduled'>;
 export type ErasureStarted = EventOf<typeof erasureEvents, 'ErasureStarted'>;
 export type ErasureFailed = EventOf<typeof erasureEvents, 'ErasureFailed'>;
 export type ErasureCompleted = EventOf<typeof erasureEvents, 'ErasureCompleted'>;
