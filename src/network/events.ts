@@ -13,7 +13,9 @@ const engineEffects: Record<keyof typeof engineEvents, EventEffects> = {
   RunEnded: { affects: ['cache'] },
 };
 
-const declaredEffects: readonly Readonly<Record<string, EventEffects>>[] = [engineEffects, ...features.map(({ events }) => events ?? {})];
+type EffectsByType = Readonly<Record<string, EventEffects>>;
+
+const declaredEffects: readonly EffectsByType[] = [engineEffects, ...features.map(({ events }): EffectsByType => events ?? {})];
 
 export const eventsAffecting: EventsAffecting = {
   cache: typesWith('cache'),
