@@ -58,6 +58,7 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
   unlock: { summary: 'clear all login lockouts', load: () => import('./commands/unlock.ts') },
   load: { summary: 'run a load test against a running server', load: () => import('./commands/load.ts') },
   events: { summary: 'print the events of all users or of one, and follow new ones', load: () => import('./commands/events.ts') },
+  commits: { summary: 'print the stored commits of a user or of a site-wide stream', load: () => import('./commands/commits.ts') },
   track: { summary: 'print live posts that match keywords', load: () => import('./commands/track.ts') },
   schema: { summary: 'print the GraphQL schema', load: () => import('./commands/schema.ts') },
   status: { summary: 'show the health of the nodes, the event log and the read models', load: () => import('./commands/status.ts') },

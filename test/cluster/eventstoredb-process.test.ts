@@ -35,4 +35,6 @@ test('a server stores its log in an EventStoreDB test double, and still has all 
   expect(await gql(second.url, query, { atLeast }, token)).toEqual(expected);
   const verified = await runStarling(['verify', '--data', data], { env });
   expect(verified.exitCode, verified.output).toBe(0);
+  const stored = await runStarling(['commits', '--user', 'ada', '--from', '3', '--data', data], { env });
+  expect(stored.output).toMatch(/^commit .*\n {2}version 3 {2}PostDeleted {2}postId=/);
 });

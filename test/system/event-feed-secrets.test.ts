@@ -65,4 +65,10 @@ it('never publishes secrets or direct messages, over HTTP, GraphQL or the comman
   expect(internal).toContainEqual(expect.objectContaining({ type: 'internal.PasswordChanged', data: {} }));
   const output = JSON.stringify([overHttp, live.entries, printed, internal]);
   for (const secret of ['canary', 'Message', messageId, ...hashes]) expect(output).not.toContain(secret);
+
+  const commits = async (...args: string[]) => (await runScripted(['commits', '--data', data, ...args])).results;
+  const [ofAnn, ofBob] = await Promise.all([commits('--user', 'ann'), commits('--user', 'bob', '--json')]);
+  expect(ofAnn).toMatch(/PostCreated {2}postId=.*UserMuted {2}\(fields hidden\).*PasswordChanged {2}\(fields hidden\)/s);
+  expect(ofBob).toContain('ReportMade');
+  for (const secret of ['canary', 'Message', messageId, ...hashes]) expect(ofAnn + ofBob).not.toContain(secret);
 });

@@ -43,6 +43,20 @@ it('serves the same events from four cores and from the command line, running or
   expect(parseLines((await print('--types', 'post.created', '--after', events[2]!.id)).results)).toEqual(events.slice(3));
   expect(await print('--user', 'nobody')).toMatchObject({ exitCode: 2, messages: expect.stringContaining('no user has') });
   expect(await print('--types', 'post.craeted')).toMatchObject({ exitCode: 2, messages: expect.stringContaining('did you mean') });
+
+  const commits = (...args: string[]) => runScripted(['commits', '--data', data, ...args]);
+  const [stored, noUser, noStream, nothing] = await Promise.all([
+    commits('--user', 'ann', '--from', '2', '--json'),
+    commits('--user', 'nobody'),
+    commits('--stream', 'ann'),
+    commits(),
+  ]);
+  expect(parseLines(stored.results)).toMatchObject(
+    events.slice(3).map(({ position, time }, index) => ({ position, time, events: [{ version: index + 2, type: 'PostCreated' }] })),
+  );
+  expect(noUser).toMatchObject({ exitCode: 2, messages: expect.stringContaining('starling user list') });
+  expect(noStream).toMatchObject({ exitCode: 2, messages: expect.stringContaining('starling commits --list') });
+  expect(nothing).toMatchObject({ exitCode: 2, messages: expect.stringContaining('exactly one of') });
 });
 
 it('ends quietly when the reader closes the pipe', async () => {
@@ -95,6 +109,8 @@ it('reads JetStream with one consumer for many pages, and deletes it afterward',
   expect(await consumers()).toBeLessThanOrEqual(before + 1);
   expect(await getEvents(url, { user: events[0]!.userId, limit: '7' })).toEqual(events);
   expect(parseLines((await runStarling(['events', '--log', 'jetstream'], { env })).output)).toEqual(events);
+  const stored = await runStarling(['commits', '--user', 'ann', '--json', '--log', 'jetstream'], { env });
+  expect(parseLines(stored.output)).toMatchObject(events.map(({ position }) => ({ position })));
   const waiting = getPage(url, { after: events.at(-1)!.id, wait: '50' });
   await ann.post('Live');
   expect((await waiting).events).toMatchObject([{ data: { text: 'Live' } }]);

@@ -1,10 +1,8 @@
 import { limits } from '../../config/limits.ts';
 import { UsageError } from '../../config/usage-error.ts';
-import type { EventLog } from '../../events/event-log.ts';
-import { parseUserId, userIdOf, userStreamOf, streamOwner, type UserId } from '../../events/ids.ts';
 import { openEventFeed } from '../../network/event-feed.ts';
-import { parseAccountInput } from '../../network/model/lookups.ts';
 import { FeedError } from '../../network/reporting/event-feed/feed-error.ts';
+import { findUser } from '../../operations/commits/find-streams.ts';
 import { configuredLog, openLogToRead } from '../../operations/log-copy/log-address.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
@@ -12,7 +10,7 @@ import { escapeJsonControls } from '../../text/control-characters.ts';
 import { systemSettings, type CommandContext } from '../command.ts';
 import { readSystemConfig } from '../system-config.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
-import { readCommits } from '../../operations/log-copy/read-commits.ts';
+import { writeLines } from '../terminal/write-lines.ts';
 
 export const spec: CommandSpec = {
   name: 'events',
@@ -54,32 +52,4 @@ export async function run(args: Arguments, { clock, interrupts: { signal } }: Co
     await feed.close();
     await log.close();
   }
-}
-
-async function findUser(log: EventLog, text: string, signal: AbortSignal): Promise<UserId> {
-  const handle = parseAccountInput(text);
-  const userId = parseUserId(text) ?? (handle && userIdOf(handle, log.namespace));
-  if (userId && (await log.head(userStreamOf(userId))) !== 'no-stream') return userId;
-  const linkedId = await findLinkedUser(log, text, signal);
-  if (linkedId === undefined) throw new UsageError(`no user has the handle, id or external id "${text}"`);
-  return linkedId;
-}
-
-/** The command has no database, so this scans the log. A deleted user may have returned, so the last link wins. */
-async function findLinkedUser(log: EventLog, externalId: string, signal: AbortSignal): Promise<UserId | undefined> {
-  let userId: UserId | undefined;
-  for await (const batch of readCommits(log, 'start', (await log.tail())?.position.commit ?? 0, signal))
-    for (const { stream, events } of batch)
-      if (events.some((event) => event.type === 'ExternalIdLinked' && event.externalId === externalId)) userId = streamOwner(stream);
-  return userId;
-}
-
-/** Waits for a slow reader. Returns false if the reader has closed the pipe, as `head` does. */
-function writeLines(lines: readonly string[]): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    process.stdout.write(lines.map((line) => `${line}\n`).join(''), (error?: NodeJS.ErrnoException | null) => {
-      if (error && error.code !== 'EPIPE' && error.code !== 'ECONNRESET') reject(error);
-      else resolve(!error);
-    });
-  });
 }

@@ -8,6 +8,7 @@ import { appAt } from '../mastodon-app.ts';
 import { runScripted, runStarling } from '../starling-process.ts';
 import { userClient } from '../user-client.ts';
 import { eventually } from '../wait-for.ts';
+import { checkPrintedCommits } from './check-commits.ts';
 import { markSite, type MarkedSite } from './mark-site.ts';
 import type { Client, Site } from './site.ts';
 
@@ -20,6 +21,7 @@ export async function checkErasure(site: Site): Promise<MarkedSite> {
   await marked.deleteContent();
   expect((await markers.search([directory])).missing).toEqual({ erased: [], kept: [] });
   expect(await listImageFiles(site)).toEqual(filesOf([...imageIds.erased, ...imageIds.kept]));
+  await checkPrintedCommits(site, markers);
   const before = await followReferences(site, keeper, cursors);
 
   const { exitCode, results, messages } = await underLoad(site, keeper, () =>

@@ -1,5 +1,6 @@
 import { readConfig } from '../../../src/config/config.ts';
-import type { StreamName } from '../../../src/events/ids.ts';
+import type { RecordedCommit } from '../../../src/events/event-log.ts';
+import type { LogId, StreamName } from '../../../src/events/ids.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import { findLocalCluster } from '../../../src/operations/cluster/local-cluster.ts';
 import { openLogToRead, parseLogAddress } from '../../../src/operations/log-copy/log-address.ts';
@@ -28,25 +29,31 @@ const unmarkable = new Set([
   'AliasAdded.handle',
 ]);
 
-/** Reads the values of all `personal` fields from the site's log. */
-export async function readPersonalValues({ directory }: Site): Promise<PersonalValue[]> {
+export async function readSiteLog({ directory }: Site): Promise<{ logId: LogId; commits: RecordedCommit[] }> {
   const cluster = await findLocalCluster(directory);
   const address = parseLogAddress(cluster ? 'jetstream:starling' : directory, readConfig({}, { NATS_URL: cluster?.natsUrl }, false));
   const { log } = await openLogToRead(address, { clock: systemClock, random: systemRandom, logger: silentLogger });
-  const handles = new Map<StreamName, string>();
-  const values: PersonalValue[] = [];
+  const commits: RecordedCommit[] = [];
   try {
     for await (const batch of readCommits(log, 'start', (await log.tail())!.position.commit, new AbortController().signal))
-      for (const { stream, events } of batch)
-        for (const event of events) {
-          if (event.type === 'UserRegistered') handles.set(stream, event.handle);
-          for (const field of eventTypes[event.type].personal as readonly string[])
-            values.push({ name: `${event.type}.${field}`, field, value: Reflect.get(event, field), handle: handles.get(stream) });
-        }
-    return values;
+      commits.push(...batch);
+    return { logId: log.id, commits };
   } finally {
     await log.close();
   }
+}
+
+/** Reads the values of all `personal` fields from the site's log. */
+export async function readPersonalValues(site: Site): Promise<PersonalValue[]> {
+  const handles = new Map<StreamName, string>();
+  const values: PersonalValue[] = [];
+  for (const { stream, events } of (await readSiteLog(site)).commits)
+    for (const event of events) {
+      if (event.type === 'UserRegistered') handles.set(stream, event.handle);
+      for (const field of eventTypes[event.type].personal as readonly string[])
+        values.push({ name: `${event.type}.${field}`, field, value: Reflect.get(event, field), handle: handles.get(stream) });
+    }
+  return values;
 }
 
 /** Returns the personal fields whose erasure, or deliberate retention, no marker tests. */
