@@ -8,6 +8,7 @@ import { limitsPage } from './limits.ts';
 import { metricsPage } from './metrics.ts';
 import { areas } from './schema.ts';
 import { settingsPage } from './settings.ts';
+import { storedEventsPage } from './stored-events.ts';
 
 /** The renderer of each generated page, by its path from the root of the repository. */
 export const referencePages: Readonly<Record<string, () => string | Promise<string>>> = {
@@ -20,4 +21,5 @@ export const referencePages: Readonly<Record<string, () => string | Promise<stri
   'docs/reference/limits.md': limitsPage,
   'docs/reference/metrics.md': metricsPage,
   'docs/reference/settings.md': settingsPage,
+  'docs/reference/stored-events.md': storedEventsPage,
 };
