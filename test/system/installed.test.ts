@@ -34,7 +34,7 @@ test('the package contains no unbundled modules, and its manual links only to fi
   // These pages are also guides to the repository.
   const guides = ['README.md', 'CHANGELOG.md', 'docs/README.md', 'docs/building/guarantees.md'];
   const pages = files.filter((path) => /^(?!dist|node_modules).*\.md$/.test(path) && !guides.includes(path));
-  expect(pages).toContain('docs/building/embedding.md');
+  expect(pages).toEqual(expect.arrayContaining(['docs/building/embedding.md', 'docs/how-it-works.md']));
   const links = pages.flatMap((page) => linksOf(page, readPage(page)).map(({ target }) => ({ page, target })));
   expect(links.filter(({ target }) => !files.includes(target))).toEqual([]);
 });
