@@ -27,10 +27,11 @@ import { upgradeExemptionStream } from '../../src/network/instance/rate-limits/e
 import { conversationIdOf } from '../../src/network/messaging/direct-messages/events.ts';
 import { recordAttempt } from '../../src/operations/erase/history.ts';
 import { storeRemoteActor } from '../support/federation/remote-account.ts';
-import { userIdOf } from '../../src/events/ids.ts';
+import { userIdOf, type StreamName } from '../../src/events/ids.ts';
 import { domainRulesStream } from '../../src/network/federation/domains/events.ts';
 import { serverIdentityStream } from '../../src/network/federation/server/events.ts';
 import { systemStreamsOf } from '../../src/operations/jobs/system-streams.ts';
+import type { DomainEvent } from '../../src/events/event-types.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -40,6 +41,15 @@ const digestOf = (text: string) => hash('sha256', text, 'base64url');
  */
 const handles = ['june_moves', 'lukas_b', 'petes_chess'] as const;
 const friend = 'mabel_1948';
+
+/** The events of system streams that no other step causes. */
+const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
+  [upgradeExemptionStream, { type: 'UpgradeExemptionSet', exemptBefore: null }],
+  [extensionStream, { type: 'RequiredExtensionChanged', name: null }],
+  [outboundStream, { type: 'OutboundBlocked' }],
+  [outboundStream, { type: 'OutboundAllowed' }],
+  [linkPreviewsStream, { type: 'LinkPreviewsSet', enabled: false }],
+];
 
 test('data from every feature stays consistent through a backup, a restore and log copy --forget', async () => {
   const folder = await tempDir('life');
@@ -65,20 +75,10 @@ test('data from every feature stays consistent through a backup, a restore and l
   await system.runJob({ job: 'end-invitation', arguments: { code } }, quiet);
   for (const enabled of [true, false]) await system.runJob({ job: 'members-only', arguments: { enabled } }, quiet);
   await system.runJob({ job: 'seek-webhook', arguments: { to: 'now' } }, quiet);
-  await system.node.log.append(upgradeExemptionStream, 'no-stream', {
-    time: Date.now(),
-    events: [{ type: 'UpgradeExemptionSet', exemptBefore: null }],
-  });
-  await system.node.log.append(extensionStream, 'no-stream', {
-    time: Date.now(),
-    events: [{ type: 'RequiredExtensionChanged', name: null }],
-  });
-  const block = await system.node.log.append(outboundStream, 'no-stream', { time: Date.now(), events: [{ type: 'OutboundBlocked' }] });
-  await system.node.log.append(outboundStream, block, { time: Date.now(), events: [{ type: 'OutboundAllowed' }] });
-  await system.node.log.append(linkPreviewsStream, 'no-stream', {
-    time: Date.now(),
-    events: [{ type: 'LinkPreviewsSet', enabled: false }],
-  });
+  for (const [name, event] of otherSystemEvents) {
+    const { log } = system.node;
+    await log.append(name as StreamName, await log.head(name as StreamName), { time: Date.now(), events: [event] });
+  }
   await recordAttempt(system.node, 0, quiet, () => Promise.reject(new Error('no space'))).catch(() => undefined);
   await system.runJob({ job: 'erase', arguments: {} }, quiet);
   const used = new Set<string>((await readAll(system.node.log)).flatMap(({ events }) => events.map(({ type }) => type)));

@@ -137,6 +137,21 @@ const bans: readonly Ban[] = [
     except: ['src/platform/clock.ts'],
   },
   {
+    name: 'features append to the log only through an actor or a system stream',
+    pattern: /\blog\.append\(/,
+    instead: 'send a command, or call SiteSetting.change or appendSystemEvent, which check that the log is intact',
+    bad: 'await log.append(stream, head, commit);',
+    // The erasure schedule is the first commit of a new log.
+    except: [
+      'src/events',
+      'src/actors',
+      'src/node/cores',
+      'src/operations/recover',
+      'src/network/model/system-stream.ts',
+      'src/network/instance/erasure/schedule.ts',
+    ],
+  },
+  {
     name: 'randomness comes from a Random',
     pattern: /\bMath\.random\(|\brandomBytes\(|\brandomUUID\(|\brandomInt\(/,
     instead: 'take a Random as an argument, so that a seed reproduces a run',

@@ -5,12 +5,21 @@ import { codeBlocksOf, runShell } from '../../support/code-blocks.ts';
 import { readPage } from '../../support/page-links.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
-test('the feature tutorial works when followed step by step in a copy of the checkout', async () => {
+test('the feature tutorials work when followed step by step in a copy of the checkout', async () => {
   const cwd = await copyCheckout();
+  // The last steps of the second page check the types and the project-wide tests of both features.
+  await follow('docs/contributing/background-work.md', cwd);
+  expect(await follow('docs/contributing/adding-a-feature.md', cwd)).toContain('Test Files  5 passed (5)');
+  // These tests enforce the conventions that every feature must follow.
+  await runShell('npx vitest run network/features.test schema-descriptions unit/architecture', { cwd });
+}, 900_000);
+
+/** Returns the output of the page's last command. */
+async function follow(page: string, cwd: string): Promise<string> {
   // One seed shows that the tutorial's command takes part in the random histories.
   const env = { STARLING_SEED: '1' };
   let output = '';
-  for (const { introduction, language, code } of codeBlocksOf(readPage('docs/contributing/adding-a-feature.md'))) {
+  for (const { introduction, language, code } of codeBlocksOf(readPage(page))) {
     if (language === 'sh') output = await runShell(code, { cwd, env });
     else if (language === 'text') expect(output).toContain(code);
     else {
@@ -20,10 +29,8 @@ test('the feature tutorial works when followed step by step in a copy of the che
       else await writeFile(join(cwd, path), code, { flag: 'wx' });
     }
   }
-  expect(output).toContain('Test Files  5 passed (5)');
-  // These tests enforce the conventions that every feature must follow.
-  await runShell('npx vitest run network/features.test schema-descriptions unit/architecture', { cwd });
-}, 900_000);
+  return output;
+}
 
 async function copyCheckout(): Promise<string> {
   const copy = await tempDir('feature');
