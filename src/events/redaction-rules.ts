@@ -2,7 +2,7 @@ import type { StreamName } from './ids.ts';
 
 // An event's definition connects its content to the event that deletes it, by means of a key that both of them compute:
 //
-//   ListCreated   redaction: { rules: [{ fields: ['title'], until: ({ listId }) => `list ${listId}` }] }
+//   ListCreated   redaction: { rules: [{ fields: ['title'], until: ({ listId }) => `list ${listId}`, repair }] }
 //   ListDeleted   redaction: { ends: ({ listId }) => `list ${listId}` }
 //
 // Redaction must change neither the rows of the read models nor the decisions of actors. See docs/contributing/redaction.md.
@@ -31,12 +31,32 @@ export interface Redaction<Event> {
   readonly placeholder?: true;
 }
 
-export interface RedactionRule<Event> {
-  readonly fields: readonly FieldOf<Event>[];
-  /** The fields are erased once any of these keys has ended. With or without keys, they are erased once the event's stream has ended. */
-  until?(event: Event): ContentKeys;
+/** Without `until`, the fields are erased once the event's stream has ended. */
+export type RedactionRule<Event> = Erasure<Event> & ((Lifetime<Event> & (EndsItself | Repairable<Event>)) | { readonly until?: undefined });
+
+interface Lifetime<Event> {
+  /** The fields are erased once any of these keys, or the event's stream, has ended. The first key identifies the content. */
+  until(event: Event): ContentKeys;
+}
+
+interface EndsItself {
   /** The event repeats the content that it ends, as unmuting repeats the word. Its own `ends` then applies to it too. */
-  readonly endsItself?: true;
+  readonly endsItself: true;
+}
+
+interface Repairable<Event> {
+  /**
+   * A recovery to a point before the ending event would revive the erased content as a blank. This returns an event that removes it, or
+   * false if `event` is not erased. Copying the ending event instead would bring in later data, such as an intruder's password.
+   */
+  readonly repair: FindRepair<Event> | { readonly noneBecause: string };
+}
+
+/** An erased password needs no event, because an empty hash matches no password. It is only reported. */
+type FindRepair<Event> = { find(event: Event): { readonly type: string; readonly [field: string]: unknown } | 'password' | false }['find'];
+
+interface Erasure<Event> {
+  readonly fields: readonly FieldOf<Event>[];
   /** Splits the content into items, which are redacted separately. An item survives if the event that replaces it lists it again. */
   items?(event: Event): readonly string[];
   /** Must be idempotent, and return a valid event. By default, strings are emptied and other values are omitted. */

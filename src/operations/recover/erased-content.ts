@@ -4,12 +4,12 @@ import { userStreamOf, type StreamName } from '../../events/ids.ts';
 import { isRedacted, redactionOf } from '../../events/redaction.ts';
 import type { ContentKey } from '../../events/redaction-rules.ts';
 import { eventTypes } from '../../network/events.ts';
-import { repairs, type Repair } from './repairs.ts';
 
 // Erasure empties an event because a later event deleted its content. Cutting the log between the two would revive a blank post, or an
 // account without its follows. This file finds such events, so that the recovered log can delete their content again.
 
-type RepairsByField = Readonly<Record<string, (event: DomainEvent) => Repair | false>>;
+/** An event that removes the remains of erased content. */
+export type Repair = DomainEvent | 'password';
 
 interface ErasedInStream {
   /** By the first key of the field's redaction rule, which identifies the content. */
@@ -63,12 +63,11 @@ function endedKeys(event: DomainEvent, stream: StreamName): ContentKey[] {
 
 /** The latest version of some content decides whether it needs a repair. */
 function track(erased: ErasedInStream, event: DomainEvent, mayBeErased: boolean): void {
-  const byField = repairs[event.type] as RepairsByField | undefined;
-  for (const [field, findRepair] of Object.entries(byField ?? {})) {
-    if (!(field in event)) continue;
-    const rule = redactionOf(event, eventTypes)?.rules?.find(({ fields }) => (fields as readonly string[]).includes(field));
-    const [key = field, ...parents] = [rule?.until?.(event) ?? []].flat().filter((each) => typeof each === 'string');
-    const repair = mayBeErased && findRepair(event);
+  for (const rule of redactionOf(event, eventTypes)?.rules ?? []) {
+    if (!('repair' in rule) || typeof rule.repair !== 'function' || !rule.fields.some((field) => field in event)) continue;
+    const [key = String(rule.fields[0]), ...parents] = [rule.until(event)].flat().filter((each) => typeof each === 'string');
+    // An event's definition cannot name the type of all events, which is derived from it.
+    const repair = mayBeErased && (rule.repair(event) as Repair | false);
     if (repair === false) {
       erased.repairs.delete(key);
       continue;

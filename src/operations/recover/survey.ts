@@ -15,10 +15,9 @@ import type { Handle } from '../../platform/handle.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
-import { ErasedContent } from './erased-content.ts';
+import { ErasedContent, type Repair } from './erased-content.ts';
 import { trackImports, type ImportRun } from './imports.ts';
 import { exceeds, type Bounds } from './point.ts';
-import type { Repair } from './repairs.ts';
 import { domainRulesStream } from '../../network/federation/domains/events.ts';
 import { serverIdentityStream } from '../../network/federation/server/events.ts';
 

@@ -14,7 +14,6 @@ import { membersOnlyStream } from '../../../src/network/instance/members-only/ev
 import { membersOnlySetting } from '../../../src/network/instance/members-only/setting.ts';
 import { markRecovered, refuseSharedServices } from '../../../src/operations/recover/isolation.ts';
 import { parseUntil } from '../../../src/operations/recover/point.ts';
-import { repairs } from '../../../src/operations/recover/repairs.ts';
 import { rewindRows } from '../../../src/operations/recover/rewind-rows.ts';
 import { surveyLog } from '../../../src/operations/recover/survey.ts';
 import { writeLog } from '../../../src/operations/recover/write-log.ts';
@@ -152,18 +151,6 @@ test('a remote account stays reachable if its profile at the point has been eras
   await erase(1);
   const { lastKept } = await surveyLog(log, { commit: 3, time: Infinity }, job);
   expect(lastKept.events).toMatchObject([{ digest: '', actor: { ...addresses, shown: { uri, url: uri } } }]);
-});
-
-test('every event that a later event can erase has an entry in repairs.ts', () => {
-  const erasable = Object.entries(eventTypes).filter(([, { redaction }]) =>
-    redaction?.rules?.some((rule) => 'until' in rule && !rule.endsItself),
-  );
-  // Votes are erased along with their post, and uses along with their invitation. An erased default language means that there is none.
-  expect(erasable.map(([type]) => type).filter((type) => !(type in repairs))).toEqual([
-    'PollVoted',
-    'DefaultLanguageChosen',
-    'InvitationUsed',
-  ]);
 });
 
 test("a recovered directory rejects settings that could be its original's", async () => {

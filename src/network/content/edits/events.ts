@@ -5,7 +5,7 @@ import { isFederated, isPostDetails, mentionedHandles, type PostDetails } from '
 import { editedElsewhereAt, isPostHistory } from '../posts/history.ts';
 import type { PostHistory, PostRow } from '../../model/post-row.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { eraseContent, postImagesKey, postKey, removedImagesRule } from '../posts/redaction.ts';
+import { eraseContent, postImagesKey, postKey, removedImagesRule, deleteIfErased } from '../posts/redaction.ts';
 import { hasClips } from '../../model/image.ts';
 
 /** Contains the complete new content, not a diff. */
@@ -44,6 +44,7 @@ export const editEvents = {
         {
           fields: ['text', 'details', 'formerHandles'],
           until: postKey,
+          repair: deleteIfErased,
           redact: ({ details, formerHandles: _handles, ...edit }) => ({ ...edit, ...eraseContent(details) }),
         },
         removedImagesRule(),

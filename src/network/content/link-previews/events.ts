@@ -32,6 +32,7 @@ export const linkPreviewEvents = {
           fields: ['preview'],
           // Every edit ends the second key.
           until: (event) => [postKey(event), postImagesKey(event)],
+          repair: { noneBecause: 'the read model ignores an erased preview' },
           redact: ({ preview: { image }, ...event }) => ({
             ...event,
             preview: { url: '', title: '', description: '', siteName: '', ...(image && { image: eraseImage(image) }) },

@@ -19,7 +19,10 @@ export const pollEvents = {
     generation: 4,
     personal: ['choices'],
     affects: [],
-    redaction: { rules: [{ fields: ['choices'], until: votesKey }], placeholder: true },
+    redaction: {
+      rules: [{ fields: ['choices'], until: votesKey, repair: { noneBecause: 'votes are erased along with their post' } }],
+      placeholder: true,
+    },
     toFields: ({ postId, choices = [] }) => [postId, choices],
     fits: ([postId, choices, ...rest]) => isId(postId) && Array.isArray(choices) && choices.every(Number.isInteger) && rest.length === 0,
     fromFields: ([postId, choices]) => ({ type: 'PollVoted', postId, ...(choices.length > 0 && { choices }) }),

@@ -5,7 +5,7 @@ import type { PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
 import { isFederated, isPostDetails, isPublicOrUnlisted, type PostDetails } from './details.ts';
 import { isPostHistory } from './history.ts';
-import { eraseContent, postKey, removedImagesRule, votesKey } from './redaction.ts';
+import { eraseContent, postKey, removedImagesRule, votesKey, deleteIfErased } from './redaction.ts';
 import { hasClips } from '../../model/image.ts';
 
 export type PostCreated = {
@@ -36,7 +36,12 @@ export const postEvents = {
     affects: ['cache', 'timelines'],
     redaction: {
       rules: [
-        { fields: ['text', 'details'], until: postKey, redact: ({ details, ...post }) => ({ ...post, ...eraseContent(details) }) },
+        {
+          fields: ['text', 'details'],
+          until: postKey,
+          repair: deleteIfErased,
+          redact: ({ details, ...post }) => ({ ...post, ...eraseContent(details) }),
+        },
         removedImagesRule(),
       ],
     },

@@ -1,4 +1,4 @@
-import type { RedactionRule } from '../../../events/redaction-rules.ts';
+import type { RedactionRule, FieldOf } from '../../../events/redaction-rules.ts';
 import { eraseImage, isErasedImage } from '../../model/image.ts';
 import type { PostDetails } from './details.ts';
 
@@ -25,10 +25,11 @@ export function isErasedPost({ text, details }: Content): boolean {
 }
 
 /** The edit history shows only the images that a post still has, so the others are erased from its former versions. */
-export function removedImagesRule<Event extends OfPost & Content>(): Omit<RedactionRule<Event>, 'fields'> & { fields: ['details'] } {
+export function removedImagesRule<Event extends OfPost & Content>(): RedactionRule<Event> {
   return {
-    fields: ['details'],
+    fields: ['details' as FieldOf<Event>],
     until: postImagesKey,
+    repair: { noneBecause: 'an erased image is not shown' },
     items: ({ details }) => details?.media?.map(({ id }) => id) ?? [],
     redact: (event, id) => ({
       ...event,
@@ -36,3 +37,5 @@ export function removedImagesRule<Event extends OfPost & Content>(): Omit<Redact
     }),
   };
 }
+
+export const deleteIfErased = (post: OfPost & Content) => isErasedPost(post) && { type: 'PostDeleted', postId: post.postId };

@@ -18,7 +18,14 @@ export const recordEvents = {
     },
     affects: [],
     redaction: {
-      rules: [{ fields: ['key', 'data'], until: contentKey, redact: ({ data: _data, ...record }) => ({ ...record, key: '' }) }],
+      rules: [
+        {
+          fields: ['key', 'data'],
+          until: contentKey,
+          repair: ({ data, ...record }) => record.key === '' && data === undefined && { ...record, type: 'RecordDeleted' },
+          redact: ({ data: _data, ...record }) => ({ ...record, key: '' }),
+        },
+      ],
       placeholder: true,
     },
   }),

@@ -2,7 +2,7 @@ import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { isPostDetails } from '../posts/details.ts';
-import { eraseContent } from '../posts/redaction.ts';
+import { eraseContent, isErasedPost } from '../posts/redaction.ts';
 import { parseScheduleId, type ScheduleId } from './schedule-id.ts';
 
 const scheduleKey = ({ scheduleId }: { readonly scheduleId: ScheduleId }) => `scheduled ${scheduleId}`;
@@ -28,6 +28,7 @@ export const scheduledPostEvents = {
         {
           fields: ['text', 'parentId', 'details'],
           until: scheduleKey,
+          repair: (post) => isErasedPost(post) && { type: 'ScheduledPostCanceled', scheduleId: post.scheduleId },
           redact: ({ details, parentId: _parentId, ...post }) => ({ ...post, ...eraseContent(details) }),
         },
       ],

@@ -40,7 +40,15 @@ export const remoteActorEvents = {
     affects: ['cache'],
     redaction: {
       ends: actorKey,
-      rules: [{ fields: ['digest', 'actor'], until: actorKey, redact: keepOnlyAddresses }, { fields: ['digest', 'actor'] }],
+      rules: [
+        {
+          fields: ['digest', 'actor'],
+          until: actorKey,
+          repair: { noneBecause: 'a former version keeps its addresses and keys, and the next fetch restores the rest' },
+          redact: keepOnlyAddresses,
+        },
+        { fields: ['digest', 'actor'] },
+      ],
     },
   }),
 };

@@ -10,7 +10,12 @@ export const moveEvents = {
     generation: 5,
     fields: { aliasId: field.userId, handle: field.text.personal(), uri: field.text.personal() },
     affects: ['cache'],
-    redaction: { rules: [{ fields: ['handle', 'uri'], until: aliasKey }], placeholder: true },
+    redaction: {
+      rules: [
+        { fields: ['handle', 'uri'], until: aliasKey, repair: ({ uri, aliasId }) => uri === '' && { type: 'AliasRemoved', aliasId } },
+      ],
+      placeholder: true,
+    },
   }),
   AliasRemoved: defineEvent('AliasRemoved', {
     generation: 5,

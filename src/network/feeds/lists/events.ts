@@ -27,18 +27,21 @@ export function parseReplyPolicy(value: unknown): ReplyPolicy | undefined {
 
 const titleKey = ({ listId }: { readonly listId: ListId }) => `list title ${listId}`;
 
+const retitle = ({ listId, title }: { readonly listId: string; readonly title: string }) =>
+  title === '' && { type: 'ListRenamed', listId, title: 'Untitled' };
+
 export const listEvents = {
   ListCreated: defineEvent('ListCreated', {
     generation: 4,
     fields: { listId: field.id(parseListId), title: field.text.personal() },
     affects: [],
-    redaction: { ends: titleKey, rules: [{ fields: ['title'], until: titleKey }] },
+    redaction: { ends: titleKey, rules: [{ fields: ['title'], until: titleKey, repair: retitle }] },
   }),
   ListRenamed: defineEvent('ListRenamed', {
     generation: 4,
     fields: { listId: field.id(parseListId), title: field.text.personal() },
     affects: [],
-    redaction: { ends: titleKey, rules: [{ fields: ['title'], until: titleKey }] },
+    redaction: { ends: titleKey, rules: [{ fields: ['title'], until: titleKey, repair: retitle }] },
   }),
   ListReplyPolicyChanged: defineEvent('ListReplyPolicyChanged', {
     generation: 5,

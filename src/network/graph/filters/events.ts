@@ -17,7 +17,7 @@ export const filterEvents = {
     generation: 4,
     fields: { word: field.text.personal(), until: field.integer.orNull() },
     affects: ['timelines'],
-    redaction: { rules: [{ fields: ['word'], until: wordKey }] },
+    redaction: { rules: [{ fields: ['word'], until: wordKey, repair: ({ word }) => word === '' && { type: 'WordUnmuted', word } }] },
   }),
 
   WordUnmuted: defineEvent('WordUnmuted', {
@@ -38,7 +38,16 @@ export const filterEvents = {
       expiresAt: field.integer.orNull(),
     },
     affects: ['timelines'],
-    redaction: { ends: titleKey, rules: [{ fields: ['title'], until: (event) => [titleKey(event), filterKey(event)] }] },
+    redaction: {
+      ends: titleKey,
+      rules: [
+        {
+          fields: ['title'],
+          until: (event) => [titleKey(event), filterKey(event)],
+          repair: (filter) => filter.title === '' && { ...filter, title: 'Untitled' },
+        },
+      ],
+    },
   }),
 
   FilterDeleted: defineEvent('FilterDeleted', {
@@ -57,7 +66,16 @@ export const filterEvents = {
       wholeWord: field.boolean,
     },
     affects: ['timelines'],
-    redaction: { ends: keywordKey, rules: [{ fields: ['keyword'], until: (event) => [keywordKey(event), filterKey(event)] }] },
+    redaction: {
+      ends: keywordKey,
+      rules: [
+        {
+          fields: ['keyword'],
+          until: (event) => [keywordKey(event), filterKey(event)],
+          repair: ({ keyword, filterId, id }) => keyword === '' && { type: 'FilterKeywordRemoved', filterId, id },
+        },
+      ],
+    },
   }),
 
   FilterKeywordRemoved: defineEvent('FilterKeywordRemoved', {

@@ -10,7 +10,7 @@ export const followedTagEvents = {
     generation: 4,
     fields: { tag: field.text.personal() },
     affects: ['timelines'],
-    redaction: { rules: [{ fields: ['tag'], until: followKey }] },
+    redaction: { rules: [{ fields: ['tag'], until: followKey, repair: ({ tag }) => tag === '' && { type: 'TagUnfollowed', tag } }] },
   }),
   TagUnfollowed: defineEvent('TagUnfollowed', {
     generation: 4,

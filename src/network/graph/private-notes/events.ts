@@ -12,7 +12,13 @@ export const privateNoteEvents = {
     affects: ['cache'],
     redaction: {
       ends: noteKey,
-      rules: [{ fields: ['text'], until: (note) => [noteKey(note), { stream: userStreamOf(note.otherId) }] }],
+      rules: [
+        {
+          fields: ['text'],
+          until: (note) => [noteKey(note), { stream: userStreamOf(note.otherId) }],
+          repair: ({ text, otherId }) => text === '' && { type: 'PrivateNoteCleared', otherId },
+        },
+      ],
       placeholder: true,
     },
   }),

@@ -3,7 +3,7 @@ import { field } from '../../../events/fields.ts';
 import { isOperatorField, operatorField, type OperatorFlag } from '../../model/operator-flag.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { hasValidDetails, profileDetailsOf, type ProfileDetails } from './profile-details.ts';
-import { eraseImage, isImage, type Image } from '../../model/image.ts';
+import { eraseImage, isImage, isErasedImage, type Image } from '../../model/image.ts';
 import { wholeStream, type RedactionRule } from '../../../events/redaction-rules.ts';
 import { parseHandle } from '../../../events/ids.ts';
 
@@ -29,10 +29,24 @@ const passwordKey = () => 'password';
 const recoveryCodeKey = () => 'recovery code';
 const profileKey = (part: (typeof profileParts)[number]) => `profile ${part}`;
 
+const passwordRule = {
+  fields: ['passwordHash'],
+  until: passwordKey,
+  repair: ({ passwordHash }: { readonly passwordHash: string }) => passwordHash === '' && 'password',
+} as const;
+
+/** The recovery fills in the handle as the name, because not every event contains it. */
+const repairName = ({ name }: { readonly name?: string }) => name === '' && { type: 'ProfileChanged', name };
+
 /** An erased field stays present, because `profile_changes` records which fields each event changed. */
 const profileRules = profileParts.map((part): RedactionRule<ProfileChanged> => ({
   fields: [part],
   until: () => profileKey(part),
+  repair: (event) => {
+    if (part === 'name') return repairName(event);
+    const image = part === 'avatar' || part === 'header' ? event[part] : undefined;
+    return !!image && isErasedImage(image) && { type: 'ProfileChanged', [part]: null };
+  },
   redact(event) {
     if (part === 'fields') return event.fields?.length ? { ...event, fields: [] } : event;
     const value = event[part];
@@ -46,10 +60,7 @@ export const accountEvents = {
     fields: { handle: field.id(parseHandle), name: field.text.personal(), passwordHash: field.text.personal() },
     affects: ['cache'],
     redaction: {
-      rules: [
-        { fields: ['name'], until: () => profileKey('name') },
-        { fields: ['passwordHash'], until: passwordKey },
-      ],
+      rules: [{ fields: ['name'], until: () => profileKey('name'), repair: repairName }, passwordRule],
     },
   }),
 
@@ -90,7 +101,7 @@ export const accountEvents = {
     generation: 3,
     personal: ['passwordHash'],
     affects: ['sessions'],
-    redaction: { ends: passwordKey, rules: [{ fields: ['passwordHash'], until: passwordKey }] },
+    redaction: { ends: passwordKey, rules: [passwordRule] },
     oldest: ({ byOperator, keptSession }) =>
       byOperator || keptSession !== undefined ? { version: 2, generation: 3 } : { version: 1, generation: 2 },
     // `byOperator` and `keptSession` share a field, because a change by an operator preserves no session.
@@ -110,7 +121,10 @@ export const accountEvents = {
     generation: 4,
     fields: { codeHash: field.text.personal() },
     affects: [],
-    redaction: { ends: recoveryCodeKey, rules: [{ fields: ['codeHash'], until: recoveryCodeKey }] },
+    redaction: {
+      ends: recoveryCodeKey,
+      rules: [{ fields: ['codeHash'], until: recoveryCodeKey, repair: ({ codeHash }) => codeHash === '' && { type: 'RecoveryCodeUsed' } }],
+    },
   }),
   /** Also recorded when a code is revoked. */
   RecoveryCodeUsed: defineEvent('RecoveryCodeUsed', {

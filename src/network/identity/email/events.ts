@@ -23,7 +23,16 @@ export const emailEvents = {
       trustedSince: field.integer.orNull(),
     },
     affects: [],
-    redaction: { ends: addressKey, rules: [{ fields: ['address'], until: addressKey }] },
+    redaction: {
+      ends: addressKey,
+      rules: [
+        {
+          fields: ['address'],
+          until: addressKey,
+          repair: ({ address, revision }) => address === '' && { type: 'EmailAddressRemoved', revision: revision + 1 },
+        },
+      ],
+    },
   }),
 
   EmailAddressRemoved: defineEvent('EmailAddressRemoved', {

@@ -9,7 +9,10 @@ export const identityEvents = {
     generation: 4,
     fields: { identity: field.text.personal() },
     affects: [],
-    redaction: { ends: identityKey, rules: [{ fields: ['identity'], until: identityKey }] },
+    redaction: {
+      ends: identityKey,
+      rules: [{ fields: ['identity'], until: identityKey, repair: ({ identity }) => identity === '' && { type: 'IdentityUnlinked' } }],
+    },
   }),
   IdentityUnlinked: defineEvent('IdentityUnlinked', { generation: 4, fields: {}, affects: ['cache'], redaction: { ends: identityKey } }),
 };

@@ -21,7 +21,16 @@ export const passkeyEvents = {
     generation: 4,
     fields: passkeyFields,
     affects: [],
-    redaction: { rules: [{ fields: ['credentialId', 'publicKey', 'name'], until: passkeyKey }], placeholder: true },
+    redaction: {
+      rules: [
+        {
+          fields: ['credentialId', 'publicKey', 'name'],
+          until: passkeyKey,
+          repair: ({ publicKey, keyId }) => publicKey === '' && { type: 'PasskeyRemoved', keyId },
+        },
+      ],
+      placeholder: true,
+    },
   }),
   PasskeyRemoved: defineEvent('PasskeyRemoved', {
     generation: 4,

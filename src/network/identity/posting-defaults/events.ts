@@ -27,7 +27,10 @@ export const postingDefaultEvents = {
     generation: 5,
     fields: { language: field.text.personal() },
     affects: [],
-    redaction: { ends: languageKey, rules: [{ fields: ['language'], until: languageKey }] },
+    redaction: {
+      ends: languageKey,
+      rules: [{ fields: ['language'], until: languageKey, repair: { noneBecause: 'an erased language means that there is none' } }],
+    },
   }),
 };
 

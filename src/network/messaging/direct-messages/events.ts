@@ -4,9 +4,9 @@ import { field } from '../../../events/fields.ts';
 import { isTimedId, type UserId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { eraseImage, hasClips, isImage, type Image } from '../../model/image.ts';
+import { eraseImage, hasClips, isImage, isErasedImage, type Image } from '../../model/image.ts';
 import { postTime, type PostId } from '../../model/post-id.ts';
-import { isGroupChange, type GroupChange } from '../groups/change.ts';
+import { isGroupChange, changesMembers, type GroupChange } from '../groups/change.ts';
 import { isRemoteOrigin, type RemoteContent } from '../../model/remote.ts';
 
 // Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
@@ -46,6 +46,8 @@ export const messageEvents = {
         {
           fields: ['text', 'media', 'contentWarning', 'remote'],
           until: messageKey,
+          repair: ({ messageId, text, media = [], change }) =>
+            !changesMembers(change) && text === '' && media.every(isErasedImage) && { type: 'MessageDeleted', messageId },
           redact: ({ media, contentWarning: _warning, remote: _remote, ...message }) => ({
             ...message,
             text: '',

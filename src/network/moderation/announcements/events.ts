@@ -27,7 +27,16 @@ export const announcementEvents = {
       endsAt: field.integer.orNull(),
     },
     affects: ['subscriptions'],
-    redaction: { ends: textKey, rules: [{ fields: ['text'], until: textKey }] },
+    redaction: {
+      ends: textKey,
+      rules: [
+        {
+          fields: ['text'],
+          until: textKey,
+          repair: ({ text, announcementId, by }) => text === '' && { type: 'AnnouncementRemoved', announcementId, by },
+        },
+      ],
+    },
   }),
 
   AnnouncementRemoved: defineEvent('AnnouncementRemoved', {

@@ -64,7 +64,7 @@ export class Endings {
     if (this.endOfStream(stream) !== undefined) return true;
     return toList(rule.until?.(event) ?? []).some((key) => {
       const end = this.endOf(key, stream);
-      if (rule.endsItself ? end < place : end <= place) return false;
+      if ('endsItself' in rule ? end < place : end <= place) return false;
       return item === undefined || this.#items.get(nameOf(key, stream, item)) < end;
     });
   }

@@ -28,7 +28,15 @@ export const invitationEvents = {
     generation: 5,
     personal: ['code', 'note'],
     affects: [],
-    redaction: { rules: [{ fields: ['code', 'note'], until: invitationKey }] },
+    redaction: {
+      rules: [
+        {
+          fields: ['code', 'note'],
+          until: invitationKey,
+          repair: ({ code, invitationId }) => code === '' && { type: 'InvitationEnded', invitationId },
+        },
+      ],
+    },
     toFields: ({ invitationId, code, note, uses, createdAt, expiresAt, issuer }) => [
       invitationId,
       code,
@@ -64,7 +72,16 @@ export const invitationEvents = {
     generation: 5,
     fields: { invitationId: field.nonEmptyText, userIds: field.userId.list().personal() },
     affects: [],
-    redaction: { rules: [{ fields: ['userIds'], until: invitationKey, redact: (event) => ({ ...event, userIds: [] }) }] },
+    redaction: {
+      rules: [
+        {
+          fields: ['userIds'],
+          until: invitationKey,
+          repair: { noneBecause: 'uses are erased along with their invitation' },
+          redact: (event) => ({ ...event, userIds: [] }),
+        },
+      ],
+    },
   }),
 
   /** The invitation was revoked, has expired, or has lost its issuer. This is the last event of its stream, and may be the only one. */
