@@ -1,5 +1,4 @@
 import type { EventType } from '../events/event-types.ts';
-import { directMessagesFeature } from './features.ts';
 import { emptyPublicEvent, type PublicEvent } from './model/public-event.ts';
 import { features } from './registry.ts';
 import { EventFeed, type FeedPorts } from './reporting/event-feed/feed.ts';
@@ -12,10 +11,10 @@ export function openEventFeed(ports: FeedPorts, { internal = false } = {}): Even
   return new EventFeed(ports, internal ? [...publicEvents, ...internalEvents()] : publicEvents);
 }
 
-/** Names the private events. Even without data, a direct message would reveal when someone wrote one. */
+/** Names the private events. */
 function internalEvents(): PublicEvent[] {
   return features
-    .filter((feature) => feature !== directMessagesFeature)
+    .filter(({ hidesEvents }) => !hidesEvents)
     .flatMap(({ events = {} }) => Object.keys(events) as EventType[])
     .filter((type) => !publicEvents.some(({ from }) => from === type))
     .map((type) => emptyPublicEvent(`internal.${type}`, type, ''));

@@ -36,6 +36,11 @@ describe('features', () => {
     },
   );
 
+  it.for(folders.filter((folder) => folder.startsWith('messaging/')))('%s hides its events from operators', (folder) => {
+    const declaration = read(`${folder}/feature.ts`);
+    expect(declaration.includes('hidesEvents: true')).toBe(declaration.includes(' events: '));
+  });
+
   it.for(folders)('%s has tests under its name', (folder) => {
     const has = (file: string) => existsSync(new URL(`${folder}/${file}`, network));
     const own = testFiles.filter((path) => path.includes(folder.split('/').at(isFederation(folder) ? 0 : -1)!));

@@ -26,6 +26,8 @@ export type Feature<Name extends keyof FeatureTypes = never> = FeatureParts & ([
 export interface FeatureParts {
   /** The events that appear in the event feed and in webhooks. All others are private. */
   readonly publicEvents?: readonly PublicEvent[];
+  /** Set if even the types and times of the events would show who writes private messages. No command then lists them. */
+  readonly hidesEvents?: true;
   /** Tables that are built from the log. */
   readonly tables?: readonly ReadModelTable[];
   readonly afterBatch?: readonly AfterBatchHook[];

@@ -3,7 +3,7 @@ import type { DomainEvent, EventType } from '../../events/event-types.ts';
 import { isUuid, streamOwner } from '../../events/ids.ts';
 import { publicEvents } from '../../network/event-feed.ts';
 import { eventTypes } from '../../network/events.ts';
-import { conversationSettingsFeature, directMessagesFeature, groupsFeature } from '../../network/features.ts';
+import { features } from '../../network/registry.ts';
 
 // A value is hidden unless a rule below shows it, so a new event or field needs no declaration to stay private. Not being `personal` is not
 // enough: a sealed key is not personal, and the id in a mute or a vote is revealing.
@@ -23,7 +23,7 @@ const harmlessFields: { readonly [Type in EventType]?: readonly (keyof Extract<D
 };
 
 const messagingTypes: ReadonlySet<string> = new Set(
-  [directMessagesFeature, groupsFeature, conversationSettingsFeature].flatMap(({ events }) => Object.keys(events)),
+  features.flatMap(({ events = {}, hidesEvents }) => (hidesEvents ? Object.keys(events) : [])),
 );
 
 /** Even the type and time of such an event would show who writes messages, and when. */

@@ -27,6 +27,7 @@ import { domainRulesStream } from '../../../src/network/federation/domains/event
 import { domainRulesSetting } from '../../../src/network/federation/domains/rules.ts';
 import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
 import { serverKeySetting } from '../../../src/network/federation/server/identity.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 
 const job = { signal: new AbortController().signal, report: () => undefined };
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
@@ -138,6 +139,18 @@ test('a note about an account that was erased before the point needs no repair',
   await append(0, { type: 'PrivateNoteSaved', otherId: idOf(1), text: 'Met at the harbor' });
   await erase(1);
   expect((await surveyLog(log, { commit: Infinity, time: Infinity }, job)).repairs).toEqual(new Map());
+});
+
+test('an erased post is deleted again, also if it has a link preview', async () => {
+  const { log, append, erase } = await createLog(1, 2);
+  const postId = '01a2c232-913b-7655-acf7-f985aaa4007e' as PostId;
+  const preview = { url: 'https://harbor.example/', title: 'Harbor', description: '', siteName: '' };
+  await append(0, { type: 'PostCreated', postId, text: preview.url });
+  await append(0, { type: 'LinkPreviewAttached', postId, version: 0, followersOnly: false, preview });
+  await append(0, { type: 'PostDeleted', postId });
+  await erase(1);
+  const { repairs } = await surveyLog(log, { commit: 4, time: Infinity }, job);
+  expect([...repairs.values()]).toEqual([[{ type: 'PostDeleted', postId }]]);
 });
 
 test('a remote account stays reachable if its profile at the point has been erased', async () => {

@@ -7,6 +7,7 @@ import { acceptedConversations, archivedConversations, mutedConversations } from
 /** Muted, archived and accepted conversations. Their GraphQL operations are in `direct-messages`. */
 export const conversationSettingsFeature: Feature<'conversationSettings'> = {
   events: conversationEvents,
+  hidesEvents: true,
   commands: [conversationCommands],
   tables: [mutedConversations, archivedConversations, acceptedConversations],
   rowMigrations: [conversationsMigration],

@@ -9,6 +9,7 @@ import { clampPositions } from '../../model/recovery.ts';
 
 export const directMessagesFeature: Feature<'directMessages'> = {
   events: messageEvents,
+  hidesEvents: true,
   commands: [messageCommands],
   errors: directMessageErrors,
   tables: messageTables,

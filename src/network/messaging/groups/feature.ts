@@ -7,6 +7,7 @@ import { groupTables } from './tables.ts';
 /** Naming, extending and leaving group conversations. */
 export const groupsFeature: Feature<'groups'> = {
   events: groupEvents,
+  hidesEvents: true,
   commands: [groupCommands],
   errors: groupErrors,
   tables: groupTables,
