@@ -85,6 +85,7 @@ it('answers waiting requests at shutdown, and accepts only the cursors from befo
 
   expect(await runStarling(['restore', backup, '--data', restoredData])).toMatchObject({ exitCode: 0 });
   const { url } = await start(restoredData, ['--cores', '1']);
+  await eventually(async () => (await fetch(`${url}/readyz`)).ok, 'the read models are built', 60_000, 50);
   await expect(getPage(url, { after: lost })).rejects.toThrow(/CURSOR_INVALID.*restored/);
   const [bob] = await signUp(url, 'bob');
   for (let count = 0; count < 9; count += 1) await bob.post(`New ${count}`);
