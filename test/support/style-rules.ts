@@ -219,7 +219,7 @@ function banRule(ban: Ban): Rule {
   return {
     name: ban.name,
     instead: ban.instead,
-    bad: { path: 'src/events/x.ts', text: ban.bad },
+    bad: { path: 'src/network/x.ts', text: ban.bad },
     find(file) {
       if (!isIn(file.path, ['src']) || isIn(file.path, ban.except ?? [])) return [];
       return (ban.comments ? file.text : withoutComments(file.text))
