@@ -9,6 +9,7 @@ import { accept, defineCommand } from '../../../actors/decider.ts';
 
 export type ReactionType = 'LikePost' | 'UnlikePost' | 'Repost' | 'UndoRepost' | 'BookmarkPost' | 'RemoveBookmark';
 
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the inferred return type uses it
 function defineReactionCommand<const Type extends ReactionType>(
   type: Type,
   toEvent: (target: { readonly postId: PostId; readonly authorId: UserId }) => UserEvent,

@@ -7,30 +7,10 @@ import { parsePostId } from '../../model/post-id.ts';
 const fields = { postId: field.id(parsePostId), authorId: field.userId };
 
 export const reactionEvents = {
-  PostLiked: defineEvent('PostLiked', {
-    generation: 2,
-    fields,
-    affects: ['cache', 'subscriptions'],
-    redaction: { placeholder: true },
-  }),
-  PostUnliked: defineEvent('PostUnliked', {
-    generation: 2,
-    fields,
-    affects: ['cache', 'subscriptions'],
-    redaction: { placeholder: true },
-  }),
-  PostReposted: defineEvent('PostReposted', {
-    generation: 2,
-    fields,
-    affects: ['cache', 'timelines'],
-    redaction: { placeholder: true },
-  }),
-  RepostUndone: defineEvent('RepostUndone', {
-    generation: 2,
-    fields,
-    affects: ['cache', 'timelines'],
-    redaction: { placeholder: true },
-  }),
+  PostLiked: defineEvent('PostLiked', { generation: 2, fields, affects: ['cache', 'subscriptions'], redaction: { placeholder: true } }),
+  PostUnliked: defineEvent('PostUnliked', { generation: 2, fields, affects: ['cache', 'subscriptions'], redaction: { placeholder: true } }),
+  PostReposted: defineEvent('PostReposted', { generation: 2, fields, affects: ['cache', 'timelines'], redaction: { placeholder: true } }),
+  RepostUndone: defineEvent('RepostUndone', { generation: 2, fields, affects: ['cache', 'timelines'], redaction: { placeholder: true } }),
   PostBookmarked: defineEvent('PostBookmarked', {
     generation: 2,
     fields: { postId: field.id(parsePostId) },

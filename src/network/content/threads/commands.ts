@@ -23,6 +23,7 @@ const changeReplyRule = defineCommand('ChangeAnswerRule', {
   },
 });
 
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the inferred return type uses it
 function alwaysAccepted<const Type extends string>(type: Type, event: 'AnswerHidden' | 'AnswerUnhidden' | 'ThreadLeft' | 'ThreadRejoined') {
   return defineCommand(type, {
     format: 6,

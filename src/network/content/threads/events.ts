@@ -10,6 +10,8 @@ export type ReplyRule = (typeof replyRules)[number];
 
 export const parseReplyRule = (value: unknown): ReplyRule | undefined => replyRules.find((rule) => rule === value);
 
+const fields = { postId: field.id(parsePostId) };
+
 export const threadEvents = {
   AnswerRuleChanged: defineEvent('AnswerRuleChanged', {
     generation: 4,
@@ -18,26 +20,16 @@ export const threadEvents = {
   }),
   AnswerHidden: defineEvent('AnswerHidden', {
     generation: 4,
-    fields: { postId: field.id(parsePostId) },
+    fields,
     affects: ['cache', 'subscriptions'],
     redaction: { placeholder: true },
   }),
   AnswerUnhidden: defineEvent('AnswerUnhidden', {
     generation: 4,
-    fields: { postId: field.id(parsePostId) },
+    fields,
     affects: ['cache', 'subscriptions'],
     redaction: { placeholder: true },
   }),
-  ThreadLeft: defineEvent('ThreadLeft', {
-    generation: 4,
-    fields: { postId: field.id(parsePostId) },
-    affects: [],
-    redaction: { placeholder: true },
-  }),
-  ThreadRejoined: defineEvent('ThreadRejoined', {
-    generation: 4,
-    fields: { postId: field.id(parsePostId) },
-    affects: [],
-    redaction: { placeholder: true },
-  }),
+  ThreadLeft: defineEvent('ThreadLeft', { generation: 4, fields, affects: [], redaction: { placeholder: true } }),
+  ThreadRejoined: defineEvent('ThreadRejoined', { generation: 4, fields, affects: [], redaction: { placeholder: true } }),
 };

@@ -16,6 +16,7 @@ const changeLock = defineCommand('ChangeLock', {
 });
 
 /** Followers are not part of the actor state. Each command therefore appends an event, whose effect depends on the order of the log. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the inferred return type uses it
 function followerCommand<const Type extends string>(type: Type, event: 'FollowerAccepted' | 'FollowerRemoved') {
   return defineCommand(type, {
     format: 6,
