@@ -4,7 +4,6 @@ import { readConfig, type RawSettings } from '../../../../src/config/config.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { openEventFeed } from '../../../../src/network/event-feed.ts';
 import { startDependencyHealth } from '../../../../src/network/instance/health/health.ts';
-import { startWebhook } from '../../../../src/network/reporting/webhooks/worker.ts';
 import { systemClock, type Clock } from '../../../../src/platform/clock.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { openDatabase } from '../../../../src/projections/postgres/pg-database.ts';
@@ -16,7 +15,9 @@ import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startReceiver, webhookSecret, type WebhookReceiver, type WebhookRequest } from '../../../support/webhook-receiver.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
-import { ensureCheckpoint } from '../../../../src/network/reporting/webhooks/checkpoint.ts';
+import { jobs } from '../../../../src/network/reporting/webhooks/jobs.ts';
+import { startJobs } from '../../../../src/node/start-jobs.ts';
+import { createShutdownStack } from '../../../../src/node/shutdown-stack.ts';
 
 // The system has no webhook. Each test starts its own workers, so that it can choose their settings and clocks.
 
@@ -74,8 +75,10 @@ async function startWorker(settings: RawSettings = {}, offsetMs = 0) {
   const shared = { ...node, ...node.readSide! };
   const [eventFeed, health] = [openEventFeed(shared), startDependencyHealth(shared)];
   const systemStreams = { ...system.services.systemStreams, database };
-  const ports = { ...node, database, eventFeed, health, clock, systemStreams, logger: { ...silentLogger, warn } };
-  const stop = startWebhook(ports, readConfig({ ...receiver.settings, ...settings }, {}).webhook!, await ensureCheckpoint(ports, 'now'));
+  const services = { ...system.services, database, eventFeed, health, clock, systemStreams, logger: { ...silentLogger, warn } };
+  const stack = createShutdownStack(silentLogger);
+  await startJobs(await jobs(services, readConfig({ ...receiver.settings, ...settings }, {})), node, stack);
+  const { stop } = stack;
   onTestFinished(async () => {
     await stop();
     await eventFeed.close();
