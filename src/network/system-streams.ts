@@ -5,12 +5,34 @@ import type { AnyFollowedSetting } from './model/site-setting.ts';
 import type { SystemStreamPorts } from './model/system-stream.ts';
 import { features } from './registry.ts';
 import { projections } from './tables.ts';
+import { LogUnavailable } from '../events/event-log.ts';
+import type { DomainEvent } from '../events/event-types.ts';
+import type { StreamName } from '../events/ids.ts';
 
-export const followedSettings: readonly AnyFollowedSetting[] = features.flatMap(({ settings = [] }) => settings);
+const settings = features.flatMap((feature) => feature.settings ?? []);
+const settingStreams = new Map(settings.flatMap(({ stream, events }) => events.map((type) => [type, stream] as const)));
+const otherStreams = features.flatMap(({ systemStreamOf }) => systemStreamOf ?? []);
+
+export const followedSettings: readonly AnyFollowedSetting[] = settings.flatMap((setting) => ('untilLoaded' in setting ? setting : []));
+
+/** Returns undefined for an event that belongs in a user's stream. */
+export function findSystemStream(event: DomainEvent): StreamName | undefined {
+  for (const streamOf of otherStreams) {
+    const stream = streamOf(event);
+    if (stream) return stream;
+  }
+  return settingStreams.get(event.type);
+}
 
 export function openSystemStreams(
   { log, database, clock }: Pick<SystemStreamPorts, 'log' | 'database' | 'clock'>,
   cluster: Pick<ClusterView, 'understands'>,
 ): SystemStreamPorts {
-  return { log, database, clock, projections, isSupported: (event) => cluster.understands(generationOf(event, eventTypes)) };
+  function assertAppendable(stream: StreamName, event: DomainEvent): void {
+    if (findSystemStream(event) !== stream)
+      throw new Error(`no feature declares ${event.type} for the stream "${stream}": list its setting under "settings" in feature.ts`);
+    if (!cluster.understands(generationOf(event, eventTypes)))
+      throw new LogUnavailable('a node in the cluster runs an older version that does not support this change: upgrade all nodes first');
+  }
+  return { log, database, clock, projections, assertAppendable };
 }

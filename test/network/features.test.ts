@@ -8,7 +8,6 @@ import { features } from '../../src/network/registry.ts';
 import type { Table } from '../../src/projections/tables/table.ts';
 import { inWriteOrder } from '../../src/projections/tables/write-order.ts';
 import { stateTables } from '../../src/network/state-tables.ts';
-import { followedSettings } from '../../src/network/system-streams.ts';
 
 const network = new URL('../../src/network/', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, network), 'utf8');
@@ -56,7 +55,7 @@ describe('features', () => {
       errors: [commonErrors, ...features.map(({ errors = {} }) => errors)].flatMap((errors) => Object.keys(errors)),
       tables: tables.map(({ name }) => name),
       'state tables': stateTables.map(({ name }) => name),
-      settings: followedSettings.map(({ stream }): string => stream),
+      settings: features.flatMap(({ settings = [] }) => settings).map(({ stream }): string => stream),
       migrations: features.flatMap(({ state }) => state?.migrations ?? []).map(({ name }) => name),
     }),
   )('give their %s unique names', ([, names]) => {

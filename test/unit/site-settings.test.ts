@@ -7,14 +7,14 @@ import { appointments } from '../../src/network/identity/roles/appointments.ts';
 import { requirement } from '../../src/network/extension/rule/requirement.ts';
 import { membersOnlySetting } from '../../src/network/instance/members-only/setting.ts';
 import { CurrentSettings } from '../../src/network/model/current-settings.ts';
-import { FollowedSetting } from '../../src/network/model/site-setting.ts';
+import { FollowedSetting, SiteSetting } from '../../src/network/model/site-setting.ts';
 import type { SystemCommit } from '../../src/network/model/system-stream.ts';
 import { followedSettings, openSystemStreams } from '../../src/network/system-streams.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 
 const domains = new FollowedSetting({
-  stream: 'domains',
+  stream: domainRulesSetting.stream,
   events: ['DomainRuleRemoved'],
   initial: [] as readonly string[],
   untilLoaded: ['unknown'],
@@ -41,6 +41,11 @@ test('a change waits until every node can read its event', async () => {
   const { log, ports } = setUp((generation) => generation < eventTypes.DomainRuleRemoved.generation);
   await expect(domains.change(ports, () => add('a'))).rejects.toThrow('upgrade all nodes first');
   expect(await log.tail()).toBeUndefined();
+});
+
+test('a setting that no feature lists cannot be changed, because verify would reject its events', async () => {
+  const unlisted = new SiteSetting({ stream: 'unlisted', events: ['DomainRuleRemoved'], initial: '', fromLast: ({ domain }) => domain });
+  await expect(unlisted.change(setUp().ports, () => add('a'))).rejects.toThrow('list its setting under "settings"');
 });
 
 test('an unknown event in the stream is an error, not a default', async () => {

@@ -1,4 +1,4 @@
-import type { EventOf } from '../../events/event-types.ts';
+import type { EventOf, DomainEvent } from '../../events/event-types.ts';
 import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
 import type { StateTableSql } from '../../projections/migrate.ts';
 import type { AfterBatchHook } from '../../projections/tables/create-projection.ts';
@@ -9,10 +9,11 @@ import type { PublicEvent } from './public-event.ts';
 import type { RowMigration } from './row-migration/row-migration.ts';
 import type { StateTable } from './state-table.ts';
 import type { ReadModelTable } from './table.ts';
-import type { AnyFollowedSetting } from './site-setting.ts';
+import type { AnyFollowedSetting, AnySiteSetting } from './site-setting.ts';
 import type { Jobs, ProjectionNodeServices } from './jobs/job.ts';
 import type { LogConsumer } from './jobs/log-consumer.ts';
 import type { Config } from '../../config/config.ts';
+import type { StreamName } from '../../events/ids.ts';
 
 /**
  * The types of each feature's `events`, `commands` and `errors`, which the feature adds with `declare module`. They cannot be inferred from its
@@ -35,8 +36,9 @@ export interface FeatureParts {
   readonly state?: { readonly migrations: readonly StateTableSql[]; readonly tables: readonly StateTable[] };
   /** Moves the settings that earlier versions kept in state tables into the log. */
   readonly rowMigrations?: readonly RowMigration<NetworkServices>[];
-  /** The site settings that every gateway keeps in memory. */
-  readonly settings?: readonly AnyFollowedSetting[];
+  readonly settings?: readonly (AnySiteSetting | (AnySiteSetting & AnyFollowedSetting))[];
+  /** Returns the stream of an event that belongs to neither a user nor a setting. */
+  readonly systemStreamOf?: (event: DomainEvent) => StreamName | false;
   /** Background work on gateways. */
   readonly jobs?: () => Promise<{ readonly jobs: Jobs }>;
   /** Background work on the nodes that run projections. */

@@ -33,14 +33,17 @@ export interface Stored<Value> {
   readonly revision: number;
 }
 
+/** List it under `settings` in its feature's declaration. */
 export class SiteSetting<Value, Type extends EventType = EventType> {
   readonly stream: StreamName;
+  readonly events: readonly Type[];
   readonly empty: Stored<Value>;
   readonly #definition: Definition<Value, Type>;
 
   constructor(definition: Definition<Value, Type>) {
     this.#definition = definition;
     this.stream = definition.stream as StreamName;
+    this.events = definition.events;
     this.empty = { value: definition.initial, commit: 0, revision: 0 };
   }
 
@@ -107,7 +110,7 @@ export class SiteSetting<Value, Type extends EventType = EventType> {
   }
 }
 
-/** A setting that every gateway keeps in memory, once a feature lists it under `settings`. Read it with `services.settings.current`. */
+/** A setting that every gateway keeps in memory. Read it with `services.settings.current`. */
 export class FollowedSetting<Value, Type extends EventType = EventType> extends SiteSetting<Value, Type> {
   readonly untilLoaded: Value;
 
@@ -120,3 +123,5 @@ export class FollowedSetting<Value, Type extends EventType = EventType> extends 
 
 /** What a gateway needs to follow a setting of any type. */
 export type AnyFollowedSetting<Value = unknown> = Pick<FollowedSetting<Value>, 'stream' | 'empty' | 'untilLoaded' | 'read' | 'apply'>;
+
+export type AnySiteSetting = Pick<SiteSetting<unknown>, 'stream' | 'events'>;

@@ -22,8 +22,8 @@ export interface SystemStreamPorts {
   readonly database: Queryable;
   readonly clock: Clock;
   readonly projections: readonly Projection[];
-  /** Whether every node of the cluster can read the event. */
-  isSupported(event: DomainEvent): boolean;
+  /** Throws unless the event belongs in the stream, and every node of the cluster can read it. */
+  assertAppendable(stream: StreamName, event: DomainEvent): void;
   /** Lets a gateway apply its own change before it responds. */
   onAppended?(commit: SystemCommit): Promise<void>;
 }
@@ -37,13 +37,12 @@ export const lengthOf = (head: ExpectedVersion): number => (head === 'no-stream'
  * @throws the other errors of `EventLog.append`.
  */
 export async function appendSystemEvent(
-  { log, database, clock, projections, isSupported, onAppended }: SystemStreamPorts,
+  { log, database, clock, projections, assertAppendable, onAppended }: SystemStreamPorts,
   stream: StreamName,
   head: ExpectedVersion,
   ...events: NonEmpty<DomainEvent>
 ): Promise<Position | undefined> {
-  if (!events.every(isSupported))
-    throw new LogUnavailable('a node in the cluster runs an older version that does not support this change: upgrade all nodes first');
+  for (const event of events) assertAppendable(stream, event);
   // Appending to a truncated log would hide the data loss.
   const lostEnd = await detectLostCommits(database, log, projections);
   if (lostEnd) throw new LogUnavailable(lostEnd.message);

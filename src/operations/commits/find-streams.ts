@@ -23,7 +23,7 @@ export async function findStream(log: EventLog, name: string): Promise<StreamNam
   // Other characters have a meaning in NATS subjects.
   if (/^[\w-]{1,100}$/.test(name) && (await log.head(name as StreamName)) !== 'no-stream') return name as StreamName;
   throw new UsageError(
-    `there is no stream "${name}": run "starling commits --list" to see the site-wide streams, or pass a handle as --user`,
+    `there is no stream "${name}" (a setting has none until it is first changed): run "starling commits --list" to see the site-wide streams, or pass a handle as --user`,
   );
 }
 

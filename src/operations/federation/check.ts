@@ -3,7 +3,7 @@ import { failed, passed, warned, type Finding } from './finding.ts';
 import { domainRulesSetting } from '../../network/federation/domains/rules.ts';
 import { FederationClient } from '../../network/federation/protocol/client.ts';
 import { hostOf } from '../../network/federation/protocol/document.ts';
-import { openServerKey, serverKeySetting } from '../../network/federation/server/identity.ts';
+import { openServerKey } from '../../network/federation/server/identity.ts';
 import { membersOnlySetting } from '../../network/instance/members-only/setting.ts';
 import { isOutboundBlocked } from '../../network/instance/outbound/gate.ts';
 import { readSiteKey } from '../../platform/disk/site-key-file.ts';
@@ -12,6 +12,7 @@ import { createSiteKey } from '../../platform/site-key.ts';
 import { hostOfHandle } from '../../text/addresses.ts';
 import { checkPeer } from './check-peer.ts';
 import { checkSite, type CheckedSite } from './check-site.ts';
+import { serverKeySetting } from '../../network/federation/server/setting.ts';
 
 /** Uses the settings of the running node, which the operator's shell may not have. */
 export async function checkFederation(node: Node, address: string | undefined, signal: AbortSignal): Promise<Finding[]> {

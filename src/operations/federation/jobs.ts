@@ -1,6 +1,6 @@
 import { optional, defineJob, textArg } from '../jobs/job.ts';
 import { listPeers, retryDeliveries } from '../../network/federation/peers/service.ts';
-import { createServerKey, serverKeySetting } from '../../network/federation/server/identity.ts';
+import { createServerKey } from '../../network/federation/server/identity.ts';
 import { ensureSiteKey } from '../../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../../platform/site-key.ts';
 import { normalizeAddress } from '../../text/addresses.ts';
@@ -9,6 +9,7 @@ import { JobFailed } from '../jobs/job-failed.ts';
 import { checkFederation } from './check.ts';
 import { parseDomain } from '../../text/domain-rule.ts';
 import { systemStreamsOf } from '../jobs/system-streams.ts';
+import { serverKeySetting } from '../../network/federation/server/setting.ts';
 
 export const checkFederationJob = defineJob('check-federation', { address: optional(textArg) }, async (node, input, { signal }) => {
   const address = normalizeAddress(input.address ?? '');

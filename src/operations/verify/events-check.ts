@@ -1,25 +1,11 @@
 import { runsStream, userIdOf, streamOwner, userStreamOf, type RunId, type StreamName, type UserId } from '../../events/ids.ts';
-import { upgradeExemptionStream } from '../../network/instance/rate-limits/events.ts';
-import { logoStream, siteStream } from '../../network/instance/about/events.ts';
-import { outboundStream } from '../../network/instance/outbound/events.ts';
-import { extensionStream } from '../../network/extension/rule/events.ts';
-import { appStreamOf } from '../../network/identity/oauth/events.ts';
-import { invitationStreamOf } from '../../network/identity/registration/invitations/events.ts';
-import { registrationStream } from '../../network/identity/registration/events.ts';
-import { operatorsStream } from '../../network/identity/roles/events.ts';
-import { announcementStream } from '../../network/moderation/announcements/events.ts';
-import { webhookStream } from '../../network/reporting/webhooks/events.ts';
 import type { Handle } from '../../platform/handle.ts';
-import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
-import { linkPreviewsStream } from '../../network/content/link-previews/events.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
 import { unpackCommitNumber, packEventPosition } from '../../events/position.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import { createSorter, type Group, type SortContext } from './sorter.ts';
-import { erasureStreams, isErasureEvent } from '../../network/instance/erasure/events.ts';
-import { serverIdentityStream } from '../../network/federation/server/events.ts';
-import { domainRulesStream } from '../../network/federation/domains/events.ts';
+import { findSystemStream } from '../../network/system-streams.ts';
 
 // Events are checked in two passes. The first groups them by user, and tracks less state than an actor does. Checks that involve other
 // users are forwarded to the second pass, which groups by entity: a post, message, report or account.
@@ -50,26 +36,8 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
       if (event.type === 'RunStarted') return before !== undefined && 'occurs while another run is open';
       return before !== event.runId && 'ends a run that is not open';
     }
-    if (isErasureEvent(event)) return stream !== erasureStreams[event.type] && 'is outside its erasure stream';
-    if (event.type === 'WebhookCheckpointed') return stream !== webhookStream && 'is outside the webhook stream';
-    if (event.type === 'LinkPreviewsSet') return stream !== linkPreviewsStream && 'is outside the link-previews stream';
-    if (event.type === 'OutboundBlocked' || event.type === 'OutboundAllowed')
-      return stream !== outboundStream && 'is outside the outbound stream';
-    if (event.type === 'UpgradeExemptionSet') return stream !== upgradeExemptionStream && 'is outside the rate-limits stream';
-    if (event.type === 'OperatorsChanged') return stream !== operatorsStream && 'is outside the operators stream';
-    if (event.type === 'SiteLogoChanged') return stream !== logoStream && 'is outside the logo stream';
-    if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
-    if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
-    if (['DomainRuleSet', 'DomainRuleRemoved', 'AllowListEnabled', 'AllowListDisabled'].includes(event.type))
-      return stream !== domainRulesStream && 'is outside the domain-rules stream';
-    if (event.type === 'ServerKeyCreated') return stream !== serverIdentityStream && 'is outside the server-identity stream';
-    if (event.type === 'MembersOnlyEnabled' || event.type === 'MembersOnlyDisabled')
-      return stream !== membersOnlyStream && 'is outside the members-only stream';
-    if (event.type === 'AnnouncementSaved' || event.type === 'AnnouncementRemoved')
-      return stream !== announcementStream && 'is outside the announcements stream';
-    if (event.type === 'AppAuthorized') return stream !== appStreamOf(event.appId) && "is outside its app's stream";
-    if ('invitationId' in event) return stream !== invitationStreamOf(event.invitationId) && "is outside its invitation's stream";
-    if (event.type === 'RequiredExtensionChanged') return stream !== extensionStream && 'is outside the extension stream';
+    const systemStream = findSystemStream(event);
+    if (systemStream !== undefined) return stream !== systemStream && `is outside the ${systemStream} stream`;
     const id = streamOwner(stream);
     if (id === undefined) return 'is outside a user stream';
     const subject = subjectOf(event);

@@ -26,8 +26,8 @@ import { readAll } from '../../support/whole-log.ts';
 import { domainRulesStream } from '../../../src/network/federation/domains/events.ts';
 import { domainRulesSetting } from '../../../src/network/federation/domains/rules.ts';
 import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
-import { serverKeySetting } from '../../../src/network/federation/server/identity.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
+import { serverKeySetting } from '../../../src/network/federation/server/setting.ts';
 
 const job = { signal: new AbortController().signal, report: () => undefined };
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };

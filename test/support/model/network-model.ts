@@ -8,7 +8,7 @@ import { extractEntities } from '../../../src/text/entities.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 import { digestOf, digestsOf, type ModelPost, type ModelUser, type When } from './model-rows.ts';
 import { applyReport, type ReportModel } from './reports.ts';
-import { isErasureEvent } from '../../../src/network/instance/erasure/events.ts';
+import { findSystemStream } from '../../../src/network/system-streams.ts';
 
 // A reference model of users, follows and posts. It applies one event at a time, as simply as possible, whereas the real projection uses
 // batches, SQL counters and bulk loading. Texts are stored as hashes to save memory.
@@ -29,14 +29,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
     apply(commit) {
       const id = streamOwner(commit.stream);
       for (const [index, event] of commit.events.entries()) {
-        if (isErasureEvent(event)) continue;
-        if (event.type === 'OperatorsChanged' || event.type === 'SiteLogoChanged') continue;
-        if (event.type === 'WebhookCheckpointed' || event.type === 'SiteDescribed' || event.type === 'RegistrationModeChanged') continue;
-        if (event.type === 'RequiredExtensionChanged') continue;
-        if (event.type === 'OutboundBlocked' || event.type === 'OutboundAllowed') continue;
-        if (event.type === 'LinkPreviewsSet' || event.type === 'ServerKeyCreated') continue;
-        if (event.type === 'AppAuthorized' || 'invitationId' in event) continue;
-        if (event.type === 'MembersOnlyEnabled' || event.type === 'MembersOnlyDisabled') continue;
+        if (findSystemStream(event) !== undefined) continue;
         // The statistics model checks these.
         if (event.type === 'RunStarted' || event.type === 'RunEnded') continue;
         const place = packPosition({ logId: '' as never, commit: commit.commit, index }).toString();

@@ -5,6 +5,7 @@ import { clearFetches } from './fetches.ts';
 import { deleteObsoleteJobs } from './queue.ts';
 import { previewStateTables, previewVersions } from './tables.ts';
 import type { LinkPreviews } from './worker.ts';
+import { linkPreviewsSetting } from './setting.ts';
 
 export const linkPreviewsFeature: Feature<'linkPreviews'> = {
   events: linkPreviewEvents,
@@ -34,6 +35,7 @@ export const linkPreviewsFeature: Feature<'linkPreviews'> = {
       },
     ],
   },
+  settings: [linkPreviewsSetting],
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'previews are excerpts from other websites, and the exported posts contain the links' },
 };

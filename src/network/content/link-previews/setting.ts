@@ -6,7 +6,7 @@ import type { Result } from '../../model/result.ts';
 import { linkPreviewsStream } from './events.ts';
 import { SiteSetting } from '../../model/site-setting.ts';
 
-const setting = new SiteSetting({
+export const linkPreviewsSetting = new SiteSetting({
   stream: linkPreviewsStream,
   events: ['LinkPreviewsSet'],
   initial: false,
@@ -15,13 +15,13 @@ const setting = new SiteSetting({
 
 /** @throws {LogUnavailable} */
 export async function areLinkPreviewsEnabled(log: EventLog): Promise<boolean> {
-  return (await setting.read(log)).value;
+  return (await linkPreviewsSetting.read(log)).value;
 }
 
 /** @throws UNAUTHENTICATED, FORBIDDEN */
 export async function setLinkPreviews(context: Context, enabled: boolean): Promise<Result> {
   requireOperator(context);
-  await setting
+  await linkPreviewsSetting
     .change(context.services.systemStreams, (isOn) => (isOn === enabled ? [] : [{ type: 'LinkPreviewsSet', enabled }]))
     .catch(rethrowAsApiError);
   return { ok: true };

@@ -5,17 +5,9 @@ import type { EventLog } from '../../../events/event-log.ts';
 import type { SiteKey } from '../../../platform/site-key.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { serverIdentityStream, type ServerKeyCreated } from './events.ts';
-import { SiteSetting } from '../../model/site-setting.ts';
+import { serverKeySetting } from './setting.ts';
 
 const purpose = 'federation key';
-
-/** Undefined if the site has never federated. */
-export const serverKeySetting = new SiteSetting({
-  stream: serverIdentityStream,
-  events: ['ServerKeyCreated'],
-  initial: undefined as ServerKeyCreated | undefined,
-  fromLast: (event) => event,
-});
 
 /**
  * Returns the key with which all local actors sign. The first call creates it, and binds the system to `origin` permanently.

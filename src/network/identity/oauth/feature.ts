@@ -1,6 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import { appNotesTable, legacyAppNotesIndex } from './app-state-table.ts';
-import { oauthEvents } from './events.ts';
+import { oauthEvents, appStreamOf } from './events.ts';
 import { appMigration } from './outbox.ts';
 import { authorizedApps, oauthTables, appOutbox, idleAppColumns, codeRedemptionsTable } from './tables.ts';
 import { keepRows } from '../../model/recovery.ts';
@@ -56,6 +56,7 @@ export const oauthFeature: Feature<'oauth'> = {
       },
     ],
   },
+  systemStreamOf: (event) => event.type === 'AppAuthorized' && appStreamOf(event.appId),
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores credentials' },
 };

@@ -2,12 +2,12 @@ import type { Feature } from '../../model/feature.ts';
 import { admissionCommands } from './commands.ts';
 import { registrationErrors } from './errors.ts';
 import { admissionEvents, registrationEvents } from './events.ts';
-import { invitationEvents } from './invitations/events.ts';
+import { invitationEvents, invitationStreamOf } from './invitations/events.ts';
 import { invitationMigration } from './invitations/outbox.ts';
 import { invitationTables } from './invitations/tables.ts';
-import type { RegistrationModeStore } from './mode-store.ts';
 import { registrationTables, originColumns, applicationOrder } from './tables.ts';
 import { keepIfCreatedBy, isBy } from '../../model/recovery.ts';
+import { recordedMode, type RegistrationModeStore } from './mode-store.ts';
 
 /** A refused application is kept only so that its applicant can see the refusal at login. */
 const clearRefusedNames = `update starling.applications set name = '', command = command || '{"name": ""}' where state = 'refused' and name <> ''`;
@@ -44,6 +44,8 @@ export const registrationFeature: Feature<'registration'> = {
     ],
   },
   jobs: () => import('./jobs.ts'),
+  settings: [recordedMode],
+  systemStreamOf: (event) => 'invitationId' in event && invitationStreamOf(event.invitationId),
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: "it is the staff's record" },
 };

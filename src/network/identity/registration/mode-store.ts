@@ -19,7 +19,7 @@ export interface RegistrationModeStore {
   synchronize(): Promise<void>;
 }
 
-const recordedMode = new SiteSetting({
+export const recordedMode = new SiteSetting({
   stream: registrationStream,
   events: ['RegistrationModeChanged'],
   initial: null as RegistrationMode | null,

@@ -10,8 +10,6 @@ export const erasureStreams = {
   ErasureCompleted: 'erasure-results' as StreamName,
 } as const;
 
-export const isErasureEvent = (event: { readonly type: string }): event is EventOf<typeof erasureEvents> => event.type in erasureStreams;
-
 export const erasureEvents = {
   /** `intervalMs` is null if erasure runs only on request. */
   ErasureScheduled: defineEvent('ErasureScheduled', {

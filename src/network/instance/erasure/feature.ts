@@ -1,11 +1,12 @@
 import type { Feature } from '../../model/feature.ts';
 import { erasureEvents } from './events.ts';
 import { scheduleSetting } from './schedule.ts';
+import { lastAttempt, lastCompletion } from './state.ts';
 
 /** The schedule and the results of erasure. The job itself is in `operations/erase`. */
 export const erasureFeature: Feature<'erasure'> = {
   events: erasureEvents,
-  settings: [scheduleSetting],
+  settings: [scheduleSetting, lastAttempt, lastCompletion],
   export: { noneBecause: 'it stores nothing about users' },
 };
 

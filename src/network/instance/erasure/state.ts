@@ -6,14 +6,14 @@ import { SiteSetting } from '../../model/site-setting.ts';
 
 type Recorded<Event> = (Event & { readonly commit: number; readonly time: number }) | undefined;
 
-const lastAttempt = new SiteSetting({
+export const lastAttempt = new SiteSetting({
   stream: erasureStreams.ErasureStarted,
   events: ['ErasureStarted', 'ErasureFailed'],
   initial: undefined as Recorded<ErasureStarted | ErasureFailed>,
   fromLast: (event, commit) => ({ ...event, ...commit }),
 });
 
-const lastCompletion = new SiteSetting({
+export const lastCompletion = new SiteSetting({
   stream: erasureStreams.ErasureCompleted,
   events: ['ErasureCompleted'],
   initial: undefined as Recorded<ErasureCompleted>,

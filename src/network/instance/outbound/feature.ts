@@ -1,9 +1,10 @@
 import type { Feature } from '../../model/feature.ts';
 import { outboundEvents } from './events.ts';
-import type { OutboundGate } from './gate.ts';
+import { outboundBlock, type OutboundGate } from './gate.ts';
 
 export const outboundFeature: Feature<'outbound'> = {
   events: outboundEvents,
+  settings: [outboundBlock],
   export: { noneBecause: 'it stores nothing about users' },
 };
 

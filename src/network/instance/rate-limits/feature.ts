@@ -6,6 +6,7 @@ import { rateEvents } from './events.ts';
 import { rateLimitExemptions } from './exemptions.ts';
 import { exemptionInLogColumn, rateLimitUpgradeTable } from './upgrade-table.ts';
 import { upgradeExemptionMigration } from './upgrade-migration.ts';
+import { recordedExemption } from './upgrade.ts';
 
 export const rateLimitsFeature: Feature<'rateLimits'> = {
   events: rateEvents,
@@ -28,6 +29,7 @@ export const rateLimitsFeature: Feature<'rateLimits'> = {
     ],
   },
   rowMigrations: [upgradeExemptionMigration],
+  settings: [recordedExemption],
   export: { noneBecause: "it is the staff's record" },
 };
 

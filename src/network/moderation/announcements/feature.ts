@@ -1,7 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { announcementCommands } from './commands.ts';
 import { announcementErrors } from './errors.ts';
-import { announcementEvents } from './events.ts';
+import { announcementEvents, announcementStream } from './events.ts';
 import { announcements, dismissals } from './tables.ts';
 import type { AnnouncementWatchers } from './watchers.ts';
 
@@ -11,6 +11,7 @@ export const announcementsFeature: Feature<'announcements'> = {
   commands: [announcementCommands],
   errors: announcementErrors,
   tables: [announcements, dismissals],
+  systemStreamOf: ({ type }) => (type === 'AnnouncementSaved' || type === 'AnnouncementRemoved') && announcementStream,
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'announcements belong to the site, and dismissals have no meaning elsewhere' },
 };

@@ -2,6 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { webhookEvents } from './events.ts';
 import { webhookTable } from './table.ts';
 import { parseCursor } from '../event-feed/cursor.ts';
+import { recordedCursor } from './checkpoint.ts';
 
 export const webhooksFeature: Feature<'webhooks'> = {
   events: webhookEvents,
@@ -26,6 +27,7 @@ export const webhooksFeature: Feature<'webhooks'> = {
   },
   jobs: () => import('./jobs.ts'),
   runsIf: ({ webhook }) => webhook !== undefined,
+  settings: [recordedCursor],
   export: { noneBecause: 'it stores nothing about users' },
 };
 

@@ -1,0 +1,10 @@
+import { SiteSetting } from '../../model/site-setting.ts';
+import { serverIdentityStream, type ServerKeyCreated } from './events.ts';
+
+/** Undefined if the site has never federated. */
+export const serverKeySetting = new SiteSetting({
+  stream: serverIdentityStream,
+  events: ['ServerKeyCreated'],
+  initial: undefined as ServerKeyCreated | undefined,
+  fromLast: (event) => event,
+});
