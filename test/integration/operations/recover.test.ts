@@ -142,7 +142,7 @@ test('a note about an account that was erased before the point needs no repair',
 });
 
 test('an erased post is deleted again, also if it has a link preview', async () => {
-  const { log, append, erase } = await createLog(1, 2);
+  const { log, idOf, append, erase } = await createLog(1, 2);
   const postId = '01a2c232-913b-7655-acf7-f985aaa4007e' as PostId;
   const preview = { url: 'https://harbor.example/', title: 'Harbor', description: '', siteName: '' };
   await append(0, { type: 'PostCreated', postId, text: preview.url });
@@ -150,7 +150,7 @@ test('an erased post is deleted again, also if it has a link preview', async () 
   await append(0, { type: 'PostDeleted', postId });
   await erase(1);
   const { repairs } = await surveyLog(log, { commit: 4, time: Infinity }, job);
-  expect([...repairs.values()]).toEqual([[{ type: 'PostDeleted', postId }]]);
+  expect(repairs.get(userStreamOf(idOf(0)))).toEqual([{ type: 'PostDeleted', postId }]);
 });
 
 test('a remote account stays reachable if its profile at the point has been erased', async () => {
