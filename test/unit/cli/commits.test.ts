@@ -11,7 +11,7 @@ import { ann, annRegistered, bob, post1 } from '../../support/given.ts';
 const logId = '0c0c0c0c-0000-4000-8000-000000000003' as LogId;
 const pinned = { type: 'PostPinned', postId: post1 };
 
-function show(events: readonly object[], { stream = userStreamOf(ann) as string, commandId = 'key', fingerprint = 'hash' } = {}) {
+function show(events: readonly object[], { stream = String(userStreamOf(ann)), commandId = 'key', fingerprint = 'hash' } = {}) {
   const commit = { commit: 7, stream, firstVersion: 3, predecessor: 5, time: 0, metadata: { commandId, fingerprint }, events };
   return describeCommit(commit as unknown as RecordedCommit, logId);
 }
