@@ -44,7 +44,7 @@ const hostile = [
   ' ',
   '%',
   "'",
-  `'; drop table network5.posts; --`,
+  `'; drop table network6.posts; --`,
   '\\',
   '"}{',
   '\0',
