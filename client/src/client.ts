@@ -21,6 +21,7 @@ export function createClientFactory(openWebSocket: OpenWebSocket): CreateClient 
       url: toGraphqlUrl(options.url),
       timeoutMs: options.timeoutMs,
       retries: options.retries,
+      onPartialData: options.onPartialData,
       credentials: createCredentials(options, closing.signal),
       position: new PositionTracker(),
       closed: [closing.signal],
@@ -30,9 +31,9 @@ export function createClientFactory(openWebSocket: OpenWebSocket): CreateClient 
     if (serverKey === undefined) return client;
     return Object.assign(client, {
       events: (selection?: EventsOptions<string>) => readEvents(context, selection),
-      asUser(externalId: string): Client {
-        if (typeof externalId !== 'string' || externalId === '')
-          throw new TypeError("asUser takes the user's external id, as a non-empty string.");
+      asUser(externalId: string | number): Client {
+        if (typeof externalId === 'string' ? externalId === '' : !Number.isSafeInteger(externalId))
+          throw new TypeError("asUser takes the user's external id, as a non-empty string or an integer.");
         const credentials = fixed({ ...bearer(serverKey, 'serverKey'), 'starling-user': encodeURIComponent(externalId) });
         const own = new AbortController();
         return assemble({ ...context, credentials, closed: [closing.signal, own.signal] }, own, openWebSocket);

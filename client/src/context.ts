@@ -1,9 +1,9 @@
 import type { Credentials } from './credentials.ts';
 import type { PositionTracker } from './position.ts';
-import type { RetryOptions } from './types.ts';
+import type { PartialDataOptions, RetryOptions } from './types.ts';
 
 /** The state that the requests and subscriptions of one client share. */
-export interface ClientContext extends RetryOptions {
+export interface ClientContext extends RetryOptions, PartialDataOptions {
   /** The URL of the GraphQL endpoint. Other endpoints are relative to it. */
   readonly url: string;
   readonly credentials: Credentials;

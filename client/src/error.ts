@@ -71,5 +71,12 @@ export function isTemporary(error: unknown): boolean {
   );
 }
 
+/** Whether the operation has a result, in which only some fields have failed. Each mutation must have its own result to count as done. */
+export function isPartial({ data, errors }: StarlingError, isMutation = false): boolean {
+  const roots = (data ?? {}) as Readonly<Record<string, unknown>>;
+  if (isMutation) return errors.every(({ path }) => path && (roots[path[0]!] ?? null) !== null);
+  return Object.entries(roots).some(([name, value]) => value !== null && name !== '__typename');
+}
+
 export const unsupportedServer = (): StarlingError =>
   new StarlingError('UNEXPECTED_RESPONSE', 'This client requires Starling 0.3 or later.');

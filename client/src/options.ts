@@ -1,6 +1,6 @@
 import type { ClientOptions, ServerClientOptions } from './types.ts';
 
-const names = ['url', 'token', 'serverKey', 'timeoutMs', 'retries'];
+const names = ['url', 'token', 'serverKey', 'timeoutMs', 'retries', 'onPartialData'];
 
 /** A misspelled credential would otherwise produce an anonymous client. */
 export function checkOptions(options: ClientOptions | ServerClientOptions): void {

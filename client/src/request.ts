@@ -1,6 +1,6 @@
 import type { ClientContext } from './context.ts';
 import type { AuthHeaders } from './credentials.ts';
-import { StarlingError, fromGraphqlErrors, hasCode, unsupportedServer, type GraphqlError, type UserError } from './error.ts';
+import { StarlingError, fromGraphqlErrors, hasCode, isPartial, unsupportedServer, type GraphqlError, type UserError } from './error.ts';
 import { fetchJson } from './http.ts';
 import { withRetries } from './retry.ts';
 import type { RequestOptions } from './types.ts';
@@ -33,6 +33,9 @@ export async function request<Data>(
   const operation = JSON.parse(JSON.stringify({ query, variables, operationName: options.operationName })) as object;
   let attemptsThatMayHaveRun = 0;
   let isIdempotent: boolean | undefined;
+  const { onPartialData = context.onPartialData } = options;
+  /** The error of the last response that had a partial result. */
+  let partial: StarlingError | undefined;
 
   async function attempt(auth: AuthHeaders, signal: AbortSignal): Promise<Data> {
     const atLeast = context.position.current;
@@ -58,9 +61,13 @@ export async function request<Data>(
     if (position) context.position.advanceTo(position);
     if (errors) {
       const error = fromGraphqlErrors(errors, { data, userErrors });
-      // Only an idempotent mutation always reports a position when it takes effect.
-      if (isIdempotent && !position && !hasCode(error, 'TIMEOUT', 'INTERNAL')) attemptsThatMayHaveRun -= 1;
-      throw error;
+      if (isPartial(error, commandId !== undefined)) partial = error;
+      if (partial !== error || !onPartialData) {
+        // Only an idempotent mutation always reports a position when it takes effect.
+        if (isIdempotent && !position && !hasCode(error, 'TIMEOUT', 'INTERNAL')) attemptsThatMayHaveRun -= 1;
+        throw error;
+      }
+      onPartialData(error);
     }
     const [rejection] = userErrors;
     if (!rejection) return data;
@@ -68,9 +75,14 @@ export async function request<Data>(
     throw new StarlingError(rejection.code, rejection.message, { data, userErrors });
   }
 
+  // A field that has timed out would only take as long again.
+  const isRepeatable = (error: unknown) => isIdempotent !== false && !(error === partial && hasCode(error, 'TIMEOUT'));
+
   try {
-    return await withRetries(context, options, attempt, () => isIdempotent !== false);
-  } catch (error) {
+    return await withRetries(context, options, attempt, isRepeatable);
+  } catch (last) {
+    // A failed retry must not discard what an earlier attempt returned.
+    const error = last instanceof StarlingError && partial && !last.data && last.code !== 'CLOSED' ? partial : last;
     if (!(error instanceof StarlingError && commandId && attemptsThatMayHaveRun > 0)) throw error;
     // Copied, because concurrent requests can fail with the same error object.
     throw Object.assign(new StarlingError(error.code, error.message), error, { mayHaveSucceeded: true });

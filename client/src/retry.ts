@@ -16,7 +16,7 @@ export async function withRetries<T>(
   context: ClientContext,
   options: RequestOptions,
   attempt: (headers: AuthHeaders, signal: AbortSignal) => Promise<T>,
-  isRepeatable: () => boolean = () => true,
+  isRepeatable: (error: unknown) => boolean = () => true,
 ): Promise<T> {
   const { timeoutMs = context.timeoutMs ?? defaultTimeoutMs, retries = context.retries ?? defaultRetries } = options;
   const { credentials } = context;
@@ -31,7 +31,7 @@ export async function withRetries<T>(
       const attemptMs = remainingMs() / (failures === 0 && retries > 0 ? 2 : 1);
       return await withTimeout(attemptMs, signals, async (signal) => attempt((headers = await credentials.get()), signal));
     } catch (error) {
-      if (!isRepeatable()) throw error;
+      if (!isRepeatable(error)) throw error;
       if (hasCode(error, 'UNAUTHENTICATED') && credentials.invalidate && !hasRefreshed) {
         hasRefreshed = true;
         credentials.invalidate(headers);

@@ -1,5 +1,5 @@
 import type { ClientContext } from './context.ts';
-import { StarlingError, fromGraphqlErrors, hasCode, isTemporary, unsupportedServer } from './error.ts';
+import { StarlingError, fromGraphqlErrors, hasCode, isPartial, isTemporary, unsupportedServer } from './error.ts';
 import { defaultRetries, retryDelayMsMax } from './limits.ts';
 import { isPosition } from './position.ts';
 import { retryDelayMs } from './retry.ts';
@@ -21,7 +21,7 @@ export async function runSubscription<Data>(
   context: ClientContext,
   start: StartOperation,
   operation: { readonly query: string; readonly variables: unknown },
-  { signal, operationName, onNext, onReset, onConnectionChange }: Subscriber<Data>,
+  { signal, operationName, onNext, onReset, onConnectionChange, onPartialData = context.onPartialData }: Subscriber<Data>,
 ): Promise<void> {
   const signals = [signal, ...context.closed];
   const payload = JSON.parse(JSON.stringify({ ...operation, operationName })) as object;
@@ -36,8 +36,16 @@ export async function runSubscription<Data>(
     if (isConnected !== value) onConnectionChange?.((isConnected = value));
   }
 
+  /** @throws the error unless the event should be delivered as it is. */
+  function acceptPartial(error: StarlingError): void {
+    // Resuming delivers the event again. A field that has timed out would only take as long again.
+    const shouldResume = !onPartialData && isTemporary(error) && !hasCode(error, 'TIMEOUT');
+    if (!isPartial(error) || shouldResume) throw error;
+    onPartialData?.(error);
+  }
+
   function receive({ data, errors, extensions }: Result): Promise<void> | void {
-    if (errors) throw fromGraphqlErrors(errors, { data });
+    if (errors) acceptPartial(fromGraphqlErrors(errors, { data }));
     const wasReset = resumeToken === null;
     resumeToken = extensions?.resumeToken;
     if (resumeToken === undefined) throw unsupportedServer();

@@ -1,3 +1,4 @@
+import type { StarlingError } from './error.ts';
 import type { FeedEvent } from './events.ts';
 
 /** Returns a user's token, or null if nobody is logged in. It is called on first use, and again when Starling rejects the token. */
@@ -10,7 +11,15 @@ export interface RetryOptions {
   readonly retries?: number | undefined;
 }
 
-export interface ClientOptions extends RetryOptions {
+export interface PartialDataOptions {
+  /**
+   * Accepts results in which some fields have failed and are null, and is called with their `errors`. Without this option, a request throws,
+   * and a subscription delivers the event without reporting them.
+   */
+  readonly onPartialData?: ((error: StarlingError) => void) | undefined;
+}
+
+export interface ClientOptions extends RetryOptions, PartialDataOptions {
   /** Starling's URL, such as `http://localhost:8080`. */
   readonly url: string | URL;
   /** Without a token, the client is anonymous. A client belongs to one user, so create a new one when the user changes. */
@@ -29,14 +38,14 @@ export type TypedDocument<Data, Variables> = ({ readonly kind: string } | { char
   readonly __apiType?: ((variables: Variables) => Data) | undefined;
 };
 
-export interface RequestOptions extends RetryOptions {
+export interface RequestOptions extends RetryOptions, PartialDataOptions {
   /** Aborting rejects the request with the signal's reason. A mutation may still take effect. */
   readonly signal?: AbortSignal | undefined;
   /** Chooses an operation, if the document has several. */
   readonly operationName?: string | undefined;
 }
 
-export interface SubscribeOptions {
+export interface SubscribeOptions extends PartialDataOptions {
   /** Aborting ends the iteration without an error. */
   readonly signal?: AbortSignal | undefined;
   /** Chooses an operation, if the document has several. */
@@ -56,7 +65,7 @@ export interface Subscription<Data> extends AsyncIterableIterator<Data> {
   readonly ready: Promise<void>;
 }
 
-export interface UploadOptions extends Omit<RequestOptions, 'operationName'> {
+export interface UploadOptions extends Omit<RequestOptions, 'operationName' | 'onPartialData'> {
   /** Alt text. */
   readonly description?: string | undefined;
   /** The point to keep visible when the image is cropped. Both coordinates range from -1 to 1. */
@@ -102,7 +111,7 @@ type Untyped = any;
 export interface Client {
   /**
    * Runs a query or a mutation, and returns its data. Queries reflect the client's earlier mutations.
-   * @throws {StarlingError} if the response has `errors`, or a mutation has `userErrors`.
+   * @throws {StarlingError} if the response has `errors` that `onPartialData` does not accept, or a mutation has `userErrors`.
    */
   request<Data = Untyped, Variables = Record<string, unknown>>(
     document: TypedDocument<Data, Variables>,
@@ -125,7 +134,7 @@ export interface Client {
 
 export interface ServerClient extends Client {
   /** Returns a client that acts as a user from `ensureUser`. It shares this client's position, and is closed with it. */
-  asUser(externalId: string): Client;
+  asUser(externalId: string | number): Client;
   /** Reads the event feed in order. Queries reflect the events that have been read. */
   events<Type extends FeedEvent['type'] = FeedEvent['type']>(
     options?: EventsOptions<Type>,

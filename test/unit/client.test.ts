@@ -1,6 +1,6 @@
 import type { TypedDocumentNode } from '@graphql-typed-document-node/core';
 import { parse, print } from 'graphql';
-import { expect, expectTypeOf, test } from 'vitest';
+import { expect, expectTypeOf, onTestFinished, test, vi } from 'vitest';
 import { StarlingError, createClient } from '../../client/src/node.ts';
 import { printDocument } from '../../client/src/print.ts';
 import { retryDelayMs } from '../../client/src/retry.ts';
@@ -29,6 +29,21 @@ test('keeps the newest position', () => {
 
 test('never retries sooner than the server asks', () => {
   expect(retryDelayMs(new StarlingError('OVERLOADED', '', { retryAfterMs: 3_000 }), 0)).toBe(3_000);
+});
+
+test.for([
+  ['TIMEOUT', 1],
+  ['NOT_CAUGHT_UP', 2],
+] as const)('keeps the partial result of a field that fails with %s, in %i attempts', async ([code, attempts]) => {
+  const data = { post: { id: '1', extSlow: null } };
+  const errors = [{ message: 'Slow', path: ['post', 'extSlow'], extensions: { code } }];
+  const fetch = vi
+    .spyOn(globalThis, 'fetch')
+    .mockResolvedValueOnce(Response.json({ data, errors }))
+    .mockRejectedValue(new TypeError('down'));
+  onTestFinished(() => fetch.mockRestore());
+  await expect(createClient({ url, retries: 1 }).request('{ post { id extSlow } }')).rejects.toMatchObject({ code, data });
+  expect(fetch).toHaveBeenCalledTimes(attempts);
 });
 
 test.for([

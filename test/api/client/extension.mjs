@@ -6,9 +6,11 @@ export default {
   tables: { claps: { from: 'records:claps', columns: {}, map: () => ({}) } },
   typeDefs: `
     extend type Query { extClaps: Int }
+    extend type Post { extFussy: Int }
     extend type Mutation { extClap(key: String!, commandId: ID): RecordPayload }`,
   resolvers: {
     Query: { extClaps: async (_, __, { sql }) => (await sql('select id from claps')).length },
+    Post: { extFussy: () => 4.5 },
     Mutation: {
       extClap: (_, { key, commandId }, context) =>
         key === 'loud'

@@ -81,3 +81,21 @@ test("an extension's operations are retried, read their writes and throw their o
   }
   await expect(clap('loud')).rejects.toMatchObject({ code: 'too-loud', message: 'Quiet, please.' });
 });
+
+test('a failing extension field does not end a subscription, and requests can accept it', async () => {
+  const { server } = await setUp();
+  await server.request('mutation { ensureUser(input: { externalId: 12345 }) { created } }');
+  const user = server.asUser(12345);
+  const onPartialData = vi.fn<(error: Error) => void>();
+  const document = 'subscription { homeTimeline { node { text extFussy } } }';
+  const subscriptions = [user.subscribe(document), user.subscribe(document, {}, { onPartialData })];
+  await Promise.all(subscriptions.map(({ ready }) => ready));
+
+  const create = 'mutation ($text: String!) { createPost(input: { text: $text }) { post { text extFussy } } }';
+  const created = (text: string) => ({ createPost: { post: { text, extFussy: null } } });
+  await expect(user.request(create, { text: 'One' })).rejects.toMatchObject({ code: 'INTERNAL', data: created('One') });
+  expect(await user.request(create, { text: 'Two' }, { onPartialData })).toEqual(created('Two'));
+  for (const posts of subscriptions)
+    for (const text of ['One', 'Two']) expect((await posts.next()).value.homeTimeline.node).toEqual({ text, extFussy: null });
+  expect(onPartialData).toHaveBeenCalledTimes(3);
+});
