@@ -12,7 +12,7 @@ export interface StarlingSettings {
   readonly logLevel?: string | undefined;
   /** Name of this node in status output and on the operations dashboard (default: the host name). */
   readonly name?: string | undefined;
-  /** Comma-separated handles of operators, in addition to those from "starling setup" and "starling operator add". Operators can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". Use * for a public dashboard (default: none; --demo always uses *). */
+  /** Comma-separated handles of operators, in addition to those from "starling setup" and "starling operator add". Operators can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". An account with an external id gets no role from this list. Use * for a public dashboard (default: none; --demo always uses *). */
   readonly operators?: string | readonly string[] | undefined;
   /** Comma-separated secret keys with which your product's server manages users, acts for them and reads events (default: none). */
   readonly serverKeys?: string | readonly string[] | undefined;

@@ -50,7 +50,7 @@ export const settings = {
     flag: 'operators',
     placeholder: 'LIST',
     description:
-      'comma-separated handles of operators, in addition to those from "starling setup" and "starling operator add". Operators can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". Use * for a public dashboard (default: none; --demo always uses *)',
+      'comma-separated handles of operators, in addition to those from "starling setup" and "starling operator add". Operators can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". An account with an external id gets no role from this list. Use * for a public dashboard (default: none; --demo always uses *)',
   },
   serverKeys: {
     environment: 'STARLING_SERVER_KEYS',

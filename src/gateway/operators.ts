@@ -7,13 +7,15 @@ import { apiError } from './errors.ts';
 export class Operators {
   readonly #isDashboardPublic: boolean;
   readonly #configured: readonly UserId[];
+  /** The configured users who get the role. Undefined while that is being checked. */
+  #eligible: readonly UserId[] | undefined;
+  #appointed: readonly UserId[] | undefined;
   #named: readonly UserId[];
-  #knowsAppointed = false;
 
   constructor(handles: readonly Handle[] | 'everybody', namespace: string) {
     this.#isDashboardPublic = handles === 'everybody';
     this.#configured = handles === 'everybody' ? [] : handles.map((handle) => userIdOf(handle, namespace));
-    this.#named = this.#configured;
+    this.#named = this.#eligible = this.#configured;
   }
 
   /** Only these users have power over others. `*` merely makes the operations dashboard public. */
@@ -23,12 +25,24 @@ export class Operators {
 
   /** Whether someone missing from `named` has certainly lost the role. An empty `--operators` may be a forgotten flag. */
   get isComplete(): boolean {
-    return this.#configured.length > 0 && this.#knowsAppointed;
+    return this.#configured.length > 0 && this.#eligible !== undefined && this.#appointed !== undefined;
   }
 
   setAppointed(userIds: readonly UserId[]): void {
-    this.#named = [...new Set([...this.#configured, ...userIds])];
-    this.#knowsAppointed = true;
+    this.#appointed = userIds;
+    this.#update();
+  }
+
+  /** Lets `findEligible` choose which of the configured users get the role. Until it has succeeded, none of them does. */
+  async screen(findEligible: (configured: readonly UserId[]) => Promise<readonly UserId[]>): Promise<void> {
+    this.#eligible = undefined;
+    this.#update();
+    this.#eligible = await findEligible(this.#configured);
+    this.#update();
+  }
+
+  #update(): void {
+    this.#named = [...new Set([...(this.#eligible ?? []), ...(this.#appointed ?? [])])];
   }
 
   has(viewerId: UserId | null): boolean {
@@ -37,7 +51,7 @@ export class Operators {
 
   /** Operators' handles are reserved, because anyone who registered one would become an operator. */
   isReserved(userId: UserId): boolean {
-    return this.named.includes(userId);
+    return this.#configured.includes(userId) || this.named.includes(userId);
   }
 
   /** @throws FORBIDDEN unless the viewer is an operator. */

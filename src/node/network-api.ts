@@ -61,6 +61,7 @@ import { membersOnlyOf } from '../network/instance/members-only/setting.ts';
 import type { JobServices } from '../network/model/jobs/job.ts';
 import { startJobs } from './start-jobs.ts';
 import { loadGatewayJobs } from '../network/jobs.ts';
+import { describeRefusedOperators, screenOperators } from '../network/identity/external-users/operators.ts';
 
 /** The build output of the web client. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -193,7 +194,11 @@ async function start(
     await startFederation(services, { ...ports, outbound, internet: internetFor('federation') }, config, stack);
   } else await noteFederationOff(database);
   await startMediaProxy(services, ports.log, config, stack);
-  if (siblings.isFirst) await applyOperatorChanges(services);
+  if (siblings.isFirst) {
+    await applyOperatorChanges(services);
+    // An unavailable log is reported separately.
+    for (const warning of await describeRefusedOperators(ports.log, config.operators).catch(() => [])) ports.logger.warn({}, warning);
+  }
   await startJobs(await loadGatewayJobs(services, config), ports, stack);
   // Initialize the series to 0, because a Prometheus rate would otherwise miss the first increment.
   for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
@@ -229,6 +234,7 @@ async function followSettings(
   const stopping = new AbortController();
   void settings.poll(stopping.signal);
   stack.push('site settings', async () => stopping.abort());
+  await screenOperators(operators, ports, stopping.signal);
   return settings;
 }
 

@@ -19,7 +19,10 @@ const add: CommandModule = {
   },
   async run(args, context) {
     const user = await context.doJob(setOperatorJob, { handle: args.positionals[0] }, await adminJobTarget(args));
-    return printResult(args, context, user, `${user.handle} is an operator.`);
+    const warning = user.externalId
+      ? `\nThis account belongs to your product's user ${JSON.stringify(user.externalId)}, whose user tokens now have the role too. If that is a mistake, run: starling operator remove ${user.handle}`
+      : '';
+    return printResult(args, context, user, `${user.handle} is an operator.${warning}`);
   },
 };
 

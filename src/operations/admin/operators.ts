@@ -5,6 +5,7 @@ import { booleanArg, defineJob, handleArg, requireReadSide } from '../jobs/job.t
 import { JobFailed } from '../jobs/job-failed.ts';
 import { waitUntilReadable } from '../jobs/wait.ts';
 import { asOperator } from './as-operator.ts';
+import { findExternalIds } from '../../network/identity/external-users/queries.ts';
 
 export const listOperatorsJob = defineJob('list-operators', {}, async (node, _, context) => {
   const { value: operatorIds } = await appointments.read(node.log);
@@ -29,6 +30,7 @@ export const setOperatorJob = defineJob(
 
     await (remove ? removeOperator(caller, account.id) : appointOperator(caller.services.systemStreams, account.id));
     await caller.waitForLogTail();
-    return { handle, id: account.id, operator: !remove };
+    const [externalId = null] = await findExternalIds(caller.services.database, [account.id]);
+    return { handle, id: account.id, operator: !remove, ...(externalId !== null && { externalId }) };
   },
 );
