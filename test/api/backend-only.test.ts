@@ -87,9 +87,17 @@ test('nobody can sign up, or learn which handles exist by trying', async () => {
   expect(await gql(url, '{ registrationOpen about { joining } }')).toEqual({ registrationOpen: false, about: { joining: 'CLOSED' } });
 });
 
-test('public pages, the Mastodon API and discovery are not found', async () => {
+test('the URLs of posts and users lead to a login page, whether or not they exist', async () => {
+  for (const path of ['/@other', '/@nobody', new URL(post.url).pathname]) {
+    const response = await fetch(url + path);
+    expect(response.status, path).toBe(200);
+    expect(await response.text()).not.toContain('Canary');
+  }
+});
+
+test('the Mastodon API and discovery are not found', async () => {
   const webfinger = `/.well-known/webfinger?resource=acct:other@${new URL(url).host}`;
-  for (const path of ['/@other', new URL(post.url).pathname, '/api/v1/timelines/public', '/api/v2/instance', webfinger]) {
+  for (const path of ['/api/v1/timelines/public', '/api/v2/instance', webfinger]) {
     const response = await fetch(url + path);
     expect(response.status, path).toBe(404);
     expect(await response.text()).not.toContain('Canary');

@@ -143,9 +143,8 @@ export async function addSiteRoutes(
   });
 
   async function render(request: FastifyRequest, reply: FastifyReply, page: DynamicPage): Promise<FastifyReply> {
-    // The page still contains the web client, which shows the profile or post to a moderator who is logged in.
-    if (backendOnly) return send(request, reply, 404, notFoundPage);
-    if (membersOnly.isOn) return send(request, reply, 200, membersOnlyPage);
+    // The page still contains the web client, which shows the profile or post to someone who is logged in.
+    if (backendOnly || membersOnly.isOn) return send(request, reply, 200, membersOnlyPage);
     // Always anonymous, because a browser sends no token when it navigates.
     const context = createNetworkContext(services, null, clientInfoOf(request.raw));
     const { language } = await siteFor(request);
