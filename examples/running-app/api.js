@@ -37,6 +37,7 @@ export function apiRoutes(client, starlingUrl) {
 
   routes.use((error, request, response, next) => {
     if (error instanceof StarlingError && error.userErrors.length > 0) response.status(422).json({ message: error.userErrors[0].message });
+    else if (error instanceof StarlingError && error.code === 'RATE_LIMITED') response.status(429).json({ message: error.message });
     else next(error);
   });
   return routes;

@@ -20,6 +20,8 @@ const starling = await startStarling({
   data: './data',
   backendOnly: true,
   serverKeys: [serverKey],
+  // A deployment has rate limits, so develop with them too. They apply to user tokens, but not to the server key.
+  rates: 'on',
   origins: [`http://localhost:${port}`, `http://127.0.0.1:${port}`],
   extension: new URL('extension.js', import.meta.url),
   webhookUrl: `http://127.0.0.1:${port}/webhook`,

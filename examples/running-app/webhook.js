@@ -18,8 +18,9 @@ export function webhookRoutes(client, secret) {
     try {
       await client.asUser('club').request(Reply, { input });
     } catch (error) {
-      // A retry would not help if the run has been deleted, for example, and would hold up all later events.
-      if (!(error instanceof StarlingError) || error.userErrors.length === 0) throw error;
+      // A retry would not help if the run has been deleted, for example. Waiting for a rate limit would hold up all later events.
+      const isRefused = error instanceof StarlingError && (error.userErrors.length > 0 || error.code === 'RATE_LIMITED');
+      if (!isRefused) throw error;
     }
   }
 

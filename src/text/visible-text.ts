@@ -14,3 +14,14 @@ export function hasMoreGraphemes(text: string, max: number): boolean {
   for (const _ of segmenter.segment(text)) if (++count > max) return true;
   return false;
 }
+
+/** Returns as many whole graphemes from the start of the text as fit both limits. */
+export function shorten(text: string, graphemesMax: number, bytesMax: number): string {
+  let [count, bytes] = [0, 0];
+  const encoder = new TextEncoder();
+  for (const { segment, index } of segmenter.segment(text)) {
+    bytes += encoder.encode(segment).length;
+    if (++count > graphemesMax || bytes > bytesMax) return text.slice(0, index);
+  }
+  return text;
+}

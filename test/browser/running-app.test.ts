@@ -124,6 +124,14 @@ describe.skipIf(chromium === undefined)('the running app (skipped without Chromi
     await ben.goto(`${app.url}?user=Ben`);
     await expectTexts(ben, 'h3', 'Ada ran 21.1 km', 'Ada ran 5.2 km', 'Ben ran 8.0 km');
     await expectTexts(ben, 'li', 'Ada 26.3 km', 'Ben 8.0 km');
+  });
+
+  test('the club congratulates more often than the rate limits allow a user', async () => {
+    const headers = { 'content-type': 'application/json', 'demo-user': 'c45d81b7-9e03-4a6f-b2c8-5f17a3e9d064' };
+    for (let count = 0; count < 11; count += 1)
+      expect((await fetch(`${app.url}/api/runs`, { method: 'POST', headers, body: '{"meters":10000}' })).status).toBe(200);
+    const countReplies = async () => (await starling('events --user club --types post.created')).split('\n').length;
+    await expect.poll(countReplies, { timeout: 20_000, interval: 500 }).toBe(12);
     expect(await app.stop('SIGINT')).toBe(0);
   });
 });

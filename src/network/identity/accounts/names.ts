@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
+import { hasMoreGraphemes, isVisible, shorten } from '../../../text/visible-text.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import type { ProfileField } from '../../model/user-row.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
@@ -33,6 +33,15 @@ export function parseName(text: string): string | undefined {
     throw badUserInput(serverMessage('error.nameTooLong', { max: limits.nameGraphemesMax, bytes: limits.nameBytesMax }));
   }
   return isVisible(name) ? name : undefined;
+}
+
+/** Makes any text a valid display name, for a name whose owner cannot be asked to correct it. Returns undefined if nothing visible is left. */
+export function toValidName(text: string): string | undefined {
+  const words = text
+    .slice(0, limits.nameBytesMax * 2)
+    .replaceAll(/\p{Surrogate}/gu, '')
+    .split(forbiddenInName);
+  return parseName(shorten(words.filter(Boolean).join(' ').trim(), limits.nameGraphemesMax, limits.nameBytesMax));
 }
 
 /**

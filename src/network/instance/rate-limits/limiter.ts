@@ -112,6 +112,7 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
     const policy = policyOf(command, ports.decider);
     if (policy === 'unlimited') return send(command);
     const charges = computeCharges(policy, command, viewerOf(context), context.services.namespace);
+    if (context.hasServerKey) return sendExempt(charges, () => send(command));
     const { exceededLimit, dropped } = await admit(context, charges);
     if (exceededLimit === undefined)
       return settle(except(dropped, charges), () => send(withoutDropped(policy, command, dropped)), isNewlyAccepted);
@@ -120,13 +121,21 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
     throw toRateLimitError(exceededLimit);
   }
 
+  /** A product's server uses up none of a user's hourly totals. Only whom it wrote to is counted, so that the recipient may write back. */
+  async function sendExempt(all: readonly Charge[], send: () => Promise<CommandResult>) {
+    const charges = all.filter(({ to }) => to !== undefined);
+    if (charges.length === 0) return send();
+    await tryCharge({ charges, allowances: { isNew: false, exempt: true, followedBy: [] } });
+    return settle(charges, send, isNewlyAccepted);
+  }
+
   const appliesTo = ({ viewerId, clientInfo }: GatewayContext) =>
     viewerId !== null && !(exemptsLoopback && loopback.test(clientInfo.address));
 
   return {
     gate: (context, command, send) => (appliesTo(context) ? sendLimited(context as Context, command, send) : send(command)),
     async limitUpload(context, upload) {
-      if (!appliesTo(context)) return upload();
+      if (!appliesTo(context) || context.hasServerKey) return upload();
       const charges = [createCharge('uploads', viewerOf(context))];
       const { exceededLimit } = await admit(context, charges);
       if (exceededLimit) throw toRateLimitError(exceededLimit);

@@ -14,7 +14,7 @@ export async function findAllowance(
   rates: RateSettings | 'off' = defaultRates,
 ): Promise<Record<'posts' | 'images', number>> {
   const unlimited = { posts: Infinity, images: Infinity };
-  if (rates === 'off') return unlimited;
+  if (rates === 'off' || context.hasServerKey) return unlimited;
   const { isNew, exempt } = await loadAllowances(context, [], rates.newDays, context.services.clock.now());
   if (exempt) return unlimited;
   const index = isNew ? 1 : 0;

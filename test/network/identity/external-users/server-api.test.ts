@@ -12,6 +12,9 @@ import { actingHeaders, createUserToken, ensureUser, gqlAs, serverKey } from '..
 import { signUp, userClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
+import { userIdOf } from '../../../../src/events/ids.ts';
+import { Operators } from '../../../../src/gateway/operators.ts';
+import { describeRefusedOperators, screenOperators } from '../../../../src/network/identity/external-users/operators.ts';
 
 const newKey = 'the-key-that-replaces-the-other-one';
 const jobContext = { signal: new AbortController().signal, report: () => undefined };
@@ -186,13 +189,13 @@ describe('acting for a user', () => {
     expect((await fetch(`${url}/rest/muted_words`, { headers })).status).toBe(200);
   });
 
-  test("counts toward that user's rate limits", async () => {
-    const rename = (id: string) => gqlAs(url, id, 'mutation { updateProfile(input: { name: "New" }) { position } }');
-    for (const id of ['busy', 'busy', 'calm']) {
-      await ensureUser(url, id);
-      expect((await rename(id)).errors).toEqual([]);
-    }
-    expect(await rename('busy')).toMatchObject(error('RATE_LIMITED'));
+  test("is exempt from the rate limits, and leaves the allowance of the user's tokens intact", async () => {
+    const rename = 'mutation { updateProfile(input: { name: "New" }) { position } }';
+    await ensureUser(url, 'busy');
+    for (let count = 0; count < 3; count += 1) expect((await gqlAs(url, 'busy', rename)).errors).toEqual([]);
+    const { token } = await createUserToken(url, 'busy');
+    for (let count = 0; count < 2; count += 1) await gql(url, rename, {}, token);
+    expect(await gqlResponse(url, rename, {}, token)).toMatchObject(error('RATE_LIMITED'));
   });
 
   test('ends with the deletion of the account, as do tokens', async () => {
@@ -281,4 +284,22 @@ test.each(['active', 'suspended'])('deleteUser deletes a user who is %s, and can
 test("staff cannot bypass the product's login with a reset link", async () => {
   await ensureUser(url, 'protected', { handle: 'protected' });
   expect(await operator.act('giveResetLink', 'handle: "protected"')).toBe('no-link-for-external-user');
+});
+
+test('ensureUser makes any name valid', async () => {
+  expect((await ensureUser(url, 'long', { name: `Ada\n${'é'.repeat(60)}` })).user.name).toBe(`Ada ${'é'.repeat(46)}`);
+});
+
+test('--operators gives no role to an account with an external id, but "operator add" does', async () => {
+  const { user } = await ensureUser(url, 'customer', { handle: 'admin' });
+  const { log, clock } = system.node;
+  const handles = ['admin', 'boss'] as Handle[];
+  const operators = new Operators(handles, log.namespace);
+  await screenOperators(operators, { log, clock }, jobContext.signal);
+  expect(operators.named).toEqual([userIdOf(handles[1]!, log.namespace)]);
+  expect(await describeRefusedOperators(log, handles)).toEqual([expect.stringContaining('starling operator add admin')]);
+
+  const added = await system.runJob({ job: 'set-operator', arguments: { handle: 'admin', remove: false } }, jobContext);
+  expect(added).toMatchObject({ id: user.id, externalId: 'customer' });
+  expect(await describeRefusedOperators(log, handles)).toEqual([]);
 });

@@ -5,7 +5,7 @@ import type { Handle } from '../../../../platform/handle.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
 import { fail, type Result } from '../../../model/result.ts';
-import { parseName } from '../../accounts/names.ts';
+import { toValidName } from '../../accounts/names.ts';
 import { findCredentials } from '../../accounts/queries.ts';
 import { findApplication } from '../../registration/applications.ts';
 import { findRole } from '../../roles/roles.ts';
@@ -48,14 +48,14 @@ async function createUser(context: Context, input: EnsureUserInput): Promise<Res
   const { services } = context;
   const handle = await chooseHandle(services, input.handle ?? undefined);
   if (handle === undefined) return fail('handle-invalid', 'handle');
-  const name = parseName(input.name ?? '');
+  const name = toValidName(input.name ?? '');
   const userId = userIdOf(handle, services.namespace);
   const application = await findApplication(services, handle);
   if (services.operators.isReserved(userId) || (application && application.state !== 'refused')) return fail('handle-taken', 'handle');
   return assign(context, input.externalId, { handle, action: 'create' }, name);
 }
 
-/** Handles are never reused, so a deleted user who returns with the same one gets a suffix. */
+/** Handles are never reused, so a deleted user who returns with the same one gets a suffix. Their external id is gone, so anyone else does too. */
 async function chooseHandle({ database, namespace, random }: NetworkServices, requested: string | undefined): Promise<Handle | undefined> {
   const randomHex = (bytes: number) => Buffer.from(random.bytes(bytes)).toString('hex');
   const handle = parseHandleInput(requested ?? `user_${randomHex(8)}`);
