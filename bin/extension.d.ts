@@ -88,8 +88,12 @@ export interface Draft {
   /** One for each image. It is empty if the image has none. */
   readonly altTexts: readonly string[];
   readonly data: Data | null;
+  /** Who can read the post, after the author's default has been applied. */
+  readonly visibility: Visibility;
   /** The id of the post that this one replies to. */
   readonly inReplyTo: string | null;
+  /** The id of the post that this one quotes. */
+  readonly quotedPostId: string | null;
 }
 
 /** Resolvers by type name and field name. A field of your own type needs no resolver if its parent has a property of the same name. */
@@ -119,7 +123,7 @@ export interface UserReference {
 export interface ReadContext {
   /** The id of the user who made the request, or null. */
   readonly viewerId: string | null;
-  /** Whether the request was made with a server key. */
+  /** Whether the request was made with a server key. For a scheduled post, this is the request that last saved it. */
   readonly hasServerKey: boolean;
   /** Runs one read-only statement on your tables. Refer to `values` as `$1`, `$2` and so on. */
   readonly sql: <Result = any>(text: string, values?: readonly unknown[]) => Promise<Result[]>;
@@ -136,6 +140,8 @@ export interface ReadContext {
   readonly post: (id: string | null) => Promise<PostReference | null>;
   /** Resolves to null if the account does not exist, or is suspended or deleted. */
   readonly user: (id: string | null) => Promise<UserReference | null>;
+  /** Resolves to your product's id for a user, or to null if the account has none. It works for every viewer, so take care whom you show it. */
+  readonly externalId: (userId: string | null) => Promise<string | null>;
   /** Creates an error for you to throw. Clients see its message, whereas any other error is masked. `code` defaults to `BAD_USER_INPUT`. */
   readonly error: (message: string, code?: 'BAD_USER_INPUT' | 'UNAUTHENTICATED' | 'FORBIDDEN') => Error;
 }

@@ -26,6 +26,8 @@ export const contentLimits = {
   followedTagsMax: 100,
   /** Scheduled posts per user. This matches Mastodon. */
   scheduledPostsMax: 300,
+  /** Characters of a `beforePost` message that are kept when it rejects a scheduled post. */
+  ruleMessageLengthMax: 1_000,
   /** Years that a post can be scheduled ahead. A later date is probably a typing error. */
   scheduleYearsMax: 5,
   /** Private notes per user. */

@@ -16,6 +16,7 @@ import { addCount, type ImportedKind, ImportStopped, type ImportTask, type SkipR
 import { isBlocked, isInactive } from '../../network/visibility/accounts-sql.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import { throttledCommands } from '../sending/throttled-commands.ts';
+import { draftOfNewPost, findDefaultAudience } from '../../network/content/posts/rule.ts';
 
 /**
  * The only commands that an upload can cause. An imported edit is not among them, because it would change a post without notifying the
@@ -98,13 +99,14 @@ export class MemberCommands {
     const isLinkable = (other: ImportPost['inReplyTo']) => other?.authorId === context.viewerId && !this.#skippedPosts.has(other.postId);
     const parent = isLinkable(inReplyTo) ? inReplyTo : undefined;
     const details = { ...rest, ...(quote && isLinkable(quote) && { quote }) };
-    const refusal = await context.services.postRule?.(context, { id: null, inReplyTo: parent?.postId ?? null, text: post.text, details });
-    if (refusal !== undefined) return 'rejected';
-    return {
+    const closed = post.closed ?? (await findDefaultAudience(context));
+    const command: ImportPost = {
       ...post,
+      ...(closed && { closed }),
       ...(Object.keys(details).length > 0 && { details }),
       ...(parent ? { inReplyTo: parent } : inReplyTo && { history: { ...post.history, parentUnavailable: true } }),
     };
+    return (await context.services.postRule?.(context, draftOfNewPost(command))) === undefined ? command : 'rejected';
   }
 
   async #sendRateLimited(context: Context, request: CommandRequest): Promise<CommandReply> {

@@ -158,7 +158,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   UpdateScheduledPost: (turn) => ({ ...turn.own('PostScheduled'), postId: turn.id(), text: turn.marker() }),
   CancelScheduledPost: ({ own }) => own('PostScheduled'),
   PublishScheduledPost: ({ own, id }) => ({ ...own('PostScheduled'), postId: id() }),
-  FailScheduledPost: ({ own }) => ({ ...own('PostScheduled'), code: 'post-not-found' }),
+  FailScheduledPost: ({ own, marker }) => ({ ...own('PostScheduled'), code: 'post-rejected', ruleMessage: marker() }),
   DeletePost: ownPost,
   ExpirePost: ownPost,
   PinPost: ownPost,

@@ -4,9 +4,10 @@ import { expect, test } from 'vitest';
 import type { Draft, Extension } from '../../../bin/extension.d.ts';
 import { appAt } from '../../support/mastodon-app.ts';
 import { tempDir } from '../../support/temp-dir.ts';
-import { ensureUser, gqlAs } from '../../support/server-api.ts';
+import { createUserToken, ensureUser, gqlAs } from '../../support/server-api.ts';
 import { useProbeSystem } from './probe-system.ts';
 import { probe } from './probe.ts';
+import { Publisher } from '../../../src/network/content/scheduled-posts/publisher.ts';
 
 const { site, logged, url, query, respond, mutate, job } = useProbeSystem();
 
@@ -42,13 +43,52 @@ test('passes the whole post to the rule, including what an edit leaves unchanged
   const { user } = await ensureUser(url(), '7');
   const send = async (call: string) => (await gqlAs(url(), '7', `mutation { it: ${call} { post { id } } }`)).data.it.post.id;
   const id = await send(`createPost(input: {
-    text: "One", contentWarning: "Sport", data: { km: 5 }, inReplyTo: "${parent.id}", poll: { options: ["A", "B"], seconds: 600 }
+    text: "One", contentWarning: "Sport", data: { km: 5 }, inReplyTo: "${parent.id}", visibility: UNLISTED, poll: { options: ["A", "B"], seconds: 600 }
   })`);
   await send(`editPost(input: { id: "${id}", text: "Two" })`);
-  const same = { userId: user.id, contentWarning: 'Sport', data: { km: 5 }, inReplyTo: parent.id, pollOptions: ['A', 'B'], altTexts: [] };
+  const same = {
+    userId: user.id,
+    contentWarning: 'Sport',
+    data: { km: 5 },
+    inReplyTo: parent.id,
+    pollOptions: ['A', 'B'],
+    altTexts: [],
+    visibility: 'UNLISTED',
+    quotedPostId: null,
+  };
   expect(drafts).toEqual([
     { ...same, id: null, text: 'One' },
     { ...same, id, text: 'Two' },
+  ]);
+});
+
+test('tells the rule the default visibility, the quoted post and the external id', async () => {
+  const quoted = await site.bob.post('Hello');
+  await ensureUser(url(), 'auth0|8');
+  await gqlAs(url(), 'auth0|8', 'mutation { lockAccount { position } }');
+  await site.system.caughtUp();
+  const seen: unknown[] = [];
+  probe.beforePost = async ({ userId, visibility, quotedPostId }, { externalId }) =>
+    void seen.push([visibility, quotedPostId, await externalId(userId)]);
+  const { token } = await createUserToken(url(), 'auth0|8');
+  const { post } = await mutate(`createPost(input: { text: "One", quote: "${quoted.id}" })`, token, 'post { id }');
+  await mutate(`editPost(input: { id: "${post.id}", text: "Two" })`, token);
+  await asAda('createPost(input: { text: "Three" })');
+  const expected = ['FOLLOWERS', quoted.id, 'auth0|8'];
+  expect(seen).toEqual([expected, expected, ['PUBLIC', null, null]]);
+});
+
+test("a scheduled post keeps its credential, and its failure keeps the rule's message", async () => {
+  await ensureUser(url(), '9');
+  const due = Date.now() + 3_600_000;
+  const schedule = (text: string) => `schedulePost(input: { text: "${text}" }, scheduledAt: "${new Date(due).toISOString()}")`;
+  await gqlAs(url(), '9', `mutation { ${schedule('From the server')} { position } }`);
+  await mutate(schedule('From a token'), (await createUserToken(url(), '9')).token);
+  probe.beforePost = (_, { hasServerKey }) => (hasServerKey ? undefined : message);
+  await site.system.caughtUp();
+  await new Publisher(site.system.services).publishDue(due);
+  expect((await gqlAs(url(), '9', '{ scheduledPosts { text failure { code message } } }')).data.scheduledPosts).toEqual([
+    { text: 'From a token', failure: { code: 'post-rejected', message } },
   ]);
 });
 
@@ -61,6 +101,17 @@ test('does not apply the rule to direct messages or imports', async () => {
   await job('import', { posts });
   await site.system.caughtUp();
   expect(await query('{ user(handle: "imported") { postCount } }')).toEqual({ user: { postCount: 1 } });
+});
+
+test('gives the rows of imported posts their original date', async () => {
+  const posts = join(await tempDir(), 'statuses.json');
+  const createdAt = '2018-01-02T03:04:05.000Z';
+  const account = { id: '1', username: 'maria', acct: 'maria' };
+  const uri = 'https://old.example/users/maria/statuses/1';
+  await writeFile(posts, JSON.stringify([{ id: '1', created_at: createdAt, content: '<p>Old</p>', visibility: 'public', uri, account }]));
+  await job('import', { posts });
+  probe.resolve = async (_, __, { sql }) => (await sql('select min(created_at) from lengths'))[0].min;
+  await expect.poll(() => query('{ extDateTime }')).toEqual({ extDateTime: createdAt });
 });
 
 test('accepts the retry of an accepted post after the rule has changed or broken', async () => {

@@ -27,6 +27,8 @@ const unmarkable = new Set([
   'PostScheduled.parentId',
   'DefaultLanguageChosen.language',
   'AliasAdded.handle',
+  // Only an extension's rule writes this. The random histories of the redaction tests cover it.
+  'ScheduledPostFailed.ruleMessage',
 ]);
 
 export async function readSiteLog({ directory }: Site): Promise<{ logId: LogId; commits: RecordedCommit[] }> {

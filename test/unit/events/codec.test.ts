@@ -927,7 +927,7 @@ describe('the codec', () => {
       PostScheduled: ['text', 'parentId', 'details'],
       ScheduledPostCanceled: [],
       ScheduledPostPublished: [],
-      ScheduledPostFailed: [],
+      ScheduledPostFailed: ['ruleMessage'],
       PrivateNoteSaved: ['text'],
       PrivateNoteCleared: [],
       AliasAdded: ['handle', 'uri'],

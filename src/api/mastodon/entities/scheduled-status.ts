@@ -1,6 +1,6 @@
 import { toNumericId } from '../../../events/position.ts';
 import { visibilityNameOf } from '../../../network/content/posts/details.ts';
-import type { ScheduledPost } from '../../../network/content/scheduled-posts/queries.ts';
+import type { SubmittedPost } from '../../../network/content/scheduled-posts/queries.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
 import { toMastodonLanguage } from '../languages.ts';
@@ -13,7 +13,7 @@ const visibilities = { PUBLIC: 'public', UNLISTED: 'unlisted', FOLLOWERS: 'priva
 export const scheduledStatusId = ({ id }: Pick<ScheduledPost, 'id'>): bigint =>
   BigInt(`0x${id.slice(0, 8)}${id.slice(9, 13)}${id.slice(-5)}`);
 
-export async function toScheduledStatus(post: Omit<ScheduledPost, 'revision' | 'authorId'>, context: Context): Promise<object> {
+export async function toScheduledStatus(post: SubmittedPost, context: Context): Promise<object> {
   const { media = [], poll, quote, contentWarning = '', sensitive = false, language = null } = post.details;
   const attachments = media.map((image) => toAttachment({ ...image, signed: true }, context));
   return {

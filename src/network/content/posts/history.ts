@@ -1,7 +1,13 @@
 import { isRecord } from '../../../platform/json.ts';
-import { undatedPostTime, idTimestamp, type PostId } from '../../model/post-id.ts';
+import { undatedPostTime, idTimestamp, postTime, type PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
 import type { PostDetails } from './details.ts';
+
+interface PostOrigin {
+  readonly postId: PostId;
+  readonly details?: PostDetails | undefined;
+  readonly history?: PostHistory | undefined;
+}
 
 export function isPostHistory(history: unknown): history is PostHistory {
   if (!isRecord(history)) return false;
@@ -16,11 +22,13 @@ export function createdAtOf(postId: PostId, history: PostHistory | undefined, co
   return history && idTimestamp(postId) !== undatedPostTime ? Math.min(idTimestamp(postId), committedAt) : committedAt;
 }
 
+/** The time to show for a new post, as in `Post.createdAt`. */
+export function writtenAtOf({ postId, details, history }: PostOrigin, committedAt: number): number {
+  return details?.remote?.publishedAt ?? postTime(postId, createdAtOf(postId, history, committedAt));
+}
+
 /** The time of the edit that produced this version elsewhere: before an import, or on another server. */
-export function editedElsewhereAt(
-  { details, history }: { readonly details?: PostDetails | undefined; readonly history?: PostHistory | undefined },
-  committedAt: number,
-): number | undefined {
+export function editedElsewhereAt({ details, history }: Omit<PostOrigin, 'postId'>, committedAt: number): number | undefined {
   const updatedAt = details?.remote?.updatedAt;
   return updatedAt === undefined ? history?.editedAt : Math.min(updatedAt, committedAt);
 }

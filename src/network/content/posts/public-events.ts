@@ -1,10 +1,9 @@
 import { publicEvent } from '../../model/public-event.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import { decodeData } from '../../model/data.ts';
-import { postTime } from '../../model/post-id.ts';
 import { visibilityNameOf } from './details.ts';
 import type { PostContent } from './events.ts';
-import { createdAtOf, editedElsewhereAt } from './history.ts';
+import { editedElsewhereAt, writtenAtOf } from './history.ts';
 
 /** The public fields that a new post and an edit have in common. */
 export const contentFields = {
@@ -46,12 +45,12 @@ export const postPublicEvents = [
       editedAt: ['string | null', 'Null unless the post was edited before it was imported or received.'],
     },
     toData(event, { time }) {
-      const { postId, inReplyTo, details, history } = event;
+      const { inReplyTo, details } = event;
       const editedAt = editedElsewhereAt(event, time);
       return Object.assign(toContentData(event), {
         inReplyToId: inReplyTo?.postId ?? null,
         quotedPostId: details?.quote?.postId ?? null,
-        createdAt: toIsoTime(details?.remote?.publishedAt ?? postTime(postId, createdAtOf(postId, history, time))),
+        createdAt: toIsoTime(writtenAtOf(event, time)),
         editedAt: editedAt === undefined ? null : toIsoTime(editedAt),
       });
     },

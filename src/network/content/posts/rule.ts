@@ -1,4 +1,4 @@
-import type { CommandResult } from '../../../gateway/context.ts';
+import { viewerOf, type CommandResult } from '../../../gateway/context.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -7,14 +7,44 @@ import type { EditPost } from '../edits/commands.ts';
 import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
 import type { Command } from '../../../actors/decider.ts';
+import type { PostRow } from '../../model/post-row.ts';
 
 /** A post as it would be published. For an edit, this includes the fields that stay unchanged. */
 export interface PostDraft {
   /** Null for a new post. */
   readonly id: PostId | null;
   readonly inReplyTo: PostId | null;
+  readonly quotedId: PostId | null;
   readonly text: string;
-  readonly details: Pick<PostDetails, 'contentWarning' | 'data' | 'media' | 'poll'>;
+  readonly details: Pick<PostDetails, 'contentWarning' | 'data' | 'media' | 'poll' | 'visibility'>;
+}
+
+export function draftOfNewPost({
+  inReplyTo,
+  text,
+  details,
+  closed,
+}: Pick<CreatePost, 'inReplyTo' | 'text' | 'details' | 'closed'>): PostDraft {
+  return {
+    id: null,
+    inReplyTo: inReplyTo?.postId ?? null,
+    quotedId: details?.quote?.postId ?? null,
+    text,
+    details: { ...(closed && { visibility: 'followers' }), ...details },
+  };
+}
+
+export function draftOfEdit({ id, inReplyTo, quotedId, poll }: PostRow, { text, details }: Pick<EditPost, 'text' | 'details'>): PostDraft {
+  return { id, inReplyTo, quotedId: quotedId ?? null, text, details: { ...(poll && { poll }), ...details } };
+}
+
+/**
+ * Returns the `closed` field for a post that leaves its visibility to the author's account. The actor normally decides that, but a rule must
+ * know it in advance. Only the narrower answer is fixed, so a stale read model never publishes more than the author or the rule expects.
+ */
+export async function findDefaultAudience(context: Context): Promise<true | undefined> {
+  if (context.services.extension?.beforePost === undefined) return undefined;
+  return (await context.loaders.shownRelation(viewerOf(context), 'locked')) || undefined;
 }
 
 /** Returns a message for the author to reject the post, or undefined to accept it. If it throws, the request fails with that error. */

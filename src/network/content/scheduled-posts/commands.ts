@@ -23,6 +23,7 @@ const scheduleFields = {
   scheduledAt: field.integer,
   /** The time has passed on the sender's clock, so only a retry is accepted. */
   isPast: field.boolean.orElse(false),
+  withServerKey: field.flag,
 };
 
 const rejections = ['scheduled-post-not-found', 'too-many-scheduled-posts', 'schedule-in-past'] as const;
@@ -31,7 +32,8 @@ type State = ScheduleState & PostingState;
 
 /** The sender proposes `scheduleId`. A retry returns the original id. */
 const schedulePost = defineCommand('SchedulePost', {
-  format: 7,
+  format: 8,
+  requiredFormat: ({ withServerKey }) => (withServerKey ? 8 : 7),
   fields: scheduleFields,
   fingerprint: (command) => [command.scheduledAt, ...createPost.fingerprintFields(asCreatePost(command))],
   decide(command, state: State) {
@@ -45,7 +47,8 @@ const schedulePost = defineCommand('SchedulePost', {
 });
 
 const updateScheduledPost = defineCommand('UpdateScheduledPost', {
-  format: 7,
+  format: 8,
+  requiredFormat: ({ withServerKey }) => (withServerKey ? 8 : 7),
   fields: scheduleFields,
   fingerprint: ['scheduleId', 'scheduledAt', 'text'],
   decide(command, state: State) {
@@ -60,8 +63,12 @@ function decideRevision(command: ValuesOf<typeof scheduleFields>, state: State, 
   const decision = createPost.decide(asCreatePost(command), state);
   if (!decision.accepted || decision.events[0]?.type !== 'PostCreated') return decision;
   const { text, inReplyTo, details } = decision.events[0];
-  const { scheduleId, scheduledAt } = command;
-  const optional = { ...(inReplyTo && { parentId: inReplyTo.postId }), ...(details && { details }) };
+  const { scheduleId, scheduledAt, withServerKey } = command;
+  const optional = {
+    ...(inReplyTo && { parentId: inReplyTo.postId }),
+    ...(details && { details }),
+    ...(withServerKey && { withServerKey }),
+  };
   return accept({ type: 'PostScheduled', scheduleId, revision, scheduledAt, text, ...optional });
 }
 
@@ -92,12 +99,13 @@ const publishScheduledPost = defineCommand('PublishScheduledPost', {
 /** `byOperator` lets the command reach a suspended account. */
 const failScheduledPost = defineCommand('FailScheduledPost', {
   rateLimit: 'unlimited',
-  format: 7,
-  fields: { ...revisionFields, code: field.nonEmptyText, byOperator: operatorOnly },
+  format: 8,
+  requiredFormat: ({ ruleMessage }) => (ruleMessage === undefined ? 7 : 8),
+  fields: { ...revisionFields, code: field.nonEmptyText, ruleMessage: field.nonEmptyText.optional(), byOperator: operatorOnly },
   fingerprint: ['scheduleId', 'revision'],
-  decide: ({ scheduleId, revision, code }, { scheduledPosts }: State) =>
+  decide: ({ scheduleId, revision, code, ruleMessage }, { scheduledPosts }: State) =>
     scheduledPosts[scheduleId] === revision
-      ? accept({ type: 'ScheduledPostFailed', scheduleId, code })
+      ? accept({ type: 'ScheduledPostFailed', scheduleId, code, ...(ruleMessage && { ruleMessage }) })
       : reject('scheduled-post-not-found'),
 });
 

@@ -4,36 +4,43 @@ import { parsePostId } from '../../model/post-id.ts';
 import { isPostDetails } from '../posts/details.ts';
 import { eraseContent, isErasedPost } from '../posts/redaction.ts';
 import { parseScheduleId, type ScheduleId } from './schedule-id.ts';
+import { withAddedField } from '../../../events/added-field.ts';
 
 const scheduleKey = ({ scheduleId }: { readonly scheduleId: ScheduleId }) => `scheduled ${scheduleId}`;
 
 export const scheduledPostEvents = {
   /** Replaces any earlier revision. */
-  PostScheduled: defineEvent('PostScheduled', {
-    generation: 5,
-    fields: {
-      scheduleId: field.id(parseScheduleId),
-      revision: field.integer,
-      /** Milliseconds since the epoch. */
-      scheduledAt: field.integer,
-      text: field.text.personal(),
-      parentId: field.id(parsePostId).optional().personal(),
-      /** A poll's `endsAt` is calculated again when the post is published. */
-      details: field.matching(isPostDetails).optional().personal(),
-    },
-    affects: [],
-    redaction: {
-      ends: scheduleKey,
-      rules: [
-        {
-          fields: ['text', 'parentId', 'details'],
-          until: scheduleKey,
-          repair: (post) => isErasedPost(post) && { type: 'ScheduledPostCanceled', scheduleId: post.scheduleId },
-          redact: ({ details, parentId: _parentId, ...post }) => ({ ...post, ...eraseContent(details) }),
-        },
-      ],
-    },
-  }),
+  PostScheduled: withAddedField(
+    5,
+    defineEvent('PostScheduled', {
+      version: 2,
+      generation: 6,
+      fields: {
+        scheduleId: field.id(parseScheduleId),
+        revision: field.integer,
+        /** Milliseconds since the epoch. */
+        scheduledAt: field.integer,
+        text: field.text.personal(),
+        parentId: field.id(parsePostId).optional().personal(),
+        /** A poll's `endsAt` is calculated again when the post is published. */
+        details: field.matching(isPostDetails).optional().personal(),
+        /** The post is published with the same credential. */
+        withServerKey: field.flag,
+      },
+      affects: [],
+      redaction: {
+        ends: scheduleKey,
+        rules: [
+          {
+            fields: ['text', 'parentId', 'details'],
+            until: scheduleKey,
+            repair: (post) => isErasedPost(post) && { type: 'ScheduledPostCanceled', scheduleId: post.scheduleId },
+            redact: ({ details, parentId: _parentId, ...post }) => ({ ...post, ...eraseContent(details) }),
+          },
+        ],
+      },
+    }),
+  ),
   ScheduledPostCanceled: defineEvent('ScheduledPostCanceled', {
     generation: 5,
     fields: { scheduleId: field.id(parseScheduleId) },
@@ -47,10 +54,17 @@ export const scheduledPostEvents = {
     affects: [],
     redaction: { ends: scheduleKey },
   }),
-  /** The author keeps the draft. `code` is the code of a user error. */
-  ScheduledPostFailed: defineEvent('ScheduledPostFailed', {
-    generation: 5,
-    fields: { scheduleId: field.id(parseScheduleId), code: field.text },
-    affects: [],
-  }),
+  /** The author keeps the draft. `code` is the code of a user error. `ruleMessage` is the reason that `beforePost` gave, which may quote the post. */
+  ScheduledPostFailed: withAddedField(
+    5,
+    defineEvent('ScheduledPostFailed', {
+      version: 2,
+      generation: 6,
+      fields: { scheduleId: field.id(parseScheduleId), code: field.text, ruleMessage: field.text.optional().personal() },
+      redaction: {
+        rules: [{ fields: ['ruleMessage'], until: scheduleKey, repair: { noneBecause: 'the usual message of the code replaces it' } }],
+      },
+      affects: [],
+    }),
+  ),
 };

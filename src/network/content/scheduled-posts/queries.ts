@@ -15,11 +15,18 @@ export interface ScheduledPost {
   readonly text: string;
   readonly parentId: PostId | null;
   readonly details: PostDetails;
+  /** Whether the latest revision was saved with a server key. */
+  readonly withServerKey: boolean;
   readonly failure: UserErrorCode | null;
+  /** The reason that `beforePost` gave for the failure. */
+  readonly ruleMessage: string | null;
 }
 
+/** A scheduled post as its author submitted it. */
+export type SubmittedPost = Omit<ScheduledPost, 'revision' | 'authorId' | 'withServerKey' | 'ruleMessage'>;
+
 const select = `select id, author_id as "authorId", revision, scheduled_at::float8 as "scheduledAt", text, parent_id as "parentId",
-  details::json, failure from ${live}.scheduled_posts`;
+  details::json, with_server_key as "withServerKey", failure, rule_message as "ruleMessage" from ${live}.scheduled_posts`;
 
 export function selectByAuthor(db: Queryable, author: UserId): Promise<readonly ScheduledPost[]> {
   return db.query<ScheduledPost>({ text: `${select} where author_id = $1 order by scheduled_at, id`, values: [author] });

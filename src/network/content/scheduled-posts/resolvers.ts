@@ -30,7 +30,8 @@ export const resolvers = {
     pollOptions: ({ details }) => details.poll?.options ?? [],
     inReplyTo: ({ parentId }, _, { loaders }) => parentId && loaders.posts.load(parentId),
     quotedPost: ({ details }, _, { loaders }) => details.quote && loaders.posts.load(details.quote.postId),
-    failure: ({ failure }) => failure && { code: failure, field: null },
+    failure: ({ failure, ruleMessage }) =>
+      failure && { code: failure, field: null, ...(ruleMessage && { message: { message: ruleMessage } }) },
   },
   ScheduledPostPayload: {
     async scheduledPost({ submitted, position }, _, context) {

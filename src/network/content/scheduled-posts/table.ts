@@ -17,7 +17,9 @@ export const scheduledPosts = readModelTable({
     parent_id: 'uuid',
     // `PostDetails` as JSON.
     details: 'text not null',
+    with_server_key: 'boolean not null',
     failure: 'text',
+    rule_message: 'text',
   },
   key: ['author_id', 'id'],
   indexes: { scheduled_posts_by_time: '(scheduled_at, id) where failure is null' },
@@ -29,10 +31,14 @@ export const scheduledPosts = readModelTable({
       text: post.text,
       parent_id: post.parentId ?? null,
       details: JSON.stringify(post.details ?? {}),
+      with_server_key: post.withServerKey ?? false,
       failure: null,
+      rule_message: null,
     }),
   },
-  changedBy: { ScheduledPostFailed: (event, context) => ({ ...keyOf(event, context), failure: event.code }) },
+  changedBy: {
+    ScheduledPostFailed: (event, context) => ({ ...keyOf(event, context), failure: event.code, rule_message: event.ruleMessage || null }),
+  },
   removedBy: { PostScheduled: keyOf, ScheduledPostCanceled: keyOf, ScheduledPostPublished: keyOf },
   onAccountDeletion: { deleteBy: ['author_id'] },
 });

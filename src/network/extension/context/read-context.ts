@@ -6,6 +6,7 @@ import { parsePostId } from '../../model/post-id.ts';
 import type { Guard } from './call.ts';
 import { WrongUsage, describeValue } from './failures.ts';
 import type { ExtensionRequest } from './request.ts';
+import { loadExternalId } from '../../identity/external-users/service/read.ts';
 
 /** The codes of the errors that an extension can throw on purpose. */
 export const errorCodes = ['BAD_USER_INPUT', 'UNAUTHENTICATED', 'FORBIDDEN'] as const;
@@ -21,6 +22,7 @@ export function createReadContext(request: ExtensionRequest, guard: Guard, args:
     batch: (name, key, load) => guard(loadInBatch(request, JSON.stringify([name, args]), key, load)),
     post: (id) => guard(loadPost(request, id)),
     user: (id) => guard(loadUser(request, id)),
+    externalId: (id) => guard(findExternalId(request, id)),
     error(message, code = 'BAD_USER_INPUT') {
       if (typeof message === 'string' && errorCodes.includes(code)) return apiError(code, message);
       return new WrongUsage(`context.error takes a message, and optionally one of the codes ${errorCodes.join(', ')}`);
@@ -63,6 +65,11 @@ async function loadUser(request: ExtensionRequest, id: string | null): Promise<U
   const userId = parseUserId(checkId(id, 'user'));
   const row = userId && (await request.load(request.context.loaders.users, userId));
   return row ? request.references.toUser(row) : null;
+}
+
+async function findExternalId({ context }: ExtensionRequest, id: string | null): Promise<string | null> {
+  const userId = parseUserId(checkId(id, 'externalId'));
+  return userId ? loadExternalId(context, userId) : null;
 }
 
 /** Undefined usually comes from a misspelled column, which should not look like a deleted post or user. */

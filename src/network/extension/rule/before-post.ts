@@ -10,6 +10,7 @@ import { WrongUsage, describeValue } from '../context/failures.ts';
 import { createReadContext, errorCodes } from '../context/read-context.ts';
 import { ExtensionRequest } from '../context/request.ts';
 import type { LoadedExtension } from '../module/load.ts';
+import { visibilityNameOf } from '../../content/posts/details.ts';
 
 /** The rule fails closed: a post that could not be checked is refused with an error that tells the client to retry. */
 export function createBeforePost(extension: LoadedExtension): PostRule {
@@ -30,7 +31,7 @@ export function createBeforePost(extension: LoadedExtension): PostRule {
   };
 }
 
-function toPublicDraft(context: Context, { id, inReplyTo, text, details }: PostDraft): Draft {
+function toPublicDraft(context: Context, { id, inReplyTo, quotedId, text, details }: PostDraft): Draft {
   return {
     id,
     userId: viewerOf(context),
@@ -39,7 +40,9 @@ function toPublicDraft(context: Context, { id, inReplyTo, text, details }: PostD
     pollOptions: [...(details.poll?.options ?? [])],
     altTexts: details.media?.map(({ description }) => description ?? '') ?? [],
     data: decodeData(details.data),
+    visibility: visibilityNameOf(details),
     inReplyTo,
+    quotedPostId: quotedId,
   };
 }
 

@@ -3,7 +3,7 @@ import type { DomainEvent, EventType } from '../../../events/event-types.ts';
 import { streamOwner, type UserId } from '../../../events/ids.ts';
 import { isPublic } from '../../content/posts/details.ts';
 import type { PostContent } from '../../content/posts/events.ts';
-import { createdAtOf } from '../../content/posts/history.ts';
+import { writtenAtOf } from '../../content/posts/history.ts';
 import type { RecordCreated } from '../../content/records/events.ts';
 import type { HiddenReason } from './layout.ts';
 import { isErasedPost } from '../../content/posts/redaction.ts';
@@ -53,7 +53,7 @@ export function* collectChanges(commits: readonly RecordedCommit[]): Generator<C
 
 function addEvent(changes: Changes, event: DomainEvent, userId: UserId, time: number): void {
   if (event.type === 'PostCreated') {
-    const createdAt = new Date(createdAtOf(event.postId, event.history, time));
+    const createdAt = new Date(writtenAtOf(event, time));
     changes.newPosts.push({ id: event.postId, user_id: userId, created_at: createdAt, is_public: isPublic(event.details) });
     // An erased post is deleted later in the log, so `map` need not see it.
     if (!isErasedPost(event)) changes.posts.set(event.postId, { event, userId });

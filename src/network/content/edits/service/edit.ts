@@ -17,7 +17,7 @@ import { editPoll, type PollEditInput } from '../../polls/edit.ts';
 import { normalizeText, parsePostData, parsePostOptions, type PostActionInput, type PostOptions } from '../../posts/input.ts';
 import { visibilityOf } from '../../posts/presentation.ts';
 import type { PostResult } from '../../posts/result.ts';
-import { sendPostCommand, type PostDraft } from '../../posts/rule.ts';
+import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
 import type { EditPost } from '../commands.ts';
 import { rowAfterEdit } from '../events.ts';
 import { mentionedHandles } from '../../posts/details.ts';
@@ -77,14 +77,10 @@ async function tryEdit(context: Context, postId: PostId, input: ParsedInput): Pr
   };
   const changesNothing = post === null || hasContent(post, content);
   const command: EditPost = { type: 'EditPost', ...edit, changesNothing, asked: hashInput(input) };
-  const sent = await sendPostCommand(context, command, changesNothing ? undefined : toDraft(post, content), input.commandId);
+  const sent = await sendPostCommand(context, command, changesNothing ? undefined : draftOfEdit(post, content), input.commandId);
   if (!sent.ok) return sent;
   if (link && !preview && sent.outcome.accepted) await requestPreview(context, postId, content, sent.outcome.position);
   return toEditResult(sent.outcome, command);
-}
-
-function toDraft({ id, inReplyTo, poll }: PostRow, { text, details }: Content): PostDraft {
-  return { id, inReplyTo, text, details: { ...(poll && { poll }), ...details } };
 }
 
 function toEditResult(outcome: CommandResult, { postId, changesData }: EditPost): PostResult {

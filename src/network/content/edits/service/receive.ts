@@ -5,7 +5,7 @@ import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { mentionedHandles, type PostDetails } from '../../posts/details.ts';
 import { parsePostOptions } from '../../posts/input.ts';
 import { visibilityOf } from '../../posts/presentation.ts';
-import { sendPostCommand } from '../../posts/rule.ts';
+import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
 import type { ReceivedPost } from '../../posts/service/receive.ts';
 import type { EditPost } from '../commands.ts';
 import { hasContent } from './edit.ts';
@@ -23,7 +23,7 @@ export async function receiveEdit(context: Context, version: Pick<ReceivedPost, 
     const edit = { postId, text, details, number: (post.edited?.count ?? 0) + 1, formerHandles: mentionedHandles(post) };
     // Some servers change `updated` with every vote.
     if (post.poll && hasContent(post, { text, details: { ...details, remote: post.remote! } })) return false;
-    const draft = { id: postId, inReplyTo: post.inReplyTo, text, details };
+    const draft = draftOfEdit(post, edit);
     const sent = await sendPostCommand(context, { type: 'EditPost', ...edit, changesNothing: false, asked: '' }, draft, null);
     if (!sent.ok || sent.outcome.accepted || sent.outcome.rejection !== 'edited-meanwhile') return sent.ok && sent.outcome.accepted;
   }

@@ -12,7 +12,7 @@ import type { CreatePost } from '../commands.ts';
 import type { PostDetails } from '../details.ts';
 import { normalizeText, parsePostData, parsePostOptions, type PostOptions } from '../input.ts';
 import type { PostResult } from '../result.ts';
-import { sendPostCommand, type PostDraft } from '../rule.ts';
+import { draftOfNewPost, findDefaultAudience, sendPostCommand, type PostDraft } from '../rule.ts';
 import { resolveQuoteTarget, resolveReplyTarget } from '../targets.ts';
 import type { QuotePolicy } from '../../../model/quote-policy.ts';
 import { resolveMentions } from '../remote-mentions.ts';
@@ -95,7 +95,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
     ...(quoted.reference && { quote: quoted.reference }),
     ...(attached.media.length > 0 && { media: attached.media }),
   };
-  const followersOnly = input.visibility === 'PUBLIC' ? false : parent.followersOnly;
+  const followersOnly = input.visibility === 'PUBLIC' ? false : (parent.followersOnly ?? (await findDefaultAudience(context)));
   const command: CreatePost = {
     type: 'CreatePost',
     postId: newPostId(clock, random),
@@ -108,7 +108,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
   };
 
   const targetFailure = parent.failureUnlessRetry ?? quoted.failureUnlessRetry;
-  const draft = targetFailure ? undefined : { id: null, inReplyTo: parent.reference?.postId ?? null, text, details };
+  const draft = targetFailure ? undefined : draftOfNewPost(command);
   return { ok: true, command, draft, targetFailure };
 }
 

@@ -7,7 +7,7 @@ import { loadThreadState } from '../../threads/state.ts';
 import type { CreatePost, ImportPost } from '../commands.ts';
 import type { PostDetails } from '../details.ts';
 import type { PostCreated } from '../events.ts';
-import { sendPostCommand } from '../rule.ts';
+import { draftOfNewPost, sendPostCommand } from '../rule.ts';
 import { resolveReplyTarget } from '../targets.ts';
 
 /** A remote user's post, which federation has already converted and shortened. */
@@ -30,12 +30,7 @@ export async function receivePost(
   if (refusal) return refusal;
   const fields = { ...post, closed: false, ...(parent && { inReplyTo: { postId: parent.postId, authorId: parent.authorId } }) };
   const command: CreatePost | ImportPost = history ? { ...fields, type: 'ImportPost', history } : { ...fields, type: 'CreatePost' };
-  const sent = await sendPostCommand(
-    context,
-    command,
-    { id: null, inReplyTo: parent?.postId ?? null, text: post.text, details: post.details },
-    null,
-  );
+  const sent = await sendPostCommand(context, command, draftOfNewPost(command), null);
   return sent.ok ? toResult(sent.outcome, 'text', { isNew: sent.outcome.accepted && !sent.outcome.repeated }) : sent;
 }
 

@@ -8,7 +8,7 @@ import { checkStorable } from '../../../model/storable.ts';
 import { normalizeText } from '../../posts/input.ts';
 import { sendPostCommand } from '../../posts/rule.ts';
 import { preparePost, type CreatePostInput, type PreparedPost } from '../../posts/service/create.ts';
-import type { ScheduledPost } from '../queries.ts';
+import type { SubmittedPost } from '../queries.ts';
 import { parseScheduleId, type ScheduleId } from '../schedule-id.ts';
 import { prepareScheduledPost } from './prepare.ts';
 import { getScheduledPost } from './read.ts';
@@ -17,7 +17,7 @@ import { scheduledPostErrors } from '../errors.ts';
 const yearMs = 365.25 * 86_400_000;
 
 /** `submitted` stands in for the stored post while the read model lags, or if the post has been published already. */
-export type ScheduleResult = Result<{ readonly submitted: Omit<ScheduledPost, 'revision' | 'authorId'> }>;
+export type ScheduleResult = Result<{ readonly submitted: SubmittedPost }>;
 
 interface UpdateInput extends IdempotentInput {
   readonly id: string;
@@ -65,7 +65,9 @@ async function save(
   const { scheduledAt } = schedule;
   const aheadMs = scheduledAt - context.services.clock.now();
   if (aheadMs > limits.scheduleYearsMax * yearMs) return fail('schedule-too-distant');
-  const sent = await sendPostCommand(context, { ...command, ...schedule, isPast: aheadMs <= 0 }, draft, commandId);
+  // During a rolling upgrade, the post is stored without its credential, as the older nodes expect.
+  const credential = context.hasServerKey && context.services.cluster.understands(6) && { withServerKey: true as const };
+  const sent = await sendPostCommand(context, { ...command, ...schedule, ...credential, isPast: aheadMs <= 0 }, draft, commandId);
   if (!sent.ok) return sent;
   const { outcome } = sent;
   if (!outcome.accepted) {

@@ -7,6 +7,7 @@ import type { PostDetails } from '../../posts/details.ts';
 import type { PreparedPost } from '../../posts/service/create.ts';
 import { resolveQuoteTarget, resolveReplyTarget } from '../../posts/targets.ts';
 import type { ScheduledPost } from '../queries.ts';
+import { draftOfNewPost } from '../../posts/rule.ts';
 
 /** Builds the post as it would be published now. Its parent or quoted post may have become unavailable since it was scheduled. */
 export async function prepareScheduledPost(context: Context, scheduled: ScheduledPost): Promise<Result<PreparedPost>> {
@@ -36,5 +37,5 @@ export async function prepareScheduledPost(context: Context, scheduled: Schedule
     ...(parent.reference && { inReplyTo: parent.reference }),
     ...(Object.keys(details).length > 0 && { details }),
   };
-  return { ok: true, command, draft: { id: null, inReplyTo: parentId, text, details } };
+  return { ok: true, command, draft: draftOfNewPost(command) };
 }

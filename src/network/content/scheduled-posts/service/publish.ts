@@ -5,17 +5,24 @@ import { requestPreview } from '../../link-previews/request.ts';
 import { sendPostCommand } from '../../posts/rule.ts';
 import type { ScheduledPost } from '../queries.ts';
 import { prepareScheduledPost } from './prepare.ts';
+import { limits } from '../../../../config/limits.ts';
 
 /**
  * Publishes one of the viewer's scheduled posts, or records why it is no longer allowed.
  * @throws if the problem is temporary, such as a rate limit or an unavailable node. It is safe to try again.
  */
 export async function publishScheduledPost(context: Context, scheduled: ScheduledPost): Promise<void> {
-  const result = await tryToPublish(context, scheduled);
+  const result = await tryToPublish({ ...context, hasServerKey: scheduled.withServerKey }, scheduled);
   if (result.ok || result.error.code === 'scheduled-post-not-found') return;
   const { id: scheduleId, revision } = scheduled;
-  await sendCommand(context, { type: 'FailScheduledPost', scheduleId, revision, code: result.error.code, byOperator: true }, null);
+  const { code, message } = result.error;
+  // During a rolling upgrade, the failure is stored without its message, as the older nodes expect.
+  const hasMessage = code === 'post-rejected' && typeof message === 'object' && context.services.cluster.understands(6);
+  const reason = hasMessage && { ruleMessage: toStorable(message.message) };
+  await sendCommand(context, { type: 'FailScheduledPost', scheduleId, revision, code, ...reason, byOperator: true }, null);
 }
+
+const toStorable = (message: string): string => message.slice(0, limits.ruleMessageLengthMax).replaceAll(/[\0\p{Surrogate}]/gu, '\uFFFD');
 
 async function tryToPublish(context: Context, scheduled: ScheduledPost): Promise<Result> {
   const prepared = await prepareScheduledPost(context, scheduled);

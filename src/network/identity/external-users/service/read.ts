@@ -25,8 +25,12 @@ export async function getUserByExternalId(context: Context, externalId: string):
   return user ? loadUserAt(context, user.userId, tail) : null;
 }
 
-export async function getExternalId({ hasServerKey, loaders, services }: Context, userId: UserId): Promise<string | null> {
-  if (!hasServerKey) return null;
+export async function getExternalId(context: Context, userId: UserId): Promise<string | null> {
+  return context.hasServerKey ? loadExternalId(context, userId) : null;
+}
+
+/** Checks no permission. Only the product's own code may see the result. */
+export function loadExternalId({ loaders, services }: Context, userId: UserId): Promise<string | null> {
   const read = (userIds: readonly UserId[]) => findExternalIds(services.database, userIds);
   return loaders.once('external ids', () => new DataLoader(read, { cache: false })).load(userId);
 }

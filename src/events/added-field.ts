@@ -1,0 +1,22 @@
+import type { EventDefinition } from './event-types.ts';
+import type { Fields } from './fields.ts';
+
+type Declared = Pick<EventDefinition<never, readonly unknown[]>, 'version' | 'generation' | 'toFields' | 'upcasters'> & {
+  readonly fields: Fields;
+};
+
+/**
+ * Completes the definition of an event whose latest version appended an optional field. An event without that field is still written as the
+ * previous version, which nodes of `previousGeneration` can read.
+ */
+export function withAddedField<Definition extends Declared>(previousGeneration: number, definition: Definition): Definition {
+  const { version, generation, fields } = definition;
+  const added = Object.keys(fields).at(-1)!;
+  const usesField = (event: Readonly<Record<string, unknown>>) => event[added] !== undefined;
+  return {
+    ...definition,
+    oldest: (event: never) => (usesField(event) ? { version, generation } : { version: version - 1, generation: previousGeneration }),
+    toFields: (event: never) => definition.toFields(event).slice(0, usesField(event) ? undefined : -1),
+    upcasters: { ...definition.upcasters, [version - 1]: (stored: readonly unknown[]) => [...stored, null] },
+  };
+}
