@@ -10,7 +10,7 @@ import { formatTime } from './time.ts';
 const visibilities = { PUBLIC: 'public', UNLISTED: 'unlisted', FOLLOWERS: 'private' } as const;
 
 /** Combines the UUID's timestamp with 20 of its random bits, so that ids are ordered and fit in a signed 64-bit integer. */
-export const scheduledStatusId = ({ id }: Pick<ScheduledPost, 'id'>): bigint =>
+export const scheduledStatusId = ({ id }: Pick<SubmittedPost, 'id'>): bigint =>
   BigInt(`0x${id.slice(0, 8)}${id.slice(9, 13)}${id.slice(-5)}`);
 
 export async function toScheduledStatus(post: SubmittedPost, context: Context): Promise<object> {
