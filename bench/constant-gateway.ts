@@ -12,6 +12,7 @@ import { isRevoked } from '../src/network/identity/accounts/ended-sessions.ts';
 import type { PushCounts } from '../src/gateway/live/push-counts.ts';
 import type { Throughput } from '../src/gateway/live/throughput.ts';
 import type { TimelinePages } from '../src/network/feeds/timelines/pages.ts';
+import { NumericIds } from '../src/events/numeric-ids.ts';
 
 /** The baseline for scenarios that go through the gateway. */
 export interface ConstantGateway {
@@ -51,6 +52,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     membersOnly: {} as NetworkServices['membersOnly'],
     outboxRelay: {} as NetworkServices['outboxRelay'],
     registrationMode: {} as NetworkServices['registrationMode'],
+    numericIds: new NumericIds(log.id, []),
     Loaders,
     logId: log.id,
     namespace: log.namespace,

@@ -127,6 +127,7 @@ export function dataPage(): string {
       '- Users have to log in again, on the website and in their apps, and turn on push notifications again.',
       '- Notifications and conversations appear unread, and dismissed notifications return.',
       '- Applicants who were waiting for approval have to apply again.',
+      '- Scheduled posts that are overdue at that start [become drafts](../running/backups.md#what-going-back-in-time-does).',
       '- Queued email is not sent, and links that reset a password or confirm or restore an address stop working.',
       '- Trackers resume without the messages that they had collected.',
       '- Activities that were waiting for delivery to other servers are never sent, **including deletions**.',

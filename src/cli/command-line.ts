@@ -18,6 +18,7 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
   replay: { summary: 'rebuild the read models from the event log', load: () => import('./commands/replay.ts') },
   backup: { summary: 'back up the event log, state tables, images and site key to one file', load: () => import('./commands/backup.ts') },
   restore: { summary: 'restore a backup into an empty data directory', load: () => import('./commands/restore.ts') },
+  'mark-restored': { summary: 'prepare a system that was restored with other tools', load: () => import('./commands/mark-restored.ts') },
   erase: { summary: 'permanently erase deleted content, now or on a schedule', load: () => import('./commands/erase.ts') },
   recover: {
     summary: 'create a new system from a backup or a log, as it was at an earlier time',

@@ -79,21 +79,6 @@ export function parsePosition(text: string): Position | undefined {
   return { logId, commit, index };
 }
 
-const numericIdOffset = 10n ** 17n;
-
-/**
- * Derives a numeric id from a position, for URLs and for clients that support only numeric ids. It always has 18 digits, so numeric and
- * string order agree. It is a string because a JavaScript number would lose the last digits.
- */
-export function toNumericId(position: Position): string {
-  return (numericIdOffset + packPosition(position)).toString();
-}
-
-/** The inverse of `toNumericId`. Returns undefined for invalid input. */
-export function parseNumericId(logId: LogId, text: string): Position | undefined {
-  return /^[1-9]\d{17}$/.test(text) ? unpackPosition(logId, BigInt(text) - numericIdOffset) : undefined;
-}
-
 /** Like `packPosition`, but avoids BigInt for bulk processing. Exact below 8 * 10^12 commits. */
 export function packEventPosition(commit: number, index: number): number {
   return commit * limits.eventsPerCommitMax + index;

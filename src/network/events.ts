@@ -1,21 +1,24 @@
 import { engineEvents, type EventType, type EventTypes } from '../events/event-types.ts';
 import type { EventEffect, EventEffects, EventsAffecting } from './model/event-effects.ts';
 import { features } from './registry.ts';
+import type { Undoable, UndoRule } from './model/undo-rule.ts';
 
 /** Every event that a log can hold. */
 export const eventTypes: EventTypes = Object.assign({}, engineEvents, ...features.map(({ events }) => events));
 
-/** The engine does not know the network's effects, so its events get theirs here. */
-const engineEffects: Record<keyof typeof engineEvents, EventEffects> = {
-  CommandNoted: { affects: [] },
-  EventErased: { affects: ['cache'] },
-  RunStarted: { affects: ['cache'] },
-  RunEnded: { affects: ['cache'] },
+type Traits = EventEffects & Undoable;
+
+/** The engine does not know the network's traits, so its events get theirs here. */
+const engineTraits: Record<keyof typeof engineEvents, Traits> = {
+  CommandNoted: { affects: [], ifUndone: 'harmless' },
+  EventErased: { affects: ['cache'], ifUndone: 'harmless' },
+  RunStarted: { affects: ['cache'], ifUndone: 'harmless' },
+  RunEnded: { affects: ['cache'], ifUndone: 'harmless' },
 };
 
-type EffectsByType = Readonly<Record<string, EventEffects>>;
+const traits: Readonly<Record<EventType, Traits>> = Object.assign({}, engineTraits, ...features.map(({ events }) => events));
 
-const declaredEffects: readonly EffectsByType[] = [engineEffects, ...features.map(({ events }): EffectsByType => events ?? {})];
+export const undoRuleOf = (type: EventType): UndoRule => traits[type].ifUndone;
 
 export const eventsAffecting: EventsAffecting = {
   cache: typesWith('cache'),
@@ -25,8 +28,6 @@ export const eventsAffecting: EventsAffecting = {
 };
 
 function typesWith(...effects: EventEffect[]): ReadonlySet<EventType> {
-  const matching = declaredEffects
-    .flatMap((table) => Object.entries(table))
-    .filter(([, { affects }]) => affects.some((effect) => effects.includes(effect)));
+  const matching = Object.entries(traits).filter(([, { affects }]) => affects.some((effect) => effects.includes(effect)));
   return new Set(matching.map(([type]) => type as EventType));
 }

@@ -9,6 +9,7 @@ export { mediaFeature } from './instance/media/feature.ts';
 export { membersOnlyFeature } from './instance/members-only/feature.ts';
 export { outboundFeature } from './instance/outbound/feature.ts';
 export { rateLimitsFeature } from './instance/rate-limits/feature.ts';
+export { rewindsFeature } from './instance/rewinds/feature.ts';
 
 export { accountsFeature } from './identity/accounts/feature.ts';
 export { emailFeature } from './identity/email/feature.ts';

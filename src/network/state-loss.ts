@@ -32,13 +32,16 @@ export async function markStateRestored(db: Queryable): Promise<void> {
   });
 }
 
-/** Call this at every start, after loading saved tables and before serving. */
-export async function detectStateLoss(db: Queryable, log: EventLog, logger: Logger): Promise<void> {
-  if ((await db.query({ text: 'select from starling.state_origin' })).length === 0)
+/** Call this at every start, after loading saved tables and before serving. `onLoss` runs again if the node crashes during it. */
+export async function detectStateLoss(db: Queryable, log: EventLog, logger: Logger, onLoss: () => Promise<void>): Promise<void> {
+  if ((await db.query({ text: 'select from starling.state_origin' })).length === 0) {
+    const isLost = await hasContent(log);
+    if (isLost) await onLoss();
     await db.query({
       text: 'insert into starling.state_origin (lost_at) values (case when $1 then now() end) on conflict do nothing',
-      values: [await hasContent(log)],
+      values: [isLost],
     });
+  }
   for (const warning of await stateLossWarnings(db)) logger.warn({}, warning);
 }
 

@@ -47,6 +47,7 @@ export const bookkeepingTables: readonly string[] = [
   'starling.checkpoints',
   'starling.leases',
   'starling.migrations',
+  'starling.moved_spaces',
   'starling.projection_candidates',
   'starling.row_migration',
   'starling.state_origin',

@@ -62,6 +62,8 @@ import type { JobServices } from '../network/model/jobs/job.ts';
 import { startJobs } from './start-jobs.ts';
 import { loadGatewayJobs } from '../network/jobs.ts';
 import { describeRefusedOperators, screenOperators } from '../network/identity/external-users/operators.ts';
+import { NumericIds } from '../events/numeric-ids.ts';
+import { rewinds } from '../network/instance/rewinds/setting.ts';
 
 /** The build output of the web client. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -89,6 +91,8 @@ async function start(
   const readModel = createReadModel(database, logId);
   const settings = await followSettings(engineServices, ports, stack, extension);
   const systemStreams = { ...openSystemStreams(ports, ports.cluster), onAppended: (commit: SystemCommit) => settings.publish(commit) };
+  const numericIds = new NumericIds(logId, settings.current(rewinds));
+  settings.onChange(rewinds, (all) => numericIds.setRewinds(all));
   const about = createAbout({ ...ports, settings });
   const siteKeyHex = await readSiteKey(config.siteKey);
   const siteKey = siteKeyHex === undefined ? undefined : createSiteKey(siteKeyHex, ports.random);
@@ -121,7 +125,7 @@ async function start(
   stack.push('mail', () => mail.close());
   const readMarkers = createReadMarkers(database);
   const webPush = startWebPush(
-    { ...ports, outbound, about, health, siteKey, readMarkers },
+    { ...ports, outbound, about, health, siteKey, readMarkers, numericIds },
     { internet: internetFor('push'), privateOrigins: config.pushServices },
   );
   stack.push('Web Push', () => webPush.close());
@@ -147,6 +151,7 @@ async function start(
     actAs: (externalId) => actAs(services, externalId),
     backendOnly: config.backendOnly,
     settings,
+    numericIds,
     membersOnly: membersOnlyOf(settings),
     registrationMode: createRegistrationModeStore(systemStreams, database),
     systemStreams,

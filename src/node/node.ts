@@ -65,6 +65,8 @@ export interface Node {
   /** Resolves if a worker process dies. The node must then be restarted. */
   readonly workerFailed: Promise<Error> | undefined;
   readonly transport: Transport;
+  /** The NATS namespace. */
+  readonly space: string;
   readonly membership: Membership;
   /** Undefined on a node that runs only actors. */
   readonly readSide: ReadSide | undefined;
@@ -100,7 +102,7 @@ export interface NodeOptions {
   /** The components that are already running. Each is pushed once it has started, and they are stopped in reverse order. */
   readonly stack: ShutdownStack;
   /** Called after the database has been migrated and before any request is served. */
-  readonly beforeServing?: (database: Database, log: EventLog) => Promise<void>;
+  readonly beforeServing?: (database: Database, log: EventLog, isClusterUpToDate: boolean) => Promise<void>;
 }
 
 /** Starts the components in dependency order. If this throws, the caller must stop `options.stack`. */

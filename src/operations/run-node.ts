@@ -18,6 +18,8 @@ import { eventTypes } from '../network/events.ts';
 import { refuseClusterDirectory } from './cluster/local-cluster.ts';
 import { startErasureScheduler } from './erase/scheduler.ts';
 import { refuseSharedServices } from './recover/isolation.ts';
+import { recordRewind } from '../network/instance/rewinds/record.ts';
+import { holdIfMoved } from './move/marker.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface LocalNode {
@@ -43,10 +45,21 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     logger,
     // A node that only runs a job has no gateway.
     workerProgram: roles.includes('gateway') ? workerProgram : undefined,
-    async beforeServing(opened, database, log) {
+    async beforeServing(opened, database, log, isClusterUpToDate) {
       await loadSavedSessions(opened, database, logger);
       await loadCopiedTables(opened, database, config.databaseUrl !== undefined);
-      await detectStateLoss(database, log, logger);
+      await detectStateLoss(database, log, logger, async () => {
+        // A node of the previous release could not read the event. A log that is full must not keep the site from being read.
+        if (isClusterUpToDate)
+          await recordRewind(log, 'lost-database', systemClock).catch((error: unknown) =>
+            logger.warn(
+              { error: String(error) },
+              'could not record the loss of the database in the event log: run "starling mark-restored"',
+            ),
+          );
+      });
+      const location = config.logEngine === 'lmdb' ? { directory: opened.path } : { space: config.space ?? 'starling' };
+      if (roles.includes('gateway')) await holdIfMoved(location, { database, log, clock: systemClock });
       if (roles.includes('gateway')) for (const warning of await outboundWarnings(log)) logger.warn({}, warning);
       const { updateUpgradeExemption } = await import('../network/instance/rate-limits/upgrade.ts');
       const circumstances = { ratesAreSet: config.rates !== undefined, hasMediaStore: await exists(opened.inside('media/incoming')) };

@@ -1,4 +1,4 @@
-import { toNumericId, unpackPosition, parseNumericId, type Position } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
 import type { Context } from '../../network/model/context.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import type { UserRow } from '../../network/model/user-row.ts';
@@ -9,8 +9,7 @@ import { getAnyUserAt, getUserAt } from '../../network/identity/accounts/by-posi
 
 // Apps treat ids as 64-bit numbers and sort by them, so an id is a log position written as 18 digits.
 
-export const packedPositionToNumericId = (place: string, { services }: Context): string =>
-  toNumericId(unpackPosition(services.logId, place));
+export const packedPositionToNumericId = (place: string, { services }: Context): string => services.numericIds.formatPlace(place);
 
 export const findUserByNumericId = byNumericId(getUserAt);
 /** Also finds suspended and deleted accounts. */
@@ -35,7 +34,7 @@ export const requirePost = async ({ params, context }: Call): Promise<PostRow> =
 
 function byNumericId<Row>(get: (context: Context, position: Position) => Promise<Row | null>) {
   return async (numericId: string, context: Context): Promise<Row | null> => {
-    const position = parseNumericId(context.services.logId, numericId);
+    const position = context.services.numericIds.parse(numericId);
     return position ? get(context, position) : null;
   };
 }

@@ -1,11 +1,10 @@
-import { parseNumericId } from '../../events/position.ts';
 import type { MessageRow } from '../../network/messaging/direct-messages/queries/messages.ts';
 import { loadMessage, loadNotifyingMessage, pageInbox } from '../../network/messaging/direct-messages/service/read.ts';
 import type { Context } from '../../network/model/context.ts';
 import { fromPages, type Reader } from './readers.ts';
 
 export async function findMessageByNumericId(numericId: string, context: Context): Promise<MessageRow | undefined> {
-  const position = parseNumericId(context.services.logId, numericId);
+  const position = context.services.numericIds.parse(numericId);
   return position && context.viewerId ? loadMessage(context, position) : undefined;
 }
 
@@ -16,6 +15,6 @@ export function notifyingMessages(context: Context): Reader<MessageRow> {
 
 /** Finds a message only if it is among the viewer's notifications. */
 export async function findNotifyingMessage(numericId: string, context: Context): Promise<MessageRow | undefined> {
-  const position = parseNumericId(context.services.logId, numericId);
+  const position = context.services.numericIds.parse(numericId);
   return position && loadNotifyingMessage(context, position);
 }

@@ -1,4 +1,4 @@
-import { toNumericId, parseNumericId, type Position } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
 import { startOfLog } from '../../gateway/connections.ts';
 import type { Call } from './route.ts';
 import { lastPositionBefore } from '../../network/content/posts/service/positions.ts';
@@ -78,7 +78,7 @@ export function parseBound(name: string, { params, context: { services } }: Call
   const bound = params.text(name);
   if (bound === undefined) return undefined;
   if (!/^-?\d+$/.test(bound)) throw new MastodonError(400, `"${name}" must be a numeric id.`);
-  return parseNumericId(services.logId, /^[1-9]\d{18}/.test(bound) ? '9'.repeat(18) : undoRounding(bound)) ?? startOfLog(services.logId);
+  return services.numericIds.parseBound(/^[1-9]\d{18}/.test(bound) ? '9'.repeat(18) : undoRounding(bound)) ?? startOfLog(services.logId);
 }
 
 /**
@@ -91,7 +91,8 @@ function undoRounding(id: string): string {
   return exact > BigInt(id) && exact % BigInt(limits.eventsPerCommitMax) === 0n ? String(exact) : id;
 }
 
-const linkTo = (call: Call, relation: string, name: string, position: Position) => linkToId(call, relation, name, toNumericId(position));
+const linkTo = (call: Call, relation: string, name: string, position: Position) =>
+  linkToId(call, relation, name, call.context.services.numericIds.format(position));
 
 /** Returns one entry of a `Link` header. */
 export function linkToId({ request, context }: Call, relation: string, name: string, id: string): string {

@@ -1,5 +1,5 @@
-import { packPosition, parseNumericId } from '../../events/position.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
+import { firstNumericId } from '../../events/numeric-ids.ts';
 
 // Mastodon's status ids are milliseconds shifted left by 16 bits, so clients such as Mastodon.py paginate by date with ids that they
 // compute. Starling's ids count up from 10^17, which corresponds to 9 May 2018. An id far outside the range of this log's ids is therefore
@@ -13,8 +13,8 @@ const unambiguousPositionMax = 2n ** 40n;
 /** The time that a pagination id stands for, in milliseconds since the epoch. Undefined for Starling's own ids. */
 export async function parseTimeId(id: string | undefined, services: NetworkServices): Promise<number | undefined> {
   if (id === undefined || !/^\d{1,18}$/.test(id)) return undefined;
-  const position = parseNumericId(services.logId, id);
-  if (position && packPosition(position) < unambiguousPositionMax) return undefined;
+  if (BigInt(id) >= firstNumericId && BigInt(id) < firstNumericId + unambiguousPositionMax) return undefined;
+  const position = services.numericIds.parse(id);
   // Allow twice the end of the log, because the end may have been read from a lagging server.
   if (position && position.commit <= 2 * ((await services.logTail())?.commit ?? 0)) return undefined;
   const time = Number(BigInt(id) >> 16n);

@@ -38,7 +38,7 @@ export const spec: CommandSpec = {
   },
   notes: [
     'The command checks its settings before it copies anything, and fails rather than skip a part. If it is interrupted, run it again.',
-    'Positions, cursors, URLs and sessions stay valid. The source is left in place: do not start it again, and delete it once the new system works.',
+    'Positions, cursors, URLs and sessions stay valid. The source is left in place: delete it once the new system works. If it is started again, it sends nothing until you run "starling outbound allow".',
   ],
 };
 

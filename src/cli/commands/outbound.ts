@@ -2,7 +2,7 @@ import { allowOutboundJob } from '../../operations/admin/outbound.ts';
 import { counted } from '../../text/counted.ts';
 import { existingSystem, jsonOption, printResult, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 
-const summary = 'Let a recovered system send email, Web Push notifications and webhooks.';
+const summary = 'Let a recovered system, or the source of a move, send email, Web Push notifications and webhooks.';
 
 const allow: CommandModule = {
   spec: {
@@ -11,7 +11,7 @@ const allow: CommandModule = {
     summary,
     options: jsonOption,
     notes: [
-      'A system from "starling recover" sends nothing until you run this command. Stop the original system first. The command needs no restart, and cannot be undone.',
+      'A system from "starling recover" sends nothing until you run this command, and neither does the source of "starling move". Stop the other copy of the site first. The command needs no restart, and cannot be undone.',
       'Emails and Web Push notifications from before this command are discarded. The webhook receives all events since the recovery, unless you first run "starling webhook seek now".',
       'Federation resumes too, and other servers receive what has been posted on the copy.',
     ],

@@ -5,6 +5,7 @@ import { readConfig } from '../../config/config.ts';
 import { restoreBackup } from '../../operations/backup/restore.ts';
 import { counted } from '../../text/counted.ts';
 import type { CommandContext } from '../command.ts';
+import { restoreWarnings } from '../output/recovery-summary.ts';
 
 export const spec: CommandSpec = {
   name: 'restore',
@@ -16,6 +17,7 @@ export const spec: CommandSpec = {
   settingDescriptions: { media: 'the media store to restore the images to (default: media in the data directory)' },
   notes: [
     'The restored system sends email, Web Push notifications and webhooks as soon as it starts, and federates if you start it with --federation. To test a backup, or to restore it only up to a certain time, use "starling recover".',
+    'Scheduled posts that are overdue at the first start become drafts for their authors to confirm. New posts never get the URLs of lost ones.',
     'If a restore is interrupted, run it again. The next start loads the snapshot of the read models, or rebuilds them from the event log if it is missing, damaged or from another version. /readyz returns 503 until they have caught up.',
     "The restored event log gets a new id. Starling rejects positions and cursors from before the restore, because they could refer to events that were lost. It also rejects a DATABASE_URL that contains the old log's read models: use a different database, or drop the schemas that the error message lists.",
   ],
@@ -39,8 +41,6 @@ export async function run(args: Arguments, { terminal, clock }: CommandContext):
     terminal.notice(
       `Warning: ignored the snapshot of the read model "${name}" (${reason}). The first start rebuilds it from the event log.`,
     );
-  terminal.notice(
-    `Warning: everything after ${manifest.createdAt} is undone, including deletions, erasures, suspensions, blocks and password changes. Repeat those before you open the site.`,
-  );
+  for (const warning of restoreWarnings(manifest.createdAt)) terminal.notice(warning);
   return 0;
 }

@@ -5,26 +5,11 @@ import { formatPosition } from '../../events/position.ts';
 import type { RecoveredSystem, RecoveryPreview } from '../../operations/recover/recover-system.ts';
 import { toIsoTime } from '../../platform/iso-time.ts';
 import { counted } from '../../text/counted.ts';
+import { undoRuleOf } from '../../network/events.ts';
 
-/** The events that protect someone, which an operator may have to repeat. */
-const protections: Readonly<Record<string, readonly EventType[]>> = {
-  'account deletion': ['AccountDeleted'],
-  'post deletion': ['PostDeleted'],
-  'message deletion': ['MessageDeleted'],
-  'record deletion': ['RecordDeleted'],
-  'post edit': ['PostEdited'],
-  suspension: ['AccountSuspended'],
-  'moderation decision': ['ModerationDecided'],
-  'role removal': ['RoleTaken'],
-  'operator change': ['OperatorsChanged'],
-  block: ['UserBlocked'],
-  'privacy change': ['AccountLocked', 'FollowerRemoved', 'PrivacyChosen', 'DefaultVisibilityChosen'],
-  'password change': ['PasswordChanged'],
-  'email address change': ['EmailAddressSet', 'EmailAddressRemoved'],
-  'email digest change': ['EmailDigestsChosen'],
-  'ended invitation': ['InvitationEnded'],
-  'other login change': ['PasskeyRemoved', 'IdentityUnlinked', 'RecoveryCodeMade', 'RecoveryCodeUsed'],
-};
+/** A backup does not know what was closed after it. */
+const settingsWarning =
+  'the site has the settings of the backup. If you closed it after that, run "starling registration closed" or "starling members-only on" before you start it.';
 
 const erasedNames: Partial<Record<EventType, string>> = {
   AccountDeleted: 'account',
@@ -34,11 +19,13 @@ const erasedNames: Partial<Record<EventType, string>> = {
   InvitationEnded: 'invitation',
 };
 
-export function describePoint({ lastKept, omitted }: RecoveryPreview): string[] {
+export function describePoint({ lastKept, omitted, carriedOver }: RecoveryPreview): string[] {
   const describe = ({ time, events }: RecordedCommit) => `${toIsoTime(Math.floor(time))} (${events[0].type})`;
+  const carried = [...new Set(carriedOver.map(({ rule }) => rule.keeps))];
   return [
     `Kept:    ${counted(lastKept.commit, 'commit')}, up to ${describe(lastKept)}`,
     `Omitted: ${omitted.first ? `${counted(omitted.commits, 'commit')}, from ${describe(omitted.first)}` : 'nothing'}`,
+    ...(carried.length > 0 ? [`Kept from after the point: ${carried.join('; ')}`] : []),
   ];
 }
 
@@ -55,15 +42,20 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
   const repaired = [...repairs.values()].flat().flatMap((repair) => (repair === 'password' ? [] : repair.type));
   const erased = new Map<string, number>();
   for (const name of repaired.map((type) => erasedNames[type] ?? 'account setting')) erased.set(name, (erased.get(name) ?? 0) + 1);
-  const countUndone = (type: EventType) => (omitted.events.get(type) ?? 0) - (erased.get(erasedNames[type] ?? '') ?? 0);
-  const undone = list(Object.entries(protections).map(([name, types]) => [name, types.reduce((sum, type) => sum + countUndone(type), 0)]));
+  const protections = new Map<string, number>();
+  for (const [type, count] of omitted.events) {
+    const rule = undoRuleOf(type);
+    if (typeof rule === 'object' && 'warn' in rule)
+      protections.set(rule.warn, (protections.get(rule.warn) ?? 0) + count - (erased.get(erasedNames[type] ?? '') ?? 0));
+  }
+  const undone = list([...protections].toSorted(([a], [b]) => a.localeCompare(b, 'en')));
   const withoutPassword = [...repairs].filter(([, all]) => all.includes('password')).map(([stream]) => `@${accounts.get(stream)}`);
 
   return [
     undone && `these later changes are undone: ${undone}. Repeat them, or tell their users, before you open the site.`,
     backupTime &&
       `all deletions, suspensions, blocks and password changes since the backup of ${backupTime} are undone, and cannot be counted.`,
-    backupTime && 'if the site became members-only after that backup, run "starling members-only on" before you start it.',
+    backupTime && settingsWarning,
     omitted.backdated > 0 &&
       `a clock was wrong, so the omitted part includes ${counted(omitted.backdated, 'commit')} with an earlier time. To choose the point exactly, use an id from "starling events".`,
     erased.size > 0 &&
@@ -78,6 +70,15 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
       `the source lacks the files of ${counted(missingImages, 'image')}, which "starling verify --media" lists. If it uses STARLING_MEDIA, set that and recover again. Otherwise, an earlier backup may have them.`,
     ...logFaults.map(({ says, examples }) => `the recovered log has ${says} (${examples[0]}). Check it with "starling verify".`),
   ].flatMap((warning) => (warning ? `Warning: ${warning}` : []));
+}
+
+/** For a restore, which cannot know what it undoes. */
+export function restoreWarnings(savedAt: string): string[] {
+  return [
+    `everything after ${savedAt} is undone, including deletions, erasures, suspensions, blocks and password changes. Repeat those before you open the site.`,
+    settingsWarning,
+    'scheduled posts that are overdue at the first start become drafts. Later ones are published, even if their authors canceled them after the backup, so ask your members to check them.',
+  ].map((warning) => `Warning: ${warning}`);
 }
 
 function list(counts: readonly (readonly [name: string, count: number])[]): string {

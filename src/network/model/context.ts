@@ -9,18 +9,20 @@ import type { OutboxRelay } from './outbox-relay.ts';
 import type { PushNotifier } from './push-notifier.ts';
 import type { SystemStreamPorts } from './system-stream.ts';
 import type { CurrentSettings } from './current-settings.ts';
+import type { NumericIds } from '../../events/numeric-ids.ts';
 
 /** The long-lived services that all use cases share. Features add their own with `declare module`. */
 export interface NetworkServices extends GatewayServices {
   readonly readModel: ReadModel;
   /** Read access to the event log, which still has the original text of edited and deleted content, such as a reported post. */
-  readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt' | 'read'>;
+  readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt' | 'read' | 'head'>;
   /** Undefined in a cluster without STARLING_SITE_KEY. */
   readonly siteKey?: SiteKey | undefined;
   /** Whether the gateway runs with `--backend-only`. */
   readonly backendOnly?: boolean;
   readonly systemStreams: SystemStreamPorts;
   readonly settings: CurrentSettings;
+  readonly numericIds: NumericIds;
   readonly hydration: Hydration;
   readonly liveUpdates: LiveUpdates;
   readonly outboxRelay: OutboxRelay;

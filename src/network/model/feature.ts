@@ -14,6 +14,7 @@ import type { Jobs, ProjectionNodeServices } from './jobs/job.ts';
 import type { LogConsumer } from './jobs/log-consumer.ts';
 import type { Config } from '../../config/config.ts';
 import type { StreamName } from '../../events/ids.ts';
+import type { Undoable } from './undo-rule.ts';
 
 /**
  * The types of each feature's `events`, `commands` and `errors`, which the feature adds with `declare module`. They cannot be inferred from its
@@ -67,7 +68,7 @@ export interface CreatedIds {}
 declare module '../../platform/registered.ts' {
   interface Registered {
     event: EventsOf<Declared<'events'>>;
-    eventTraits: EventEffects;
+    eventTraits: EventEffects & Undoable;
     command: NonNullable<ReturnType<DeclaredConcern['commands'][number]['parse']>>;
     rejection: DeclaredConcern['rejections'][number];
     replyFields: CreatedIds;

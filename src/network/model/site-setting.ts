@@ -21,9 +21,11 @@ type Definition<Value, Type extends EventType> = {
     }
   | {
       /** For a stream of changes. It must not modify `value`. */
-      evolve(value: NoInfer<Value>, events: readonly EventNamed<Type>[]): NoInfer<Value>;
+      evolve(value: NoInfer<Value>, events: readonly EventNamed<Type>[], commit: Pick<SystemCommit, 'commit' | 'time'>): NoInfer<Value>;
     }
 );
+
+export type ReadableLog = Pick<EventLog, 'id' | 'head' | 'read' | 'commitAt'>;
 
 export interface Stored<Value> {
   readonly value: Value;
@@ -51,7 +53,7 @@ export class SiteSetting<Value, Type extends EventType = EventType> {
    * Reads the log. Pass an earlier result as `known` to read only what has changed since.
    * @throws {LogUnavailable}
    */
-  async read(log: EventLog, known?: Stored<Value>): Promise<Stored<Value>> {
+  async read(log: ReadableLog, known?: Stored<Value>): Promise<Stored<Value>> {
     return this.#readAt(log, await log.head(this.stream), known);
   }
 
@@ -70,9 +72,11 @@ export class SiteSetting<Value, Type extends EventType = EventType> {
       previous = await this.#readAt(ports.log, head, previous);
       const [first, ...rest] = await decide(previous.value, previous);
       if (first === undefined) return { ...previous, previous };
-      const position = await appendSystemEvent(ports, stream, head, first, ...rest);
+      const time = ports.clock.now();
+      // The value may depend on the commit's time.
+      const position = await appendSystemEvent({ ...ports, clock: { now: () => time } }, stream, head, first, ...rest);
       if (position === undefined) continue;
-      const commit = { stream, commit: position.commit, firstVersion: lengthOf(head), time: ports.clock.now() };
+      const commit = { stream, commit: position.commit, firstVersion: lengthOf(head), time };
       return { ...this.apply(previous, { ...commit, events: [first, ...rest] }), previous };
     }
   }
@@ -86,11 +90,14 @@ export class SiteSetting<Value, Type extends EventType = EventType> {
     if (commit <= stored.commit || ('evolve' in definition && firstVersion !== stored.revision)) return stored;
     const events = all.filter((event): event is EventNamed<Type> => definition.events.includes(event.type as Type));
     if (events.length < all.length) throw this.#unreadable();
-    const value = 'evolve' in definition ? definition.evolve(stored.value, events) : definition.fromLast(events.at(-1)!, { commit, time });
+    const value =
+      'evolve' in definition
+        ? definition.evolve(stored.value, events, { commit, time })
+        : definition.fromLast(events.at(-1)!, { commit, time });
     return { value, commit, revision: firstVersion + events.length };
   }
 
-  async #readAt(log: EventLog, head: ExpectedVersion, known = this.empty): Promise<Stored<Value>> {
+  async #readAt(log: ReadableLog, head: ExpectedVersion, known = this.empty): Promise<Stored<Value>> {
     if (head === 'no-stream') return this.empty;
     if (head.position.commit === known.commit) return known;
     let stored = head.position.commit > known.commit ? known : this.empty;

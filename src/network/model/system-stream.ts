@@ -20,7 +20,7 @@ export interface SystemCommit {
 export interface SystemStreamPorts {
   readonly log: EventLog;
   readonly database: Queryable;
-  readonly clock: Clock;
+  readonly clock: Pick<Clock, 'now'>;
   readonly projections: readonly Projection[];
   /** Throws unless the event belongs in the stream, and every node of the cluster can read it. */
   assertAppendable(stream: StreamName, event: DomainEvent): void;

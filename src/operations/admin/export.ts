@@ -8,6 +8,7 @@ import { exportAccount } from '../../network/reporting/export/service.ts';
 import { waitUntilReadable } from '../jobs/wait.ts';
 import { handleArg, pathArg, textArg, defineJob, optional, requireReadSide } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
+import { readNumericIds } from '../../network/instance/rewinds/setting.ts';
 
 export const exportJob = defineJob(
   'export-user',
@@ -16,7 +17,8 @@ export const exportJob = defineJob(
     await waitUntilReadable(node, context);
     const { database } = requireReadSide(node);
     const store = node.media && storeAt(node.media, node.clock, context);
-    const ports = { database, logId: node.log.id, about: createAbout(node), features, store, publicUrl };
+    const numericIds = await readNumericIds(node.log);
+    const ports = { database, logId: node.log.id, numericIds, about: createAbout(node), features, store, publicUrl };
     const archive = await exportAccount(ports, userIdOf(handle, node.log.namespace));
     if (archive === undefined)
       throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);

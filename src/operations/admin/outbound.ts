@@ -3,11 +3,14 @@ import { discardMails } from '../../network/instance/mail/queue.ts';
 import { isOutboundBlocked, outboundBlock } from '../../network/instance/outbound/gate.ts';
 import { defineJob, requireReadSide } from '../jobs/job.ts';
 import { systemStreamsOf } from '../jobs/system-streams.ts';
+import { holdIfMoved } from '../move/marker.ts';
 
 /** The webhook's checkpoint stays, because its receiver needs every event to remain consistent with the site. */
 export const allowOutboundJob = defineJob('allow-outbound', {}, async (node) => {
   const { log } = node;
   const { database } = requireReadSide(node);
+  // The source of a move may not have been started since.
+  await holdIfMoved(node.embeddedLog ? { directory: node.directory.path } : node, { ...node, database });
   if (!(await isOutboundBlocked(log))) return { wasBlocked: false, discardedEmails: 0 };
 
   // The backlog goes first, so that a crash cannot release it.

@@ -20,6 +20,7 @@ import type { Config } from '../../config/config.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { copiedTablesName } from '../log-copy/copied-tables.ts';
 import { recoveredMarker } from '../recover/isolation.ts';
+import { recordRewind } from '../../network/instance/rewinds/record.ts';
 
 export interface Restored {
   readonly manifest: Manifest;
@@ -29,11 +30,16 @@ export interface Restored {
 }
 
 /**
- * Creates a data directory from a backup file. An interrupted restore can be run again.
+ * Creates a data directory from a backup file. An interrupted restore can be run again. With `isForReading`, the log gets no rewind.
  * @throws {JobFailed}
  * @throws {DataDirectoryError}
  */
-export async function restoreBackup(file: string, config: Config, clock: Clock, { withoutReadModels = false } = {}): Promise<Restored> {
+export async function restoreBackup(
+  file: string,
+  config: Config,
+  clock: Clock,
+  { withoutReadModels = false, isForReading = false } = {},
+): Promise<Restored> {
   const directory = await openDataDirectory(config.dataDirectory, { forRestore: true });
   let isUnpacked = false;
   try {
@@ -56,6 +62,8 @@ export async function restoreBackup(file: string, config: Config, clock: Clock, 
       if (manifest.pictures) await verifyImages(folder);
       const logger = createLogger(config.logLevel);
       snapshots = await verifyLogAndSnapshots(folder, withoutReadModels ? { ...manifest, readModels: [] } : manifest, logger);
+      if (!isForReading) await markRewound(folder, clock, logger);
+      // This also moves the journal's commits into the log's file.
       const logId = await renewLogId({ eventTypes, directory: folder, random: systemRandom, logger });
       await assignReadModels(folder, snapshots, logId);
     } catch (error) {
@@ -103,4 +111,9 @@ async function verifyLogAndSnapshots(folder: string, manifest: Manifest, logger:
   } finally {
     await log.close();
   }
+}
+
+async function markRewound(folder: string, clock: Clock, logger: Logger): Promise<void> {
+  const log = await openLmdbLog({ eventTypes, directory: folder, random: systemRandom, logger });
+  await recordRewind(log, 'restore', clock).finally(() => log.close());
 }

@@ -18,6 +18,7 @@ const harmlessFields: { readonly [Type in EventType]?: readonly (keyof Extract<D
   PostPinned: ['postId'],
   PostUnpinned: ['postId'],
   RegistrationModeChanged: ['mode'],
+  SiteRewound: ['cause'],
   DomainRuleSet: ['domain', 'severity'],
   DomainRuleRemoved: ['domain'],
 };

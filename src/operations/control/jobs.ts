@@ -10,6 +10,7 @@ const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
   replay: async () => (await import('../replay/jobs.ts')).replayJob,
   rollback: async () => (await import('../replay/jobs.ts')).rollbackJob,
   backup: async () => (await import('../backup/job.ts')).backupJob,
+  'mark-restored': async () => (await import('../backup/mark-restored.ts')).markRestoredJob,
   erase: async () => (await import('../erase/jobs.ts')).eraseJob,
   'preview-erasure': async () => (await import('../erase/jobs.ts')).previewErasureJob,
   'schedule-erasure': async () => (await import('../erase/jobs.ts')).scheduleErasureJob,

@@ -11,6 +11,7 @@ export const jobNames = [
   'replay',
   'rollback',
   'backup',
+  'mark-restored',
   'erase',
   'preview-erasure',
   'schedule-erasure',

@@ -55,8 +55,8 @@ async function findObstacle({ url, log, federationSettings }: Node): Promise<Fin
   if (await isOutboundBlocked(log))
     return failed(
       'Settings',
-      'this system is a recovered copy, and sends nothing',
-      'Once it has replaced the original, run "starling outbound allow".',
+      'this system is a recovered copy or the source of a move, and sends nothing',
+      'Once no other copy of the site is running, run "starling outbound allow".',
     );
   return undefined;
 }

@@ -15,6 +15,7 @@ import { requireStopped } from './require-stopped.ts';
 import { openSource, type MoveSource } from './source.ts';
 import { prepareTarget, refuseStoreOfOriginal, type MoveTarget } from './target.ts';
 import { imagesToCopy, verifyMove, type VerifiedMove } from './verify-move.ts';
+import { markMoved } from './marker.ts';
 
 export interface MovedSystem extends VerifiedMove {
   readonly media: StoreAddress | undefined;
@@ -50,7 +51,9 @@ export async function moveSystem(from: SystemAddress, to: SystemAddress, context
     await copyLog(source.log, { ...copy, finish }, context.job);
   });
   try {
-    return { ...(await verifyMove(source, target, projections, context)), media: target.media };
+    const verified = await verifyMove(source, target, projections, context);
+    await markMoved(source);
+    return { ...verified, media: target.media };
   } catch (error) {
     await withTargetLog((copy) => copy.begin()).catch((cause: unknown) =>
       context.ports.logger.warn({ error: String(cause) }, 'could not mark the target as incomplete: do not start Starling on it'),

@@ -45,6 +45,7 @@ async function unpackBackup(file: string, scratch: string | undefined, { config,
   // The snapshots contain the events that the recovery leaves out.
   const { manifest } = await restoreBackup(file, { ...config, dataDirectory: directory, media: undefined }, ports.clock, {
     withoutReadModels: true,
+    isForReading: true,
   });
   // STARLING_MEDIA supplies the images of a backup that was made without them.
   const media = manifest.pictures ? undefined : givenSettings(config).media;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import type { EventType, DomainEvent } from '../../events/event-types.ts';
+import type { EventType } from '../../events/event-types.ts';
 import { streamOwner, type StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { isRedacted } from '../../events/redaction.ts';
@@ -9,7 +9,6 @@ import { generationOf } from '../../events/codec.ts';
 import { eventsAffecting, eventTypes } from '../../network/events.ts';
 import { migrationGeneration } from '../../network/model/row-migration/row-migration.ts';
 import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
-import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
 import { isErasedImage } from '../../network/model/image.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { JobContext } from '../jobs/context.ts';
@@ -18,8 +17,8 @@ import { readCommits } from '../log-copy/read-commits.ts';
 import { ErasedContent, type Repair } from './erased-content.ts';
 import { trackImports, type ImportRun } from './imports.ts';
 import { exceeds, type Bounds } from './point.ts';
-import { domainRulesStream } from '../../network/federation/domains/events.ts';
-import { serverIdentityStream } from '../../network/federation/server/events.ts';
+import { CarryOvers, type CarriedOver } from './carry-over.ts';
+import { rewindsStream } from '../../network/instance/rewinds/events.ts';
 
 /** Describes a log on both sides of the recovery point. */
 export interface Survey {
@@ -30,6 +29,7 @@ export interface Survey {
   readonly accounts: ReadonlyMap<StreamName, Handle>;
   readonly images: ReadonlySet<string>;
   readonly repairs: ReadonlyMap<StreamName, readonly Repair[]>;
+  readonly carriedOver: readonly CarriedOver[];
   /** Changes if an erasure changes any of the kept commits. */
   readonly redactionDigest: string;
   readonly omitted: Readonly<Omitted>;
@@ -49,11 +49,6 @@ interface Omitted {
   readonly trackers: Set<string>;
   /** True if an upgrade moved settings from the state tables into these commits. */
   hasMigration: boolean;
-  /** True if these commits leave the site members-only. */
-  isMembersOnly: boolean;
-  /** These two are carried over: other servers have cached the key, and a blocked server must stay blocked. */
-  serverKey: DomainEvent | undefined;
-  readonly domainRules: DomainEvent[];
 }
 
 /** Their migration has no command id by which to recognize it. */
@@ -65,6 +60,7 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
   const images = new Set<string>();
   const imports: ImportRun[] = [];
   const erased = new ErasedContent();
+  const carryOvers = new CarryOvers();
   const omitted: Omitted = {
     first: undefined,
     commits: 0,
@@ -73,9 +69,6 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
     loggedOut: new Set(),
     trackers: new Set(),
     hasMigration: false,
-    isMembersOnly: false,
-    serverKey: undefined,
-    domainRules: [],
   };
   const digest = createRedactionDigest();
   let isUpgraded = false;
@@ -86,7 +79,8 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
     erased.keep(commit);
     digest.add(commit);
     for (const event of commit.events) {
-      isUpgraded ||= generationOf(event, eventTypes) >= migrationGeneration && event.type !== 'EventErased';
+      isUpgraded ||=
+        generationOf(event, eventTypes) >= migrationGeneration && event.type !== 'EventErased' && commit.stream !== rewindsStream;
       if (event.type === 'UserRegistered') accounts.set(commit.stream, event.handle);
       if (event.type === 'AccountDeleted') accounts.delete(commit.stream);
       for (const image of imagesInEvent(event)) if (!isErasedImage(image)) images.add(image.id);
@@ -99,11 +93,9 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
     if (!exceeds(commit, bounds)) omitted.backdated += 1;
     if (commit.metadata?.commandId.startsWith('Migrate') || (!isUpgraded && migratedSettings.has(commit.events[0].type)))
       omitted.hasMigration = true;
-    if (commit.stream === membersOnlyStream) omitted.isMembersOnly = commit.events[0].type === 'MembersOnlyEnabled';
-    if (commit.stream === serverIdentityStream) return void (omitted.serverKey = commit.events[0]);
-    if (commit.stream === domainRulesStream) return void omitted.domainRules.push(...commit.events);
     erased.omit(commit);
     if (streamOwner(commit.stream) !== undefined && !accounts.has(commit.stream)) return;
+    carryOvers.omit(commit);
     for (const event of commit.events) {
       const { type } = event;
       if ('trackerId' in event) omitted.trackers.add(event.trackerId);
@@ -133,7 +125,9 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
     throw new JobFailed('NOTHING_TO_RECOVER', `there is nothing to recover, because the event log ${start}`);
   }
   const time = Math.min(bounds.time, omitted.first?.time ?? Infinity);
-  return { lastKept, time, accounts, images, repairs: erased.repairs(), redactionDigest: digest.result(), omitted, imports };
+  const repairs = erased.repairs();
+  const carriedOver = await carryOvers.decide(log, lastKept.commit, repairs);
+  return { lastKept, time, accounts, images, repairs, carriedOver, redactionDigest: digest.result(), omitted, imports };
 }
 
 /** Two reads of the same commits have the same digest unless an erasure changed them in between. */

@@ -4,19 +4,17 @@ import type { DomainEvent } from '../../events/event-types.ts';
 import { newLogId, type StreamName } from '../../events/ids.ts';
 import { openLmdbImport, openLmdbLog } from '../../events/lmdb/log.ts';
 import { eventTypes } from '../../network/events.ts';
-import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
 import { outboundStream } from '../../network/instance/outbound/events.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import type { RecoveryContext } from './source.ts';
 import { createRedactionDigest, type Survey } from './survey.ts';
-import { domainEventsPerCommit, domainRulesStream } from '../../network/federation/domains/events.ts';
-import { serverIdentityStream } from '../../network/federation/server/events.ts';
+import { rewindsStream } from '../../network/instance/rewinds/events.ts';
 
 type Context = Pick<RecoveryContext, 'ports' | 'job'>;
 
 /**
- * Writes the kept commits under a new log id, followed by the outbound block and the repairs. Returns the new log, which is still open.
+ * Writes the kept commits under a new log id, followed by the rewind, the outbound block, the repairs and what is carried over. Returns the new log, which is still open.
  * @throws {JobFailed} if an erasure has changed the commits since the survey began.
  */
 export async function writeLog(source: EventLog, survey: Survey, directory: string, context: Context): Promise<EventLog> {
@@ -32,11 +30,8 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
   }
 
   try {
+    await append(rewindsStream, [{ type: 'SiteRewound', cause: 'recovery' }]);
     await append(outboundStream, [{ type: 'OutboundBlocked' }]);
-    // Going back in time must not publish a site that is private today.
-    if (survey.omitted.isMembersOnly) await append(membersOnlyStream, [{ type: 'MembersOnlyEnabled' }]);
-    if (survey.omitted.serverKey) await append(serverIdentityStream, [survey.omitted.serverKey]);
-    await append(domainRulesStream, [...survey.omitted.domainRules], domainEventsPerCommit);
     for (const [stream, repairs] of survey.repairs) {
       const name = survey.accounts.get(stream) ?? '';
       const events = repairs.filter((repair) => repair !== 'password');
@@ -45,6 +40,7 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
         events.map((event) => (event.type === 'ProfileChanged' && event.name === '' ? { ...event, name } : event)),
       );
     }
+    for (const { stream, events, rule } of survey.carriedOver) await append(stream, [...events], rule.eventsPerCommit);
     return log;
   } catch (error) {
     await log.close();

@@ -8,8 +8,7 @@ import { openBackground } from '../jobs/background.ts';
 import { booleanArg, defineJob, oneOf, optional, requireReadSide } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
-import { consumers } from '../../network/registry.ts';
-import { rewindCheckpoint } from '../../network/model/jobs/checkpoints.ts';
+import { acceptLostCommits } from '../recover/accept-lost-commits.ts';
 
 export const projectionNames = [...builtInProjections.map(({ name }) => name), extensionProjectionName];
 
@@ -21,8 +20,7 @@ export const replayJob = defineJob(
   async (node, { projection, force }, context) => {
     const { replayEvents } = node.metrics;
     const options = buildReplayOptions(node, projection, context);
-    // Once the read models match a log that has lost commits, it grows again, and the loss can no longer be detected.
-    if (force) for (const consumer of consumers) await rewindCheckpoint(consumer, options);
+    if (force) await acceptLostCommits(node, context);
     const background = await openBackground(node);
     const report = await replay({
       ...options,

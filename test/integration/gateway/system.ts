@@ -56,6 +56,7 @@ import { createOutboxRelay } from '../../../src/network/model/outbox-relay.ts';
 import { CurrentSettings } from '../../../src/network/model/current-settings.ts';
 import { followedSettings, openSystemStreams } from '../../../src/network/system-streams.ts';
 import { membersOnlyOf } from '../../../src/network/instance/members-only/setting.ts';
+import { NumericIds } from '../../../src/events/numeric-ids.ts';
 
 const operator = 'olga' as Handle;
 
@@ -128,6 +129,7 @@ export async function startSystem(
     about: createAbout({ log }),
     settings,
     membersOnly: membersOnlyOf(settings),
+    numericIds: new NumericIds(log.id, []),
     Loaders,
     logId: log.id,
     namespace: log.namespace,

@@ -6,7 +6,7 @@ import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import { openLmdbImport } from '../../../src/events/lmdb/log.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
-import { packEventPosition, toNumericId } from '../../../src/events/position.ts';
+import { packEventPosition } from '../../../src/events/position.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import { copyLog } from '../../../src/operations/log-copy/copy-log.ts';
 import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
@@ -28,6 +28,11 @@ import { domainRulesSetting } from '../../../src/network/federation/domains/rule
 import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { serverKeySetting } from '../../../src/network/federation/server/setting.ts';
+import { NumericIds } from '../../../src/events/numeric-ids.ts';
+import { findSystemStream } from '../../../src/network/system-streams.ts';
+import type { RegistrationMode } from '../../../src/network/identity/registration/mode-cache.ts';
+import type { ScheduleId } from '../../../src/network/content/scheduled-posts/schedule-id.ts';
+import { describePoint, findWarnings } from '../../../src/cli/output/recovery-summary.ts';
 
 const job = { signal: new AbortController().signal, report: () => undefined };
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
@@ -81,6 +86,56 @@ test('keeps the latest server key and the domain rules from after the recovery p
   expect((await domainRulesSetting.read(recovered)).value.ruleFor('a.spam.example')).toEqual(rule);
 });
 
+describe('what is carried over', () => {
+  /** Puts `before` ahead of the recovery point, and `after` behind it. */
+  async function survey(before: DomainEvent[], after: DomainEvent[]) {
+    const { log, idOf } = await createLog(10);
+    for (const [time, events] of [
+      [20, before],
+      [40, after],
+    ] as const)
+      for (const event of events) {
+        const stream = findSystemStream(event) ?? userStreamOf(idOf(0));
+        await log.append(stream, await log.head(stream), { time, events: [event] });
+      }
+    return { ...(await surveyLog(log, { commit: Infinity, time: 30 }, job)), logId: log.id, backupTime: undefined };
+  }
+  const mode = (name: RegistrationMode) => ({ type: 'RegistrationModeChanged', mode: name }) as const;
+  const previews = (enabled: boolean) => ({ type: 'LinkPreviewsSet', enabled }) as const;
+  const required = { type: 'RequiredExtensionChanged', name: 'club' } as const;
+  const [ended, issuer] = [
+    { type: 'InvitationEnded', invitationId: 'a' },
+    { id: null, role: 'COMMAND_LINE', term: null },
+  ] as const;
+  const invitation = { ...ended, type: 'InvitationCreated', code: 'c', note: '', uses: 1, createdAt: 1, expiresAt: 2, issuer } as never;
+  const scheduleId = '01a2c232-913b-7655-acf7-f985aaa4007e' as ScheduleId;
+  const scheduled = { type: 'PostScheduled', scheduleId, revision: 1, scheduledAt: 9e12, text: 'Soon' } as const;
+  const canceled = { type: 'ScheduledPostCanceled', scheduleId } as const;
+  const draft = { type: 'ScheduledPostFailed', scheduleId, code: 'schedule-interrupted' } as const;
+
+  test.for<[string, DomainEvent[], DomainEvent[], DomainEvent[]]>([
+    ['closing registration', [], [mode('CLOSED')], [mode('CLOSED')]],
+    ['a stricter mode', [mode('APPROVAL')], [mode('CLOSED'), mode('INVITED')], [mode('INVITED')]],
+    ['a more open mode', [mode('INVITED')], [mode('APPROVAL')], []],
+    ['turning previews off', [previews(true)], [previews(false)], [previews(false)]],
+    ['turning previews on', [], [previews(true)], []],
+    ['requiring an extension', [], [required], [required]],
+    ['ending an invitation', [invitation], [ended], [ended]],
+    ['ending a later invitation', [], [invitation, ended], []],
+    ['canceling a scheduled post', [scheduled], [canceled], [draft]],
+    ['changing one twice', [scheduled], [scheduled, scheduled], [draft]],
+    ['canceling a later one', [], [scheduled, canceled], []],
+  ])('of %s', async ([, before, after, expected]) => {
+    expect((await survey(before, after)).carriedOver.flatMap(({ events }) => events)).toEqual(expected);
+  });
+
+  test('is named, and the protections that are undone are counted', async () => {
+    const found = await survey([], [mode('CLOSED'), { type: 'AccountLocked' }]);
+    expect(describePoint(found).at(-1)).toBe('Kept from after the point: the stricter registration mode');
+    expect(findWarnings(found)).toEqual([expect.stringContaining('are undone: 1 privacy change.')]);
+  });
+});
+
 describe('the recovery point', () => {
   const now = Date.parse('2026-12-25T00:00Z');
 
@@ -123,7 +178,7 @@ test('state rows from after the point are omitted or moved back', async () => {
     addresses: [{ user_id: idOf(1) }, { ...user, trusted_since: new Date(25).toISOString() }, { ...user, revision: 2 }],
     links: [user],
     invitations: [{ created_at: 25 }],
-    app_notes: [{ ...user, kind: 'dismissed', name: toNumericId({ logId: log.id, commit: 2, index: 0 }) }],
+    app_notes: [{ ...user, kind: 'dismissed', name: new NumericIds(log.id, []).format({ logId: log.id, commit: 2, index: 0 }) }],
     conversation_marks: [{ ...user, read: later, archived: null }],
   }).flatMap(([name, all]) => all.map((row) => ({ table: `starling.${name}`, json: JSON.stringify(row) })));
   const kept = Readable.from(rewindRows(Readable.from(rows), await surveyLog(log, { commit: Infinity, time: 20 }, job), log));

@@ -20,6 +20,7 @@ import { outboundStream } from '../../../src/network/instance/outbound/events.ts
 import type { ConversationId, MessageId } from '../../../src/network/messaging/direct-messages/events.ts';
 import { erasureStreams } from '../../../src/network/instance/erasure/events.ts';
 import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
+import { rewindsStream } from '../../../src/network/instance/rewinds/events.ts';
 
 const userId = '5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10' as UserId;
 const otherId = '9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21' as UserId;
@@ -249,6 +250,18 @@ const version1: Record<
   MembersOnlyDisabled: [
     `[1,"members-only",3,8,1763700000123,null,[["MembersOnlyDisabled",1]]]`,
     { ...recordedOf({ type: 'MembersOnlyDisabled' }), stream: membersOnlyStream },
+  ],
+  SiteMovedAway: [
+    `[1,"outbound",3,8,1763700000123,null,[["SiteMovedAway",1]]]`,
+    { ...recordedOf({ type: 'SiteMovedAway' }), stream: outboundStream },
+  ],
+  SiteRewound: [
+    `[1,"rewinds",3,8,1763700000123,null,[["SiteRewound",1,"restore"]]]`,
+    { ...recordedOf({ type: 'SiteRewound', cause: 'restore' }), stream: rewindsStream },
+  ],
+  SiteResumed: [
+    `[1,"rewinds",3,8,1763700000123,null,[["SiteResumed",1]]]`,
+    { ...recordedOf({ type: 'SiteResumed' }), stream: rewindsStream },
   ],
   OutboundAllowed: [
     `[1,"outbound",3,8,1763700000123,null,[["OutboundAllowed",1]]]`,
@@ -891,6 +904,9 @@ describe('the codec', () => {
       MembersOnlyEnabled: [],
       MembersOnlyDisabled: [],
       OutboundAllowed: [],
+      SiteMovedAway: [],
+      SiteRewound: [],
+      SiteResumed: [],
       LinkPreviewAttached: ['preview'],
       TrendModerated: ['name'],
       LinkPreviewsSet: [],

@@ -14,7 +14,7 @@ const fields = {
 };
 
 describe('an event that is defined by its fields', () => {
-  const noted = defineEvent('Noted', { generation: 1, fields, affects: [] });
+  const noted = defineEvent('Noted', { generation: 1, fields, affects: [], ifUndone: 'harmless' });
   const event = { type: 'Noted', by, text: 'hi', until: null } as const;
 
   test('has version 1, and lists its personal fields', () => {

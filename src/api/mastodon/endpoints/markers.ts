@@ -1,4 +1,4 @@
-import { comparePositions, toNumericId } from '../../../events/position.ts';
+import { comparePositions } from '../../../events/position.ts';
 import { getReadMarker, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
 import { createAppStateStore } from '../../../network/identity/oauth/app-state.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -21,7 +21,7 @@ async function loadMarkers(names: readonly string[], context: Context) {
   const [stored, read] = await Promise.all([markers.read(context), getReadMarker(context)]);
   const toMarker = (name: string) => ({
     ...(stored.get(name) ?? neverRead),
-    ...(name === 'notifications' && read.commit > 0 && { last_read_id: toNumericId(read) }),
+    ...(name === 'notifications' && read.commit > 0 && { last_read_id: context.services.numericIds.format(read) }),
   });
   return Object.fromEntries(timelines.filter((name) => names.includes(name)).map((name) => [name, toMarker(name)]));
 }
@@ -37,7 +37,11 @@ async function saveMarkers(call: Call) {
     const position = tail && comparePositions(mark, tail) > 0 ? tail : mark;
     if (name === 'notifications') await markNotificationsRead(context, position);
     const version = (stored.get(name)?.version ?? 0) + 1;
-    await markers.set(context, name, { last_read_id: toNumericId(position), version, updated_at: formatTime(services.clock.now()) });
+    await markers.set(context, name, {
+      last_read_id: context.services.numericIds.format(position),
+      version,
+      updated_at: formatTime(services.clock.now()),
+    });
   }
   return loadMarkers(requested, context);
 }

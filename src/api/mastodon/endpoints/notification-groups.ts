@@ -1,4 +1,3 @@
-import { toNumericId } from '../../../events/position.ts';
 import { getReadMarker } from '../../../network/feeds/notifications/service.ts';
 import { toAccount } from '../entities/account.ts';
 import { groupsToJson } from '../entities/notification-groups.ts';
@@ -50,7 +49,7 @@ async function countUnread(call: Call) {
 async function dismiss(call: Call) {
   const group = await findNamedGroup(call);
   if (group === undefined) return {};
-  const id = toNumericId(group.rows[0]!.position);
+  const id = call.context.services.numericIds.format(group.rows[0]!.position);
   await dismissals.set(call.context, group.key.startsWith('ungrouped-') ? id : group.key, id);
   return {};
 }

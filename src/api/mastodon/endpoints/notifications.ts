@@ -1,5 +1,4 @@
 import { limits } from '../../../config/limits.ts';
-import { toNumericId } from '../../../events/position.ts';
 import { getReadMarker, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
 import { toAnyNotification } from '../entities/notification.ts';
 import { dismissals } from '../notifications/dismissals.ts';
@@ -47,7 +46,7 @@ async function countUnread(call: Call) {
 async function clear({ context }: Call) {
   const tail = orNotFound(await context.services.logTail());
   await dismissals.remove(context);
-  await dismissals.set(context, 'all', toNumericId(tail));
+  await dismissals.set(context, 'all', context.services.numericIds.format(tail));
   await markNotificationsRead(context, tail);
   return {};
 }

@@ -1,4 +1,3 @@
-import { parseNumericId } from '../../../events/position.ts';
 import { toPostStatus, toRepostStatus } from '../entities/status.ts';
 import { findPostByNumericId, requirePost } from '../ids.ts';
 import { assertCanAddToList, redactStatus } from '../redaction.ts';
@@ -55,7 +54,7 @@ async function revoke(call: Call) {
   const quoted = await findPostByNumericId(params.required('quoted'), context);
   // Followers-only posts cannot be quoted, and a write scope must not reveal them.
   const status = await toPostStatus(orNotFound(quoted?.followersOnly ? null : quoted), context);
-  const position = orNotFound(parseNumericId(context.services.logId, params.required('id')));
+  const position = orNotFound(context.services.numericIds.parse(params.required('id')));
   await completeWrite(context, revokeQuoteAt(context, position));
   return status;
 }

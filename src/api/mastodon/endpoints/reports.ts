@@ -1,4 +1,3 @@
-import { toNumericId, parseNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { reportItems, type ReportedItem } from '../../../network/moderation/reports/service/file.ts';
 import { toAccount } from '../entities/account.ts';
@@ -32,7 +31,7 @@ async function report(call: Call) {
   });
   const { position, reported } = await completeWrite(context, filing);
   return {
-    id: toNumericId(position!),
+    id: context.services.numericIds.format(position!),
     action_taken: false,
     action_taken_at: null,
     category,
@@ -47,5 +46,5 @@ async function report(call: Call) {
 
 /** A status that is not a visible post may be a message, or a post that was deleted or hidden since. */
 async function resolveReportedItem(numericId: string, context: Context): Promise<ReportedItem | undefined> {
-  return (await findPostByNumericId(numericId, context))?.id ?? parseNumericId(context.services.logId, numericId);
+  return (await findPostByNumericId(numericId, context))?.id ?? context.services.numericIds.parse(numericId);
 }

@@ -1,4 +1,3 @@
-import { toNumericId } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -71,7 +70,7 @@ async function toThreadStatus(post: PostRow, context: Context) {
 
 async function source(call: Call) {
   const { position, text, contentWarning } = await requirePost(call);
-  return { id: toNumericId(position), text, spoiler_text: contentWarning ?? '' };
+  return { id: call.context.services.numericIds.format(position), text, spoiler_text: contentWarning ?? '' };
 }
 
 /** Oldest version first. */

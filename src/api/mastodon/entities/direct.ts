@@ -1,4 +1,3 @@
-import { toNumericId } from '../../../events/position.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { ConversationRow } from '../../../network/messaging/direct-messages/queries/conversations.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
@@ -29,7 +28,7 @@ export async function toDirectStatus(message: MessageRow, context: Context, conv
   const recipients = [viewerOf(context), ...otherIds].filter((user) => user !== message.sender.id);
   const mentioned = await awaitNonNull(recipients.map((user) => context.loaders.users.load(user)));
   const mentions = await toMentions(mentioned, context);
-  const [id, url] = [toNumericId(message.position), `${root}/messages/${message.conversationId}`];
+  const [id, url] = [context.services.numericIds.format(message.position), `${root}/messages/${message.conversationId}`];
   return {
     id,
     created_at: formatTime(message.createdAt),

@@ -1,4 +1,3 @@
-import { toNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { actorOf } from '../notifications/group-key.ts';
 import type { Group } from '../notifications/groups.ts';
@@ -38,7 +37,7 @@ export async function groupsToJson(
       sample_account_ids: sample.map(({ id }) => id),
       status_id: newest.status?.id,
       ...(isPaginated && {
-        page_min_id: toNumericId(rows.at(-1)!.position),
+        page_min_id: context.services.numericIds.format(rows.at(-1)!.position),
         page_max_id: newest.id,
         latest_page_notification_at: newest.created_at,
       }),

@@ -1,4 +1,3 @@
-import { toNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { toAccount } from './account.ts';
@@ -15,10 +14,17 @@ export async function toNotification(row: NotificationRow, context: Context) {
     toAccount(actor, context),
     postId === null ? undefined : context.loaders.posts.load(postId).then((post) => post && toPostStatus(post, context)),
   ]);
-  const id = toNumericId(position);
+  const id = context.services.numericIds.format(position);
   return status === null
     ? null
-    : { id, type: mastodonTypeByKind[kind], created_at: formatTime(createdAt), group_key: groupKeyOf(row), account, status };
+    : {
+        id,
+        type: mastodonTypeByKind[kind],
+        created_at: formatTime(createdAt),
+        group_key: groupKeyOf(row, context.services.numericIds),
+        account,
+        status,
+      };
 }
 
 export async function toAnyNotification(row: NotificationSource, context: Context) {

@@ -1,4 +1,3 @@
-import { toNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { formatTime } from './time.ts';
@@ -12,7 +11,7 @@ export async function toPoll(post: PostRow, context: Context) {
   if (!poll) return null;
   const votes = poll.options.reduce((sum, { voteCount }) => sum + (voteCount ?? 0), 0);
   return {
-    id: toNumericId(post.position),
+    id: context.services.numericIds.format(post.position),
     expires_at: poll.endsAt === endlessPollTime ? null : formatTime(poll.endsAt),
     expired: poll.ended,
     multiple: poll.multiple,

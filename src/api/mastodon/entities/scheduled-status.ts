@@ -1,4 +1,3 @@
-import { toNumericId } from '../../../events/position.ts';
 import { visibilityNameOf } from '../../../network/content/posts/details.ts';
 import type { SubmittedPost } from '../../../network/content/scheduled-posts/queries.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -40,7 +39,7 @@ export async function toScheduledStatus(post: SubmittedPost, context: Context): 
   };
 }
 
-async function statusIdOf(id: PostId | null | undefined, { loaders }: Context): Promise<string | null> {
+async function statusIdOf(id: PostId | null | undefined, { loaders, services }: Context): Promise<string | null> {
   const post = id && (await loaders.posts.load(id));
-  return post ? toNumericId(post.position) : null;
+  return post ? services.numericIds.format(post.position) : null;
 }

@@ -1,4 +1,3 @@
-import { toNumericId } from '../../../events/position.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import { when } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -49,7 +48,7 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
   ]);
   const isQuotable = post.quotePolicy ? await canQuote(context, post) : !post.followersOnly;
   const viewerState = viewerId && summary;
-  const id = toNumericId(post.position);
+  const id = context.services.numericIds.format(post.position);
   const mentions = mentioned.length === 0 ? [] : await toMentions(mentioned, context);
   return {
     id,
@@ -58,8 +57,8 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     account,
     content: (mentions.length === 0 ? html : textToHtml(post.text, clientInfo.publicUrl, mentioned)) + (quoted?.line ?? ''),
     reblog: null,
-    in_reply_to_id: parent && toNumericId(parent.post),
-    in_reply_to_account_id: parent && toNumericId(parent.author),
+    in_reply_to_id: parent && context.services.numericIds.format(parent.post),
+    in_reply_to_account_id: parent && context.services.numericIds.format(parent.author),
     visibility: post.followersOnly ? 'private' : post.unlisted ? 'unlisted' : 'public',
     sensitive: post.sensitive,
     spoiler_text: post.contentWarning ?? '',
@@ -113,7 +112,9 @@ export const emptyContent = {
 async function toQuote(post: PostRow, context: Context, shallow: boolean): Promise<{ readonly quote: object; readonly line?: string }> {
   const { state, post: quoted } = (await getQuote(context, post))!;
   if (!quoted) return { quote: { state: state === 'REVOKED' ? 'revoked' : 'deleted', quoted_status: null } };
-  const shown = shallow ? { quoted_status_id: toNumericId(quoted.position) } : { quoted_status: await toPostStatus(quoted, context, true) };
+  const shown = shallow
+    ? { quoted_status_id: context.services.numericIds.format(quoted.position) }
+    : { quoted_status: await toPostStatus(quoted, context, true) };
   return { quote: { state: 'accepted', ...shown }, line: renderQuoteLink(quoted.remote?.url ?? postUrl(context, quoted)) };
 }
 
@@ -129,7 +130,7 @@ export async function toRepostStatus(row: PostRow, context: Context) {
     when(context.loaders.shownUser(repostedBy!), (user) => user && toAccount(user, context)),
     getRepostTime(context, repostedBy!, position),
   ]);
-  const id = toNumericId(position);
+  const id = context.services.numericIds.format(position);
   // A subscription event may be ahead of the read model.
   const own = {
     id,

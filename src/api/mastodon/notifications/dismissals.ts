@@ -1,6 +1,6 @@
-import { toNumericId } from '../../../events/position.ts';
 import { createAppStateStore } from '../../../network/identity/oauth/app-state.ts';
 import { groupKeyOf, type NotificationSource } from './group-key.ts';
+import type { NumericIds } from '../../../events/numeric-ids.ts';
 
 /**
  * Dismissed notifications by id. The key "all", and a group key, hold the id up to which everything or that group was dismissed. The
@@ -8,7 +8,7 @@ import { groupKeyOf, type NotificationSource } from './group-key.ts';
  */
 export const dismissals = createAppStateStore<string>('dismissed');
 
-export function isDismissed(row: NotificationSource, dismissed: ReadonlyMap<string, string>): boolean {
-  const id = toNumericId(row.position);
-  return dismissed.has(id) || ['all', groupKeyOf(row)].some((key) => id <= (dismissed.get(key) ?? ''));
+export function isDismissed(row: NotificationSource, dismissed: ReadonlyMap<string, string>, ids: NumericIds): boolean {
+  const id = ids.format(row.position);
+  return dismissed.has(id) || ['all', groupKeyOf(row, ids)].some((key) => id <= (dismissed.get(key) ?? ''));
 }

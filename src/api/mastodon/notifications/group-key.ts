@@ -1,8 +1,8 @@
-import { toNumericId } from '../../../events/position.ts';
 import type { NotificationRow, ReactionGroup } from '../../../network/feeds/notifications/notification.ts';
 import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import { parsePostId } from '../../../network/model/post-id.ts';
+import type { NumericIds } from '../../../events/numeric-ids.ts';
 
 /** Apps are notified of a direct message as a mention. */
 export type NotificationSource = NotificationRow | MessageRow;
@@ -19,10 +19,10 @@ const periodMs = 12 * 3_600_000;
 const groupedKinds = ['LIKE', 'REPOST', 'FOLLOW'] as const;
 
 /** Unless `groupedTypes` is empty, notifications of other types get a key of their own. */
-export function groupKeyOf(row: NotificationSource, groupedTypes: readonly string[] = []): string {
+export function groupKeyOf(row: NotificationSource, ids: NumericIds, groupedTypes: readonly string[] = []): string {
   const type = typeOf(row);
   if ('sender' in row || !groupedKinds.some((kind) => kind === row.kind) || (groupedTypes.length > 0 && !groupedTypes.includes(type)))
-    return `ungrouped-${toNumericId(row.position)}`;
+    return `ungrouped-${ids.format(row.position)}`;
   return [type, ...(row.postId ? [row.postId] : []), Math.floor(row.createdAt / periodMs)].join('-');
 }
 

@@ -27,12 +27,16 @@ export interface GroupPage {
 const newestFirst = (a: NotificationSource, b: NotificationSource) => comparePositions(b.position, a.position);
 
 /** `range.count` is a number of groups. Their `older` lists are empty until you call `addOlder`. */
-export async function readGroups({ read, isWanted }: Selection, range: PageRange, groupedTypes: readonly string[]): Promise<GroupPage> {
+export async function readGroups(
+  { read, isWanted, numericIds }: Selection,
+  range: PageRange,
+  groupedTypes: readonly string[],
+): Promise<GroupPage> {
   const byKey = new Map<string, Group>();
   let oldest: Position | undefined;
   const continuesAt = await scan(read, range, (row) => {
     if (!isWanted(row)) return true;
-    const key = groupKeyOf(row, groupedTypes);
+    const key = groupKeyOf(row, numericIds, groupedTypes);
     if (!byKey.has(key) && byKey.size === range.count) return false;
     if (!byKey.has(key)) byKey.set(key, { key, rows: [], older: [] });
     byKey.get(key)!.rows.push(row);
@@ -44,12 +48,12 @@ export async function readGroups({ read, isWanted }: Selection, range: PageRange
 }
 
 /** An app that polls replaces the group that it has, so counts and sample accounts must include the notifications before the page. */
-export async function addOlder({ read, isWanted }: Selection, groups: readonly Group[], after: Position): Promise<void> {
+export async function addOlder({ read, isWanted, numericIds }: Selection, groups: readonly Group[], after: Position): Promise<void> {
   const since = Math.min(...groups.map(({ key }) => parseGroupKey(key)?.since ?? Infinity));
   if (since === Infinity) return;
   const byKey = new Map(groups.map((group) => [group.key, group]));
   await scan(read, { take: 'first', after }, (row) => {
-    if (isWanted(row)) byKey.get(groupKeyOf(row))?.older.push(row);
+    if (isWanted(row)) byKey.get(groupKeyOf(row, numericIds))?.older.push(row);
     // An imported message has its original date, which says nothing about its neighbors.
     return 'sender' in row || row.createdAt >= since;
   });

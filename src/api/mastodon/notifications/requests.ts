@@ -1,5 +1,4 @@
 import type { UserId } from '../../../events/ids.ts';
-import { toNumericId } from '../../../events/position.ts';
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { listNotifications } from '../../../network/feeds/notifications/service.ts';
 import { getPrivacySettings } from '../../../network/identity/privacy/service.ts';
@@ -23,8 +22,8 @@ export async function listRequests(context: Context): Promise<NotificationReques
   const dismissed = await dismissals.read(context);
   const isPending = (row: NotificationRow) =>
     ['mention', 'quote'].includes(typeOf(row)) &&
-    !isDismissed(row, dismissed) &&
-    toNumericId(row.position) > (dismissed.get(dismissalKeyOf(row)) ?? '');
+    !isDismissed(row, dismissed, context.services.numericIds) &&
+    context.services.numericIds.format(row.position) > (dismissed.get(dismissalKeyOf(row)) ?? '');
   const bySender = new Map<UserId, NotificationRequest>();
   const read = fromPages((range) => listNotifications(context, range, { only: 'STRANGERS' }));
   await scan(read, { take: 'first' }, (row) => {
@@ -37,5 +36,5 @@ export async function listRequests(context: Context): Promise<NotificationReques
 
 /** The sender's next mention makes a new request. */
 export function dismissRequest(context: Context, request: NotificationRequest): Promise<void> {
-  return dismissals.set(context, dismissalKeyOf(request), toNumericId(request.position));
+  return dismissals.set(context, dismissalKeyOf(request), context.services.numericIds.format(request.position));
 }

@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { comparePositions, parseNumericId, type Position } from '../../../events/position.ts';
+import { comparePositions, type Position } from '../../../events/position.ts';
 import { getNotification, listNotifications } from '../../../network/feeds/notifications/service.ts';
 import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -10,9 +10,11 @@ import { fromPages, mergeReaders, type Reader } from '../readers.ts';
 import type { Call } from '../route.ts';
 import { dismissals, isDismissed } from './dismissals.ts';
 import { actorOf, typeOf, type NotificationSource } from './group-key.ts';
+import type { NumericIds } from '../../../events/numeric-ids.ts';
 
 /** The notifications that a request asks for: those of `read` that are wanted. */
 export interface Selection {
+  readonly numericIds: NumericIds;
   readonly read: Reader<NotificationSource>;
   readonly isWanted: (row: NotificationSource) => boolean;
 }
@@ -25,23 +27,25 @@ export async function selectNotifications({ params, context }: Call): Promise<Se
     dismissals.read(context),
     from === undefined ? undefined : findUserByNumericId(from, context),
   ]);
-  if (types.length === 0 || actor === null) return { read: mergeReaders([]), isWanted: () => false };
+  const { numericIds } = context.services;
+  if (types.length === 0 || actor === null) return { read: mergeReaders([]), isWanted: () => false, numericIds };
   const list = types.every((type) => type === 'mention') ? 'MENTIONS' : 'ALL';
   const includesFiltered = params.flag('include_filtered') ?? params.has('account_id');
   const lists = includesFiltered ? ([list, 'STRANGERS'] as const) : ([list] as const);
   const readers = lists.map((each) => fromPages((range) => listNotifications(context, range, { only: each })));
   const read = mergeReaders<NotificationSource>([...readers, ...(types.includes('mention') ? [notifyingMessages(context)] : [])]);
-  const cleared = parseNumericId(context.services.logId, dismissed.get('all') ?? '');
+  const cleared = numericIds.parseBound(dismissed.get('all') ?? '');
   return {
     read: (range) =>
       read(cleared && (!range.before || comparePositions(range.before, cleared) < 0) ? { ...range, before: cleared } : range),
-    isWanted: (row) => types.includes(typeOf(row)) && (!actor || actor.id === actorOf(row).id) && !isDismissed(row, dismissed),
+    isWanted: (row) => types.includes(typeOf(row)) && (!actor || actor.id === actorOf(row).id) && !isDismissed(row, dismissed, numericIds),
+    numericIds,
   };
 }
 
 export async function findNotification(id: string, context: Context): Promise<NotificationSource | undefined> {
   const row = (await getNotification(context, `${id}-${context.viewerId}`)) ?? (await findNotifyingMessage(id, context));
-  return row && !isDismissed(row, await dismissals.read(context)) ? row : undefined;
+  return row && !isDismissed(row, await dismissals.read(context), context.services.numericIds) ? row : undefined;
 }
 
 /**

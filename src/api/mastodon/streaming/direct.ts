@@ -1,4 +1,3 @@
-import { toNumericId } from '../../../events/position.ts';
 import { loadConversation } from '../../../network/messaging/direct-messages/service/conversations.ts';
 import { getMessagePosition, loadNotifyingMessage, watchMessages } from '../../../network/messaging/direct-messages/service/read.ts';
 import type { MessageChange } from '../../../network/messaging/direct-messages/watchers.ts';
@@ -20,7 +19,7 @@ const payloads = {
 
   async delete({ deletedId }: MessageChange, context: Context) {
     const position = deletedId && (await getMessagePosition(context, deletedId));
-    return position && toNumericId(position);
+    return position && context.services.numericIds.format(position);
   },
 };
 

@@ -1,4 +1,4 @@
-import { toNumericId, type Position } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
 import { createNetworkContext } from '../../context.ts';
 import type { LiveStream, LiveItem } from '../../../gateway/live/live-stream.ts';
 import { waitForPosition } from '../../../network/model/read-your-writes.ts';
@@ -39,7 +39,7 @@ export function relayPosts<Item extends FeedItem>(
   isWanted: (post: PostRow) => boolean = () => true,
 ): void {
   relay(listener, field, stream, async (item, context) => {
-    if (item instanceof Removal) return [['delete', toNumericId(item.entry.position)]];
+    if (item instanceof Removal) return [['delete', context.services.numericIds.format(item.entry.position)]];
     const post = item instanceof PostItem && item.entry?.row;
     return post && isWanted(post) ? [['update', await toStreamedStatus(post, context)]] : [];
   });

@@ -9,6 +9,14 @@ export const scheduledPostErrorTexts = {
     ja: '予約日時が過ぎています。未来の日時を選んでください。',
     ar: 'لقد مضى الوقت المحدد. اختر وقتًا في المستقبل.',
   },
+  'error.scheduleInterrupted': {
+    en: 'The site was restored to an earlier state, so you may have published or canceled this post already. If you still want it, choose a new time.',
+    de: 'Die Website wurde auf einen früheren Stand zurückgesetzt. Vielleicht hast du diesen Beitrag schon veröffentlicht oder gelöscht. Wenn du ihn noch möchtest, wähle einen neuen Zeitpunkt.',
+    es: 'El sitio se restauró a un estado anterior, así que puede que ya hayas publicado o cancelado esta publicación. Si aún la quieres, elige una nueva hora.',
+    fr: 'Le site a été restauré à un état antérieur : tu as peut-être déjà publié ou annulé cette publication. Si tu la veux toujours, choisis une nouvelle heure.',
+    ja: 'サイトが以前の状態に復元されたため、この投稿はすでに公開または取り消しされていた可能性があります。投稿する場合は、新しい日時を選んでください。',
+    ar: 'استُعيد الموقع إلى حالة سابقة، فربما نشرت هذا المنشور أو ألغيته من قبل. إن كنت لا تزال تريده فاختر وقتًا جديدًا.',
+  },
   'error.scheduleTooDistant': {
     en: 'You can schedule a post up to {max} years ahead. Choose an earlier date.',
     de: 'Du kannst Beiträge bis zu {max} Jahre im Voraus planen. Wähle ein früheres Datum.',

@@ -38,6 +38,7 @@ export const editEvents = {
     upcasters: { 1: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
     affects: ['cache', 'timelines'],
+    ifUndone: { warn: 'post edit' },
     redaction: {
       ends: postImagesKey,
       rules: [

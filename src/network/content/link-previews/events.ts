@@ -5,10 +5,13 @@ import { eraseImage } from '../../model/image.ts';
 import { isLinkPreview, type LinkPreview } from '../../model/link-preview.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { postImagesKey, postKey } from '../posts/redaction.ts';
+import { keepStricter } from '../../model/undo-rule.ts';
 
 export const linkPreviewsStream = 'link-previews' as StreamName;
 
 export const isErasedPreview = ({ url }: LinkPreview): boolean => url === '';
+
+const keepPreviewsOff = keepStricter('link previews being off', (event) => Number(!event?.['enabled']));
 
 export const linkPreviewEvents = {
   /**
@@ -26,6 +29,7 @@ export const linkPreviewEvents = {
       preview: field.matching(isLinkPreview).personal(),
     },
     affects: ['cache', 'timelines'],
+    ifUndone: 'harmless',
     redaction: {
       rules: [
         {
@@ -42,7 +46,12 @@ export const linkPreviewEvents = {
     },
   }),
 
-  LinkPreviewsSet: defineEvent('LinkPreviewsSet', { generation: 5, fields: { enabled: field.boolean }, affects: ['cache'] }),
+  LinkPreviewsSet: defineEvent('LinkPreviewsSet', {
+    generation: 5,
+    fields: { enabled: field.boolean },
+    affects: ['cache'],
+    ifUndone: keepPreviewsOff,
+  }),
 };
 
 export type LinkPreviewAttached = EventOf<typeof linkPreviewEvents, 'LinkPreviewAttached'>;

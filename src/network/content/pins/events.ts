@@ -3,6 +3,11 @@ import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/post-id.ts';
 
 export const pinEvents = {
-  PostPinned: defineEvent('PostPinned', { generation: 4, fields: { postId: field.id(parsePostId) }, affects: [] }),
-  PostUnpinned: defineEvent('PostUnpinned', { generation: 4, fields: { postId: field.id(parsePostId) }, affects: [] }),
+  PostPinned: defineEvent('PostPinned', { generation: 4, fields: { postId: field.id(parsePostId) }, affects: [], ifUndone: 'harmless' }),
+  PostUnpinned: defineEvent('PostUnpinned', {
+    generation: 4,
+    fields: { postId: field.id(parsePostId) },
+    affects: [],
+    ifUndone: 'harmless',
+  }),
 };

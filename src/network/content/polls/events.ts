@@ -12,6 +12,7 @@ export const pollEvents = {
     generation: 5,
     fields: { postId: field.id(parsePostId) },
     affects: [],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
   PollVoted: defineEvent<PollVoted, [PostId, readonly number[]]>({
@@ -19,6 +20,7 @@ export const pollEvents = {
     generation: 4,
     personal: ['choices'],
     affects: [],
+    ifUndone: 'harmless',
     redaction: {
       rules: [{ fields: ['choices'], until: votesKey, repair: { noneBecause: 'votes are erased along with their post' } }],
       placeholder: true,
@@ -28,5 +30,10 @@ export const pollEvents = {
     fromFields: ([postId, choices]) => ({ type: 'PollVoted', postId, ...(choices.length > 0 && { choices }) }),
   }),
   /** Appended to the author's stream when the poll expires. */
-  PollEnded: defineEvent('PollEnded', { generation: 4, fields: { postId: field.id(parsePostId) }, affects: ['subscriptions'] }),
+  PollEnded: defineEvent('PollEnded', {
+    generation: 4,
+    fields: { postId: field.id(parsePostId) },
+    affects: ['subscriptions'],
+    ifUndone: 'harmless',
+  }),
 };

@@ -34,6 +34,7 @@ export const postEvents = {
     generation: 5,
     personal: ['text', 'details'],
     affects: ['cache', 'timelines'],
+    ifUndone: 'harmless',
     redaction: {
       rules: [
         {
@@ -83,6 +84,7 @@ export const postEvents = {
     generation: 3,
     personal: [],
     affects: ['cache', 'timelines'],
+    ifUndone: { warn: 'post deletion' },
     redaction: { ends: (event) => [postKey(event), votesKey(event)] },
     oldest: ({ byOperator }) => (byOperator ? { version: 2, generation: 3 } : { version: 1, generation: 1 }),
     toFields: (event) => [event.postId, ...operatorField(event)],

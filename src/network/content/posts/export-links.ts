@@ -1,4 +1,3 @@
-import { toNumericId, unpackPosition } from '../../../events/position.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
@@ -19,7 +18,7 @@ export const otherColumns = `author.handle as other_handle, other.place as other
 export const selectActions = (table: string, time = 'mark.reacted_at') => `select mark.place, ${time}::float8 as time, ${otherColumns}
   from ${live}.${table} mark join ${visiblePosts} on other.id = mark.post_id where mark.user_id = $1`;
 
-export const exportedPostUrl = ({ publicUrl, logId }: ExportSource, handle: string, place: string) =>
-  `${publicUrl}/@${handle}/${toNumericId(unpackPosition(logId, place))}`;
+export const exportedPostUrl = ({ publicUrl, numericIds }: ExportSource, handle: string, place: string) =>
+  `${publicUrl}/@${handle}/${numericIds.formatPlace(place)}`;
 export const targetPostUrl = (source: ExportSource, entry: ExportedAction) =>
   entry.other_uri ?? (entry.other_place && exportedPostUrl(source, entry.other_handle!, entry.other_place));

@@ -1,12 +1,11 @@
-import { toNumericId } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { PostVisibility } from './input.ts';
 
-export function postUrl({ clientInfo }: Context, { author, position }: PostRow): string {
-  return `${clientInfo.publicUrl}/@${author.handle}/${toNumericId(position)}`;
+export function postUrl({ clientInfo, services }: Context, { author, position }: PostRow): string {
+  return `${clientInfo.publicUrl}/@${author.handle}/${services.numericIds.format(position)}`;
 }
 
 /** The text for a client that cannot render data. A post that has nothing else gets a notice, so that it does not look broken. */

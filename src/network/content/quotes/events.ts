@@ -10,17 +10,20 @@ export const quoteEvents = {
     generation: 4,
     fields: { postId: field.id(parsePostId) },
     affects: ['cache', 'subscriptions'],
+    ifUndone: { warn: 'reply or quote restriction' },
   }),
   QuotePolicyChanged: defineEvent('QuotePolicyChanged', {
     generation: 5,
     fields: { postId: field.id(parsePostId), policy: field.matching(isQuotePolicy) },
     affects: ['cache', 'timelines'],
+    ifUndone: { warn: 'reply or quote restriction' },
     redaction: { placeholder: true },
   }),
   DefaultQuotePolicyChosen: defineEvent('DefaultQuotePolicyChosen', {
     generation: 5,
     fields: { policy: field.matching(isQuotePolicy) },
     affects: [],
+    ifUndone: { warn: 'privacy change' },
     redaction: { placeholder: true },
   }),
 };

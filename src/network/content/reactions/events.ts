@@ -7,20 +7,46 @@ import { parsePostId } from '../../model/post-id.ts';
 const fields = { postId: field.id(parsePostId), authorId: field.userId };
 
 export const reactionEvents = {
-  PostLiked: defineEvent('PostLiked', { generation: 2, fields, affects: ['cache', 'subscriptions'], redaction: { placeholder: true } }),
-  PostUnliked: defineEvent('PostUnliked', { generation: 2, fields, affects: ['cache', 'subscriptions'], redaction: { placeholder: true } }),
-  PostReposted: defineEvent('PostReposted', { generation: 2, fields, affects: ['cache', 'timelines'], redaction: { placeholder: true } }),
-  RepostUndone: defineEvent('RepostUndone', { generation: 2, fields, affects: ['cache', 'timelines'], redaction: { placeholder: true } }),
+  PostLiked: defineEvent('PostLiked', {
+    generation: 2,
+    fields,
+    affects: ['cache', 'subscriptions'],
+    ifUndone: 'harmless',
+    redaction: { placeholder: true },
+  }),
+  PostUnliked: defineEvent('PostUnliked', {
+    generation: 2,
+    fields,
+    affects: ['cache', 'subscriptions'],
+    ifUndone: 'harmless',
+    redaction: { placeholder: true },
+  }),
+  PostReposted: defineEvent('PostReposted', {
+    generation: 2,
+    fields,
+    affects: ['cache', 'timelines'],
+    ifUndone: 'harmless',
+    redaction: { placeholder: true },
+  }),
+  RepostUndone: defineEvent('RepostUndone', {
+    generation: 2,
+    fields,
+    affects: ['cache', 'timelines'],
+    ifUndone: { warn: 'repost removal' },
+    redaction: { placeholder: true },
+  }),
   PostBookmarked: defineEvent('PostBookmarked', {
     generation: 2,
     fields: { postId: field.id(parsePostId) },
     affects: ['cache'],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
   BookmarkRemoved: defineEvent('BookmarkRemoved', {
     generation: 2,
     fields: { postId: field.id(parsePostId) },
     affects: ['cache'],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
 };

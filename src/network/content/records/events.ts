@@ -17,6 +17,7 @@ export const recordEvents = {
       data: field.text.optional().personal(),
     },
     affects: [],
+    ifUndone: 'harmless',
     redaction: {
       rules: [
         {
@@ -34,6 +35,7 @@ export const recordEvents = {
     generation: 5,
     fields: { recordId: field.id(parseRecordId), collection: field.nonEmptyText, key: field.text.personal() },
     affects: [],
+    ifUndone: { warn: 'record deletion' },
     redaction: { ends: contentKey, rules: [{ fields: ['key'], until: contentKey, endsItself: true }], placeholder: true },
   }),
 };

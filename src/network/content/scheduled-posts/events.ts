@@ -5,8 +5,19 @@ import { isPostDetails } from '../posts/details.ts';
 import { eraseContent, isErasedPost } from '../posts/redaction.ts';
 import { parseScheduleId, type ScheduleId } from './schedule-id.ts';
 import { withAddedField } from '../../../events/added-field.ts';
+import type { CarryOver } from '../../model/undo-rule.ts';
 
 const scheduleKey = ({ scheduleId }: { readonly scheduleId: ScheduleId }) => `scheduled ${scheduleId}`;
+
+/** A post that was changed, canceled or published after the point must not go out in its earlier form. Its author gets it as a draft. */
+const keepUnpublished: CarryOver = {
+  keeps: 'changes to scheduled posts, which become drafts',
+  carryOver(undone, kept) {
+    const latest = new Map(kept.map((event) => [event['scheduleId'], event.type]));
+    const waiting = [...new Set(undone.map((event) => event['scheduleId']))].filter((id) => latest.get(id) === 'PostScheduled');
+    return waiting.map((scheduleId) => ({ type: 'ScheduledPostFailed', scheduleId, code: 'schedule-interrupted' }));
+  },
+};
 
 export const scheduledPostEvents = {
   /** Replaces any earlier revision. */
@@ -28,6 +39,7 @@ export const scheduledPostEvents = {
         withServerKey: field.flag,
       },
       affects: [],
+      ifUndone: keepUnpublished,
       redaction: {
         ends: scheduleKey,
         rules: [
@@ -45,6 +57,7 @@ export const scheduledPostEvents = {
     generation: 5,
     fields: { scheduleId: field.id(parseScheduleId) },
     affects: [],
+    ifUndone: keepUnpublished,
     redaction: { ends: scheduleKey },
   }),
   /** Follows `PostCreated` in the same commit. */
@@ -52,6 +65,7 @@ export const scheduledPostEvents = {
     generation: 5,
     fields: { scheduleId: field.id(parseScheduleId) },
     affects: [],
+    ifUndone: keepUnpublished,
     redaction: { ends: scheduleKey },
   }),
   /** The author keeps the draft. `code` is the code of a user error. `ruleMessage` is the reason that `beforePost` gave, which may quote the post. */
@@ -65,6 +79,7 @@ export const scheduledPostEvents = {
         rules: [{ fields: ['ruleMessage'], until: scheduleKey, repair: { noneBecause: 'the usual message of the code replaces it' } }],
       },
       affects: [],
+      ifUndone: keepUnpublished,
     }),
   ),
 };

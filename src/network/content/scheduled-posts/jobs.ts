@@ -6,7 +6,6 @@ export const jobs: Jobs = (services) => {
   return [
     {
       name: 'scheduled posts',
-      // A recovered copy may contain posts that their authors have since canceled.
       sends: true,
       intervalMs,
       failure: 'could not publish scheduled posts; retrying',

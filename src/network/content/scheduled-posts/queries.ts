@@ -10,6 +10,8 @@ export interface ScheduledPost {
   readonly id: ScheduleId;
   readonly authorId: UserId;
   readonly revision: number;
+  /** The packed position of this revision. */
+  readonly place: string;
   /** Milliseconds since the epoch. */
   readonly scheduledAt: number;
   readonly text: string;
@@ -23,9 +25,9 @@ export interface ScheduledPost {
 }
 
 /** A scheduled post as its author submitted it. */
-export type SubmittedPost = Omit<ScheduledPost, 'revision' | 'authorId' | 'withServerKey' | 'ruleMessage'>;
+export type SubmittedPost = Omit<ScheduledPost, 'revision' | 'place' | 'authorId' | 'withServerKey' | 'ruleMessage'>;
 
-const select = `select id, author_id as "authorId", revision, scheduled_at::float8 as "scheduledAt", text, parent_id as "parentId",
+const select = `select id, author_id as "authorId", revision, place, scheduled_at::float8 as "scheduledAt", text, parent_id as "parentId",
   details::json, with_server_key as "withServerKey", failure, rule_message as "ruleMessage" from ${live}.scheduled_posts`;
 
 export function selectByAuthor(db: Queryable, author: UserId): Promise<readonly ScheduledPost[]> {

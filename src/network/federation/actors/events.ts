@@ -38,6 +38,7 @@ export const remoteActorEvents = {
     generation: 5,
     fields: actorFields,
     affects: ['cache'],
+    ifUndone: 'harmless',
     redaction: {
       ends: actorKey,
       rules: [

@@ -19,7 +19,6 @@ import { wrap } from './content.ts';
 import { writePost } from './post.ts';
 import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import { writeMessage } from './message.ts';
-import { parseNumericId } from '../../../events/position.ts';
 import { findPostIdAt } from '../../content/posts/position-queries.ts';
 
 /** What other servers can fetch. `gone` means status 410, and undefined means 404. */
@@ -77,7 +76,7 @@ export async function getObject(services: FederatingServices, id: string, reader
 }
 
 export async function getPostByNumber(services: FederatingServices, number: string, reader: UserId | null): Promise<Served> {
-  const position = parseNumericId(services.logId, number);
+  const position = services.numericIds.parse(number);
   const id = position && (await findPostIdAt(services.database, position));
   const served = id ? await getObject(services, id, reader) : undefined;
   // Numbers can be guessed, so they must not reveal that there was a post.

@@ -2,6 +2,7 @@ import type { StreamName } from '../../../events/ids.ts';
 import { defineEvent, defineIdEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { Severity } from '../../../text/domain-rule.ts';
+import type { CarryOver } from '../../model/undo-rule.ts';
 
 export const domainRulesStream = 'domain-rules' as StreamName;
 
@@ -12,6 +13,9 @@ export type DomainMeasure = 'suspend' | 'limit' | 'none';
 
 /** In a remote user's stream. The suspension or limit that follows it in the commit is due to their domain's rule. */
 export type DomainMeasureApplied = { readonly type: 'DomainMeasureApplied'; readonly measure: DomainMeasure };
+
+/** A blocked server must stay blocked. */
+const keepRules: CarryOver = { keeps: 'domain rules', eventsPerCommit: domainEventsPerCommit, carryOver: (undone) => undone };
 
 export const domainEvents = {
   DomainRuleSet: defineEvent('DomainRuleSet', {
@@ -24,9 +28,15 @@ export const domainEvents = {
       comment: field.text,
     },
     affects: ['cache'],
+    ifUndone: keepRules,
   }),
-  DomainRuleRemoved: defineEvent('DomainRuleRemoved', { generation: 5, fields: { domain: field.nonEmptyText }, affects: ['cache'] }),
-  AllowListEnabled: defineEvent('AllowListEnabled', { generation: 5, fields: {}, affects: ['cache'] }),
-  AllowListDisabled: defineEvent('AllowListDisabled', { generation: 5, fields: {}, affects: ['cache'] }),
-  DomainMeasureApplied: { ...defineIdEvent<DomainMeasureApplied>('DomainMeasureApplied', 'measure', 5), affects: [] },
+  DomainRuleRemoved: defineEvent('DomainRuleRemoved', {
+    generation: 5,
+    fields: { domain: field.nonEmptyText },
+    affects: ['cache'],
+    ifUndone: keepRules,
+  }),
+  AllowListEnabled: defineEvent('AllowListEnabled', { generation: 5, fields: {}, affects: ['cache'], ifUndone: keepRules }),
+  AllowListDisabled: defineEvent('AllowListDisabled', { generation: 5, fields: {}, affects: ['cache'], ifUndone: keepRules }),
+  DomainMeasureApplied: { ...defineIdEvent<DomainMeasureApplied>('DomainMeasureApplied', 'measure', 5), affects: [], ifUndone: 'harmless' },
 };

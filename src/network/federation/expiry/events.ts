@@ -4,5 +4,5 @@ import { parsePostId } from '../../model/post-id.ts';
 
 export const expiryEvents = {
   /** Follows a `PostDeleted` that removed only this server's copy of a remote post, which may therefore be fetched again. */
-  PostExpired: defineEvent('PostExpired', { generation: 5, fields: { postId: field.id(parsePostId) }, affects: [] }),
+  PostExpired: defineEvent('PostExpired', { generation: 5, fields: { postId: field.id(parsePostId) }, affects: [], ifUndone: 'harmless' }),
 };

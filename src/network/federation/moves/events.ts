@@ -10,6 +10,7 @@ export const moveEvents = {
     generation: 5,
     fields: { aliasId: field.userId, handle: field.text.personal(), uri: field.text.personal() },
     affects: ['cache'],
+    ifUndone: 'harmless',
     redaction: {
       rules: [
         { fields: ['handle', 'uri'], until: aliasKey, repair: ({ uri, aliasId }) => uri === '' && { type: 'AliasRemoved', aliasId } },
@@ -21,6 +22,7 @@ export const moveEvents = {
     generation: 5,
     fields: { aliasId: field.userId },
     affects: ['cache'],
+    ifUndone: { warn: 'account move change' },
     redaction: { ends: aliasKey, placeholder: true },
   }),
   /** The profile of a local or remote user now points to another account. Each follower's own events record that they went along. */
@@ -28,9 +30,15 @@ export const moveEvents = {
     generation: 5,
     fields: { targetId: field.userId },
     affects: ['cache'],
+    ifUndone: { warn: 'account move change' },
     redaction: { placeholder: true },
   }),
-  AccountMoveCanceled: defineEvent('AccountMoveCanceled', { generation: 5, fields: {}, affects: ['cache'] }),
+  AccountMoveCanceled: defineEvent('AccountMoveCanceled', {
+    generation: 5,
+    fields: {},
+    affects: ['cache'],
+    ifUndone: { warn: 'account move change' },
+  }),
 };
 
 export type AliasAdded = EventOf<typeof moveEvents, 'AliasAdded'>;

@@ -1,8 +1,12 @@
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
+import type { CarryOver } from '../../model/undo-rule.ts';
 
 export const serverIdentityStream = 'server-identity' as StreamName;
+
+/** Other servers have cached it. */
+const keepLatestKey: CarryOver = { keeps: 'the signing key for federation', carryOver: (undone) => undone.slice(-1) };
 
 export const serverIdentityEvents = {
   /** `sealedKey` is the private key, encrypted with the site key so that a copy of the log cannot speak for the server. */
@@ -10,6 +14,7 @@ export const serverIdentityEvents = {
     generation: 5,
     fields: { origin: field.text, sealedKey: field.text },
     affects: ['cache'],
+    ifUndone: keepLatestKey,
   }),
 };
 

@@ -6,6 +6,7 @@ export const digestEvents = {
     generation: 5,
     fields: { enabled: field.boolean },
     affects: [],
+    ifUndone: { warn: 'email digest change' },
     redaction: { placeholder: true },
   }),
 };

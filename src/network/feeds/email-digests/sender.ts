@@ -18,7 +18,7 @@ import type { JobServices } from '../../model/jobs/job.ts';
 
 const readModelWaitMs = 1_000;
 
-interface Ports extends SenderPorts, Pick<JobServices, 'log' | 'caughtUp'> {
+interface Ports extends SenderPorts, Pick<JobServices, 'log' | 'caughtUp' | 'numericIds'> {
   readonly about: Pick<AboutSite, 'read'>;
   readonly readMarkers: ReadMarkers;
 }
@@ -48,12 +48,12 @@ export function startDigestSender(ports: Ports, server: MailServer, publicUrl: s
 
 /** Returns undefined if there is nothing left to send, or nobody to send it to. */
 async function render(ports: Ports, digest: Digest, publicUrl: string): Promise<Pick<QueuedMail, 'address' | 'message'> | undefined> {
-  const { database, log, readMarkers, addressBook, about } = ports;
+  const { database, log, readMarkers, numericIds, addressBook, about } = ports;
   if (!(await findSubscriber(database, digest.userId))?.isActive) return undefined;
   const [recipient] = await addressBook.findRecipients([digest.userId]);
   if (recipient === undefined) return undefined;
   const { address, handle, language } = recipient;
-  const reads = { database, readMarkers, logId: log.id };
+  const reads = { database, readMarkers, numericIds, logId: log.id };
   const t = translatorOf(language);
   const [posts, conversations] = await Promise.all([findMissedPosts(reads, digest, t), findMissedConversations(reads, digest, t)]);
   if (posts.length + conversations.length === 0) return undefined;

@@ -7,6 +7,7 @@ export const notificationEvents = {
     generation: 5,
     fields: { senderId: field.userId },
     affects: [],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
 };

@@ -1,4 +1,4 @@
-import { comparePositions, toNumericId } from '../../../events/position.ts';
+import { comparePositions } from '../../../events/position.ts';
 import { toConnection, pageRange } from '../../../gateway/connections.ts';
 import { parseCursor, resumePosition } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
@@ -37,7 +37,7 @@ export const resolvers = {
   },
 
   Notification: {
-    id: ({ recipient, position }) => `${toNumericId(position)}-${recipient}`,
+    id: ({ recipient, position }, _, { services }) => `${services.numericIds.format(position)}-${recipient}`,
     post: ({ postId }, _, { loaders }) => (postId === null ? null : loaders.posts.load(postId)),
     group: ({ kind, postId }) => (kind === 'LIKE' || kind === 'REPOST' ? `${kind}-${postId}` : null),
     isNew: async ({ position }, { since = null }, context) =>

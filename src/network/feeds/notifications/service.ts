@@ -34,9 +34,9 @@ export async function listNotifications(
 
 /** Returns null unless the id belongs to one of the viewer's notifications. */
 export async function getNotification({ services, viewerId }: Context, id: string): Promise<NotificationRow | null> {
-  const [, digits, recipient] = /^1(\d{17})-(.+)$/.exec(id) ?? [];
-  if (digits === undefined || viewerId === null || recipient !== viewerId) return null;
-  const position = unpackPosition(services.logId, digits);
+  const [, number = '', recipient] = /^(\d{18})-(.+)$/.exec(id) ?? [];
+  const position = services.numericIds.parse(number);
+  if (position === undefined || viewerId === null || recipient !== viewerId) return null;
   const older = { ...position, index: position.index - 1 };
   const findIn = async (list: NotificationList) => {
     const { rows } = await readNotifications(services.database, services.logId, viewerId, { take: 'last', count: 1, before: older }, list);

@@ -17,6 +17,7 @@ export const trendEvents = {
     generation: 5,
     fields: { kind: field.matching(isTrendKind), name: field.nonEmptyText.personal(), removed: field.boolean },
     affects: [],
+    ifUndone: { warn: 'moderation decision' },
     redaction: { keepBecause: 'the hashtag must stay out of the trends, and the moderation log names it' },
   }),
 };

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { toNumericId, positionOrNull, type Position } from '../../../events/position.ts';
+import { positionOrNull, type Position } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import { directionOf, type Language } from '../../../i18n/text.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
@@ -12,10 +12,12 @@ import { countNotifications, findNotifications } from '../notifications/queries.
 import type { ReadMarkers } from '../notifications/read-markers.ts';
 import type { Subscription } from './subscriptions.ts';
 import { displayTextOf } from '../../content/posts/presentation.ts';
+import type { NumericIds } from '../../../events/numeric-ids.ts';
 
 export interface Reads {
   readonly database: Queryable;
   readonly readMarkers: ReadMarkers;
+  readonly numericIds: NumericIds;
 }
 
 const unreadMax = 100;
@@ -28,7 +30,7 @@ const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
  * setting. New posts have no setting, because users turn them on for each author.
  */
 export async function buildPushMessage(
-  { database, readMarkers }: Reads,
+  { database, readMarkers, numericIds }: Reads,
   key: { readonly recipient: UserId; readonly position: Position },
   { mentions, answers }: Pick<Subscription, 'mentions' | 'answers'>,
   t: Translate,
@@ -52,7 +54,7 @@ export async function buildPushMessage(
   return {
     title: t(kind in titles ? titles[kind as keyof typeof titles] : 'push.reply', { name }),
     body: notificationBody(post, await findNotificationWarning(database, recipient, post), t),
-    path: `@${handle}/${toNumericId(post.position)}`,
+    path: `@${handle}/${numericIds.format(post.position)}`,
     tag: thread,
     unread: await countUnread(),
   };

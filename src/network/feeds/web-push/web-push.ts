@@ -30,7 +30,7 @@ export interface WebPush extends PushNotifier {
   close(): Promise<void>;
 }
 
-interface Ports extends Pick<Reads, 'readMarkers'>, OutcomePorts, Pick<GatewayServices, 'caughtUp'> {
+interface Ports extends Pick<Reads, 'readMarkers' | 'numericIds'>, OutcomePorts, Pick<GatewayServices, 'caughtUp'> {
   readonly siteKey: SiteKey | undefined;
   readonly log: EventLog;
   readonly about: AboutSite;

@@ -6,18 +6,30 @@ export const blockEvents = {
    * A block also removes follows in both directions, and prevents new ones while it lasts. Blocks get no placeholder, because they explain
    * the other user's follows and messages.
    */
-  UserBlocked: defineEvent('UserBlocked', { generation: 2, fields: { blockedId: field.userId }, affects: ['cache', 'timelines'] }),
-  UserUnblocked: defineEvent('UserUnblocked', { generation: 2, fields: { blockedId: field.userId }, affects: ['timelines'] }),
+  UserBlocked: defineEvent('UserBlocked', {
+    generation: 2,
+    fields: { blockedId: field.userId },
+    affects: ['cache', 'timelines'],
+    ifUndone: { warn: 'block' },
+  }),
+  UserUnblocked: defineEvent('UserUnblocked', {
+    generation: 2,
+    fields: { blockedId: field.userId },
+    affects: ['timelines'],
+    ifUndone: 'harmless',
+  }),
   UserMuted: defineEvent('UserMuted', {
     generation: 2,
     fields: { mutedId: field.userId },
     affects: ['timelines'],
+    ifUndone: { warn: 'mute' },
     redaction: { placeholder: true },
   }),
   UserUnmuted: defineEvent('UserUnmuted', {
     generation: 2,
     fields: { mutedId: field.userId },
     affects: ['timelines'],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
   /**
@@ -27,6 +39,7 @@ export const blockEvents = {
     generation: 4,
     fields: { mutedId: field.userId, until: field.integer },
     affects: [],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
 };

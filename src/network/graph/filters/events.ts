@@ -17,6 +17,7 @@ export const filterEvents = {
     generation: 4,
     fields: { word: field.text.personal(), until: field.integer.orNull() },
     affects: ['timelines'],
+    ifUndone: 'harmless',
     redaction: { rules: [{ fields: ['word'], until: wordKey, repair: ({ word }) => word === '' && { type: 'WordUnmuted', word } }] },
   }),
 
@@ -24,6 +25,7 @@ export const filterEvents = {
     generation: 4,
     fields: { word: field.text.personal() },
     affects: ['timelines'],
+    ifUndone: 'harmless',
     redaction: { ends: wordKey, rules: [{ fields: ['word'], until: wordKey, endsItself: true }] },
   }),
 
@@ -38,6 +40,7 @@ export const filterEvents = {
       expiresAt: field.integer.orNull(),
     },
     affects: ['timelines'],
+    ifUndone: 'harmless',
     redaction: {
       ends: titleKey,
       rules: [
@@ -54,6 +57,7 @@ export const filterEvents = {
     generation: 5,
     fields: { filterId: field.nonEmptyText },
     affects: ['timelines'],
+    ifUndone: 'harmless',
     redaction: { ends: filterKey },
   }),
 
@@ -66,6 +70,7 @@ export const filterEvents = {
       wholeWord: field.boolean,
     },
     affects: ['timelines'],
+    ifUndone: 'harmless',
     redaction: {
       ends: keywordKey,
       rules: [
@@ -82,6 +87,7 @@ export const filterEvents = {
     generation: 5,
     fields: { filterId: field.matching(isFilterId), id: field.matching(isFilterId) },
     affects: ['timelines'],
+    ifUndone: 'harmless',
     redaction: { ends: keywordKey },
   }),
 };

@@ -12,6 +12,7 @@ export const followOptionEvents = {
     generation: 5,
     fields: { followeeId: field.userId, option: field.oneOf(followOptionNames), on: field.boolean },
     affects: ['timelines'],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
 };

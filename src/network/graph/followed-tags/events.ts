@@ -10,12 +10,14 @@ export const followedTagEvents = {
     generation: 4,
     fields: { tag: field.text.personal() },
     affects: ['timelines'],
+    ifUndone: 'harmless',
     redaction: { rules: [{ fields: ['tag'], until: followKey, repair: ({ tag }) => tag === '' && { type: 'TagUnfollowed', tag } }] },
   }),
   TagUnfollowed: defineEvent('TagUnfollowed', {
     generation: 4,
     fields: { tag: field.text.personal() },
     affects: ['timelines'],
+    ifUndone: 'harmless',
     redaction: { ends: followKey, rules: [{ fields: ['tag'], until: followKey, endsItself: true }] },
   }),
 };

@@ -6,6 +6,7 @@ export const followEvents = {
     generation: 1,
     fields: { followeeId: field.userId },
     affects: ['cache', 'timelines'],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
 
@@ -13,6 +14,7 @@ export const followEvents = {
     generation: 1,
     fields: { followeeId: field.userId },
     affects: ['cache', 'timelines'],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
 };

@@ -10,6 +10,7 @@ export const privateNoteEvents = {
     generation: 5,
     fields: { otherId: field.userId, text: field.text.personal() },
     affects: ['cache'],
+    ifUndone: 'harmless',
     redaction: {
       ends: noteKey,
       rules: [
@@ -26,6 +27,7 @@ export const privateNoteEvents = {
     generation: 5,
     fields: { otherId: field.userId },
     affects: ['cache'],
+    ifUndone: 'harmless',
     redaction: { ends: noteKey, placeholder: true },
   }),
 };

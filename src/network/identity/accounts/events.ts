@@ -59,6 +59,7 @@ export const accountEvents = {
     generation: 1,
     fields: { handle: field.id(parseHandle), name: field.text.personal(), passwordHash: field.text.personal() },
     affects: ['cache'],
+    ifUndone: 'harmless',
     redaction: {
       rules: [{ fields: ['name'], until: () => profileKey('name'), repair: repairName }, passwordRule],
     },
@@ -69,6 +70,7 @@ export const accountEvents = {
     generation: 5,
     personal: profileParts,
     affects: ['cache', 'timelines'],
+    ifUndone: { warn: 'profile change' },
     redaction: { ends: (event) => profileParts.filter((part) => event[part] !== undefined).map(profileKey), rules: profileRules },
     oldest(event) {
       if (profileDetailsOf(event)) return { version: 3, generation: 5 };
@@ -101,6 +103,7 @@ export const accountEvents = {
     generation: 3,
     personal: ['passwordHash'],
     affects: ['sessions'],
+    ifUndone: { warn: 'password change' },
     redaction: { ends: passwordKey, rules: [passwordRule] },
     oldest: ({ byOperator, keptSession }) =>
       byOperator || keptSession !== undefined ? { version: 2, generation: 3 } : { version: 1, generation: 2 },
@@ -121,6 +124,7 @@ export const accountEvents = {
     generation: 4,
     fields: { codeHash: field.text.personal() },
     affects: [],
+    ifUndone: { warn: 'other login change' },
     redaction: {
       ends: recoveryCodeKey,
       rules: [{ fields: ['codeHash'], until: recoveryCodeKey, repair: ({ codeHash }) => codeHash === '' && { type: 'RecoveryCodeUsed' } }],
@@ -131,19 +135,26 @@ export const accountEvents = {
     generation: 4,
     fields: {},
     affects: ['cache'],
+    ifUndone: { warn: 'other login change' },
     redaction: { ends: recoveryCodeKey },
   }),
 
-  SessionsEnded: defineEvent('SessionsEnded', { generation: 3, fields: {}, affects: ['sessions'] }),
+  SessionsEnded: defineEvent('SessionsEnded', { generation: 3, fields: {}, affects: ['sessions'], ifUndone: 'harmless' }),
   /** The user and their content are hidden until the account is restored. */
-  AccountSuspended: defineEvent('AccountSuspended', { generation: 3, fields: {}, affects: ['cache', 'sessions', 'timelines'] }),
-  AccountRestored: defineEvent('AccountRestored', { generation: 3, fields: {}, affects: ['cache', 'timelines'] }),
+  AccountSuspended: defineEvent('AccountSuspended', {
+    generation: 3,
+    fields: {},
+    affects: ['cache', 'sessions', 'timelines'],
+    ifUndone: { warn: 'suspension' },
+  }),
+  AccountRestored: defineEvent('AccountRestored', { generation: 3, fields: {}, affects: ['cache', 'timelines'], ifUndone: 'harmless' }),
 
   AccountDeleted: defineEvent<AccountDeleted, [true?]>({
     version: 1,
     generation: 3,
     personal: [],
     affects: ['cache', 'sessions', 'timelines'],
+    ifUndone: { warn: 'account deletion' },
     redaction: { ends: wholeStream },
     toFields: operatorField,
     fits: isOperatorField,

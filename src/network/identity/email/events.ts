@@ -23,6 +23,7 @@ export const emailEvents = {
       trustedSince: field.integer.orNull(),
     },
     affects: [],
+    ifUndone: { warn: 'email address change' },
     redaction: {
       ends: addressKey,
       rules: [
@@ -39,6 +40,7 @@ export const emailEvents = {
     generation: 5,
     fields: { revision: field.matching(isRevision) },
     affects: [],
+    ifUndone: { warn: 'email address change' },
     redaction: { ends: addressKey },
   }),
 };

@@ -7,6 +7,7 @@ export const externalUserEvents = {
     generation: 5,
     fields: { externalId: field.text.personal() },
     affects: [],
+    ifUndone: 'harmless',
     redaction: { rules: [{ fields: ['externalId'] }] },
   }),
 };

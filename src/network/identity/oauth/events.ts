@@ -19,6 +19,7 @@ export const oauthEvents = {
       scopes: field.text.list(),
     },
     affects: [],
+    ifUndone: 'harmless',
   }),
 };
 

@@ -9,10 +9,17 @@ export const identityEvents = {
     generation: 4,
     fields: { identity: field.text.personal() },
     affects: [],
+    ifUndone: 'harmless',
     redaction: {
       ends: identityKey,
       rules: [{ fields: ['identity'], until: identityKey, repair: ({ identity }) => identity === '' && { type: 'IdentityUnlinked' } }],
     },
   }),
-  IdentityUnlinked: defineEvent('IdentityUnlinked', { generation: 4, fields: {}, affects: ['cache'], redaction: { ends: identityKey } }),
+  IdentityUnlinked: defineEvent('IdentityUnlinked', {
+    generation: 4,
+    fields: {},
+    affects: ['cache'],
+    ifUndone: { warn: 'other login change' },
+    redaction: { ends: identityKey },
+  }),
 };

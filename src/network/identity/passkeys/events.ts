@@ -21,6 +21,7 @@ export const passkeyEvents = {
     generation: 4,
     fields: passkeyFields,
     affects: [],
+    ifUndone: 'harmless',
     redaction: {
       rules: [
         {
@@ -36,6 +37,7 @@ export const passkeyEvents = {
     generation: 4,
     fields: { keyId: field.nonEmptyText },
     affects: ['cache'],
+    ifUndone: { warn: 'other login change' },
     redaction: { ends: passkeyKey, placeholder: true },
   }),
 };

@@ -12,6 +12,7 @@ export const postingDefaultEvents = {
       whileLocked: field.boolean,
     },
     affects: [],
+    ifUndone: { warn: 'privacy change' },
     redaction: { placeholder: true },
   }),
 
@@ -19,6 +20,7 @@ export const postingDefaultEvents = {
     generation: 5,
     fields: { sensitive: field.boolean },
     affects: [],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
 
@@ -27,6 +29,7 @@ export const postingDefaultEvents = {
     generation: 5,
     fields: { language: field.text.personal() },
     affects: [],
+    ifUndone: 'harmless',
     redaction: {
       ends: languageKey,
       rules: [{ fields: ['language'], until: languageKey, repair: { noneBecause: 'an erased language means that there is none' } }],

@@ -10,6 +10,7 @@ export const privacyEvents = {
     generation: 4,
     fields: { choice: field.nonEmptyText.as<PrivacyChoice>(), on: field.boolean },
     affects: [],
+    ifUndone: { warn: 'privacy change' },
     redaction: { placeholder: true },
   }),
 };

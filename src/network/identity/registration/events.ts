@@ -1,16 +1,21 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
-import { registrationModes } from './mode-cache.ts';
+import { registrationModes, type RegistrationMode } from './mode-cache.ts';
+import { keepStricter } from '../../model/undo-rule.ts';
 
 /** Holds nothing but changes of the registration mode, so its last event is the current mode. */
 export const registrationStream = 'registration' as StreamName;
+
+const modesByStrictness: readonly unknown[] = ['OPEN', 'APPROVAL', 'INVITED', 'CLOSED'] satisfies RegistrationMode[];
+const keepStricterMode = keepStricter('the stricter registration mode', (event) => modesByStrictness.indexOf(event?.['mode'] ?? 'OPEN'));
 
 export const registrationEvents = {
   RegistrationModeChanged: defineEvent('RegistrationModeChanged', {
     generation: 5,
     fields: { mode: field.oneOf(registrationModes) },
     affects: ['cache'],
+    ifUndone: keepStricterMode,
   }),
 };
 
@@ -30,5 +35,5 @@ export type Admission = ValuesOf<typeof admissionFields>;
 
 export const admissionEvents = {
   /** An entry for the moderation record. An approval is in the new member's stream, and the other kinds are in the staff member's. */
-  AdmissionRecorded: defineEvent('AdmissionRecorded', { generation: 5, fields: admissionFields, affects: ['cache'] }),
+  AdmissionRecorded: defineEvent('AdmissionRecorded', { generation: 5, fields: admissionFields, affects: ['cache'], ifUndone: 'harmless' }),
 };

@@ -6,8 +6,23 @@ export const operatorsStream = 'operators' as StreamName;
 
 export const roleEvents = {
   /** Lists all appointed operators, so a gateway needs only the last event. Those in `--operators` are not recorded. */
-  OperatorsChanged: defineEvent('OperatorsChanged', { generation: 5, fields: { operatorIds: field.userId.list() }, affects: ['cache'] }),
+  OperatorsChanged: defineEvent('OperatorsChanged', {
+    generation: 5,
+    fields: { operatorIds: field.userId.list() },
+    affects: ['cache'],
+    ifUndone: { warn: 'operator change' },
+  }),
   // The moderator role is recorded in the moderator's own stream.
-  RoleGiven: defineEvent('RoleGiven', { generation: 4, fields: { by: field.userId }, affects: ['cache', 'subscriptions'] }),
-  RoleTaken: defineEvent('RoleTaken', { generation: 4, fields: { by: field.userId }, affects: ['cache', 'subscriptions'] }),
+  RoleGiven: defineEvent('RoleGiven', {
+    generation: 4,
+    fields: { by: field.userId },
+    affects: ['cache', 'subscriptions'],
+    ifUndone: 'harmless',
+  }),
+  RoleTaken: defineEvent('RoleTaken', {
+    generation: 4,
+    fields: { by: field.userId },
+    affects: ['cache', 'subscriptions'],
+    ifUndone: { warn: 'role removal' },
+  }),
 };

@@ -31,12 +31,14 @@ export const aboutEvents = {
     generation: 5,
     fields: { logo: field.matching(isImage).orNull() },
     affects: ['cache'],
+    ifUndone: 'harmless',
   }),
   SiteDescribed: defineEvent<SiteDescribed, [UserId, string, string, string, string, string, Language]>({
     version: 1,
     generation: 4,
     personal: [],
     affects: ['cache'],
+    ifUndone: 'harmless',
     // Rules cannot contain line breaks.
     toFields: (event) => [event.by, event.rules.join('\n'), event.name, event.description, event.contact, event.privacy, event.language],
     fits: ([by, ...texts]) => isId(by) && texts.length === 6 && texts.every(isText),

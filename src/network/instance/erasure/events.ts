@@ -16,6 +16,7 @@ export const erasureEvents = {
     generation: 5,
     fields: { intervalMs: field.finiteNumber.orNull(), graceMs: field.finiteNumber },
     affects: ['cache'],
+    ifUndone: { warn: 'erasure schedule change' },
   }),
 
   /** `attempt` counts the runs since the last completed one, from 1. `deletedBy` lets the next run finish this one's work. */
@@ -23,12 +24,14 @@ export const erasureEvents = {
     generation: 5,
     fields: { attempt: field.finiteNumber, deletedBy: field.finiteNumber },
     affects: ['cache'],
+    ifUndone: 'harmless',
   }),
 
   ErasureFailed: defineEvent('ErasureFailed', {
     generation: 5,
     fields: { attempt: field.finiteNumber, deletedBy: field.finiteNumber, reason: field.text },
     affects: ['cache'],
+    ifUndone: 'harmless',
   }),
 
   /** Everything that was deleted up to the commit `cutoff` and the time `deletedBy` has been erased, apart from a number of `holds`. */
@@ -36,6 +39,7 @@ export const erasureEvents = {
     generation: 5,
     fields: { cutoff: field.finiteNumber, deletedBy: field.finiteNumber, holds: field.finiteNumber },
     affects: ['cache'],
+    ifUndone: 'harmless',
   }),
 };
 

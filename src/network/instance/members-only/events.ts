@@ -1,9 +1,12 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import type { StreamName } from '../../../events/ids.ts';
+import { keepStricter } from '../../model/undo-rule.ts';
 
 export const membersOnlyStream = 'members-only' as StreamName;
 
+const keepMembersOnly = keepStricter('members-only access', (event) => Number(event?.type === 'MembersOnlyEnabled'));
+
 export const membersOnlyEvents = {
-  MembersOnlyEnabled: defineEvent('MembersOnlyEnabled', { generation: 5, fields: {}, affects: ['cache'] }),
-  MembersOnlyDisabled: defineEvent('MembersOnlyDisabled', { generation: 5, fields: {}, affects: ['cache'] }),
+  MembersOnlyEnabled: defineEvent('MembersOnlyEnabled', { generation: 5, fields: {}, affects: ['cache'], ifUndone: keepMembersOnly }),
+  MembersOnlyDisabled: defineEvent('MembersOnlyDisabled', { generation: 5, fields: {}, affects: ['cache'], ifUndone: keepMembersOnly }),
 };

@@ -2,15 +2,15 @@ import type { EventLog } from '../../../events/event-log.ts';
 import { outboundStream } from './events.ts';
 import { SiteSetting } from '../../model/site-setting.ts';
 
-/** True while delivery is blocked. */
+/** Why delivery is blocked, or false. */
 export const outboundBlock = new SiteSetting({
   stream: outboundStream,
-  events: ['OutboundBlocked', 'OutboundAllowed'],
-  initial: false,
-  fromLast: ({ type }) => type === 'OutboundBlocked',
+  events: ['OutboundBlocked', 'SiteMovedAway', 'OutboundAllowed'],
+  initial: false as 'recovered' | 'moved' | false,
+  fromLast: ({ type }) => type !== 'OutboundAllowed' && (type === 'SiteMovedAway' ? 'moved' : 'recovered'),
 });
 
-/** Keeps a recovered copy from contacting the users and systems of its source. Everything that delivers messages must ask it first. */
+/** Keeps a second copy of a site from contacting its users and other systems. Everything that delivers messages must ask it first. */
 export interface OutboundGate {
   /** @throws {LogUnavailable} in which case nothing may be sent. */
   isOpen(): Promise<boolean>;
@@ -24,13 +24,18 @@ export function createOutboundGate(log: EventLog): OutboundGate {
 
 /** @throws {LogUnavailable} */
 export async function isOutboundBlocked(log: EventLog): Promise<boolean> {
-  return (await outboundBlock.read(log)).value;
+  return (await outboundBlock.read(log)).value !== false;
 }
 
 export async function outboundWarnings(log: EventLog): Promise<string[]> {
   // An unavailable log is reported separately.
-  if (!(await isOutboundBlocked(log).catch(() => false))) return [];
-  return [
-    'this system is a recovered copy, and sends no email, Web Push notifications or webhooks: once it has replaced the original, run "starling outbound allow"',
-  ];
+  const { value: reason } = await outboundBlock.read(log).catch(() => outboundBlock.empty);
+  return reason ? [warnings[reason]] : [];
 }
+
+const warnings = {
+  recovered:
+    'this system is a recovered copy, and sends no email, Web Push notifications or webhooks: once it has replaced the original, run "starling outbound allow"',
+  moved:
+    'this system is the source of a move, so it does not federate, publish scheduled posts, or send email, Web Push notifications or webhooks: stop it and use the new system or, if you have abandoned that, run "starling outbound allow"',
+};

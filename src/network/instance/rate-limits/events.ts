@@ -11,8 +11,14 @@ export const rateEvents = {
     generation: 5,
     fields: { exemptBefore: field.integer.orNull() },
     affects: ['cache'],
+    ifUndone: 'harmless',
   }),
 
   /** An operator exempted the user from the hourly rate limits, or applied them again. */
-  RateLimitExemptionSet: defineEvent('RateLimitExemptionSet', { generation: 5, fields: { exempt: field.boolean }, affects: ['cache'] }),
+  RateLimitExemptionSet: defineEvent('RateLimitExemptionSet', {
+    generation: 5,
+    fields: { exempt: field.boolean },
+    affects: ['cache'],
+    ifUndone: { warn: 'rate limit exemption change' },
+  }),
 };

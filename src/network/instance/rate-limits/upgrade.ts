@@ -8,6 +8,7 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Position } from '../../../events/position.ts';
 import { upgradeExemptionStream } from './events.ts';
 import { SiteSetting } from '../../model/site-setting.ts';
+import { rewindsStream } from '../rewinds/events.ts';
 
 // Bots that were written before Starling had rate limits do not expect them. An upgrade from such a release therefore exempts the existing accounts until
 // the operator sets --rates. Data does not record which release wrote it, so the first start looks for traces of a later one and stores the result.
@@ -86,7 +87,8 @@ async function hasOnlyOldEvents(log: EventLog, eventTypes: EventTypes, after: Po
   const done = new AbortController();
   try {
     for await (const batch of log.subscribe(after, done.signal)) {
-      const events = batch.flatMap((commit) => commit.events);
+      // Restoring an old backup records a rewind.
+      const events = batch.flatMap((commit) => (commit.stream === rewindsStream ? [] : commit.events));
       if (events.some((event) => generationOf(event, eventTypes) >= firstGenerationWithRateLimits)) return false;
       hasUsers ||= batch.some(({ stream }) => streamOwner(stream) !== undefined);
       if (batch.at(-1)!.commit >= tail.commit) return hasUsers;

@@ -41,6 +41,7 @@ export const messageEvents = {
     generation: 5,
     personal: ['text', 'media', 'contentWarning', 'remote'],
     affects: ['subscriptions'],
+    ifUndone: 'harmless',
     redaction: {
       rules: [
         {
@@ -78,6 +79,7 @@ export const messageEvents = {
     generation: 4,
     fields: { messageId: field.id(parseMessageId) },
     affects: ['subscriptions'],
+    ifUndone: { warn: 'message deletion' },
     redaction: { ends: messageKey },
   }),
 
@@ -85,6 +87,7 @@ export const messageEvents = {
     generation: 5,
     fields: { messageId: field.id(parseMessageId), senderId: field.userId },
     affects: ['subscriptions'],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
 
@@ -92,6 +95,7 @@ export const messageEvents = {
     generation: 5,
     fields: { messageId: field.id(parseMessageId) },
     affects: ['subscriptions'],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
 };

@@ -1,4 +1,3 @@
-import { toNumericId } from '../../../events/position.ts';
 import { pageRange } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { toPayload, type Payload } from '../../model/graphql/payload.ts';
@@ -73,7 +72,7 @@ export const resolvers = {
   },
 
   Message: {
-    number: ({ position }) => toNumericId(position),
+    number: ({ position }, _, { services }) => services.numericIds.format(position),
     media: ({ media }) => media.map((image) => ({ ...image, signed: true })),
     likeCount: ({ likerIds }) => likerIds.length,
     viewerLikes: ({ likerIds }, _, context) => likerIds.includes(viewerOf(context)),

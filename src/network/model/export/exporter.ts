@@ -5,6 +5,7 @@ import type { Language } from '../../../i18n/text.ts';
 import type { LogId } from '../../../events/ids.ts';
 import type { Image } from '../image.ts';
 import type { UserRow } from '../user-row.ts';
+import type { NumericIds } from '../../../events/numeric-ids.ts';
 
 /** The interface of a feature's `export.ts`, which adds data to a user's archive. Never export credentials. */
 export interface Exporter {
@@ -28,6 +29,7 @@ export interface ExportSource {
   readonly user: UserRow;
   readonly database: Database;
   readonly logId: LogId;
+  readonly numericIds: NumericIds;
   readonly store: MediaStore | undefined;
   readonly publicUrl: string;
   readonly siteName: string;

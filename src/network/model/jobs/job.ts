@@ -11,7 +11,7 @@ export type Job = PeriodicJob | WorkerJob;
 interface AnyJob {
   /** Logged as `part` when the job stops. */
   readonly name: string;
-  /** Whether it contacts people or other systems, or publishes anything. On a recovered copy, it then waits for `starling outbound allow`. */
+  /** Whether it contacts people or other systems, or publishes anything. On a second copy of a site, it then waits for `starling outbound allow`. */
   readonly sends: boolean;
   /** Runs in every process before it accepts requests. After a failure the process starts anyway, and the job waits until a retry succeeds. */
   prepare?(): Promise<unknown>;

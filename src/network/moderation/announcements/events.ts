@@ -27,6 +27,7 @@ export const announcementEvents = {
       endsAt: field.integer.orNull(),
     },
     affects: ['subscriptions'],
+    ifUndone: 'harmless',
     redaction: {
       ends: textKey,
       rules: [
@@ -43,6 +44,7 @@ export const announcementEvents = {
     generation: 5,
     fields: { announcementId: field.id(parseAnnouncementId), by: field.userId },
     affects: ['subscriptions'],
+    ifUndone: { warn: 'announcement removal' },
     redaction: { ends: textKey },
   }),
 
@@ -51,6 +53,7 @@ export const announcementEvents = {
     generation: 5,
     fields: { announcementId: field.id(parseAnnouncementId) },
     affects: ['subscriptions'],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
 };

@@ -52,6 +52,7 @@ export const moderationEvents = {
     upcasters: { 1: (fields) => fields },
     fields: decisionFields,
     affects: ['cache', 'subscriptions'],
+    ifUndone: { warn: 'moderation decision' },
     redaction: { keepBecause: 'the moderation record outlives the account' },
   }),
 
@@ -60,6 +61,7 @@ export const moderationEvents = {
     generation: 4,
     fields: { by: field.userId, words: moderationText.personal() },
     affects: ['cache'],
+    ifUndone: 'harmless',
     redaction: { rules: [{ fields: ['words'] }] },
   }),
 
@@ -67,6 +69,7 @@ export const moderationEvents = {
     generation: 4,
     fields: { decisionId: field.id(parseDecisionId), words: moderationText.personal() },
     affects: ['cache'],
+    ifUndone: { warn: 'appeal' },
     redaction: { rules: [{ fields: ['words'] }] },
   }),
 
@@ -74,6 +77,7 @@ export const moderationEvents = {
     generation: 4,
     fields: { decisionId: field.id(parseDecisionId), by: field.userId, granted: field.boolean, words: moderationText.personal() },
     affects: ['cache', 'subscriptions'],
+    ifUndone: 'harmless',
     redaction: { keepBecause: 'the moderation record outlives the account' },
   }),
 
@@ -82,6 +86,7 @@ export const moderationEvents = {
     generation: 4,
     fields: { by: field.userId.orNull() },
     affects: ['cache', 'subscriptions'],
+    ifUndone: 'harmless',
   }),
 
   /** A temporary limit or suspension expired. */
@@ -89,10 +94,16 @@ export const moderationEvents = {
     generation: 4,
     fields: { decisionId: field.id(parseDecisionId) },
     affects: ['cache', 'subscriptions'],
+    ifUndone: 'harmless',
   }),
   /** The user's posts and notifications now reach only their followers. */
-  AccountLimited: defineEvent('AccountLimited', { generation: 4, fields: {}, affects: ['cache', 'timelines'] }),
-  AccountUnlimited: defineEvent('AccountUnlimited', { generation: 4, fields: {}, affects: ['cache', 'timelines'] }),
+  AccountLimited: defineEvent('AccountLimited', {
+    generation: 4,
+    fields: {},
+    affects: ['cache', 'timelines'],
+    ifUndone: { warn: 'account limit' },
+  }),
+  AccountUnlimited: defineEvent('AccountUnlimited', { generation: 4, fields: {}, affects: ['cache', 'timelines'], ifUndone: 'harmless' }),
 };
 
 export type ModerationDecided = EventOf<typeof moderationEvents, 'ModerationDecided'>;

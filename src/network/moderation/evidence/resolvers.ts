@@ -1,4 +1,3 @@
-import { toNumericId, unpackPosition } from '../../../events/position.ts';
 import { evidenceUrl } from '../../instance/media/urls.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { Image } from '../../model/image.ts';
@@ -21,7 +20,7 @@ export const resolvers = {
     isQuote: ({ quotedId }) => quotedId !== undefined,
     edits: (post, _, context) => listEvidenceVersions(context, post),
     url: async ({ postId, handle, place }, _, { loaders, services, clientInfo }) =>
-      (await loaders.posts.load(postId)) && `${clientInfo.publicUrl}/@${handle}/${toNumericId(unpackPosition(services.logId, place))}`,
+      (await loaders.posts.load(postId)) && `${clientInfo.publicUrl}/@${handle}/${services.numericIds.formatPlace(place)}`,
   },
 
   EvidencePicture: {

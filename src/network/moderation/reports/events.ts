@@ -26,6 +26,7 @@ export const reportEvents = {
     generation: 5,
     fields: { reportId: field.id(parseReportId), userId: field.userId },
     affects: ['cache'],
+    ifUndone: 'harmless',
   }),
   ReportMade: defineEvent<ReportMade, [ReportId, UserId, PostId | null, string, number?, number?]>({
     version: 2,
@@ -33,6 +34,7 @@ export const reportEvents = {
     oldest: ({ versions }) => (versions === undefined ? { version: 1, generation: 3 } : { version: 2, generation: 5 }),
     personal: ['reason'],
     affects: [],
+    ifUndone: { warn: 'report' },
     redaction: { keepBecause: 'deleting an account must not remove reports' },
     toFields: ({ reportId, userId, postId, reason, versions }) =>
       versions === undefined
@@ -62,6 +64,7 @@ export const reportEvents = {
     generation: 3,
     fields: { reportId: field.id(parseReportId) },
     affects: ['cache', 'subscriptions'],
+    ifUndone: 'harmless',
   }),
 };
 

@@ -18,7 +18,8 @@ export interface Archive {
   open(): Readable;
 }
 
-interface ExportPorts extends Pick<ExportSource, 'database' | 'logId' | 'store' | 'publicUrl'>, Pick<NetworkServices, 'about'> {
+interface ExportPorts
+  extends Pick<ExportSource, 'database' | 'logId' | 'numericIds' | 'store' | 'publicUrl'>, Pick<NetworkServices, 'about'> {
   readonly features: readonly FeatureParts[];
 }
 
@@ -56,8 +57,8 @@ export function createOwnExport(
     if ((await running.take(viewerId)) !== 'taken') throw apiError('RATE_LIMITED', serverMessage('error.exportInProgress'));
     void ended.then(() => running.free(viewerId));
     await waitForLogTail(services);
-    const { database, logId, about, images } = services;
-    const ports = { database, logId, about, features, store: images.storage?.store, publicUrl: context.clientInfo.publicUrl };
+    const { database, logId, numericIds, about, images } = services;
+    const ports = { database, logId, numericIds, about, features, store: images.storage?.store, publicUrl: context.clientInfo.publicUrl };
     const archive = await exportAccount(ports, viewerId, language);
     if (archive === undefined) throw apiError('UNAUTHENTICATED');
     return archive;

@@ -19,6 +19,7 @@ export const trackerEvents = {
     generation: 5,
     fields: trackerFields,
     affects: [],
+    ifUndone: 'harmless',
     // A stopped tracker still shows its keywords, so they last as long as the account.
     redaction: { rules: [{ fields: ['track'], redact: (event) => ({ ...event, track: [] }) }], placeholder: true },
   }),
@@ -27,6 +28,7 @@ export const trackerEvents = {
     generation: 5,
     fields: { trackerId: field.nonEmptyText, stoppedAt: field.integer },
     affects: [],
+    ifUndone: { warn: 'stopped tracker' },
     redaction: { placeholder: true },
   }),
 };

@@ -1,13 +1,13 @@
 import type { Feature } from '../../model/feature.ts';
 import { webhookEvents } from './events.ts';
-import { webhookTable } from './table.ts';
+import { webhookTable, skippedColumn } from './table.ts';
 import { parseCursor } from '../event-feed/cursor.ts';
 import { recordedCursor } from './checkpoint.ts';
 
 export const webhooksFeature: Feature<'webhooks'> = {
   events: webhookEvents,
   state: {
-    migrations: [webhookTable],
+    migrations: [webhookTable, skippedColumn],
     tables: [
       {
         name: 'starling.webhook',

@@ -12,7 +12,7 @@ const fromNow = (ms: number): string => `now() + interval '${ms} ms'`;
 /** An expiry far in the future was written while the clock was ahead, or was restored from another machine. */
 const isLeased = `(leased_until between now() and ${fromNow(2 * limits.webhookLeaseMs)})`;
 const nextRecordAt = fromNow(limits.webhookRecordIntervalMs);
-const columns = `cursor, epoch, pending, (record_at <= now()) is true as "isRecordDue", case when ${isLeased} then origin end as origin`;
+const columns = `cursor, epoch, pending, skipped, (record_at <= now()) is true as "isRecordDue", case when ${isLeased} then origin end as origin`;
 
 export async function readWebhookRow(db: Queryable): Promise<WebhookRow | undefined> {
   return (await db.query<WebhookRow>({ name: 'read-webhook', text: `select ${columns} from starling.webhook` }))[0];
@@ -26,7 +26,7 @@ export async function insertCheckpoint(db: Queryable, cursor: string): Promise<v
 export async function replaceCheckpoint(db: Queryable, cursor: string): Promise<void> {
   await db.query({
     text: `insert into starling.webhook (cursor) values ($1)
-      on conflict (single) do update set cursor = $1, epoch = default, pending = null, record_at = default`,
+      on conflict (single) do update set cursor = $1, epoch = default, pending = null, skipped = null, record_at = default`,
     values: [cursor],
   });
 }
@@ -36,10 +36,17 @@ export async function updateCheckpoint(db: Queryable, holder: string, from: Chec
   const updated = await db.query({
     name: 'update-webhook-checkpoint',
     // Only a delivery schedules a copy to the log. Otherwise, each copy would move the cursor and cause the next one.
-    text: `update starling.webhook set cursor = $4, pending = $5,
+    text: `update starling.webhook set cursor = $4, pending = $5, skipped = $6,
         record_at = coalesce(record_at, case when pending is not null and cursor <> $4 then ${nextRecordAt} end)
       where holder = $1 and ${isLeased} and epoch = $2 and cursor = $3 returning 1`,
-    values: [holder, from.epoch, from.cursor, to.cursor, to.pending && JSON.stringify(to.pending)],
+    values: [
+      holder,
+      from.epoch,
+      from.cursor,
+      to.cursor,
+      to.pending && JSON.stringify(to.pending),
+      to.skipped && JSON.stringify(to.skipped),
+    ],
   });
   return updated.length > 0;
 }

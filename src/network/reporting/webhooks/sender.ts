@@ -10,7 +10,7 @@ import { readBatch } from './batch.ts';
 import { recordedCursor, type CheckpointPorts } from './checkpoint.ts';
 import { updateCheckpoint } from './queries.ts';
 import { postBatch, type Failure } from './request.ts';
-import type { Checkpoint, PendingBatch } from './table.ts';
+import { deliveredUpTo, type Checkpoint, type PendingBatch } from './table.ts';
 
 // The sender reads a batch, saves it as pending, posts it, and moves the checkpoint past it. A crash at any point repeats at most that
 // batch. Both writes check the lease, so a sender that has been replaced stops before its next request.
@@ -66,7 +66,7 @@ export function startSender(ports: SenderPorts, settings: WebhookSettings, holde
     const batch = await readBatch(eventFeed, checkpoint, { types: settings.types, bytesMax, signal });
     // An interrupted read is incomplete, and must not replace the pending batch.
     if (signal.aborted) return undefined;
-    if (!('body' in batch)) return batch.next === checkpoint.cursor && !checkpoint.pending ? undefined : save(batch.next);
+    if (!('body' in batch)) return batch.next === checkpoint.cursor && !checkpoint.pending ? undefined : skipTo(batch.next);
     const { body, ...pending } = batch;
     await save(checkpoint.cursor, pending);
     if (signal.aborted) return undefined;
@@ -96,8 +96,10 @@ export function startSender(ports: SenderPorts, settings: WebhookSettings, holde
     return save(cursor);
   }
 
-  async function save(cursor: string, pending: PendingBatch | null = null): Promise<undefined> {
-    const next = { epoch: initial.epoch, cursor, pending };
+  const skipTo = (cursor: string) => save(cursor, null, { from: deliveredUpTo(checkpoint), to: cursor });
+
+  async function save(cursor: string, pending: PendingBatch | null = null, skipped = checkpoint.skipped): Promise<undefined> {
+    const next = { epoch: initial.epoch, cursor, pending, skipped };
     if (await updateCheckpoint(database, holder, checkpoint, next)) checkpoint = next;
     else stopping.abort();
   }

@@ -18,13 +18,24 @@ create table if not exists starling.webhook (
   origin text);`,
 };
 
+export const skippedColumn: StateTableSql = {
+  name: 'skipped events of the webhook',
+  schema: 'starling',
+  sql: 'alter table starling.webhook add column if not exists skipped jsonb',
+};
+
 export interface Checkpoint {
   /** Every event up to this feed cursor has been delivered or deliberately skipped. */
   readonly cursor: string;
   /** Changes with every seek. That fences off the running sender, and gives resent batches a new `webhook-id`. */
   readonly epoch: string;
   readonly pending: PendingBatch | null;
+  /** The events that the cursor has passed since the last delivery. It is outdated unless `to` is the cursor. */
+  readonly skipped: { readonly from: string; readonly to: string } | null;
 }
+
+/** The cursor that the next page follows for its receiver: the `next` of the previous page, unless the checkpoint was moved. */
+export const deliveredUpTo = ({ cursor, skipped }: Checkpoint): string => (skipped?.to === cursor ? skipped.from : cursor);
 
 /** Identifies a batch that may have reached the receiver, so that any gateway can rebuild it. It contains no personal data. */
 export interface PendingBatch {

@@ -121,6 +121,11 @@ test('signs with every secret, and sends only the chosen types', async () => {
   expect(receiver.requests).toHaveLength(1);
   const { body, headers } = receiver.accepted[0]!;
   expect(new Webhook(newSecret).verify(body, headers)).toMatchObject({ events: [{ type: 'post.created' }], hasMore: false });
+
+  // Pages form a chain, so that a receiver notices when the site has gone back in time.
+  await post('next');
+  await receiver.until('next');
+  expect(JSON.parse(receiver.accepted[1]!.body).after).toBe(JSON.parse(body).next);
 });
 
 test('delivers everything, with a fresh timestamp, after the receiver was down for an hour', async () => {

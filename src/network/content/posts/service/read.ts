@@ -42,7 +42,7 @@ export async function getPostByUrl(context: Context, { url, atLeast }: { readonl
   const { services, loaders } = context;
   const { publicUrl } = context.clientInfo;
   const path = url.startsWith(`${publicUrl}/`) ? url.slice(publicUrl.length) : url;
-  const { handle, position } = parsePostPath(path, services.logId) ?? {};
+  const { handle, position } = parsePostPath(path, services.numericIds) ?? {};
   const postId = position && (await findPostIdAt(services.database, position));
   const post = postId ? await loaders.posts.load(postId) : null;
   return post?.author.handle === handle ? post : null;

@@ -1,11 +1,13 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import type { Context } from '../../../model/context.ts';
-import { toResult, type Result } from '../../../model/result.ts';
+import { toResult, fail, type Result } from '../../../model/result.ts';
 import { requestPreview } from '../../link-previews/request.ts';
 import { sendPostCommand } from '../../posts/rule.ts';
 import type { ScheduledPost } from '../queries.ts';
 import { prepareScheduledPost } from './prepare.ts';
 import { limits } from '../../../../config/limits.ts';
+import { fellDueInLostTime, rewinds } from '../../../instance/rewinds/setting.ts';
+import { unpackCommitNumber } from '../../../../events/position.ts';
 
 /**
  * Publishes one of the viewer's scheduled posts, or records why it is no longer allowed.
@@ -25,6 +27,8 @@ export async function publishScheduledPost(context: Context, scheduled: Schedule
 const toStorable = (message: string): string => message.slice(0, limits.ruleMessageLengthMax).replaceAll(/[\0\p{Surrogate}]/gu, '\uFFFD');
 
 async function tryToPublish(context: Context, scheduled: ScheduledPost): Promise<Result> {
+  const { value: all } = await context.services.settings.refresh(rewinds);
+  if (fellDueInLostTime(all, unpackCommitNumber(scheduled.place), scheduled.scheduledAt)) return fail('schedule-interrupted');
   const prepared = await prepareScheduledPost(context, scheduled);
   if (!prepared.ok) return prepared;
   const command = { ...prepared.command, type: 'PublishScheduledPost', scheduleId: scheduled.id, revision: scheduled.revision } as const;

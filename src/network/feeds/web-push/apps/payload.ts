@@ -1,5 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { toNumericId, type Position } from '../../../../events/position.ts';
+import type { Position } from '../../../../events/position.ts';
 import type { Translate } from '../../../../i18n/catalogue.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { findPosts } from '../../../content/posts/queries.ts';
@@ -11,9 +11,11 @@ import { findNotifications } from '../../notifications/queries.ts';
 import { notificationBody, truncateMessage } from '../message.ts';
 import type { AppAlerts, Subscription } from '../subscriptions.ts';
 import { mastodonTypeByKind } from './notification-types.ts';
+import type { NumericIds } from '../../../../events/numeric-ids.ts';
 
 interface Ports {
   readonly database: Queryable;
+  readonly numericIds: NumericIds;
 }
 
 interface NotificationKey {
@@ -57,7 +59,7 @@ export async function buildAppPayload(
     ...truncateMessage(alert),
   };
   // iOS apps require a JSON number, and the id has too many digits for a JavaScript number.
-  return `{"notification_id":${toNumericId(key.position)},${JSON.stringify(rest).slice(1)}`;
+  return `{"notification_id":${ports.numericIds.format(key.position)},${JSON.stringify(rest).slice(1)}`;
 }
 
 async function notificationAlert({ database }: Ports, key: NotificationKey, t: Translate) {

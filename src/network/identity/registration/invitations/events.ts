@@ -2,6 +2,7 @@ import { defineEvent, isId, isText, type EventOf } from '../../../../events/even
 import { field } from '../../../../events/fields.ts';
 import type { StreamName } from '../../../../events/ids.ts';
 import type { Issuer } from '../../accounts/issuers.ts';
+import type { CarryOver } from '../../../model/undo-rule.ts';
 
 export const invitationStreamOf = (invitationId: string): StreamName => `invitation-${invitationId}` as StreamName;
 
@@ -22,12 +23,19 @@ type CreatedFields = [string, string, string, number, number, number, Issuer['id
 
 const invitationKey = () => 'invitation';
 
+/** A leaked invitation is often the reason for a recovery. */
+const keepEnded: CarryOver = {
+  keeps: 'the end of invitations',
+  carryOver: (undone, kept) => (kept.length > 0 && kept.at(-1)!.type !== 'InvitationEnded' ? undone.slice(-1) : []),
+};
+
 export const invitationEvents = {
   InvitationCreated: defineEvent<InvitationCreated, CreatedFields>({
     version: 1,
     generation: 5,
     personal: ['code', 'note'],
     affects: [],
+    ifUndone: 'harmless',
     redaction: {
       rules: [
         {
@@ -72,6 +80,7 @@ export const invitationEvents = {
     generation: 5,
     fields: { invitationId: field.nonEmptyText, userIds: field.userId.list().personal() },
     affects: [],
+    ifUndone: 'harmless',
     redaction: {
       rules: [
         {
@@ -89,6 +98,7 @@ export const invitationEvents = {
     generation: 5,
     fields: { invitationId: field.nonEmptyText },
     affects: [],
+    ifUndone: keepEnded,
     redaction: { ends: invitationKey },
   }),
 
@@ -97,6 +107,7 @@ export const invitationEvents = {
     generation: 5,
     fields: { inviterId: field.userId },
     affects: [],
+    ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
 };

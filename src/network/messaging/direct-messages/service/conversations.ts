@@ -1,6 +1,6 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { toNumericId, unpackPosition, type Position } from '../../../../events/position.ts';
+import { unpackPosition, type Position } from '../../../../events/position.ts';
 import { Edge, toConnection, pageRange, type Connection, type PageArguments } from '../../../../gateway/connections.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
@@ -110,7 +110,7 @@ export async function loadMembers({ loaders }: Context, ids: readonly UserId[]):
 export async function listReadReceipts({ loaders, services }: Context, { readReceipts }: ConversationRow): Promise<ReadReceipt[]> {
   const users = await Promise.all(readReceipts.map(({ userId }) => loaders.users.load(userId)));
   return readReceipts.flatMap(({ place }, index) =>
-    users[index] ? { user: users[index], upTo: toNumericId(unpackPosition(services.logId, place)) } : [],
+    users[index] ? { user: users[index], upTo: services.numericIds.formatPlace(place) } : [],
   );
 }
 

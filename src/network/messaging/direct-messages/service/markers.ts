@@ -1,6 +1,6 @@
 import type { Command } from '../../../../actors/decider.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { positionParameter, parseNumericId } from '../../../../events/position.ts';
+import { positionParameter } from '../../../../events/position.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
@@ -43,7 +43,7 @@ export async function updateMarkers(
 
 export function parseUpTo({ services }: Context, upTo: MarkerInput['upTo']): string | null {
   if (upTo == null) return null;
-  const position = parseNumericId(services.logId, upTo);
+  const position = services.numericIds.parse(upTo);
   if (position === undefined) throw badUserInput('"upTo" must be the number of a message.');
   return positionParameter(position);
 }

@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 import { streamOwner } from '../../../../events/ids.ts';
-import { toNumericId, unpackPosition, parseNumericId, type Position } from '../../../../events/position.ts';
+import { unpackPosition, type Position } from '../../../../events/position.ts';
 import { Edge, toConnection, pageRange, type Connection, type PageArguments } from '../../../../gateway/connections.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
@@ -27,7 +27,7 @@ export interface GetMessageInput extends AtLeast {
 export async function getMessage(context: Context, { id, atLeast }: GetMessageInput): Promise<MessageRow | undefined> {
   viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  const idOrPosition = parseMessageId(id) ?? parseNumericId(context.services.logId, id);
+  const idOrPosition = parseMessageId(id) ?? context.services.numericIds.parse(id);
   return idOrPosition && loadMessage(context, idOrPosition);
 }
 
@@ -56,9 +56,9 @@ export async function loadLastMessage(context: Context, id: ConversationId): Pro
 
 /** The numbers of the messages that disappeared with their senders' accounts, newest first. */
 export async function listDeletedAccountMessages(context: Context, id: ConversationId): Promise<string[]> {
-  const { database, logId } = context.services;
+  const { database, numericIds } = context.services;
   const places = await findDeletedAccountMessages(database, viewerOf(context), id);
-  return places.map((place) => toNumericId(unpackPosition(logId, place)));
+  return places.map((place) => numericIds.formatPlace(place));
 }
 
 /** Lists messages across all of the viewer's conversations. */

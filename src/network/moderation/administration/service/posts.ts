@@ -5,6 +5,7 @@ import { fail, toResult, type Result } from '../../../model/result.ts';
 import { findAuthor } from '../queries.ts';
 import { findPostIdAt } from '../../../content/posts/position-queries.ts';
 import { parsePostPath } from '../../../content/posts/path.ts';
+import { readNumericIds } from '../../../instance/rewinds/setting.ts';
 
 /** Accepts a post's id or URL. */
 export async function deleteAnyPost(
@@ -20,7 +21,7 @@ export async function deleteAnyPost(
 }
 
 async function findByUrl({ services: { database, evidenceLog } }: CommandLine, url: string): Promise<PostId | undefined> {
-  const { handle, position } = parsePostPath(url.slice(url.lastIndexOf('/@')), evidenceLog.id) ?? {};
+  const { handle, position } = parsePostPath(url.slice(url.lastIndexOf('/@')), await readNumericIds(evidenceLog)) ?? {};
   const postId = position && (await findPostIdAt(database, position));
   return postId && (await findAuthor(database, postId))?.handle === handle ? postId : undefined;
 }

@@ -1,0 +1,8 @@
+import type { StateTableSql } from '../../../projections/migrate.ts';
+
+/** The NATS namespaces that `starling move` has left behind. It describes one database, so it is never copied. */
+export const movedSpacesTable: StateTableSql = {
+  name: 'namespaces that have moved',
+  schema: 'starling',
+  sql: 'create table if not exists starling.moved_spaces (space text primary key)',
+};

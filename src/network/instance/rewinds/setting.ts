@@ -1,0 +1,42 @@
+import { FollowedSetting, type ReadableLog } from '../../model/site-setting.ts';
+import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import { rewindsStream } from './events.ts';
+import { NumericIds } from '../../../events/numeric-ids.ts';
+
+// However a site goes back in time, its log records a rewind. What must not happen twice reads it here, and need not know the cause.
+
+export interface Rewind {
+  readonly commit: number;
+  /** Times are in milliseconds since the epoch. */
+  readonly time: number;
+  readonly resumedAt?: number;
+}
+
+const none: readonly Rewind[] = [];
+
+/** Oldest first. */
+export const rewinds = new FollowedSetting({
+  stream: rewindsStream,
+  events: ['SiteRewound', 'SiteResumed'],
+  initial: none,
+  untilLoaded: none,
+  evolve: (all, [event], { commit, time }) =>
+    event!.type === 'SiteRewound' ? [...all, { commit, time }] : all.map((rewind) => ({ resumedAt: time, ...rewind })),
+});
+
+export const isResumed = (all: readonly Rewind[]): boolean => all.every(({ resumedAt }) => resumedAt !== undefined);
+
+/** Call this before publishing anything that has been waiting. */
+export async function resume(ports: SystemStreamPorts): Promise<readonly Rewind[]> {
+  return (await rewinds.change(ports, (all) => (isResumed(all) ? [] : [{ type: 'SiteResumed' }]))).value;
+}
+
+/** Whether something that was planned in `commit` fell due in a lost period, in which it may have happened or been canceled. */
+export function fellDueInLostTime(all: readonly Rewind[], commit: number, dueAt: number): boolean {
+  return all.some((rewind) => commit < rewind.commit && dueAt <= (rewind.resumedAt ?? Infinity));
+}
+
+/** For use outside a gateway. */
+export async function readNumericIds(log: ReadableLog): Promise<NumericIds> {
+  return new NumericIds(log.id, (await rewinds.read(log)).value);
+}
