@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { encode as blurhashOf } from 'blurhash';
 import sharp, { type Metadata, type Sharp, type WebpOptions } from 'sharp';
 import { limits } from '../config/limits.ts';
+import { serverMessage } from '../i18n/server-message.ts';
 import { composeApng, parseApng, type Apng } from './apng.ts';
 import { MediaError, type Encoded, type Size } from './image.ts';
 import { unreadableFileError } from './unreadable.ts';
@@ -41,7 +42,7 @@ async function reencode(file: Buffer, crop: Size | undefined): Promise<EncodedFi
   const apng = crop === undefined && header.format === 'png' ? parseApng(file, limits.mediaFramesMax) : undefined;
   const frames = crop || header.format === 'heif' ? 1 : (apng?.frames.length ?? header.pages ?? 1);
   const animated = frames > 1;
-  checkHeader(header, frames);
+  checkHeader(header, frames, file.length);
   const { width, height } = crop ?? sizeWithinLimits(animated ? header : header.autoOrient);
 
   // Warnings are ignored, because valid photos from some phones trigger them. Animations cannot be auto-rotated.
@@ -67,10 +68,11 @@ function looksLikeGraphic(file: Buffer, { format, width, height }: Metadata): bo
 }
 
 async function compress(pixels: Sharp, triesLossless: boolean): Promise<Buffer> {
+  if (!triesLossless) return pixels.toBuffer();
+  const lossless = await pixels.clone().webp({ lossless: true, quality: 25, effort: 1 }).toBuffer();
+  if (lossless.length <= smallFileBytes) return lossless;
   const lossy = await pixels.toBuffer();
-  if (!triesLossless) return lossy;
-  const lossless = await pixels.webp({ lossless: true, quality: 25, effort: 1 }).toBuffer();
-  return lossless.length <= Math.max(smallFileBytes, losslessGrowthMax * lossy.length) ? lossless : lossy;
+  return lossless.length <= losslessGrowthMax * lossy.length ? lossless : lossy;
 }
 
 async function decodeApng(apng: Apng): Promise<Sharp> {
@@ -85,13 +87,15 @@ function timingOf({ plays, frames }: Apng): WebpOptions {
 }
 
 /** Guards against decompression bombs: a file of a few kilobytes can decode to gigabytes. */
-function checkHeader({ format, compression, width, height, isProgressive }: Metadata, frames: number): void {
+function checkHeader({ format, compression, width, height, isProgressive }: Metadata, frames: number, bytes: number): void {
   // libvips can read a HEIC header, but not the pixels.
   if (format === 'heif' && compression !== 'av1') throw new MediaError('media-type-unsupported');
   const pixelsMax = isProgressive ? limits.mediaProgressivePixelsMax : limits.mediaPixelsMax;
   if (width * height > (format === 'heif' ? limits.mediaAvifPixelsMax : pixelsMax)) throw new MediaError('media-too-large');
   if (frames > 1 && (frames > limits.mediaFramesMax || frames * width * height > limits.mediaFramePixelsMax))
     throw new MediaError('media-too-long');
+  if (width * height > limits.mediaPixelsKept + bytes * limits.mediaPixelsPerByteMax)
+    throw new MediaError('media-too-large', serverMessage('error.imageNearlyBlank'));
 }
 
 function sizeWithinLimits({ width, height }: Size): Size {

@@ -55,6 +55,11 @@ export async function phoneClip(hdr?: 'arib-std-b67' | 'smpte2084'): Promise<Buf
   return clip;
 }
 
-/** A small file that takes minutes to transcode: its last frame comes after 19 minutes, and the gap is filled with copies. */
-export const slowClip = (): Promise<Buffer> =>
-  generateClip('mkv', '-f lavfi -i color=s=1280x720:d=0.2:r=50 -vf setpts=PTS+gte(N\\,9)*1140/TB -c:v mpeg4');
+/** A file that takes minutes to transcode, but only a moment to generate: one second of blank frames, repeated for 19 minutes. */
+export function slowClip(): Promise<Buffer> {
+  return inFolder(async (folder) => {
+    const second = join(folder, 'second.mkv');
+    await writeFile(second, await generateClip('mkv', '-f lavfi -i color=s=1280x720:d=1:r=25 -preset ultrafast'));
+    return generateClip('mkv', `-stream_loop 1140 -i ${second} -c copy`);
+  });
+}

@@ -164,6 +164,8 @@ export const contentLimits = {
   videoDurationMsMax: 20 * 60_000,
   /** Duration of an audio file. This is enough for a podcast. */
   audioDurationMsMax: 4 * 3_600_000,
+  /** Lowest sample rate of an audio track, in hertz. Telephones use 8,000, and a far lower rate would turn a few bytes into hours of audio. */
+  audioSampleRateMin: 4_000,
   /** Pixels in a frame of an uploaded video. This allows 8K. */
   videoPixelsMax: 8_192 * 4_352,
   /** Pixels in a frame of a stored video. Larger videos are scaled down. */
@@ -188,6 +190,12 @@ export const contentLimits = {
   transcodeMemoryBytesMax: 2 * 1024 * 1024 * 1024,
   /** Timeout for transcoding one file, and for waiting in the queue. */
   transcodeMs: 3_600_000,
+  /** Part of a video or audio file that earns one share of CPU time and output. Every file gets one more share. */
+  transcodeShareBytes: 32 * 1024,
+  /** CPU time of transcoding per share. Only a file of almost nothing but blank frames or silence needs more. */
+  transcodeShareCpuMs: 30_000,
+  /** Size of the transcoded file per share. */
+  transcodeShareOutputBytes: 8 * 1024 * 1024,
   /** Time without a progress report after which a transcoding counts as interrupted. */
   transcodeSilentMs: 30_000,
 
@@ -212,6 +220,8 @@ export const contentLimits = {
   mediaFramePixelsMax: 48_000_000,
   /** Pixels in a stored image. Larger images are scaled down by area, so that tall screenshots stay readable. */
   mediaPixelsKept: 3_840 * 2_160,
+  /** Pixels per byte of an uploaded image, beyond those of a stored image. Only a nearly blank image has more, and it takes long to decode. */
+  mediaPixelsPerByteMax: 4_000,
   /** Images queued for decoding per gateway. */
   mediaWaitingMax: 32,
   /** Timeout for decoding one image. */

@@ -16,6 +16,8 @@ export interface Ffmpeg {
   readonly sandbox: Sandbox;
   /** Whether it has the `zscale` filter, which tone mapping needs. */
   readonly hasZscale: boolean;
+  /** Such as 5.1. A development build has no number, and counts as the newest. */
+  readonly version: number;
 }
 
 /**
@@ -45,10 +47,11 @@ async function examine(ffmpeg: string, ffprobe: string, clock: Clock): Promise<F
   for (const sandbox of possibleSandboxes) {
     const { status, stdout, stderr: banner } = await run([ffmpeg, '-encoders'], sandbox, execute);
     if (status !== 0) continue;
-    if (/^ffmpeg version n?[0-4]\./.test(banner)) return `${ffmpeg} is older than version 5`;
+    const version = Number(/^ffmpeg version n?(\d+\.\d)/.exec(banner)?.[1] ?? Infinity);
+    if (version < 5) return `${ffmpeg} is older than version 5`;
     const missing = ['libx264', 'aac', 'png'].find((encoder) => !stdout.includes(` ${encoder} `));
     if (missing) return `${ffmpeg} was built without the ${missing} encoder`;
-    return { ffmpeg, ffprobe, execute, sandbox, hasZscale: banner.includes('--enable-libzimg') };
+    return { ffmpeg, ffprobe, execute, sandbox, hasZscale: banner.includes('--enable-libzimg'), version };
   }
   return `${ffmpeg} does not run with an empty environment`;
 }

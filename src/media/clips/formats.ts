@@ -14,14 +14,16 @@ export const demuxers = ['mov', 'matroska', 'ogg', 'wav', 'flac', 'mp3', 'aac'];
 
 export const videoCodecs = ['h264', 'hevc', 'vp8', 'vp9', 'av1', 'mpeg4', 'h263', 'prores', 'theora', 'mjpeg'];
 const pcmCodecs = 'u8 s16le s16be s24le s24be s32le f32le f64le alaw mulaw'.split(' ').map((name) => `pcm_${name}`);
-export const audioCodecs = ['aac', 'mp3', 'opus', 'vorbis', 'flac', 'alac', 'ac3', 'eac3', 'amr_nb', 'amr_wb', ...pcmCodecs];
+/** Voice recorders and voicemail use these, mostly in WAV files. */
+const voiceCodecs = ['amr_nb', 'amr_wb', 'adpcm_ms', 'adpcm_ima_wav', 'adpcm_ima_qt', 'gsm_ms'];
+export const audioCodecs = ['aac', 'mp3', 'opus', 'vorbis', 'flac', 'alac', 'ac3', 'eac3', ...voiceCodecs, ...pcmCodecs];
+export const coverCodecs = ['mjpeg', 'png'];
 
 /** These decoders are not named after their codec. */
 const otherDecoders = ['libdav1d', 'libaom-av1', 'mp3float', 'amrnb', 'amrwb'];
-/** Subtitles are dropped, but ffprobe fails unless it can open a decoder for every track. */
+/** Subtitles are dropped, but they are common, and ffprobe writes its full report only if it can open a decoder for every track. */
 const subtitleDecoders = ['mov_text', 'srt', 'subrip', 'ssa', 'ass', 'webvtt', 'text', 'cc_dec'];
-const coverDecoders = ['mjpeg', 'png'];
-export const decoders = [...videoCodecs, ...audioCodecs, ...otherDecoders, ...subtitleDecoders, ...coverDecoders];
+export const decoders = [...videoCodecs, ...audioCodecs, ...otherDecoders, ...subtitleDecoders, ...coverCodecs];
 
 /** How much of a file `isClip` needs. */
 export const signatureBytes = 32;

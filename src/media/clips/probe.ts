@@ -1,10 +1,11 @@
 import { limits } from '../../config/limits.ts';
 import type { Playback, Size } from '../image.ts';
 import { clipDamaged, clipTooLong, clipUnsupported } from './errors.ts';
-import { audioCodecs, videoCodecs } from './formats.ts';
+import { audioCodecs, coverCodecs, videoCodecs } from './formats.ts';
+import { streamFields, type Stream } from './report.ts';
 import { runFfprobe, type ClipTools } from './run-ffmpeg.ts';
 
-/** The tracks that we use. Only numbers and flags leave this file, so that no text from an upload can reach a command line. */
+/** The tracks that we use. Only numbers, flags and our own constants leave this file, so that no text from an upload can reach a command line. */
 export interface Probed {
   readonly type: Playback['type'];
   /** Undefined if the file does not say, like a browser's recording. */
@@ -18,36 +19,21 @@ export interface Probed {
 
 export interface VideoTrack extends Size {
   readonly index: number;
-  /** The constant frame rate that suits the track. */
+  readonly codec: string;
+  /** The nominal frame rate. Frames can be further apart. */
   readonly frameRate: number;
+  /** Whether the frames are known to have no long gaps. Only MP4 and QuickTime headers tell. */
+  readonly isSteady: boolean;
   /** The transfer function of an HDR video. */
   readonly hdr: (typeof hdrTransfers)[number] | undefined;
+  /** The color matrix, if ffmpeg cannot scale frames that are labeled with it. */
+  readonly rareMatrix: (typeof rareMatrices)[number] | undefined;
 }
 
 /** HLG and PQ. */
 const hdrTransfers = ['arib-std-b67', 'smpte2084'] as const;
 
-const streamFields = [
-  'index',
-  'codec_type',
-  'codec_name',
-  'width',
-  'height',
-  'duration',
-  'r_frame_rate',
-  'avg_frame_rate',
-  'color_transfer',
-  'channels',
-  'sample_rate',
-] as const;
-type Stream = { readonly [Field in (typeof streamFields)[number]]?: string | number } & {
-  readonly disposition?: { readonly attached_pic?: number };
-};
-
-interface Report {
-  readonly streams?: readonly Stream[];
-  readonly format?: { readonly format_name?: string; readonly duration?: string };
-}
+const rareMatrices = ['reserved', 'ycgco', 'smpte2085', 'chroma-derived-nc', 'chroma-derived-c', 'ictcp', 'ipt-c2'] as const;
 
 export const durationMsMaxOf = (type: Playback['type']): number =>
   type === 'video' ? limits.videoDurationMsMax : limits.audioDurationMsMax;
@@ -58,26 +44,30 @@ export const durationMsMaxOf = (type: Playback['type']): number =>
  */
 export async function probe(tools: ClipTools, path: string): Promise<Probed> {
   const entries = `format=format_name,duration:stream=${streamFields.join()}:stream_disposition=attached_pic`;
-  const { streams = [], format = {} } = JSON.parse(await runFfprobe(tools, path, entries)) as Report;
+  const { streams = [], format = {} } = await runFfprobe(tools, path, entries);
   const video = chooseTrack(streams, 'video', videoCodecs);
   const audio = chooseTrack(streams, 'audio', audioCodecs);
   if (!video && !audio) throw clipDamaged();
+  if (audio && Number(audio.sample_rate) > 0 && Number(audio.sample_rate) < limits.audioSampleRateMin) throw clipUnsupported();
   const type = video ? 'video' : 'audio';
   const seconds = Math.max(...[video, audio].map((track) => Number(track?.duration) || 0)) || Number(format.duration);
   const durationMs = seconds > 0 ? Math.ceil(seconds * 1_000) : undefined;
   const isDurationExact = format.format_name !== 'mp3' && format.format_name !== 'aac';
   if (isDurationExact && durationMs && durationMs >= durationMsMaxOf(type) + 1_000) throw clipTooLong();
-  const cover = streams.find(isCover);
+  const cover = streams.find((stream) => isCover(stream) && coverCodecs.includes(String(stream.codec_name)));
   return {
     type,
     durationMs,
     isDurationExact,
     video: video && {
       index: Number(video.index),
+      codec: videoCodecs.find((codec) => codec === video.codec_name)!,
       width: Number(video.width),
       height: Number(video.height),
       frameRate: chooseFrameRate(video),
+      isSteady: /^mov/.test(format.format_name ?? '') && parseFraction(video.avg_frame_rate) >= 0.95 * chooseFrameRate(video),
       hdr: hdrTransfers.find((transfer) => transfer === video.color_transfer),
+      rareMatrix: rareMatrices.find((matrix) => matrix === video.color_space),
     },
     audio: audio && { index: Number(audio.index), isMono: audio.channels === 1, sampleRate: Number(audio.sample_rate) },
     coverIndex: cover && Number(cover.index),

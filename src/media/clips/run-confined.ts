@@ -9,16 +9,24 @@ import type { Watchdog } from './watchdog.ts';
 const outputLengthMax = 128 * 1024;
 
 /** `ulimit` fails if a limit is already lower. Every step replaces the previous program, so the process id stays the same. */
-const applyLimits = `
+const applyLimits = (budget: Budget | undefined): string => `
   {
     ulimit -c 0
     ulimit -d ${limits.transcodeMemoryBytesMax / 1024}
-    ulimit -f ${limits.clipStoredBytesMax / 512}
+    ulimit -f ${Math.ceil((budget?.outputBytes ?? limits.clipStoredBytesMax) / 512)}
+    ulimit -t ${budget?.cpuSeconds ?? 'unlimited'}
     echo 1000 >/proc/self/oom_score_adj
   } 2>/dev/null
   exec nice -n 10 env -i "$@"`;
 
+/** What a program can use before the kernel kills it. */
+export interface Budget {
+  readonly cpuSeconds: number;
+  readonly outputBytes: number;
+}
+
 export interface Confinement extends FileAccess {
+  readonly budget?: Budget;
   readonly sandbox: Sandbox;
   readonly clock: Clock;
   readonly timeoutMs: number;
@@ -36,10 +44,10 @@ export interface Exit {
 
 /** Runs a program with an empty environment, a low priority, and limits on time, memory and file size. Settles after it has exited. */
 export async function runConfined(command: readonly string[], confinement: Confinement): Promise<Exit> {
-  const { sandbox, clock, timeoutMs, signal, watchdog, onOutput } = confinement;
+  const { sandbox, budget, clock, timeoutMs, signal, watchdog, onOutput } = confinement;
   signal?.throwIfAborted();
   const words = [...sandboxPrefix(sandbox, confinement), ...command];
-  const child = spawn('/bin/sh', ['-c', applyLimits, 'sh', ...words], { env: {}, cwd: '/', stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn('/bin/sh', ['-c', applyLimits(budget), 'sh', ...words], { env: {}, cwd: '/', stdio: ['ignore', 'pipe', 'pipe'] });
   const closed = once(child, 'close');
   watchdog?.watch(child.pid);
   const output = { stdout: '', stderr: '' };

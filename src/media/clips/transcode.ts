@@ -1,5 +1,6 @@
 import { limits } from '../../config/limits.ts';
 import { clipDamaged } from './errors.ts';
+import type { Ffmpeg } from './find-ffmpeg.ts';
 import { durationMsMaxOf, probe, type Probed, type VideoTrack } from './probe.ts';
 import { runFfmpeg, type ClipTools, type Options } from './run-ffmpeg.ts';
 
@@ -7,6 +8,9 @@ const videoBitsPerSecondMax = 6_000_000;
 const audioBitsPerSecondPerChannel = 80_000;
 /** The longest side that the hardware decoders of older phones accept. */
 const sideMax = 2_560;
+
+/** Keeps a frame if the average rate stays within the limit, and the previous frame is at least 10 ms old. */
+const dropExcessFrames = `select='isnan(prev_selected_t)+lte(selected_n,(t-start_t)*${limits.videoFrameRateKept}+0.5)*gte(t-prev_selected_t,0.01)'`;
 
 interface Transcoding {
   readonly input: string;
@@ -26,9 +30,10 @@ export async function transcode(tools: ClipTools, { input, output, source, onPro
   const errors = await runFfmpeg(tools, {
     input,
     output,
+    decoding: video && decodingOptions(video, tools.installation),
     options: {
       map: [video, audio].flatMap((track) => (track ? `0:${track.index}` : [])),
-      ...(video && videoOptions(video, durationMs ?? durationMsMaxOf(type), tools.installation.hasZscale)),
+      ...(video && videoOptions(video, durationMs ?? durationMsMaxOf(type), tools.installation)),
       ...(audio && audioOptions(audio)),
       // The header may be wrong. A clip that is cut off here is too long for the probe below.
       t: durationMsMaxOf(type) / 1_000 + 2,
@@ -40,27 +45,48 @@ export async function transcode(tools: ClipTools, { input, output, source, onPro
     onProgress: (doneMs) => durationMs && onProgress?.(Math.min(1, doneMs / durationMs)),
   });
   const result = await probe(tools, output);
-  // ffmpeg converts as much as there is of a truncated file, and reports success.
-  const expectedMs = source.isDurationExact && durationMs ? 0.95 * durationMs - 500 : 0;
-  if (errors.includes('partial file') || result.type !== type || !result.durationMs || result.durationMs < expectedMs) throw clipDamaged();
+  if (result.type !== type || !result.durationMs || isTruncated(source, result.durationMs, errors)) throw clipDamaged();
   return result;
 }
 
-function videoOptions({ frameRate, hdr }: VideoTrack, durationMs: number, hasZscale: boolean): Options {
+/** ffmpeg converts as much as there is of a truncated file, and reports success. */
+function isTruncated({ type, durationMs = 0, isDurationExact }: Probed, resultMs: number, errors: string): boolean {
+  if (errors.includes('partial file')) return true;
+  // A complete video gets shorter if it ends with a still frame, or if a dropped track was its longest.
+  const isSuspect = type === 'audio' ? isDurationExact : errors.includes('ended prematurely');
+  return isSuspect && resultMs < 0.95 * durationMs - 500;
+}
+
+/** ffmpeg 7 rejects a reserved color matrix before any filter can relabel it. */
+function decodingOptions({ index, codec, rareMatrix }: VideoTrack, { version }: Ffmpeg): Options {
+  const isRejected = rareMatrix === 'reserved' && Math.floor(version) === 7;
+  return isRejected && ['h264', 'hevc', 'av1'].includes(codec) ? { [`bsf:${index}`]: `${codec}_metadata=matrix_coefficients=2` } : {};
+}
+
+function videoOptions({ frameRate, isSteady, hdr, rareMatrix }: VideoTrack, durationMs: number, { hasZscale, version }: Ffmpeg): Options {
   // A fifth of the file is left for the audio and the index.
   const maxrate = Math.floor(Math.min(videoBitsPerSecondMax, (0.8 * 8 * limits.clipStoredBytesMax) / (durationMs / 1_000)));
   const filters = [
-    `fps=${frameRate}:eof_action=pass`,
+    dropExcessFrames,
+    ...(rareMatrix ? ['setparams=colorspace=unknown'] : []),
     scaleFilter(hdr ? limits.videoHdrPixelsKept : limits.videoPixelsKept),
     'setsar=1',
     ...(hdr ? toneMappingFilters(hdr, hasZscale) : []),
     'format=yuv420p',
+    ...(rareMatrix === 'ycgco' && !hdr ? ['colorspace=ispace=ycgco:iprimaries=bt709:itrc=bt709:all=bt709'] : []),
     // Frames carry metadata too.
     'sidedata=delete',
   ];
   return {
     vf: filters.join(),
+    // Frames keep their times. A constant rate would fill every gap with copies, and each copy costs as much as a real frame.
+    [version < 5.1 ? 'vsync' : 'fps_mode']: 'vfr',
+    'enc_time_base:v': '1:90000',
     'c:v': 'libx264',
+    // The rate determines the H.264 level, by which devices decide whether they can play the file.
+    'x264-params': `fps=${frameRate}`,
+    // With reordered frames, a gap near the end would be missing from the track's duration.
+    ...(!isSteady && { bf: 0 }),
     preset: 'veryfast',
     crf: 23,
     maxrate,

@@ -65,6 +65,14 @@ export const mediaErrorTexts = {
     ja: '画像は{max}メガピクセルまでです（プログレッシブ: {progressive}、AVIF: {avif}）。縮小してください。',
     ar: 'الحد الأقصى للصورة {max} ميغابكسل (التدريجية: {progressive}، AVIF: {avif}). صغّر أبعادها.',
   },
+  'error.imageNearlyBlank': {
+    en: 'This image is very large and almost empty. Crop it or scale it down.',
+    de: 'Dieses Bild ist sehr groß und fast leer. Schneide es zu oder verkleinere es.',
+    es: 'Esta imagen es muy grande y está casi vacía. Recórtala o reduce su tamaño.',
+    fr: 'Cette image est très grande et presque vide. Recadre-la ou réduis-la.',
+    ja: 'この画像は非常に大きく、ほとんど空白です。切り抜くか縮小してください。',
+    ar: 'هذه الصورة كبيرة جدًا وشبه فارغة. قصّها أو صغّر أبعادها.',
+  },
   'error.animationTooLong': {
     en: 'An animation can have at most {frames} frames and {max} megapixels in total. Shorten it or scale it down.',
     de: 'Eine Animation darf höchstens {frames} Einzelbilder und insgesamt {max} Megapixel haben. Kürze oder verkleinere sie.',

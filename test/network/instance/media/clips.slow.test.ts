@@ -2,7 +2,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import sharp from 'sharp';
-import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createClient } from '../../../../client/src/index.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { ffmpeg, ffmpegMissing, generateClip, pattern, phoneClip, secretTags, slowClip, tone, tracksOf } from '../../../support/clips.ts';
@@ -77,10 +77,42 @@ describe('transcoding', () => {
     ['a single frame', 'mp4', pattern('64x48', 0.1), { nb_frames: '1' }],
     ['non-square pixels', 'mkv', `${pattern()} -vf setsar=2`, { width: 128, height: 48 }],
     ['HDR without color primaries', 'mp4', `${pattern()} -vf setparams=color_trc=arib-std-b67`, { color_transfer: 'bt709' }],
-    ['slow motion', 'mov', pattern('64x48', 0.5, 240), { r_frame_rate: '60/1' }],
+    ['slow motion', 'mov', pattern('64x48', 0.5, 240), { nb_frames: '31' }],
     ['4K', 'mp4', '-f lavfi -i color=s=3840x2160:d=0.08 -preset ultrafast', { width: 1920, height: 1080 }],
   ])('accepts %s', async (_, extension, options, expected) => {
     expect((await transcode(await generateClip(extension, options))).tracks[0]).toMatchObject(expected);
+  });
+
+  test('does not fill a gap between frames with copies', async () => {
+    const { uploaded, tracks } = await transcode(await generateClip('mkv', `${pattern()} -vf setpts=PTS+gte(N\\,9)*1140/TB`));
+    expect([uploaded.playback?.seconds, tracks[0]!['nb_frames']]).toEqual([expect.closeTo(1_141, 0), '10']);
+  });
+
+  test('stops a small file that produces far more output than its size explains', async () => {
+    const budget = vi.spyOn(limits as { transcodeShareOutputBytes: number }, 'transcodeShareOutputBytes', 'get').mockReturnValue(1_024);
+    onTestFinished(() => budget.mockRestore());
+    expect((await upload(url, token, formOf(video))).error?.code).toBe('media-too-large');
+  });
+
+  test('drops a longer track whose decoder is not allowed', async () => {
+    const options = `${pattern()} ${tone(4)} ${tone()} -map 0 -map 1 -map 2 -c:a:0 mp2 -c:a:1 aac`;
+    expect((await transcode(await generateClip('mkv', `${options} -vf setparams=color_trc=arib-std-b67`))).tracks).toMatchObject([
+      { codec_name: 'h264', nb_frames: '10', color_transfer: 'bt709' },
+      { codec_name: 'aac', channels: 1, sample_rate: '44100' },
+    ]);
+  });
+
+  test('converts the colors of a YCgCo video, and ignores a reserved color matrix', async () => {
+    const red = '-f lavfi -i color=0xc03020:s=64x48:d=0.2';
+    const ycgco = await generateClip('mp4', `${red} -vf colorspace=iall=bt709:ispace=smpte170m:all=bt709:space=ycgco -colorspace ycgco`);
+    const reserved = await generateClip('mp4', `${red} -bsf:v h264_metadata=matrix_coefficients=3`);
+    for (const clip of [ycgco, reserved]) {
+      const { poster, tracks } = await transcode(clip);
+      expect(['ycgco', 'reserved']).not.toContain(tracks[0]!['color_space']);
+      expect([...(await sharp(poster).raw().toBuffer()).subarray(0, 3)]).toEqual(
+        [0xc0, 0x30, 0x20].map((value) => expect.closeTo(value, -1.5)),
+      );
+    }
   });
 
   const cover = `${pattern('50x50', 0.1)} -map 0 -map 1 -c:v png -disposition:v attached_pic`;
@@ -91,6 +123,8 @@ describe('transcoding', () => {
     ['ogg', 640, ''],
     ['opus', 640, ''],
     ['wav', 640, ''],
+    ['wav', 640, '-c:a adpcm_ms'],
+    ['mp3', 640, cover.replace('png', 'gif')],
   ])('converts %s to AAC, with cover art or a waveform as its poster', async (extension, width, options) => {
     expect(await transcode(await generateClip(extension, `${tone()} ${options} ${secretTags}`))).toMatchObject({
       uploaded: { width, playback: { type: 'AUDIO' } },
@@ -114,6 +148,7 @@ describe('transcoding', () => {
     ['a concat script', 'playlist', () => Buffer.from('ffconcat version 1.0\nfile a\n')],
     ['a playlist behind an MP3 tag', 'not supported', () => Buffer.from(`ID3\x03${'\0'.repeat(6)}ffconcat version 1.0\nfile part.mp4\n`)],
     ['an unlisted codec', 'not supported', () => generateClip('mkv', `${pattern()} -c:v ffv1`)],
+    ['an hour of audio in 3,600 samples', 'not supported', () => generateClip('wav', '-f lavfi -i sine=r=1:d=3600')],
     ['a long video', '20 minutes', () => generateClip('mp4', pattern('16x16', 1_300, 0.01))],
     ['a long video without a duration', '20 minutes', () => generateClip('mkv', `${pattern('16x16', 1_300, 1)} -live 1`)],
     ['too many pixels', '8K', () => generateClip('mov', '-f lavfi -i color=s=8000x5000:d=0.04 -c:v mjpeg')],

@@ -48,6 +48,7 @@ test('an animated PNG keeps its animation, except as an avatar', async () => {
 
 test.each([
   ['a truncated animated PNG', sample('animated.png').subarray(0, -30), 'it is damaged'],
+  ['a blank PNG of 64 megapixels in 8 KB', sample('nearly-blank.png'), 'almost empty'],
   ['an AVIF sequence', Buffer.from('\0\0\0\x18ftypavis\0\0\0\0avismsf1'), 'Animated AVIF files are not supported'],
   ['a video', Buffer.from('\0\0\0\x18ftypmp42\0\0\0\0mp42isom'), 'MP4 files are not supported'],
 ])('%s is rejected with a specific reason', async (_, file, cause) => {

@@ -66,6 +66,11 @@ test('a confined program has no environment, a low priority, and limits on memor
   );
 });
 
+test('a confined program is killed when it has used its CPU time', async () => {
+  const budget = { cpuSeconds: 1, outputBytes: 0 };
+  expect((await run([perl, '-e', '1 while 1'], { sandbox: 'seccomp', budget })).status).toMatch(/SIGKILL|SIGXCPU/);
+});
+
 test('a confined program is killed at its timeout', async () => {
   const clock = createManualClock();
   const running = run([perl, '-e', 'sleep'], { sandbox: 'seccomp', clock });
