@@ -50,10 +50,10 @@ export async function transcode(tools: ClipTools, { input, output, source, onPro
 }
 
 /** ffmpeg converts as much as there is of a truncated file, and reports success. */
-function isTruncated({ type, durationMs = 0, isDurationExact }: Probed, resultMs: number, errors: string): boolean {
+function isTruncated({ video, durationMs = 0, isDurationExact }: Probed, resultMs: number, errors: string): boolean {
   if (errors.includes('partial file')) return true;
   // A complete video gets shorter if it ends with a still frame, or if a dropped track was its longest.
-  const isSuspect = type === 'audio' ? isDurationExact : errors.includes('ended prematurely');
+  const isSuspect = video ? video.isSteady || /ended prematurely|Invalid (NAL|data)/.test(errors) : isDurationExact;
   return isSuspect && resultMs < 0.95 * durationMs - 500;
 }
 
