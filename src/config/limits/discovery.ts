@@ -8,13 +8,19 @@ export const discoveryLimits = {
   previewDescriptionLengthMax: 300,
   /** Part of a linked page that is read, after decompression. Some pages have large scripts before their metadata. */
   previewPageBytesMax: 1024 * 1024,
+  /** Size of a linked page's oEmbed description. */
+  previewOembedBytesMax: 64 * 1024,
+  /** Size of the cookies that a linked site can set while one preview is fetched. */
+  previewCookieBytesMax: 8 * 1024,
+  /** Size of the headers of a response from a linked site, another server or a webhook receiver. Security policies can be long. */
+  responseHeaderBytesMax: 128 * 1024,
   /** Size of a linked page's image. A larger image is omitted. */
   previewImageBytesMax: 5 * 1024 * 1024,
-  /** Timeout for a linked page, and again for its image. It includes redirects. */
+  /** Timeout for a linked page, and again for its image. It includes redirects and oEmbed. */
   previewTimeoutMs: 10_000,
-  /** Redirects that are followed. Shortened links often need several. */
+  /** Redirects that are followed, including `<meta>` refreshes and the request for oEmbed. Shortened links often need several. */
   previewRedirectsMax: 5,
-  /** Attempts to fetch a page after a network error or a server error. */
+  /** Attempts to fetch a page after a network error, a server error or throttling. */
   previewAttemptsMax: 3,
   /** Linked hosts that one gateway process contacts at once. It fetches one link of each host at a time. */
   previewHostsAtOnceMax: 32,

@@ -65,7 +65,10 @@ export async function probe(tools: ClipTools, path: string): Promise<Probed> {
       width: Number(video.width),
       height: Number(video.height),
       frameRate: chooseFrameRate(video),
-      isSteady: /^mov/.test(format.format_name ?? '') && Number(video.duration) > 0 && parseFraction(video.avg_frame_rate) >= 0.95 * chooseFrameRate(video),
+      isSteady:
+        /^mov/.test(format.format_name ?? '') &&
+        Number(video.duration) > 0 &&
+        parseFraction(video.avg_frame_rate) >= 0.95 * chooseFrameRate(video),
       hdr: hdrTransfers.find((transfer) => transfer === video.color_transfer),
       rareMatrix: rareMatrices.find((matrix) => matrix === video.color_space),
     },

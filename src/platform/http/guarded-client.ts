@@ -6,6 +6,7 @@ import {
   type RequestOptions,
 } from 'node:http';
 import { request as requestSecure } from 'node:https';
+import { limits } from '../../config/limits.ts';
 import type { Clock } from '../clock.ts';
 import type { Internet } from './internet.ts';
 import { parseUrl } from '../../text/parse-url.ts';
@@ -47,6 +48,8 @@ export interface GetOptions extends GuardedOptions {
   readonly allowsUrl?: (url: URL) => boolean;
   /** A pattern for `Content-Type`. Other responses are refused without downloading them. */
   readonly contentType?: RegExp;
+  /** Called for every response, including redirects. */
+  readonly onHeaders?: (url: URL, headers: IncomingHttpHeaders) => void;
 }
 
 export interface GuardedResponse extends Body {
@@ -76,8 +79,8 @@ export function createGuardedClient(clock: Clock, { internet, privateOrigins }: 
       throw new RequestRefused('only HTTP and HTTPS URLs without credentials are allowed');
     const { plain, secure } = privateOrigins.includes(url.origin) ? privateAgents : publicAgents;
     return new Promise((resolve, reject) => {
-      const request =
-        url.protocol === 'https:' ? requestSecure(url, { ...options, agent: secure }) : requestPlain(url, { ...options, agent: plain });
+      const [start, agent] = url.protocol === 'https:' ? [requestSecure, secure] : [requestPlain, plain];
+      const request = start(url, { ...options, agent, maxHeaderSize: limits.responseHeaderBytesMax });
       // A request that is still waiting for the resolver would not report that it was aborted.
       signal.addEventListener('abort', () => {
         reject(signal.reason as Error);
@@ -104,12 +107,13 @@ export function createGuardedClient(clock: Clock, { internet, privateOrigins }: 
     for (let redirects = 0; redirects <= options.redirectsMax; redirects += 1) {
       if (options.allowsUrl?.(url) === false) throw new RequestRefused('the URL is not allowed');
       const response = await send(url, { headers: { 'accept-encoding': acceptedEncodings, ...options.headers(url) } }, signal);
+      options.onHeaders?.(url, response.headers);
       const { location } = response.headers;
       if (location === undefined || !redirectStatuses.has(response.statusCode!)) return read(url, response, options);
       response.destroy();
       url = resolveRedirect(location, url);
     }
-    throw new RequestRefused(`more than ${options.redirectsMax} redirects`);
+    throw new RequestRefused('too many redirects');
   }
 
   async function withTimeout(

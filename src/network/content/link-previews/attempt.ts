@@ -32,31 +32,34 @@ export async function attemptPreview(ports: AttemptPorts, job: Job, signal: Abor
   const url = post && findPreviewLink(post, job.site);
   if (!post || !url) return { type: 'discard' };
   const page = (await loadCached(ports, job, url)) ?? (await loadFresh(ports, job, url, signal));
-  if (typeof page === 'string') return { type: page };
+  if ('type' in page) return page;
   return attach(ports, job, post, { url: url.href, ...page });
 }
 
-async function loadCached({ database, images }: AttemptPorts, job: Job, url: URL): Promise<PagePreview | 'discard' | undefined> {
+async function loadCached({ database, images }: AttemptPorts, job: Job, url: URL): Promise<PagePreview | AttemptResult | undefined> {
   const page = await findCachedPage(database, url);
-  if (page === null) return 'discard';
+  if (page === null) return { type: 'discard' };
   if (page?.image === undefined) return page;
   const image = await copyImage(images, job.userId, page.image);
   return image && { ...page, image };
 }
 
-async function loadFresh(ports: AttemptPorts, job: Job, url: URL, signal: AbortSignal): Promise<PagePreview | 'discard' | 'retry'> {
+async function loadFresh(ports: AttemptPorts, job: Job, url: URL, signal: AbortSignal): Promise<PagePreview | AttemptResult> {
   const { database, images, fetcher, logger } = ports;
   const fetchId = await beginFetch(database, job, url);
-  if (fetchId === undefined) return 'retry';
+  if (fetchId === undefined) return { type: 'retry' };
   const fetched = await fetcher.fetch(url, job.site, signal);
   // An interrupted download must not be cached as a page without a title or an image.
-  if (signal.aborted) return 'retry';
+  if (signal.aborted) return { type: 'retry' };
   if (!fetched.ok) {
-    if (fetched.isTemporary && job.attempts < limits.previewAttemptsMax) return 'retry';
+    // Only this job waits. Pausing the host would let one link that redirects to a throttling page hold up all links of a shortener.
+    const { isTemporary, retryAfterMs = 0 } = fetched;
+    if (isTemporary && job.attempts < limits.previewAttemptsMax && retryAfterMs < limits.previewQueuedMs)
+      return { type: 'retry', retryAfterMs };
     // The URL is part of a post, which may be private.
     logger.info({ postId: job.postId, reason: fetched.reason }, 'could not create a link preview');
     await cachePage(database, fetchId, null);
-    return 'discard';
+    return { type: 'discard' };
   }
   const { title, description, siteName, imageAlt } = fetched.metadata;
   const image = fetched.imageFile && (await storeImage(images, job.userId, fetched.imageFile, imageAlt));

@@ -51,7 +51,7 @@ export type AttemptResult =
   /** The job is no longer needed. */
   | { readonly type: 'discard' }
   /** Only this job has to wait. */
-  | { readonly type: 'retry' }
+  | { readonly type: 'retry'; readonly retryAfterMs?: number | undefined }
   /** The destination will never accept this job. That counts as a failure, but pauses nothing. */
   | { readonly type: 'rejected'; readonly reason: string }
   /** All jobs of the destination have to wait. */
@@ -115,7 +115,7 @@ export function createDeliveryQueue<Payload extends object>(database: Database, 
         await remove(db, lease);
         return endProbe(db, lease, result.type === 'done');
       case 'retry':
-        await postpone(db, lease, backoffMs(lease.attempts));
+        await postpone(db, lease, Math.max(backoffMs(lease.attempts), result.retryAfterMs ?? 0));
         return endProbe(db, lease, false);
       case 'rejected':
         await remove(db, lease);

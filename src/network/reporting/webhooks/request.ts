@@ -25,7 +25,12 @@ export function postBatch({ url, keys }: WebhookSettings, batch: Batch, clock: C
   const headers = { 'content-type': 'application/json', 'user-agent': 'Starling', ...signatureHeaders(keys, batch, clock.now()) };
   return new Promise((resolve) => {
     // Unlike `fetch`, this sends the URL's credentials as basic authentication, and allows every port.
-    const request = (url.startsWith('https:') ? requestSecure : requestPlain)(url, { method: 'POST', headers, signal });
+    const request = (url.startsWith('https:') ? requestSecure : requestPlain)(url, {
+      method: 'POST',
+      headers,
+      signal,
+      maxHeaderSize: limits.responseHeaderBytesMax,
+    });
     const cancelTimeout = clock.after(limits.webhookTimeoutMs, () => {
       resolve({ outcome: 'timeout', failure: { reason: `the receiver did not respond within ${limits.webhookTimeoutMs / 1_000} s` } });
       request.destroy();

@@ -187,6 +187,16 @@ test('a server error is retried, and a missing page is remembered', async () => 
   expect(requestsFor('missing')).toHaveLength(1);
 });
 
+test('a throttled page is fetched again after the time that it asks for', async () => {
+  const ann = await join();
+  const { id } = await ann.post(news.serve('/busy', (_, response) => response.writeHead(429, { 'retry-after': 600 }).end()));
+  await expect.poll(() => sql(`select from starling.preview_jobs where due_at > now() + interval '9 minutes'`)).toHaveLength(1);
+  news.serve('/busy', html('<title>Calm</title>'));
+  await sql('update starling.preview_jobs set due_at = now()');
+  await finishJobs();
+  expect((await previewOf(ann, id)).title).toBe('Calm');
+});
+
 test.each(['user', 'host'])('links wait in a bounded queue once a %s has reached its limit', async (kind) => {
   const ann = await join();
   const [user, host, count] =

@@ -1,15 +1,27 @@
 import { limits } from '../../../../config/limits.ts';
 import type { Clock } from '../../../../platform/clock.ts';
-import { createGuardedClient, RequestRefused, type Destinations, type GetOptions } from '../../../../platform/http/guarded-client.ts';
+import { createGuardedClient, RequestRefused, type Destinations } from '../../../../platform/http/guarded-client.ts';
 import { InternetDisabled } from '../../../../platform/http/internet.ts';
 import { NonPublicAddress } from '../../../../platform/http/public-agents.ts';
+import { parseRetryAfter } from '../../../instance/delivery/retry-after.ts';
 import { isOnSite } from '../link.ts';
 import { decodeHtml } from './decode.ts';
-import { parseMetadata, type PageMetadata } from './metadata.ts';
+import { parsePage, withOembed, type PageMetadata } from './metadata.ts';
+import { startVisit, type Visit } from './visit.ts';
 
-export type FetchedPage =
-  | { readonly ok: true; readonly metadata: PageMetadata; readonly imageFile: Buffer | undefined }
-  | { readonly ok: false; readonly reason: string; readonly isTemporary: boolean };
+export type FetchedPage = (Found & { readonly imageFile: Buffer | undefined }) | Failure;
+
+interface Found {
+  readonly ok: true;
+  readonly metadata: PageMetadata;
+}
+
+interface Failure {
+  readonly ok: false;
+  readonly reason: string;
+  readonly isTemporary: boolean;
+  readonly retryAfterMs?: number;
+}
 
 export interface PageFetcher {
   /** Downloads a page and its image, unless they are on `siteUrl`. Never rejects. */
@@ -17,20 +29,10 @@ export interface PageFetcher {
   close(): void;
 }
 
-/** It does not name the site, which may be private. Some sites send their metadata only to clients with "bot" in their name. */
-const userAgent = 'Mozilla/5.0 (compatible; Starling link preview bot)';
-
-const pageRequest = {
-  headers: () => ({ 'user-agent': userAgent, accept: 'text/html, application/xhtml+xml' }),
-  contentType: /^(?:text\/html|application\/xhtml\+xml)\b/i,
-  bytesMax: limits.previewPageBytesMax,
-};
-
+const pageRequest = { accept: 'text/html, application/xhtml+xml', contentType: /^(?:text\/html|application\/xhtml\+xml)\b/i };
+const oembedRequest = { accept: 'application/json', bytesMax: limits.previewOembedBytesMax };
 /** Images are often served with a wrong content type, so the encoder decides what they are. */
-const imageRequest = {
-  headers: () => ({ 'user-agent': userAgent, accept: 'image/webp, image/jpeg, image/png, image/gif' }),
-  bytesMax: limits.previewImageBytesMax,
-};
+const imageRequest = { accept: 'image/webp, image/jpeg, image/png, image/gif', bytesMax: limits.previewImageBytesMax };
 
 export function createPageFetcher(clock: Clock, destinations: Destinations): PageFetcher {
   const client = createGuardedClient(clock, destinations);
@@ -38,17 +40,27 @@ export function createPageFetcher(clock: Clock, destinations: Destinations): Pag
   async function fetchPage(url: URL, siteUrl: string, signal: AbortSignal): Promise<FetchedPage> {
     const options = {
       signal,
-      timeoutMs: limits.previewTimeoutMs,
-      redirectsMax: limits.previewRedirectsMax,
       // Other ports of a public address, including this server's own, may be open to this server but not to the author.
-      allowsUrl: (next) => !isOnSite(next, siteUrl) && (next.port === '' || destinations.privateOrigins.includes(next.origin)),
-    } satisfies Partial<GetOptions>;
-    const page = await client.get(url, { ...options, ...pageRequest });
-    if (page.status !== 200) return { ok: false, reason: `HTTP ${page.status}`, isTemporary: page.status >= 500 };
-    const metadata = parseMetadata(decodeHtml(page.body, page.headers['content-type'] ?? ''), page.url);
-    if (metadata === undefined) return { ok: false, reason: 'the page has no title', isTemporary: false };
-    const image = metadata.imageUrl && (await client.get(metadata.imageUrl, { ...options, ...imageRequest }).catch(() => undefined));
+      allowsUrl: (next: URL) => !isOnSite(next, siteUrl) && (next.port === '' || destinations.privateOrigins.includes(next.origin)),
+    };
+    const page = await fetchMetadata(startVisit(client, clock, options), url, limits.previewPageBytesMax);
+    if (!page.ok) return page;
+    const { metadata } = page;
+    const image = metadata.imageUrl && (await startVisit(client, clock, options)(metadata.imageUrl, imageRequest).catch(() => undefined));
     return { ok: true, metadata, imageFile: image?.status === 200 && image.isComplete ? image.body : undefined };
+  }
+
+  async function fetchMetadata(visit: Visit, url: URL, bytesMax: number): Promise<Found | Failure> {
+    const { status, headers, body, url: pageUrl } = await visit(url, { ...pageRequest, bytesMax });
+    if (status !== 200) {
+      const retryAfterMs = parseRetryAfter(headers['retry-after'], clock.now());
+      return { ok: false, reason: `HTTP ${status}`, isTemporary: status >= 500 || status === 429, retryAfterMs };
+    }
+    const page = parsePage(decodeHtml(body, headers['content-type'] ?? ''), pageUrl);
+    if (page.refreshUrl) return fetchMetadata(visit, page.refreshUrl, bytesMax - body.length);
+    const oembed = page.oembedUrl && (await visit(page.oembedUrl, oembedRequest).catch(() => undefined));
+    const metadata = oembed?.status === 200 ? withOembed(page.metadata, oembed.body.toString(), oembed.url) : page.metadata;
+    return metadata.title === '' ? { ok: false, reason: 'the page has no title', isTemporary: false } : { ok: true, metadata };
   }
 
   return {
