@@ -76,6 +76,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'web-push': ['src/network/feeds/web-push/send.ts'],
   yauzl: ['src/import/folders'],
   htmlparser2: ['src/network/content/link-previews', 'src/network/model'],
+  'iconv-lite': ['src/network/content/link-previews/page/decode.ts'],
   'http-message-signatures': ['src/network/federation/protocol/signatures'],
   'structured-headers': ['src/network/federation/protocol/signatures'],
   yazl: ['src/network/reporting/export/zip.ts'],

@@ -12,8 +12,6 @@ export const discoveryLimits = {
   previewOembedBytesMax: 64 * 1024,
   /** Size of the cookies that a linked site can set while one preview is fetched. */
   previewCookieBytesMax: 8 * 1024,
-  /** Size of the headers of a response from a linked site, another server or a webhook receiver. Security policies can be long. */
-  responseHeaderBytesMax: 128 * 1024,
   /** Size of a linked page's image. A larger image is omitted. */
   previewImageBytesMax: 5 * 1024 * 1024,
   /** Timeout for a linked page, and again for its image. It includes redirects and oEmbed. */

@@ -66,7 +66,7 @@ export async function probe(tools: ClipTools, path: string): Promise<Probed> {
       height: Number(video.height),
       frameRate: chooseFrameRate(video),
       isSteady:
-        /^mov/.test(format.format_name ?? '') &&
+        (format.format_name ?? '').startsWith('mov') &&
         Number(video.duration) > 0 &&
         parseFraction(video.avg_frame_rate) >= 0.95 * chooseFrameRate(video),
       hdr: hdrTransfers.find((transfer) => transfer === video.color_transfer),

@@ -6,7 +6,6 @@ import {
   type RequestOptions,
 } from 'node:http';
 import { request as requestSecure } from 'node:https';
-import { limits } from '../../config/limits.ts';
 import type { Clock } from '../clock.ts';
 import type { Internet } from './internet.ts';
 import { parseUrl } from '../../text/parse-url.ts';
@@ -68,6 +67,9 @@ export class RequestTimedOut extends Error {
   override readonly name = 'RequestTimedOut';
 }
 
+/** Node's default of 16 KiB is too small for the security policies of some sites. */
+export const responseHeaderBytesMax = 128 * 1024;
+
 const redirectStatuses = new Set([301, 302, 303, 307, 308]);
 
 export function createGuardedClient(clock: Clock, { internet, privateOrigins }: Destinations): GuardedClient {
@@ -80,7 +82,7 @@ export function createGuardedClient(clock: Clock, { internet, privateOrigins }: 
     const { plain, secure } = privateOrigins.includes(url.origin) ? privateAgents : publicAgents;
     return new Promise((resolve, reject) => {
       const [start, agent] = url.protocol === 'https:' ? [requestSecure, secure] : [requestPlain, plain];
-      const request = start(url, { ...options, agent, maxHeaderSize: limits.responseHeaderBytesMax });
+      const request = start(url, { ...options, agent, maxHeaderSize: responseHeaderBytesMax });
       // A request that is still waiting for the resolver would not report that it was aborted.
       signal.addEventListener('abort', () => {
         reject(signal.reason as Error);

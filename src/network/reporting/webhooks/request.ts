@@ -4,6 +4,7 @@ import { request as requestSecure } from 'node:https';
 import type { WebhookSettings } from '../../../config/addresses/webhook.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Clock } from '../../../platform/clock.ts';
+import { responseHeaderBytesMax } from '../../../platform/http/guarded-client.ts';
 import { parseRetryAfter } from '../../instance/delivery/retry-after.ts';
 import type { Batch } from './batch.ts';
 
@@ -29,7 +30,7 @@ export function postBatch({ url, keys }: WebhookSettings, batch: Batch, clock: C
       method: 'POST',
       headers,
       signal,
-      maxHeaderSize: limits.responseHeaderBytesMax,
+      maxHeaderSize: responseHeaderBytesMax,
     });
     const cancelTimeout = clock.after(limits.webhookTimeoutMs, () => {
       resolve({ outcome: 'timeout', failure: { reason: `the receiver did not respond within ${limits.webhookTimeoutMs / 1_000} s` } });
