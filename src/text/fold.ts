@@ -1,4 +1,5 @@
 import { cyrillicApostrophe } from './apostrophe.ts';
+import { normalize } from './normalize.ts';
 
 // Folds text for searching, so that spellings which users consider equal become identical. This is not left to PostgreSQL, so that the
 // database's locale does not matter and a replay produces the same rows on every machine.
@@ -43,18 +44,15 @@ const plainAscii = /^[\0-\x7f]*$/;
 /** Removes case, accents and other distinctions that users do not type. */
 export function fold(text: string): string {
   if (plainAscii.test(text)) return text.toLowerCase();
-  return (
-    text
-      .normalize('NFKD')
-      .replace(ignoredMarks, '')
-      // Converting to upper case first makes the dotless ı equal to i.
-      .toUpperCase()
-      .toLowerCase()
-      .replace(plainLetter, (letter) => plainLetters.get(letter)!)
-      .replace(katakana, (letter) => String.fromCharCode(letter.charCodeAt(0) - 0x60))
-      .replace(/[^\P{Nd}0-9]/gu, toAsciiDigit)
-      .normalize('NFC')
-  );
+  const folded = normalize(text, 'NFKD')
+    .replace(ignoredMarks, '')
+    // Converting to upper case first makes the dotless ı equal to i.
+    .toUpperCase()
+    .toLowerCase()
+    .replace(plainLetter, (letter) => plainLetters.get(letter)!)
+    .replace(katakana, (letter) => String.fromCharCode(letter.charCodeAt(0) - 0x60))
+    .replace(/[^\P{Nd}0-9]/gu, toAsciiDigit);
+  return normalize(folded, 'NFC');
 }
 
 /** Converts a digit to ASCII. Unicode encodes each script's digits consecutively. */

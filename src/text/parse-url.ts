@@ -1,8 +1,13 @@
+/** DNS allows 253 characters, and there may be a port. Converting a host to ASCII takes quadratic time. */
+const hostLengthMax = 300;
+const authority = /^[\0- ]*(?:(?:https?|wss?|ftp|file):|[/\\]{2})[/\\]*([^/\\?#]*)/i;
+
 /**
- * Returns undefined for an invalid URL. `URL.canParse` is four times as fast as catching the exception, but it is not trusted for Latin-1
+ * Returns undefined for an invalid URL, and for one whose host is too long to exist. `URL.canParse` is four times as fast as catching the exception, but it is not trusted for Latin-1
  * text: after a few thousand calls, Node 20 rejects every URL whose only non-ASCII characters are in that range, such as ü.
  */
 export function parseUrl(text: string, base?: URL): URL | undefined {
+  if (text.length > hostLengthMax && hostOf(text).length > hostLengthMax) return undefined;
   // Safari 16 lacks `canParse`.
   if (typeof URL.canParse === 'function' && !URL.canParse(text, base?.href) && !/[\u0080-\u00ff]/.test(text)) return undefined;
   try {
@@ -10,4 +15,10 @@ export function parseUrl(text: string, base?: URL): URL | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Finds the host as the URL parser does, which ignores tabs and line breaks. */
+function hostOf(url: string): string {
+  const [, found = ''] = authority.exec(url.replaceAll(/[\t\n\r]/g, '')) ?? [];
+  return found.slice(found.lastIndexOf('@') + 1);
 }

@@ -1,11 +1,10 @@
 import { textParts } from './text-parts.ts';
+import { graphemesOf } from './graphemes.ts';
 
 // The length of a post or direct message. The server and the web client's counter both use this file, so they cannot disagree.
 
 /** A longer link counts as this many characters. Mastodon clients assume the same number. */
 export const linkLengthMax = 23;
-
-const segmenter = new Intl.Segmenter('und', { granularity: 'grapheme' });
 
 /** The number of graphemes, with each link counted as at most `linkLengthMax`. */
 export function textLength(text: string): number {
@@ -28,7 +27,7 @@ export function isLongerThan(text: string, max: number): boolean {
 function* countedOffsets(text: string): Generator<number> {
   const parts = textParts(text);
   let [partIndex, partEnd, countInPart] = [-1, 0, 0];
-  for (const { index } of segmenter.segment(text)) {
+  for (const { index } of graphemesOf(text)) {
     while (index >= partEnd) {
       partEnd += parts[++partIndex]!.text.length;
       countInPart = 0;

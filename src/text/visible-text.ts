@@ -1,4 +1,4 @@
-const segmenter = new Intl.Segmenter('und', { granularity: 'grapheme' });
+import { graphemesOf } from './graphemes.ts';
 
 /** Any character except white space, control characters, joiners, fillers and the blank Braille pattern. */
 const visibleCharacter = /[^\p{White_Space}\p{Cc}\p{Default_Ignorable_Code_Point}\u2800]/u;
@@ -11,7 +11,7 @@ export function isVisible(text: string): boolean {
 /** Stops counting as soon as `max` is exceeded. */
 export function hasMoreGraphemes(text: string, max: number): boolean {
   let count = 0;
-  for (const _ of segmenter.segment(text)) if (++count > max) return true;
+  for (const _ of graphemesOf(text)) if (++count > max) return true;
   return false;
 }
 
@@ -19,7 +19,7 @@ export function hasMoreGraphemes(text: string, max: number): boolean {
 export function shorten(text: string, graphemesMax: number, bytesMax: number): string {
   let [count, bytes] = [0, 0];
   const encoder = new TextEncoder();
-  for (const { segment, index } of segmenter.segment(text)) {
+  for (const { segment, index } of graphemesOf(text)) {
     bytes += encoder.encode(segment).length;
     if (++count > graphemesMax || bytes > bytesMax) return text.slice(0, index);
   }

@@ -24,10 +24,13 @@ const systems: typeof programs = [
   [/\bLinux\b/, 'Linux'],
 ];
 
+/** Real headers are far shorter, and one pattern takes quadratic time. */
+const examinedLengthMax = 1_000;
+
 /** Returns null if the header is missing or unrecognizable. Non-browser clients are described by their product name. */
 export function describeDevice(userAgent: string | undefined): string | null {
   if (userAgent === undefined) return null;
-  const nameIn = (list: typeof programs) => list.find(([pattern]) => pattern.test(userAgent))?.[1];
+  const nameIn = (list: typeof programs) => list.find(([pattern]) => pattern.test(userAgent.slice(0, examinedLengthMax)))?.[1];
   const program = nameIn(programs) ?? /^[A-Za-z][\w .-]{0,39}/.exec(userAgent)?.[0].trim();
   if (program === undefined) return null;
   const system = nameIn(systems);

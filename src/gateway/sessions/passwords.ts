@@ -3,6 +3,7 @@ import { limits } from '../../config/limits.ts';
 import { serverMessage } from '../../i18n/server-message.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
 import { apiError, badUserInput, retryAfterMs } from '../errors.ts';
+import { normalize } from '../../text/normalize.ts';
 
 /** Password hashing is deliberately slow and memory-hard, so it has limited concurrency and a bounded queue. */
 export interface Passwords {
@@ -22,7 +23,7 @@ const hashPattern = /^\$argon2id\$v=19\$[mtp=,0-9]{11,40}\$[A-Za-z0-9+/]{11,86}\
 
 /** Bypasses the queue. Exported for the CLI, which has no gateway. */
 export function hashPassword(password: string): Promise<string> {
-  return hash(normalize(password), parameters);
+  return hash(toCanonical(password), parameters);
 }
 
 /**
@@ -51,7 +52,7 @@ export function createPasswords(bounds: { readonly concurrent: number; readonly 
       run(async () => {
         dummyHash ??= hashPassword('the password of nobody');
         const usable = storedHash !== null && hashPattern.test(storedHash);
-        const matches = await verify(usable ? storedHash : await dummyHash, normalize(password));
+        const matches = await verify(usable ? storedHash : await dummyHash, toCanonical(password));
         return matches && usable;
       }),
   };
@@ -60,6 +61,6 @@ export function createPasswords(bounds: { readonly concurrent: number; readonly 
 const defaultBounds = { concurrent: limits.passwordHashesConcurrent, waitingMax: limits.passwordHashesWaitingMax };
 
 /** Different keyboards can produce different code points for the same password. See NIST SP 800-63B, 5.1.1.2. */
-function normalize(password: string): string {
-  return password.normalize('NFKC');
+function toCanonical(password: string): string {
+  return normalize(password, 'NFKC');
 }

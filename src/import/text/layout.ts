@@ -76,7 +76,7 @@ function withRowNames(header: Row, data: readonly Row[]): Row {
 
 /** Recognizes the line under the header in Markdown tables and database output. */
 function isRule(row: Row | undefined): boolean {
-  return row !== undefined && !isBlank(row) && row.every((cell) => /^\s*:?[-+]*:?\s*$/.test(cell));
+  return row !== undefined && !isBlank(row) && row.every((cell) => /^:?[-+]*:?$/.test(cell.trim()));
 }
 
 /** Recognizes blank rows, comments and Excel's `sep=` line. */

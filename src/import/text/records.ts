@@ -119,7 +119,7 @@ function createParser(path: RecordPath) {
   };
 }
 
-const isEndOfScript = (rest: Buffer): boolean => /^\s*;?\s*$/.test(rest.toString('latin1'));
+const isEndOfScript = (rest: Buffer): boolean => ['', ';'].includes(rest.toString('latin1').trim());
 
 function withoutAssignment(block: Buffer): Buffer {
   const beginning = block.toString('latin1', 0, 256).replace(/^\u00ef\u00bb\u00bf/, '');

@@ -6,6 +6,8 @@ const lineTags = /^(?:li|div|tr|dt|dd|summary)$/;
 const hiddenTags = /^(?:script|style|template)$/;
 /** Deeper lists and quotations are not indented further, so that the text cannot grow quadratically. */
 const indentMax = 4;
+/** The parser's cost per tag grows with the number of open elements, so the text ends at this depth. */
+const depthMax = 500;
 
 export interface HtmlOptions {
   /** A mention that Mastodon shows as `@ada` becomes `@ada@example.org`. */
@@ -34,8 +36,10 @@ export function htmlToText(html: string, options: HtmlOptions = {}): string {
     else if (lineTags.test(tag)) pendingBreaks = Math.max(pendingBreaks, 1);
   }
 
-  new Parser({
+  let depth = 0;
+  const parser: Parser = new Parser({
     onopentag(tag, attributes) {
+      if (++depth > depthMax) parser.pause();
       separate(tag);
       if (tag === 'br') pendingBreaks++;
       else if (tag === 'blockquote') quoteDepth++;
@@ -57,6 +61,7 @@ export function htmlToText(html: string, options: HtmlOptions = {}): string {
       parts.push(text);
     },
     onclosetag(tag) {
+      depth--;
       if (tag === 'blockquote') quoteDepth--;
       else if (hiddenTags.test(tag)) hiddenDepth--;
       else if (tag === 'ul' || tag === 'ol') lists.pop();
@@ -66,7 +71,8 @@ export function htmlToText(html: string, options: HtmlOptions = {}): string {
       }
       separate(tag);
     },
-  }).end(html);
+  });
+  parser.end(html);
   return parts.join('').trim();
 }
 

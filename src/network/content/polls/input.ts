@@ -3,11 +3,12 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { isValidPoll, pollSecondsMax, pollSecondsMin, type Poll } from '../../model/poll.ts';
+import { normalize } from '../../../text/normalize.ts';
 
 /** @throws BAD_USER_INPUT */
 export function parseOptions(input: readonly string[]): string[] {
   // Truncate first, because normalizing a run of combining marks takes quadratic time. A truncated option still fails validation.
-  const options = input.map((text) => text.trim().replace(/\s+/g, ' ').slice(0, limits.postBytesMax).normalize());
+  const options = input.map((text) => normalize(text.trim().replace(/\s+/g, ' ').slice(0, limits.postBytesMax), 'NFC'));
   if (isValidPoll({ options })) return options;
   throw badUserInput(serverMessage('error.pollOptionsInvalid', { options: limits.pollOptionsMax, max: limits.pollOptionGraphemesMax }));
 }

@@ -7,6 +7,7 @@ import { parseHandleInput } from '../../model/lookups.ts';
 import { findByAddress } from '../email/queries.ts';
 import { findCredentials, type Credentials } from './queries.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
+import { normalize } from '../../../text/normalize.ts';
 
 /** Too long to belong to any account, but looked up like a real handle. */
 const unknownHandle = '_'.repeat(limits.handleLengthMax + 1) as Handle;
@@ -55,7 +56,7 @@ export function attemptKeyOf({ hasServerKey, clientInfo }: Context, name: string
 
 /** PostgreSQL may fold letters such as İ differently from JavaScript. Every spelling that finds an address must share one counter. */
 function attemptNameOf(email: string): string {
-  return email.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase().toUpperCase();
+  return normalize(email, 'NFKD').replaceAll(/\p{M}/gu, '').toLowerCase().toUpperCase();
 }
 
 /**

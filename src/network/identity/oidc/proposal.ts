@@ -4,6 +4,7 @@ import { limits } from '../../../config/limits.ts';
 import { parseName } from '../accounts/names.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
+import { normalize } from '../../../text/normalize.ts';
 
 type Claims = Readonly<Record<string, unknown>>;
 
@@ -37,6 +38,6 @@ export function nameFor({ name }: Claims): string | undefined {
 
 function stemOf(claim: unknown): string | undefined {
   if (typeof claim !== 'string') return undefined;
-  const plain = claim.split('@')[0]!.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase().replaceAll('ß', 'ss');
+  const plain = normalize(claim.split('@')[0]!, 'NFKD').replaceAll(/\p{M}/gu, '').toLowerCase().replaceAll('ß', 'ss');
   return plain.match(/[a-z\d]+/g)?.join('_');
 }

@@ -58,7 +58,7 @@ function causeOf(command: string, response: string, recipient: string): SmtpFail
 
 /** Also removes links with a fragment, which holds the secret of a reset link. */
 function withoutAddresses(text: string): string {
-  return text.replace(/\S+/g, (word) => (/@|\/.*#/.test(word) ? '…' : word));
+  return text.replace(/\S+/g, (word) => (/@|^[^/]*\/.*#/.test(word) ? '…' : word));
 }
 
 function withoutWord(text: string, word: string): string {
