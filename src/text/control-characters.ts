@@ -1,4 +1,4 @@
-// Sanitizes user text for terminals. It may contain control characters that move the cursor, change colors or reverse the text direction.
+// Sanitizes user text for terminals and email. It may contain control characters that move the cursor, change colors or reverse the text direction.
 
 const controls = /[\p{Cc}\p{Zl}\p{Zp}]+/gu;
 const bidiControls = /[\u061C\u200E\u200F\u202A-\u202E\u2066-\u2069]/gu;

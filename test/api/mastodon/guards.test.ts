@@ -39,6 +39,15 @@ describe('a token without read:statuses', () => {
     expectRedacted(await author.delete(`statuses/${id}`));
   });
 
+  it('reschedules a post without reading it', async () => {
+    const inDays = (days: number) => ({ scheduled_at: new Date(Date.now() + days * 86_400_000).toISOString() });
+    const { id } = await amy.say('secret', { spoiler_text: 'secret', ...inDays(1) });
+    const later = inDays(2);
+    const moved = await (await amy.withScopes('write')).put(`scheduled_statuses/${id}`, later);
+    expect(moved).toMatchObject({ id, ...later });
+    expectRedacted(moved);
+  });
+
   it('cannot read them through search, bookmarks or favourites', async () => {
     const status = await postSecret();
     const app = await bea.withScopes('write read:search read:bookmarks read:favourites');

@@ -13,6 +13,7 @@ import { scheduledStatusId, toScheduledStatus } from '../entities/scheduled-stat
 import { linkToId, parseLimit } from '../pagination.ts';
 import { route, type Call } from '../route.ts';
 import { invalid, MastodonError, orNotFound } from '../transport/errors.ts';
+import { hasScope } from '../transport/access.ts';
 
 export const scheduledStatusRoutes = [
   route('GET scheduled_statuses', 'read:statuses', list),
@@ -28,7 +29,12 @@ export function scheduleStatus(call: Call, input: CreatePostInput): Promise<obje
 
 async function reschedule(call: Call): Promise<object> {
   const { id } = await requireScheduled(call);
-  return respond(call, updateScheduledPost(call.context, { id, scheduledAt: parseScheduledAt(call) }));
+  const updated = updateScheduledPost(call.context, { id, scheduledAt: parseScheduledAt(call) });
+  if (hasScope(call.context.session!, 'read:statuses')) return respond(call, updated);
+  // The token has not sent the content, and may not read it.
+  const { submitted } = await completeWrite(call.context, updated);
+  const details = submitted.details.visibility ? { visibility: submitted.details.visibility } : {};
+  return toScheduledStatus({ ...submitted, text: '', parentId: null, details }, call.context);
 }
 
 async function cancel(call: Call): Promise<object> {

@@ -3,7 +3,7 @@ import { hasCode } from '../../../gateway/errors.ts';
 import { groupBy } from '../../../platform/group-by.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
-import { selectUpcoming, type ScheduledPost } from './queries.ts';
+import { selectUpcoming, selectById, type ScheduledPost } from './queries.ts';
 import { publishScheduledPost } from './service/publish.ts';
 import { isResumed, resume, rewinds } from '../../instance/rewinds/setting.ts';
 
@@ -42,7 +42,11 @@ export class Publisher {
     try {
       // After a restart, the read model may not know about a recent block or deletion yet.
       await waitForAtLeast(context, ['network'], await this.#services.logTail());
-      for (const post of posts) if (!signal?.aborted) await publishScheduledPost(context, post);
+      for (const { id, revision } of posts) {
+        // The author may have made their account private in those commits.
+        const post = await selectById(this.#services.database, author, id);
+        if (post?.revision === revision && !signal?.aborted) await publishScheduledPost(context, post);
+      }
     } catch (error) {
       const isRateLimited = hasCode(error, 'RATE_LIMITED');
       this.#retryAt.set(author, now + (isRateLimited ? rateLimitedRetryMs : retryMs));

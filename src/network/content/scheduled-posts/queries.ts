@@ -16,6 +16,7 @@ export interface ScheduledPost {
   readonly scheduledAt: number;
   readonly text: string;
   readonly parentId: PostId | null;
+  /** The post is followers-only if its author has made their account private since this revision. */
   readonly details: PostDetails;
   /** Whether the latest revision was saved with a server key. */
   readonly withServerKey: boolean;
@@ -27,8 +28,11 @@ export interface ScheduledPost {
 /** A scheduled post as its author submitted it. */
 export type SubmittedPost = Omit<ScheduledPost, 'revision' | 'place' | 'authorId' | 'withServerKey' | 'ruleMessage'>;
 
+const details = `case when exists (select from ${live}.locks where user_id = author_id and ended is null and locks.place > scheduled_posts.place)
+  then (details::jsonb - 'quotePolicy' || '{"visibility": "followers"}')::json else details::json end as details`;
+
 const select = `select id, author_id as "authorId", revision, place, scheduled_at::float8 as "scheduledAt", text, parent_id as "parentId",
-  details::json, with_server_key as "withServerKey", failure, rule_message as "ruleMessage" from ${live}.scheduled_posts`;
+  ${details}, with_server_key as "withServerKey", failure, rule_message as "ruleMessage" from ${live}.scheduled_posts`;
 
 export function selectByAuthor(db: Queryable, author: UserId): Promise<readonly ScheduledPost[]> {
   return db.query<ScheduledPost>({ text: `${select} where author_id = $1 order by scheduled_at, id`, values: [author] });

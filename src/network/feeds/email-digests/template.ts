@@ -1,7 +1,8 @@
 import { limits } from '../../../config/limits.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
-import { oneLine, type MailContent, type MailTemplate } from '../../instance/mail/compose.ts';
+import type { MailContent, MailTemplate } from '../../instance/mail/compose.ts';
 import type { MissedItem } from './missed.ts';
+import { sanitizeLine } from '../../../text/control-characters.ts';
 
 interface DigestContent {
   /** Several accounts can share an email address. */
@@ -24,6 +25,6 @@ export function digestMail({ handle, posts, conversations, unsubscribePath }: Di
 function renderItems(items: readonly MissedItem[], morePath: string, t: Translate): MailContent['text'] {
   const listed = items
     .slice(0, limits.digestItemsMax)
-    .flatMap(({ title, body, path }) => [body ? `${oneLine(title)}\n> ${oneLine(body)}` : oneLine(title), { path }]);
+    .flatMap(({ title, body, path }) => [body ? `${sanitizeLine(title)}\n> ${sanitizeLine(body)}` : sanitizeLine(title), { path }]);
   return items.length > limits.digestItemsMax ? [...listed, t('digest.more'), { path: morePath }] : listed;
 }

@@ -1,5 +1,6 @@
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import { directionOf, type Language } from '../../../i18n/text.ts';
+import { sanitizeLine } from '../../../text/control-characters.ts';
 
 /** The content of an email. Paths are relative to the site's URL and are rendered as links. */
 export interface MailContent {
@@ -30,21 +31,21 @@ export interface Message {
 /** Renders the same content as text and HTML. The HTML part is needed because plain text cannot declare a right-to-left direction. */
 export function compose(template: MailTemplate, language: Language, site: { readonly name: string; readonly url: string }) {
   const { subject, text, path, unsubscribePath, ttlMs } = template(translatorOf(language), site.name);
-  const parts = [...text, ...(path === undefined ? [] : [{ path }])];
+  // A name can be in any paragraph. Translations use isolates themselves, and those cannot reverse letters.
+  const withoutOverrides = text.map((part) => (typeof part === 'string' ? part.replaceAll(/[\u202A-\u202E]/g, '') : part));
+  const parts = [...withoutOverrides, ...(path === undefined ? [] : [{ path }])];
   const plain = (part: (typeof parts)[number]) => (typeof part === 'string' ? part : `${site.url}/${part.path}`);
   const paragraphs = parts.map((part) => {
     const escaped = plain(part).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
     return typeof part === 'string' ? `<p>${escaped.replaceAll('\n', '<br>')}</p>` : `<p><a dir="ltr" href="${escaped}">${escaped}</a></p>`;
   });
   const message: Message = {
-    senderName: oneLine(site.name),
+    senderName: sanitizeLine(site.name),
     language,
-    subject: oneLine(subject),
+    subject: sanitizeLine(subject),
     text: `${parts.map(plain).join('\n\n')}\n`,
     html: `<div lang="${language}" dir="${directionOf(language)}">\n${paragraphs.join('\n')}\n</div>\n`,
     ...(unsubscribePath && { unsubscribeUrl: `${site.url}/${unsubscribePath}` }),
   };
   return { message, ttlMs };
 }
-
-export const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, ' ');

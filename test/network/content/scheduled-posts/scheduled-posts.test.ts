@@ -80,6 +80,15 @@ describe('publishing', () => {
     expect(await published()).toMatchObject([{ visibility: 'private' }]);
   });
 
+  test('making the account private narrows the audience of the posts that were scheduled before', async () => {
+    const [, moved] = [await schedule({ quotePolicy: 'NOBODY' }), await schedule()];
+    await author.patch('accounts/update_credentials', { locked: true });
+    await change('update', `id: "${moved.id}", scheduledAt: "${inHours(1.5)}"`);
+    await schedule({ visibility: 'PUBLIC' }, inHours(2));
+    await publishAt(2);
+    expect(await published()).toMatchObject([{ visibility: 'public' }, { visibility: 'private' }, { visibility: 'private' }]);
+  });
+
   test('an image stays private, outlives its upload lease and is exported', async () => {
     const { id } = await upload(system.urls[0], author.token);
     const [{ url }] = (await schedule({ media: [{ id }] })).media;

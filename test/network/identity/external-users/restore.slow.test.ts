@@ -20,9 +20,10 @@ test('a user token keeps its restrictions and its lifetime through a restore, a 
   expect(await runCommandLine(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
   await rename(join(await freshData('empty'), postgresFolder), join(data, postgresFolder));
   const newKey = 'the-key-that-replaces-the-other-one';
-  const system = await startWholeSystem({ data, serverKeys: newKey, operators: 'ada' });
+  const system = await startWholeSystem({ data, serverKeys: newKey });
   onTestFinished(() => system.stop());
   await system.caughtUp();
+  await system.runJob({ job: 'set-operator', arguments: { handle: 'ada' } }, quietJob);
   const [url] = system.urls;
 
   await expect(ensureUser(url, '42')).rejects.toThrow('retired');
@@ -31,6 +32,9 @@ test('a user token keeps its restrictions and its lifetime through a restore, a 
   expect(await ada.ask('{ viewerRole }')).toEqual({ viewerRole: 'OPERATOR' });
   await expect(ada.act('deleteAccount')).rejects.toThrow('FORBIDDEN');
   await expect(ada.act('setModerator', 'handle: "ben", moderator: true')).rejects.toThrow('FORBIDDEN');
+  await expect(ada.ask('mutation { setMembersOnly(enabled: true) { userErrors { code } } }')).rejects.toThrow(
+    'A user token cannot administer',
+  );
 
   // The cleanup deletes the token as soon as it expires, but retains an expired login.
   const { database } = system.node.readSide!;
