@@ -2,6 +2,7 @@ import type { EventDefinition } from './event-types.ts';
 import type { Fields } from './fields.ts';
 
 type Declared = Pick<EventDefinition<never, readonly unknown[]>, 'version' | 'generation' | 'toFields' | 'upcasters'> & {
+  fromFields(stored: readonly unknown[]): unknown;
   readonly fields: Fields;
 };
 
@@ -17,6 +18,8 @@ export function withAddedField<Definition extends Declared>(previousGeneration: 
     ...definition,
     oldest: (event: never) => (usesField(event) ? { version, generation } : { version: version - 1, generation: previousGeneration }),
     toFields: (event: never) => definition.toFields(event).slice(0, usesField(event) ? undefined : -1),
+    // It must also accept what `toFields` returns.
+    fromFields: (stored: readonly unknown[]) => definition.fromFields([...stored, null]),
     upcasters: { ...definition.upcasters, [version - 1]: (stored: readonly unknown[]) => [...stored, null] },
   };
 }
