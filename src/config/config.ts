@@ -277,7 +277,8 @@ export function isSettingGiven(name: SettingName, environment: NodeJS.ProcessEnv
 }
 
 function fromEnvironment(environment: NodeJS.ProcessEnv, name: SettingName): string | undefined {
-  const text = environment[settings[name].environment];
+  // A shell keeps the carriage return of a file with Windows line endings.
+  const text = environment[settings[name].environment]?.trim();
   if (name === 'port' && text !== undefined && isServiceAddress(text)) return undefined;
   return text || undefined;
 }
@@ -296,7 +297,7 @@ function omitUndefined<T extends object>(values: { [K in keyof T]: T[K] | undefi
 
 /** Returns the variables that are used to locate executables. */
 export function readProgramSearch(environment: NodeJS.ProcessEnv = process.env): NodeJS.ProcessEnv {
-  return Object.fromEntries(['PATH', 'STARLING_NATS_SERVER', 'STARLING_POSTGRES_BIN'].map((name) => [name, environment[name]]));
+  return Object.fromEntries(['PATH', 'STARLING_NATS_SERVER', 'STARLING_POSTGRES_BIN'].map((name) => [name, environment[name]?.trim()]));
 }
 
 /**

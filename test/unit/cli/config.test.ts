@@ -136,3 +136,10 @@ describe('readConfig', () => {
     expect(read).not.toThrow('secret');
   });
 });
+
+it('trims the values of environment variables, which may come from a file with Windows line endings', () => {
+  expect(readConfig({}, { STARLING_PORT: '8081\r', STARLING_LABEL: 'north\r', STARLING_PUBLIC_URL: '\r' })).toMatchObject({
+    port: 8081,
+    label: 'north',
+  });
+});
