@@ -1,19 +1,21 @@
 import { limits } from '../config/limits.ts';
 import { isPublicOrUnlisted } from '../network/content/posts/details.ts';
-import { createReadContext } from './archive/reading.ts';
+import { createReadContext, type ReadContext } from './archive/reading.ts';
 import type { FollowsFile } from './follows-file.ts';
 import { openFollows } from './follows-format.ts';
-import type { Skipped } from './skipped.ts';
+import { createSkippedRows, type OnSkipped, type Skipped } from './skipped.ts';
 import { createOrderCheck } from './links.ts';
 import { findFollowingFile, type Following, readFollowing } from './personal/following-file.ts';
 import { type ArchivedMessage, readMessages } from './personal/messages-file.ts';
-import { countUnimported } from './personal/unimported.ts';
+import { countUnimported, findIgnoredFiles } from './personal/unimported.ts';
 import { type CheckContext, emptyUserIndex, type UserIndex, buildUserIndex } from './user-index.ts';
 import { hasAuthors, hasIds, type PostsFile, readPosts } from './posts-file.ts';
 import { openPosts, type PostsFormat } from './posts-format.ts';
 import { openReactions, type ReactionsFile, readReactions } from './reactions-file.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 import type { FileUser } from './users.ts';
+import type { Ignored } from './columns/ignored.ts';
+import { surveyColumns } from './columns/survey.ts';
 
 export interface ImportFiles {
   /** Absolute paths. */
@@ -30,6 +32,10 @@ export interface ImportFiles {
   readonly followersOnly?: boolean | undefined;
   /** An export, or a folder of them. */
   readonly messages?: string | undefined;
+  /** The column of a posts table that has the original dates. */
+  readonly dateColumn?: string | undefined;
+  /** Columns that do not mark rows as private or deleted, whatever their names suggest. */
+  readonly ignoreColumns?: readonly string[] | undefined;
 }
 
 /** The input files, after each has been read completely and validated. */
@@ -50,23 +56,41 @@ export interface CheckedFiles {
   /** Authors of followers-only posts, and owners of private accounts. */
   readonly privateAuthors: ReadonlySet<FileUser>;
   readonly leftOut: readonly Skipped[];
+  readonly ignored: readonly Ignored[];
+  /** Posts for all members of a members-only site, which become followers-only. */
+  readonly narrowed: number;
 }
 
 /** @throws {ImportFileError} */
 export async function checkFiles(files: ImportFiles, context: CheckContext): Promise<CheckedFiles> {
-  const reading = createReadContext(context);
+  const reading = { ...createReadContext(context), ignoreColumns: files.ignoreColumns };
+  const skippedRows = createSkippedRows();
   const followingFile = files.follows === undefined ? undefined : await findFollowingFile(files.follows, context.signal);
-  const follows = files.follows === undefined || followingFile ? undefined : await openFollows(files.follows);
-  const userIndex = follows === undefined ? emptyUserIndex : await buildUserIndex(follows, context);
+  const follows =
+    files.follows === undefined || followingFile
+      ? undefined
+      : await withMarks(await openFollows(files.follows), ({ columns }) => Object.values(columns), reading);
+  const userIndex = follows === undefined ? emptyUserIndex : await buildUserIndex(follows, context, skippedRows.add);
   const known = { naming: follows?.naming, users: userIndex.users };
-  const options = { format: files.postsFormat, writer: files.author, server: files.server, followersOnly: files.followersOnly };
+  const options = { ...files, format: files.postsFormat, writer: files.author };
   const posts = files.posts === undefined ? undefined : await openPosts(files.posts, options, known, reading);
   if (files.reactions !== undefined && (posts === undefined || !hasIds(posts)))
     throw new ImportFileError(files.reactions, undefined, 'refers to posts by id, so it requires a posts file with an "id" column');
   const naming = follows?.naming ?? (posts?.format === 'table' ? posts.naming : 'handles');
-  const reactions = files.reactions === undefined ? undefined : await openReactions(files.reactions, naming);
+  const reactions =
+    files.reactions === undefined
+      ? undefined
+      : await withMarks(await openReactions(files.reactions, naming), ({ user, post, kind }) => [user, post, kind], reading);
   const media = { images: 0, others: 0 };
-  const state: CheckState = { ...context, userIndex, newcomers: new Set(), privateAuthors: new Set(), ids: new Set(), media };
+  const state: CheckState = {
+    ...context,
+    userIndex,
+    newcomers: new Set(),
+    privateAuthors: new Set(),
+    ids: new Set(),
+    media,
+    onSkipped: skippedRows.add,
+  };
   const postCount = posts === undefined ? 0 : await checkPosts(posts, state);
   if (postCount > 0 && !hasAuthors(posts!) && userIndex.users.length === 0)
     throw follows === undefined
@@ -84,6 +108,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     // A public account could be followed by anyone on its old server too, so its followers-only posts reach no wider audience here.
     if (locked === false) state.privateAuthors.delete(owner);
     if (locked) state.privateAuthors.add(owner);
+    reading.ignored.add(folder.path, 'files', findIgnoredFiles(network, folder));
     if (network === 'activitypub' || network === 'starling')
       unsupported.push(...(await countUnimported(folder, files.messages !== undefined, context)));
   }
@@ -97,6 +122,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
   const otherMedia = 'videos, remote media and other attachments that cannot be imported';
   const leftOut = [
     ...(archive?.leftOut ?? []),
+    ...skippedRows.list(),
     ...unsupported,
     ...(following?.leftOut.filter(({ what, item }) => !alreadyReported.has(`${what} ${item}`)) ?? []),
     ...(messages?.leftOut ?? []),
@@ -118,7 +144,17 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     newcomers: [...state.newcomers],
     privateAuthors: state.privateAuthors,
     leftOut: leftOut.filter(({ count }) => count > 0),
+    ignored: reading.ignored.list(),
+    narrowed: archive?.posts.filter(({ isNarrowed }) => isNarrowed).length ?? 0,
   };
+}
+
+async function withMarks<File extends FollowsFile | ReactionsFile>(
+  file: File,
+  usedBy: (file: File) => number[],
+  reading: ReadContext,
+): Promise<File> {
+  return { ...file, ...(await surveyColumns(file.path, file.layout, usedBy(file), reading)) };
 }
 
 interface CheckState extends CheckContext {
@@ -128,17 +164,18 @@ interface CheckState extends CheckContext {
   /** Post ids. */
   readonly ids: Set<string>;
   readonly media: { images: number; others: number };
+  readonly onSkipped: OnSkipped;
 }
 
 async function checkPosts(
   posts: PostsFile,
-  { userIndex, newcomers, privateAuthors, ids, media, signal, count: reportRows }: CheckState,
+  { userIndex, newcomers, privateAuthors, ids, media, signal, count: reportRows, onSkipped }: CheckState,
 ): Promise<number> {
   const areAuthored = hasAuthors(posts);
   const checkOrder = posts.format === 'archive' ? () => undefined : createOrderCheck(posts.path);
   let count = 0;
   let hasKnownAuthor = false;
-  for await (const batch of readPosts(posts)) {
+  for await (const batch of readPosts(posts, onSkipped)) {
     signal.throwIfAborted();
     // The records of an archive were counted when it was opened.
     if (posts.format !== 'archive') reportRows(batch.length);
@@ -166,10 +203,10 @@ async function checkPosts(
   return count;
 }
 
-async function checkReactions(reactions: ReactionsFile, { userIndex, newcomers, ids, signal, count: reportRows }: CheckState) {
+async function checkReactions(reactions: ReactionsFile, { userIndex, newcomers, ids, signal, count: reportRows, onSkipped }: CheckState) {
   let count = 0;
   let unknown = 0;
-  for await (const batch of readReactions(reactions)) {
+  for await (const batch of readReactions(reactions, onSkipped)) {
     signal.throwIfAborted();
     reportRows(batch.length);
     for (const { user, post } of batch) {

@@ -8,6 +8,8 @@ import type { Sender } from './sending/send-commands.ts';
 
 export interface ImportContext extends Sender {
   readonly namespace: string;
+  /** Whether only members can read this site. */
+  readonly isClosedSite?: boolean;
   readonly throttle?: Throttle;
   /** Waits until the read models have caught up with all sent commands. Undefined on a node without a database. */
   readonly readModels?: (() => Promise<Queryable>) | undefined;

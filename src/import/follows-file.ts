@@ -1,8 +1,10 @@
 import { ImportFileError } from './text/import-file-error.ts';
 import { isRepeatedHeader, type Layout, readRows, checkRepeatedHeader } from './text/layout.ts';
-import { isMissing } from './text/missing.ts';
+import { isMissing } from '../text/cells.ts';
 import { isBlank, type Row } from './text/rows.ts';
 import { type FileUser, type Naming, parseUser, invalidUserMessage } from './users.ts';
+import { checkMarks, excludedReason, type Excluded, type MarkColumn } from './columns/marks.ts';
+import { skippedItem, type OnSkipped } from './skipped.ts';
 
 export interface Follow {
   readonly follower: FileUser;
@@ -15,6 +17,7 @@ export interface FollowsFile {
   readonly layout: Layout;
   readonly columns: FollowColumns;
   readonly naming: Naming;
+  readonly marks?: readonly MarkColumn[];
 }
 
 /** Column indexes. */
@@ -27,14 +30,15 @@ export interface FollowColumns {
  * Yields batches in file order.
  * @throws {ImportFileError} at the first invalid row.
  */
-export async function* readFollows(file: FollowsFile): AsyncGenerator<readonly Follow[]> {
+export async function* readFollows(file: FollowsFile, onSkipped?: OnSkipped): AsyncGenerator<readonly Follow[]> {
   let rowsToSkip = file.layout.rowsAbove;
   for await (const { rows, lineOf } of readRows(file.path, file.layout)) {
     const follows: Follow[] = [];
     for (let at = rowsToSkip; at < rows.length; at++) {
       const found = parseRow(rows[at]!, file);
       if (typeof found === 'string') throw new ImportFileError(file.path, lineOf(at), found);
-      if (found !== undefined) follows.push(found);
+      if (found && 'excludedBy' in found) onSkipped?.(skippedItem(excludedReason('follows', found.excludedBy), `line ${lineOf(at)}`));
+      else if (found !== undefined) follows.push(found);
     }
     rowsToSkip = Math.max(0, rowsToSkip - rows.length);
     yield follows;
@@ -45,13 +49,15 @@ export async function* readFollows(file: FollowsFile): AsyncGenerator<readonly F
 const commentPattern = /^[#%](?:\s|$)/;
 
 /** Returns the follow, an error message, or undefined for a row to skip. */
-function parseRow(row: Row, { layout: { header }, columns, naming }: FollowsFile): Follow | string | undefined {
+function parseRow(row: Row, { layout: { header }, columns, naming, marks }: FollowsFile): Follow | Excluded | string | undefined {
   const follower = parseUser(row[columns.follower], naming);
   const followee = parseUser(row[columns.followee], naming);
   const isPair = follower !== undefined && followee !== undefined;
   if (!isPair && (isBlank(row) || commentPattern.test(row[0]!))) return undefined;
   // Column names are also valid handles.
   if ((!isPair || naming === 'handles') && isRepeatedHeader(row, header)) return checkRepeatedHeader(row, header!);
+  const marked = checkMarks(row, marks);
+  if (marked !== undefined) return marked;
   if (!isPair) return invalidUserMessage(row[follower === undefined ? columns.follower : columns.followee], naming);
   const width = header?.length ?? 2;
   const isWider = row.length > width && !isBlank(row.slice(width));

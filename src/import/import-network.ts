@@ -4,7 +4,7 @@ import { type CheckedFiles, checkFiles, type ImportFiles } from './check-files.t
 import type { ImportContext } from './context.ts';
 import { readFollows } from './follows-file.ts';
 import { postsPhase } from './import-posts.ts';
-import { examplesByReason, type Skipped, sumByReason } from './skipped.ts';
+import { examplesByReason, type Skipped, skippedItem, sumByReason } from './skipped.ts';
 import { type ImportedPosts, withLinks } from './linked-posts.ts';
 import { findEarlierImports } from './personal/earlier-imports.ts';
 import { importAccount } from './personal/import-account.ts';
@@ -20,6 +20,9 @@ import { type InactiveUser, createInactiveUsers } from './sending/inactive-users
 import { type Phase, type PhaseResult, runPhase } from './sending/run-phase.ts';
 import { commandRequest } from './sending/send-commands.ts';
 import { createUserIds, handleOf } from './users.ts';
+import type { Ignored } from './columns/ignored.ts';
+import type { ArchivedAccount } from './personal/archived-account.ts';
+import type { CheckContext } from './user-index.ts';
 
 export interface ImportRequest extends ImportFiles {
   /** The hash of the password that all imported users get, or a value that matches no password. */
@@ -47,6 +50,10 @@ export interface ImportSummary {
   readonly absent: readonly InactiveUser[];
   /** Other content that was not imported. */
   readonly leftOut: readonly Skipped[];
+  /** The columns and files that were not read. */
+  readonly ignored?: readonly Ignored[];
+  /** Posts for all members of a members-only site, which became followers-only. */
+  readonly narrowed?: number;
   /** Posts that the operator should review. */
   readonly warnings?: readonly Skipped[];
   /** The first items of `leftOut` and `warnings`, by their `what`. */
@@ -70,6 +77,7 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
   reportChecked();
   const files = await checkFiles(request, {
     signal,
+    isClosedSite: context.isClosedSite,
     count(rows) {
       checked += rows;
       reportChecked();
@@ -173,7 +181,8 @@ export async function importCheckedFiles(
   if (files.messages.length > 0) await importMessages(files.messages, importer, context);
   const allLeftOut = [...leftOut, ...(images?.leftOut ?? []), ...importer.leftOut];
   const warnings = earlier?.warnings ?? [];
-  await context.writeReport?.([...warnings, ...allLeftOut]);
+  const ignored = files.ignored.flatMap(({ path, kind, names }) => names.map((name) => skippedItem(`ignored ${kind}`, `${path}: ${name}`)));
+  await context.writeReport?.([...warnings, ...allLeftOut, ...ignored]);
   const { follow: personalFollows = 0, ...added } = importer.added;
   return {
     users: users.length - inactiveCount,
@@ -189,7 +198,38 @@ export async function importCheckedFiles(
     leftOut: sumByReason(allLeftOut),
     ...(warnings.length > 0 && { warnings: sumByReason(warnings) }),
     ...(warnings.length + allLeftOut.length > 0 && { examples: examplesByReason([...warnings, ...allLeftOut]) }),
-    ...(accounts.some(({ network, locked }) => network === 'twitter' && !locked) && { hasPublicTweets: true }),
+    ...noticesAbout(files, accounts),
+  };
+}
+
+/**
+ * Returns what an import into an empty site would do. It writes nothing, needs no node, and does not read the images.
+ * @throws {ImportFileError}
+ */
+export async function previewImport(request: ImportFiles, context: CheckContext): Promise<Omit<ImportSummary, 'elapsedMs'>> {
+  const files = await checkFiles(request, context);
+  const { userIndex, newcomers, following, privateAuthors, leftOut, messages } = files;
+  return {
+    users: userIndex.users.length + newcomers.length,
+    follows: userIndex.follows + (following?.handles.length ?? 0),
+    posts: files.postCount,
+    reactions: files.reactionCount,
+    locked: privateAuthors.size,
+    ...(messages.length > 0 && { added: { message: messages.length } }),
+    knownUsers: 0,
+    repeated: 0,
+    absent: [],
+    leftOut: sumByReason(leftOut),
+    examples: examplesByReason(leftOut),
+    ...noticesAbout(files, files.posts?.format === 'archive' ? files.posts.accounts : []),
+  };
+}
+
+function noticesAbout({ ignored, narrowed }: CheckedFiles, accounts: readonly ArchivedAccount[]) {
+  return {
+    ...(ignored.length > 0 && { ignored }),
+    ...(narrowed > 0 && { narrowed }),
+    ...(accounts.some(({ network, locked }) => network === 'twitter' && !locked) && { hasPublicTweets: true as const }),
   };
 }
 

@@ -3,7 +3,7 @@ import type { UserId } from '../events/ids.ts';
 import type { PostId } from '../network/model/post-id.ts';
 import type { createCommandIds } from './authors.ts';
 import type { LinkedPost } from './linked-posts.ts';
-import { hasAuthors, hasIds, type PostsFile } from './posts-file.ts';
+import { hasAuthors, hasIds, isHistory, type PostsFile } from './posts-file.ts';
 import type { InactiveUsers } from './sending/inactive-users.ts';
 import type { Phase } from './sending/run-phase.ts';
 import { commandRequest } from './sending/send-commands.ts';
@@ -38,7 +38,7 @@ export function postsPhase(file: PostsFile, posts: AsyncIterable<readonly Linked
     batchSizeMax: Math.max(1, Math.floor(messageBytesMax / (longest * bytesPerCharacter))),
     userOf: ({ author }) => author,
     otherUserOf: ({ reposted }) => reposted?.author,
-    toCommand: (post) => postCommand(post, archive?.isHistory ?? false, context),
+    toCommand: (post) => postCommand(post, isHistory(file), context),
     isDone: ({ postId, exists }) => exists || context.written?.has(postId) === true,
     isSlow: ({ details }) => details?.media !== undefined,
     ...(hasIds(file) && { afterDependencies: createDependencyOrder() }),
@@ -54,7 +54,7 @@ function lengthOf({ text, details, images = [] }: Partial<Pick<LinkedPost, 'text
 
 function postCommand(
   post: LinkedPost,
-  isHistory: boolean,
+  asHistory: boolean,
   { idOf, commandIdOf, inactiveUsers, privateAuthors }: PostsContext,
 ): CommandRequest {
   const { postId, text, reposted, editedAt } = post;
@@ -75,7 +75,7 @@ function postCommand(
     ...(privateAuthors.has(post.author) && { closed: false }),
     ...(inReplyTo && { inReplyTo }),
   };
-  if (isHistory) {
+  if (asHistory) {
     const history = { ...(editedAt && { editedAt }), ...(post.isReply && !inReplyTo && { parentUnavailable: true as const }) };
     return commandRequest(commandIdOf('history', postId), { type: 'ImportPost', ...content, history });
   }

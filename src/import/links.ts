@@ -1,5 +1,5 @@
 import { ImportFileError } from './text/import-file-error.ts';
-import { isMissing } from './text/missing.ts';
+import { isMissing } from '../text/cells.ts';
 import type { Row } from './text/rows.ts';
 import { isRounded, plainNumber, roundedNumberMessage } from './users.ts';
 

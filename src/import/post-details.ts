@@ -1,8 +1,8 @@
 import { isStorable } from '../actors/decider.ts';
 import { limits } from '../config/limits.ts';
 import type { PostDetails } from '../network/content/posts/details.ts';
-import { type Layout, normalizeName } from './text/layout.ts';
-import { isMissing } from './text/missing.ts';
+import type { Layout } from './text/layout.ts';
+import { isMissing, parseBoolean, normalizeName } from '../text/cells.ts';
 import type { Row } from './text/rows.ts';
 import { quote } from './users.ts';
 
@@ -31,7 +31,7 @@ export function hasValidWarning({ contentWarning = '' }: PostDetails = {}): bool
 
 const columnNames = {
   visibility: /^visibility(?: (?:id|name))?$/,
-  protected: /^(?:(?:user|author) )?protected$/,
+  protected: /^(?:(?:(?:user|author|account) )?(?:is )?(?:protected|followers only)|(?:user|author|account) (?:is )?private)$/,
   warning: /^(?:content warning|spoiler text|cw)$/,
   sensitive: /^(?:possibly )?sensitive$/,
 };
@@ -55,7 +55,7 @@ export function findDetailColumns(header: Row): DetailColumns | undefined {
 /** Returns the details in a row, undefined if it has none, or an error message. */
 export function parseDetailCells(row: Row, columns: DetailColumns): PostDetails | string | undefined {
   const cell = (name: keyof DetailColumns) => columns[name].map((at) => row[at]?.trim()).find((text) => text && !isMissing(text));
-  const isSet = (name: keyof DetailColumns) => !/^(?:false|falsch|faux|falso|f|no|n|0|0\.0)$/i.test(cell(name) ?? 'false');
+  const isSet = (name: keyof DetailColumns) => parseBoolean(cell(name) ?? 'false') !== false;
   const word = cell('visibility') ?? 'public';
   const audience = parseAudience(word);
   if (audience === undefined)

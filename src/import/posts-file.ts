@@ -3,8 +3,8 @@ import { limits } from '../config/limits.ts';
 import { postTextRejection } from '../network/content/posts/text-rules.ts';
 import type { PostDetails } from '../network/content/posts/details.ts';
 import type { PostId } from '../network/model/post-id.ts';
-import type { Skipped } from './skipped.ts';
-import { type LinkColumns, type Links, parseLinks } from './links.ts';
+import { type OnSkipped, type Skipped, skippedItem } from './skipped.ts';
+import { type LinkColumns, type Links, parseFileId, parseLinks } from './links.ts';
 import type { ArchivedAccount } from './personal/archived-account.ts';
 import { parseImages, type ImageColumns, type PostImages } from './images/columns.ts';
 import { type DetailColumns, parseDetailCells } from './post-details.ts';
@@ -12,9 +12,12 @@ import { ImportFileError } from './text/import-file-error.ts';
 import { isRepeatedHeader, type Layout, readRows, checkRepeatedHeader } from './text/layout.ts';
 import { readLines } from './text/lines.ts';
 import { unescapeHtml, paragraphsToText } from './text/markup.ts';
-import { isMissingText } from './text/missing.ts';
+import { isMissingText } from '../text/cells.ts';
 import { isBlank, oneColumn, type Row } from './text/rows.ts';
 import { type FileUser, type Naming, parseUser, invalidUserMessage } from './users.ts';
+import { parseDateCell } from './columns/dates.ts';
+import { checkMarks, excludedReason, type Excluded } from './columns/marks.ts';
+import type { SurveyedColumns } from './columns/survey.ts';
 
 export interface Post extends Links, PostImages {
   readonly text: string;
@@ -43,6 +46,8 @@ export interface ArchivePost extends Post {
   readonly tableKey?: string;
   /** Earlier releases imported only the truncated text. */
   readonly isLongTweet?: true;
+  /** It was for all members of a members-only site, and becomes followers-only. */
+  readonly isNarrowed?: true;
 }
 
 /** A text file with one post per line, a table, or personal archives. */
@@ -68,6 +73,10 @@ export interface PostsTable extends TextFile {
   readonly naming: Naming;
   readonly links?: LinkColumns | undefined;
   readonly images?: ImageColumns | undefined;
+  /** Its layout has all the columns that are read. */
+  readonly surveyed?: SurveyedColumns;
+  /** The column with the original dates, and the latest date that it may contain. The posts then become history. */
+  readonly date?: { readonly at: number; readonly now: number } | undefined;
   /** The texts are HTML-escaped, with "&amp;" for "&". */
   readonly areEscaped: boolean;
   /** Networks usually export in this order. Such a file is imported in reverse. */
@@ -92,6 +101,11 @@ export function hasIds(file: PostsFile): boolean {
   return file.format === 'archive' || (file.format === 'table' && file.links !== undefined);
 }
 
+/** Whether the posts keep their original dates and stay out of timelines. See `PostHistory`. */
+export function isHistory(file: PostsFile): boolean {
+  return file.format === 'archive' ? file.isHistory : file.format === 'table' && file.date !== undefined;
+}
+
 export function hasAuthors(file: PostsFile): boolean {
   return file.format === 'archive' || file.writer !== undefined || (file.format === 'table' && file.author !== undefined);
 }
@@ -100,14 +114,30 @@ export function hasAuthors(file: PostsFile): boolean {
  * Yields batches in file order, or reversed for a newest-first table.
  * @throws {ImportFileError} at the first invalid post.
  */
-export function readPosts(file: PostsFile): AsyncGenerator<readonly Post[]> {
+export function readPosts(file: PostsFile, onSkipped?: OnSkipped): AsyncGenerator<readonly Post[]> {
   if (file.format === 'archive') return inBatches(file.posts);
   if (file.format === 'lines') return readPostLines(file);
-  return file.areNewestFirst ? readReversed(file) : readPostRows(file);
+  return withoutExcluded(file.areNewestFirst ? readReversed(file) : readPostRows(file), onSkipped);
 }
 
-async function* readReversed(file: PostsTable): AsyncGenerator<readonly Post[]> {
-  const batches: (readonly Post[])[] = [];
+type TableRow = Post | (Excluded & Pick<Post, 'id' | 'line'>);
+
+/** A repost goes with its original, because its row may repeat the text. */
+async function* withoutExcluded(batches: AsyncIterable<readonly TableRow[]>, onSkipped?: OnSkipped): AsyncGenerator<readonly Post[]> {
+  const excludedIds = new Set<string | undefined>();
+  function isKept(row: TableRow): row is Post {
+    const isRepost = 'reposts' in row && excludedIds.has(row.reposts);
+    if (!isRepost && !('excludedBy' in row)) return true;
+    if (row.id !== undefined) excludedIds.add(row.id);
+    const what = 'excludedBy' in row ? excludedReason('posts', row.excludedBy) : 'reposts of private or deleted posts';
+    onSkipped?.(skippedItem(what, row.id ?? (row.line ? `line ${row.line}` : '')));
+    return false;
+  }
+  for await (const batch of batches) yield batch.filter((row) => isKept(row));
+}
+
+async function* readReversed(file: PostsTable): AsyncGenerator<readonly TableRow[]> {
+  const batches: (readonly TableRow[])[] = [];
   let count = 0;
   for await (const batch of readPostRows(file)) {
     batches.push(batch);
@@ -140,14 +170,14 @@ async function* readPostLines({ path, writer }: PostLines): AsyncGenerator<reado
   }
 }
 
-async function* readPostRows(file: PostsTable): AsyncGenerator<readonly Post[]> {
+async function* readPostRows(file: PostsTable): AsyncGenerator<readonly TableRow[]> {
   let rowsToSkip = file.layout.rowsAbove;
-  for await (const { rows, lineOf } of readRows(file.path, (file.images ?? file).layout)) {
-    const posts: Post[] = [];
+  for await (const { rows, lineOf } of readRows(file.path, (file.surveyed ?? file).layout)) {
+    const posts: TableRow[] = [];
     for (let at = rowsToSkip; at < rows.length; at++) {
       const found = parseRow(rows[at]!, file);
       if (typeof found === 'string') throw new ImportFileError(file.path, lineOf(at), found);
-      if (found !== undefined) posts.push(found.images ? { ...found, line: lineOf(at) } : found);
+      if (found !== undefined) posts.push('excludedBy' in found || found.images ? { ...found, line: lineOf(at) } : found);
     }
     rowsToSkip = Math.max(0, rowsToSkip - rows.length);
     yield posts;
@@ -155,19 +185,25 @@ async function* readPostRows(file: PostsTable): AsyncGenerator<readonly Post[]> 
 }
 
 /** Returns the post, an error message, or undefined for a row to skip. */
-function parseRow(row: Row, file: PostsTable): Post | string | undefined {
+function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
   const { layout, naming, writer } = file;
   if (isBlank(row)) return undefined;
   if (isRepeatedHeader(row, layout.header)) return checkRepeatedHeader(row, layout.header!);
   // A single word can be a real post, so it counts as a repeated header only if it matches exactly.
   if (layout.separator === oneColumn && row[0]!.trim() === layout.header?.[0]!.trim()) return undefined;
+  const width = (file.surveyed ?? file).layout.header?.length ?? 1;
+  if (!isBlank(row.slice(width)))
+    return `the row has ${row.length} cells instead of ${width}: put quotation marks around any text that contains the separator`;
+  const marked = checkMarks(row, file.surveyed?.marks);
+  if (typeof marked === 'string') return marked;
+  const id = marked && parseFileId(row[file.links?.id ?? -1]);
+  if (marked) return id === undefined ? marked : { ...marked, id };
+  const time = file.date && parseDateCell(row[file.date.at] ?? '', file.date.now);
+  if (typeof time === 'string') return time;
   const details = file.details && parseDetailCells(row, file.details);
   if (typeof details === 'string') return details;
   if (details?.visibility === 'followers' && !hasAuthors(file))
     return 'this is a followers-only post, but the file names no author: pass --author HANDLE';
-  const width = (file.images ?? file).layout.header?.length ?? 1;
-  if (!isBlank(row.slice(width)))
-    return `the row has ${row.length} cells instead of ${width}: put quotation marks around any text that contains the separator`;
   const cell = row[file.text]?.trim() ?? '';
   const media = file.images && parseImages(row, file.images);
   if (typeof media === 'string') return media;
@@ -182,7 +218,7 @@ function parseRow(row: Row, file: PostsTable): Post | string | undefined {
   if (typeof links === 'string') return links;
   // Images affect the id only if the post has no text. The NUL prevents collisions with a text.
   const key = imagesOnly?.map(({ name }) => `\0${name}`).join('') ?? cell;
-  const post = { text, ...(text !== key && { key }), ...links, ...media, ...(details && { details }) };
+  const post = { text, ...(text !== key && { key }), ...links, ...media, ...(details && { details }), ...(time !== undefined && { time }) };
   if (file.author === undefined) return { ...post, author: writer };
   const author = parseUser(row[file.author], naming);
   return author === undefined ? invalidUserMessage(row[file.author], naming) : { ...post, author };

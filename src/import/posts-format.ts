@@ -6,23 +6,16 @@ import { findImageColumns } from './images/columns.ts';
 import { findDetailColumns, withDetailFields } from './post-details.ts';
 import type { PostLines, PostsFile, PostsTable } from './posts-file.ts';
 import { ImportFileError } from './text/import-file-error.ts';
-import {
-  columnName,
-  findHeader,
-  findRecords,
-  isCommentOrBlank,
-  type Layout,
-  readRows,
-  separators,
-  normalizeName,
-  withSpaces,
-} from './text/layout.ts';
+import { columnName, findHeader, findRecords, isCommentOrBlank, type Layout, readRows, separators, withSpaces } from './text/layout.ts';
 import { readBeginning, readText } from './text/lines.ts';
 import { areEscaped } from './text/markup.ts';
 import { isQuoted } from './text/quoted-lines.ts';
 import { detectRecordPath } from './text/records.ts';
 import { firstRows, isBlank, oneColumn, type Row } from './text/rows.ts';
-import { type FileUser, type Naming, detectNaming, parseUser } from './users.ts';
+import { type FileUser, type Naming, detectNaming, parseUser, quote } from './users.ts';
+import { normalizeName } from '../text/cells.ts';
+import { surveyColumns } from './columns/survey.ts';
+import { systemClock } from '../platform/clock.ts';
 
 // Detects the format of a posts file: one literal post per line, a table with optionally quoted cells, or an archive. A table is recognized
 // by its header or, failing that, by its quoting. An archive is recognized by its first bytes. If the format is ambiguous, the operator
@@ -33,6 +26,8 @@ export type PostsFormat = (typeof postsFormats)[number];
 
 export interface PostsOptions extends ArchiveOptions {
   readonly format?: PostsFormat | undefined;
+  /** The name of a table's column with the original dates. */
+  readonly dateColumn?: string | undefined;
 }
 
 /** The users in the follows file, if there is one. */
@@ -50,6 +45,8 @@ export async function openPosts(
 ): Promise<PostsFile> {
   const { format, writer } = options;
   const archive = format === undefined ? await openArchive(path, { ...options, naming: known.naming }, reading) : undefined;
+  if (archive && options.dateColumn !== undefined)
+    throw new ImportFileError(path, undefined, 'is an archive, which has its own dates: omit --date-column');
   if (archive !== undefined) return archive;
   if (looksLikeMessages(await readBeginning(path)))
     throw new ImportFileError(
@@ -62,9 +59,36 @@ export async function openPosts(
   const file = { ...(await openTexts(path, format, known)), writer };
   if (writer !== undefined && file.format === 'table' && file.author !== undefined)
     throw new ImportFileError(path, undefined, 'already has an author column: omit --author, or remove that column');
+  const date = options.dateColumn === undefined ? undefined : findDateColumn(file, options.dateColumn);
   if (file.format === 'lines') return file;
   const images = await findImageColumns(path, file.layout);
-  return { ...file, images, areEscaped: await areEscaped(readTextColumn(file)), areNewestFirst: await areNewestFirst(file) };
+  // Every JSON file is given image columns, which do not make its own "description" one.
+  const hasImageColumn = images !== undefined && images.names < file.layout.header!.length;
+  const { text, author, links = {}, details = {} } = file;
+  const used = [
+    text,
+    author,
+    date?.at,
+    images?.names,
+    hasImageColumn ? images.descriptions : images?.layout.header!.lastIndexOf('descriptions'),
+    ...Object.values<number>(links),
+    ...Object.values<readonly number[]>(details).flat(),
+  ];
+  const surveyed = await surveyColumns(path, (images ?? file).layout, used, reading);
+  return {
+    ...file,
+    images,
+    date,
+    surveyed,
+    areEscaped: await areEscaped(readTextColumn(file)),
+    areNewestFirst: await areNewestFirst(file),
+  };
+}
+
+function findDateColumn(file: PostLines | PostsTable, name: string): PostsTable['date'] {
+  const at = file.format === 'table' ? (file.layout.header?.map(normalizeName).indexOf(normalizeName(name)) ?? -1) : -1;
+  if (at < 0) throw new ImportFileError(file.path, undefined, `has no column ${quote(name)}: correct --date-column, or omit it`);
+  return { at, now: systemClock.now() };
 }
 
 /** Later posts have numerically greater ids, so descending ids mean newest first. */

@@ -4,6 +4,8 @@ import { columnName, findHeader, findRecords, isRepeatedHeader, type Layout, rea
 import { readText } from './text/lines.ts';
 import { isBlank, type Row } from './text/rows.ts';
 import { type FileUser, isRounded, type Naming, parseUser, quote, roundedNumberMessage, invalidUserMessage } from './users.ts';
+import { checkMarks, excludedReason, type Excluded, type MarkColumn } from './columns/marks.ts';
+import { skippedItem, type OnSkipped } from './skipped.ts';
 
 export interface Reaction {
   readonly user: FileUser;
@@ -20,6 +22,7 @@ export interface ReactionsFile {
   readonly post: number;
   readonly kind: number;
   readonly naming: Naming;
+  readonly marks?: readonly MarkColumn[];
 }
 
 const userNames = ['user', 'username', 'handle', 'account', 'screen', 'author', 'liker', 'by'];
@@ -59,14 +62,16 @@ function findColumn(header: readonly string[], names: readonly string[]): number
  * Yields batches in file order.
  * @throws {ImportFileError} at the first invalid row.
  */
-export async function* readReactions(file: ReactionsFile): AsyncGenerator<readonly Reaction[]> {
+export async function* readReactions(file: ReactionsFile, onSkipped?: OnSkipped): AsyncGenerator<readonly Reaction[]> {
   let rowsToSkip = file.layout.rowsAbove;
   for await (const { rows, lineOf } of readRows(file.path, file.layout)) {
     const reactions: Reaction[] = [];
     for (let at = rowsToSkip; at < rows.length; at++) {
       const found = parseRow(rows[at]!, file);
       if (typeof found === 'string') throw new ImportFileError(file.path, lineOf(at), found);
-      if (found !== undefined) reactions.push(found);
+      if (found && 'excludedBy' in found)
+        onSkipped?.(skippedItem(excludedReason('likes and reposts', found.excludedBy), `line ${lineOf(at)}`));
+      else if (found !== undefined) reactions.push(found);
     }
     rowsToSkip = Math.max(0, rowsToSkip - rows.length);
     yield reactions;
@@ -74,9 +79,11 @@ export async function* readReactions(file: ReactionsFile): AsyncGenerator<readon
 }
 
 /** Returns the reaction, an error message, or undefined for a row to skip. */
-function parseRow(row: Row, file: ReactionsFile): Reaction | string | undefined {
+function parseRow(row: Row, file: ReactionsFile): Reaction | Excluded | string | undefined {
   if (isBlank(row)) return undefined;
   if (isRepeatedHeader(row, file.layout.header)) return checkRepeatedHeader(row, file.layout.header!);
+  const marked = checkMarks(row, file.marks);
+  if (marked !== undefined) return marked;
   const user = parseUser(row[file.user], file.naming);
   if (user === undefined) return invalidUserMessage(row[file.user], file.naming);
   const post = parseFileId(row[file.post]);

@@ -7,8 +7,26 @@ export interface Skipped {
   readonly item?: string;
 }
 
+export type OnSkipped = (skipped: Skipped) => void;
+
 export function skippedItem(what: string, item: string): Skipped {
   return { what, count: 1, item };
+}
+
+/** A table can have millions of skipped rows, so only this many of each reason are listed. */
+const listedRowsMax = 100_000;
+
+/** Collects the skipped rows of tables. */
+export function createSkippedRows(): { readonly add: OnSkipped; list(): Skipped[] } {
+  const listed: Skipped[] = [];
+  const counts = new Map<string, number>();
+  return {
+    add(row) {
+      counts.set(row.what, (counts.get(row.what) ?? 0) + 1);
+      if (counts.get(row.what)! <= listedRowsMax) listed.push(row);
+    },
+    list: () => [...listed, ...[...counts].map(([what, count]) => ({ what, count: count - listedRowsMax }))],
+  };
 }
 
 /** One entry for each reason. */

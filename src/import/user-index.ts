@@ -3,10 +3,13 @@ import { type FollowsFile, readFollows } from './follows-file.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 import type { FileUser } from './users.ts';
 import type { RemoteAccounts } from './personal/remote-accounts.ts';
+import type { OnSkipped } from './skipped.ts';
 
 export interface CheckContext {
   /** If present, an address means the account on its own server, and never a local user with the same name. */
   readonly remoteAccounts?: RemoteAccounts | undefined;
+  /** Whether only members can read this site. By default, it counts as public. */
+  readonly isClosedSite?: boolean | undefined;
   readonly signal: AbortSignal;
   /** Called with the number of rows in each batch. */
   count(rows: number): void;
@@ -25,7 +28,7 @@ export interface UserIndex {
 export const emptyUserIndex: UserIndex = { users: [], follows: 0, followers: new Uint32Array(), has: () => false };
 
 /** @throws {ImportFileError} */
-export async function buildUserIndex(file: FollowsFile, { signal, count }: CheckContext): Promise<UserIndex> {
+export async function buildUserIndex(file: FollowsFile, { signal, count }: CheckContext, onSkipped?: OnSkipped): Promise<UserIndex> {
   const indexes = new Map<FileUser, number>();
   const users: FileUser[] = [];
   const followers: number[] = [];
@@ -39,7 +42,7 @@ export async function buildUserIndex(file: FollowsFile, { signal, count }: Check
     users.push(user);
     return followers.push(0) - 1;
   };
-  for await (const batch of readFollows(file)) {
+  for await (const batch of readFollows(file, onSkipped)) {
     signal.throwIfAborted();
     count(batch.length);
     for (const { follower, followee } of batch) {

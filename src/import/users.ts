@@ -1,7 +1,7 @@
 import type { Handle } from '../platform/handle.ts';
 import { parseHandle, userIdOf, type UserId } from '../events/ids.ts';
 import { parseHandleInput } from '../network/model/lookups.ts';
-import { isMissing } from './text/missing.ts';
+import { isMissing } from '../text/cells.ts';
 
 /** A user in an import file. Numeric ids of up to 15 digits are stored as numbers to save memory. All others are handles. */
 export type FileUser = number | Handle;

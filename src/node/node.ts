@@ -80,6 +80,7 @@ export interface Node {
   /** The gateway's URL, if this node runs a gateway. */
   readonly url: string | undefined;
   readonly publicUrl: Config['publicUrl'];
+  readonly backendOnly: boolean;
   /** Where uploaded media is stored. */
   readonly media: Config['media'];
   readonly ffmpeg: Config['ffmpeg'];
@@ -188,6 +189,7 @@ export async function startNode(application: Application, config: Config, option
     workerFailed: workers?.failed,
     url: gateway?.url,
     publicUrl: config.publicUrl,
+    backendOnly: config.backendOnly,
     media: config.media,
     ffmpeg: config.ffmpeg,
     siteKeySource: config.siteKey,

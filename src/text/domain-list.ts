@@ -1,15 +1,12 @@
 import { parseDomain, type DomainRule, type Severity } from './domain-rule.ts';
+import { parseBoolean } from './cells.ts';
+import { readListTable, type CsvParser, type ListFormat, type ListTable } from './list-table.ts';
 
-export interface DomainList {
+export interface DomainList extends Pick<ListTable, 'unusedColumns' | 'unclear'> {
   /** Parent domains come before their subdomains. A plain list has no severities, and can be a block list or an allow list. */
   readonly rules: readonly (Omit<DomainRule, 'severity'> & { readonly severity: Severity | undefined })[];
   /** The beginnings of the rows that are not rules. Published lists often obfuscate domains, as in `ex**ple.org`. */
   readonly skipped: readonly string[];
-}
-
-/** Callers pass Papa Parse, because code that is shared with the site imports no packages. */
-interface CsvParser {
-  parse(text: string, options: { delimiter: string; newline: '\n' }): { data: string[][]; errors: { row?: number | undefined }[] };
 }
 
 export const mastodonColumns = ['domain', 'severity', 'reject_media', 'reject_reports', 'public_comment', 'obfuscate'];
@@ -22,25 +19,24 @@ const severityByName = new Map<string, Severity>([
 ]);
 
 const excerptLength = 80;
-const isTrue = (cell: string): boolean => /^(?:true|t|yes|1)$/i.test(cell);
-const toColumn = (cell: string): string => cell.trim().replace(/^#/, '').toLowerCase();
+
+const format: ListFormat = {
+  columns: ['domain', 'severity', 'rejectmedia', 'rejectreports', 'publiccomment'],
+  defaultColumns: mastodonColumns,
+  unsupported: ['obfuscate', 'privatecomment'],
+};
 
 /** Reads Mastodon's CSV format, also after a spreadsheet has saved it, or a list with one domain on each line. */
 export function readDomainList(text: string, csv: CsvParser): DomainList {
-  const delimiter = /^\W*domain"?([;\t])/i.exec(text)?.[1] ?? ',';
-  const { data, errors } = csv.parse(text.replaceAll(/\r\n?/g, '\n'), { delimiter, newline: '\n' });
-  const malformed = new Set(errors.map(({ row }) => row));
-  const header = data.find((row) => row.map(toColumn).includes('domain') && !row.some((cell) => cell.includes('.')));
-  const columns = header?.map(toColumn) ?? mastodonColumns;
+  const { rows, unusedColumns, unclear } = readListTable(text, csv, format);
   const rules: DomainList['rules'][number][] = [];
   const skipped: string[] = [];
-  for (const [index, row] of data.entries()) {
-    if (row === header || /^\s*(?:#|$)/.test(row.join(''))) continue;
-    const rule = malformed.has(index) ? undefined : readRule((name) => row[columns.indexOf(name)]?.trim() ?? '');
+  for (const row of rows) {
+    const rule = row.isMalformed || row.isExcluded ? undefined : readRule(row.cell);
     if (rule) rules.push(rule);
-    else skipped.push(row.join(delimiter).slice(0, excerptLength));
+    else skipped.push(row.text.slice(0, excerptLength));
   }
-  return { rules: rules.toSorted((a, b) => a.domain.length - b.domain.length), skipped };
+  return { rules: rules.toSorted((a, b) => a.domain.length - b.domain.length), skipped, unusedColumns, unclear };
 }
 
 function readRule(cell: (column: string) => string): DomainList['rules'][number] | undefined {
@@ -51,8 +47,8 @@ function readRule(cell: (column: string) => string): DomainList['rules'][number]
   return {
     domain,
     severity,
-    rejectMedia: isTrue(cell('reject_media')),
-    rejectReports: isTrue(cell('reject_reports')),
-    comment: cell('public_comment'),
+    rejectMedia: parseBoolean(cell('rejectmedia')) ?? false,
+    rejectReports: parseBoolean(cell('rejectreports')) ?? false,
+    comment: cell('publiccomment'),
   };
 }

@@ -20,10 +20,11 @@ describe.skipIf((await findBrowser()) === undefined)('importing a follow list (s
     const [bob, missing] = [peer.user('bob'), `someone_who_has_deleted_their_account@${peer.host}`];
     await window.logInWithToken(origin, user.token);
     await window.goto(`${origin}/settings/data`);
-    const csv = `Account address,Show boosts,Notify on new posts,Languages\n${bob.handle},true,false,\n${missing},true,false,\n`;
+    const csv = `sep=,\nShow boosts,Account address,Languages\ntrue,${bob.handle},en\ntrue,${missing},\n`;
     await window
       .locator('.import [type=file]')
       .setInputFiles({ name: 'following_accounts.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
+    await window.getByText('Languages').waitFor();
     await inspect(window, `list-import-form-${locale}`, '[value=FOLLOWS]:checked');
     await window.locator('.import [type=submit]').click();
     await inspect(window, `list-import-running-${locale}`, '.import-card');

@@ -81,6 +81,6 @@ test('a broken site fails the build', async () => {
   const build = () => run(process.execPath, ['scripts/build.mjs'], { cwd: checkout });
   await build();
 
-  await writeFile(join(checkout, 'web/main.ts'), "import './missing.ts';");
-  await expect(build()).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('missing.ts') });
+  await writeFile(join(checkout, 'web/main.ts'), "import '../../src/text/cells.ts';");
+  await expect(build()).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('../../src/text/cells.ts') });
 });

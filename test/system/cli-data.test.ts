@@ -1,4 +1,4 @@
-import { readFile, rename, stat, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -86,6 +86,17 @@ async function countEvents(url: string): Promise<Record<string, number>> {
 }
 
 describe('import', () => {
+  test('creates no data directory in a dry run, or for a missing file', async () => {
+    const folder = await tempDir('dry-run');
+    const posts = join(folder, 'posts.csv');
+    await writeFile(posts, 'author,text,is_private,stars\nada,One,false,5\nada,Two,true,4\n');
+    const run = (...args: string[]) => runStarling(['import', '--data', join(folder, 'data'), '--posts', ...args]);
+    const output = expect.stringMatching(/Would import 1 user, 0 follows and 1 post.*"is_private".*posts.csv: stars/s);
+    expect(await run(posts, '--dry-run')).toMatchObject({ exitCode: 0, output });
+    expect(await run(`${posts}.missing`)).toMatchObject({ exitCode: 1, output: expect.stringContaining('no such file') });
+    expect(await readdir(folder)).toEqual(['posts.csv']);
+  });
+
   test('imports files, and creates no duplicates when repeated against a running node', async () => {
     const sources = await createSources(60, 150);
     const follows = await countFollows(sources);

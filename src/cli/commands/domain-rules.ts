@@ -107,7 +107,8 @@ const importList: CommandModule = {
   },
   run(args, context) {
     const input = { file: resolve(args.positionals[0]!), severity: parseSeverity(args.text['severity']) };
-    return change(args, context, importDomainRulesJob, input, ({ covered, skipped }) => [
+    return change(args, context, importDomainRulesJob, input, ({ covered, skipped, unusedColumns }) => [
+      ...(unusedColumns ? [`Ignored these columns: ${sanitizeLine(unusedColumns.join(', '))}.`] : []),
       ...(covered > 0 ? [`Skipped ${counted(covered, 'domain')} that another rule already covers.`] : []),
       ...(skipped.length > 0 ? [`Skipped ${counted(skipped.length, 'invalid or obfuscated row')}, starting with:`] : []),
       ...skipped.slice(0, skippedShownMax).map((row) => `  ${sanitizeLine(row)}`),

@@ -1,3 +1,4 @@
+import { readdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { readConfig } from '../../config/config.ts';
 import { limits } from '../../config/limits.ts';
@@ -7,8 +8,9 @@ import { UsageError } from '../../config/usage-error.ts';
 import type { CommandContext } from '../command.ts';
 import { postsFormats } from '../../import/posts-format.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
-import { summaryLines } from '../output/import-summary.ts';
-import { importJob } from '../../operations/import/job.ts';
+import { previewLines, summaryLines } from '../output/import-summary.ts';
+import { importJob, parseImportArguments } from '../../operations/import/job.ts';
+import { previewImport } from '../../import/import-network.ts';
 
 export const spec: CommandSpec = {
   name: 'import',
@@ -30,6 +32,15 @@ export const spec: CommandSpec = {
     server: {
       placeholder: 'HOST',
       description: 'the server that following_accounts.csv or a Misskey export comes from, such as mastodon.social',
+    },
+    'dry-run': { description: 'check the files and show what would be imported, without writing anything' },
+    'date-column': {
+      placeholder: 'NAME',
+      description: 'keep the dates in this column of a posts table; the posts then appear in profiles and search, but not in timelines',
+    },
+    'ignore-columns': {
+      placeholder: 'LIST',
+      description: 'comma-separated columns that do not mark rows as private or deleted, although their names suggest it',
     },
     report: { placeholder: 'FILE', description: 'write a list of everything that was skipped to this new CSV file' },
     'posts-format': {
@@ -55,11 +66,12 @@ export const spec: CommandSpec = {
       description: `number of concurrent writes, from 1 to ${limits.importInFlightMax} (default ${limits.importInFlightDefault})`,
     },
   },
-  settings: ['data', 'log', 'space', 'logLevel', 'label'],
+  settings: ['data', 'log', 'space', 'logLevel', 'label', 'backendOnly'],
   environment: [...serverSettings, 'media'],
   notes: [
     `A ZIP file can be up to ${limits.importZipBytesMax / 1024 ** 3} GiB. Tweets become public unless the archive shows that the account was protected or you add --followers-only.`,
     'Tables can be CSV, TSV or JSON, in UTF-8 or UTF-16, and optionally gzipped. docs/running/import.md describes the formats.',
+    'Rows that a column such as "is_private" or "deleted_at" marks are skipped. The summary names every column that is ignored.',
     'Numeric user ids become handles: 1117 becomes u1117. Posts without an author are assigned to random users, favoring users with many followers.',
     'Images are saved to the media store of the running server. If Starling is not running, set STARLING_MEDIA as you do for "starling start".',
     'All files are validated first. If a line is invalid, the command reports it and imports nothing. To resume an interrupted import, run it again with the same files and seed; nothing is duplicated. With different follows or a different seed, posts without an author get different authors and are imported a second time.',
@@ -79,17 +91,31 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const postsFormat = given.text['posts-format'];
   if (postsFormat !== undefined && !postsFormats.some((format) => format === postsFormat))
     throw new UsageError(`--posts-format: "${postsFormat}" is neither ${postsFormats.join(' nor ')}`);
+  const isDryRun = given.switches.has('dry-run');
+  if (isDryRun && given.text['report'] !== undefined) throw new UsageError('--dry-run writes no file: omit --report');
   const config = readConfig(given.flags);
   const path = (file: string | undefined) => (file === undefined ? undefined : resolve(file));
   const files = { follows: path(follows), posts: path(posts), reactions: path(reactions), messages: path(messages) };
   // Options that were not given are not sent, because a node of an older release refuses unknown ones.
-  const forArchives = {
+  const options = {
+    dateColumn: given.text['date-column'],
+    ignoreColumns: given.text['ignore-columns'],
     server: given.text['server'],
     report: path(given.text['report']),
     followersOnly: given.switches.has('followers-only') || undefined,
   };
-  const args = { ...files, ...forArchives, postsFormat, author, password, seed, inFlight };
-  const summary = await context.doJob(importJob, args, { config, roles: ['actors', 'projections'] });
-  for (const line of summaryLines(summary, given.text)) context.terminal.print(line);
+  const args = { ...files, ...options, postsFormat, author, password, seed, inFlight };
+  const reading = { signal: context.interrupts.signal, count: () => undefined, isClosedSite: config.backendOnly };
+  const preview = () => previewImport(parseImportArguments(args), reading);
+  // Starting a node creates the data directory, which an import that cannot succeed should not leave behind.
+  const beforeTemporaryNode = async () => void ((await isEmpty(config.dataDirectory)) && (await preview()));
+  const lines = isDryRun
+    ? previewLines(await preview(), given.text)
+    : summaryLines(await context.doJob(importJob, args, { config, roles: ['actors', 'projections'], beforeTemporaryNode }), given.text);
+  for (const line of lines) context.terminal.print(line);
   return 0;
+}
+
+async function isEmpty(directory: string): Promise<boolean> {
+  return (await readdir(directory).catch(() => [])).length === 0;
 }

@@ -13,7 +13,7 @@ export const exportUser: CommandModule = {
       { name: 'FILE', optional: true, description: 'the file to write (default: HANDLE.zip)' },
     ],
     options: jsonOption,
-    settings: [...systemSettings.settings, 'publicUrl'],
+    settings: [...systemSettings.settings, 'publicUrl', 'backendOnly'],
     environment: [...systemSettings.environment, 'media'],
   },
   async run(args, context) {

@@ -1,16 +1,19 @@
+import { resolve } from 'node:path';
 import { counted } from '../../text/counted.ts';
 import { duration } from '../terminal/progress.ts';
 import type { ImportSummary } from '../../import/import-network.ts';
 import type { Skipped } from '../../import/skipped.ts';
 import { describeSkipReason } from './skip-reasons.ts';
+import { isDateName } from '../../import/columns/dates.ts';
+import { sanitizeLine } from '../../text/control-characters.ts';
+import { shellWord } from './start-command.ts';
 
-type ImportFlags = Readonly<Partial<Record<'reactions' | 'messages' | 'password' | 'report', string>>>;
+type ImportFlags = Readonly<Partial<Record<'reactions' | 'messages' | 'password' | 'report' | 'posts' | 'date-column', string>>>;
 
 /** Yields the summary that `starling import` prints. `args` contains the command's options. */
 export function* summaryLines(summary: ImportSummary, args: ImportFlags): Generator<string> {
   const { users, knownUsers, repeated, absent, leftOut, warnings = [], examples = {} } = summary;
-  const imported = `${counted(users, 'user')}, ${counted(summary.follows, 'follow')} and ${counted(summary.posts, 'post')}`;
-  yield `Imported ${imported} in ${duration(summary.elapsedMs / 1000)}.`;
+  yield `Imported ${formatTotals(summary)} in ${duration(summary.elapsedMs / 1000)}.`;
   if (args.reactions !== undefined) yield `Imported ${counted(summary.reactions, 'reaction')} (likes and reposts).`;
   if (knownUsers > 0) yield `${counted(knownUsers, 'user')} already had an account.`;
   if (repeated > 0) yield `${repeated.toLocaleString('en-US')} of the follows, posts and reactions had been imported before.`;
@@ -20,15 +23,13 @@ export function* summaryLines(summary: ImportSummary, args: ImportFlags): Genera
   if (added.length > 0) yield `Added ${added.join(', ')}.`;
   if (args.messages !== undefined && !summary.added?.message) yield 'No direct messages were added.';
 
-  function* itemized(label: string, entries: readonly Skipped[]): Generator<string> {
-    for (const { what, count } of entries) {
-      yield `${label}: ${describeSkipReason(what)} (${count.toLocaleString('en-US')}).`;
-      for (const item of examples[what] ?? []) yield `  ${item}`;
-    }
-  }
   if (absent.length > 0) yield `Skipped these inactive accounts and everything that involves them: ${formatInactive(absent)}.`;
-  yield* itemized('Skipped', leftOut);
-  yield* itemized('Warning', warnings);
+  if (summary.narrowed) yield `${describeNarrowed(summary.narrowed)} They are followers-only here, because this site is public.`;
+  yield* itemized('Skipped', leftOut, examples);
+  yield* ignoredLines('Ignored', summary);
+  const dateColumn = findUnusedDate(summary, args);
+  if (dateColumn) yield `The posts are dated today. Only --date-column would have used ${JSON.stringify(dateColumn)}.`;
+  yield* itemized('Warning', warnings, examples);
   if (warnings.length > 0) yield 'These posts are still visible. To delete one, run "starling post delete ID".';
   if (args.report !== undefined) yield `The full list of skipped items is in ${args.report}.`;
   else if ([...leftOut, ...warnings].some(({ what, count }) => count > (examples[what]?.length ?? count)))
@@ -37,6 +38,47 @@ export function* summaryLines(summary: ImportSummary, args: ImportFlags): Genera
     yield 'The tweets are public, unless the account is private here. Archives do not always mark protected or Circle tweets, so please review them.';
   if (users > knownUsers && args.password === undefined)
     yield 'The new users cannot log in yet. To set a password, run "starling user password HANDLE".';
+}
+
+type Preview = Omit<ImportSummary, 'elapsedMs'>;
+
+/** Yields what `starling import --dry-run` prints. */
+export function* previewLines(preview: Preview, args: ImportFlags): Generator<string> {
+  const { reactions, added, locked, narrowed, leftOut, examples = {} } = preview;
+  yield `Would import ${formatTotals(preview)}.`;
+  if (args.reactions !== undefined) yield `Would import ${counted(reactions, 'reaction')} (likes and reposts).`;
+  if (added?.message) yield `Would add ${counted(added.message, 'message')}.`;
+  if (locked) yield `Would make ${counted(locked, 'account')} private, to match the archive or to protect followers-only posts.`;
+  if (narrowed) yield `${describeNarrowed(narrowed)} They would be followers-only, unless this site is members-only too.`;
+  yield* itemized('Would skip', leftOut, examples);
+  yield* ignoredLines('Would ignore', preview);
+  const dateColumn = findUnusedDate(preview, args);
+  if (dateColumn) yield `The posts would be dated today. To keep their dates, add --date-column ${shellWord(dateColumn)}.`;
+  if (preview.hasPublicTweets) yield 'The tweets would be public. If they were protected or for a Circle, add --followers-only.';
+  yield 'Nothing was written. A dry run does not read images, and does not check which users and posts already exist.';
+}
+
+function formatTotals({ users, follows, posts }: Preview): string {
+  return `${counted(users, 'user')}, ${counted(follows, 'follow')} and ${counted(posts, 'post')}`;
+}
+
+const describeNarrowed = (count: number): string =>
+  `The archive has posts for all members of a members-only site (${count.toLocaleString('en-US')}).`;
+
+function* itemized(label: string, entries: readonly Skipped[], examples: NonNullable<Preview['examples']>): Generator<string> {
+  for (const { what, count } of entries) {
+    yield `${label}: ${describeSkipReason(what)} (${count.toLocaleString('en-US')}).`;
+    for (const item of examples[what] ?? []) yield `  ${item}`;
+  }
+}
+
+function* ignoredLines(label: string, { ignored = [] }: Preview): Generator<string> {
+  for (const { path, kind, names } of ignored) yield `${label} these ${kind} of ${sanitizeLine(path)}: ${names.join(', ')}.`;
+}
+
+function findUnusedDate({ ignored }: Preview, args: ImportFlags): string | undefined {
+  if (args.posts === undefined || args['date-column'] !== undefined) return undefined;
+  return ignored?.find(({ path, kind }) => kind === 'columns' && path === resolve(args.posts!))?.names.find(isDateName);
 }
 
 /** A longer list of accounts would push the rest of the summary off the screen. */

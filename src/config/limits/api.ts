@@ -162,7 +162,7 @@ export const apiLimits = {
   ownImportListBytesMax: 8 * 1024 ** 2,
   /** Timeout for uploading an archive. */
   ownImportUploadMs: 6 * 3_600_000,
-  /** Data that the upload of an archive must average each minute. Slower uploads would keep other members from importing. */
+  /** Data that the upload of an archive must average each minute. A slower upload is ended, which frees its disk space. */
   ownImportMinuteBytesMin: 1024 ** 2,
   /** Timeout for parsing a member's archive. */
   ownImportReadMs: 15 * 60_000,
@@ -170,8 +170,10 @@ export const apiLimits = {
   ownImportRunMs: 6 * 3_600_000,
   /** JavaScript heap of the process that reads a member's archive. */
   ownImportHeapBytesMax: 1024 ** 3,
-  /** Members' concurrent imports per site. Each member can have one, and each gateway process works on one at a time. */
+  /** Members' queued and running imports per site, beyond which no upload starts. Each gateway process works on one at a time. */
   ownImportsAtOnceMax: 8,
+  /** Concurrent uploads of archives per site. Each member can have one upload or import. */
+  ownImportUploadsAtOnceMax: 200,
   /** Imports that a member can start per day. */
   ownImportsPerDayMax: 20,
   /** Posts that a member can import per day, as a multiple of their hourly rate limit for posts. */

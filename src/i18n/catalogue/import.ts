@@ -177,6 +177,22 @@ export const importTexts = {
     ja: 'アカウントは非公開になりました。',
     ar: 'أصبح حسابك خاصًا.',
   },
+  'import.narrowed': {
+    en: 'This archive comes from a members-only site. Posts that were for all its members are followers-only here, because this site is public.',
+    de: 'Dieses Archiv stammt von einer Website nur für Mitglieder. Beiträge für alle ihre Mitglieder sind hier nur für Follower sichtbar, weil diese Website öffentlich ist.',
+    es: 'Este archivo procede de un sitio solo para miembros. Las publicaciones para todos sus miembros aquí son solo para seguidores, porque este sitio es público.',
+    fr: 'Cette archive provient d’un site réservé aux membres. Les publications destinées à tous ses membres sont ici réservées aux abonnés, car ce site est public.',
+    ja: 'このアーカイブはメンバー限定サイトのものです。このサイトは公開されているため、全メンバー向けだった投稿はフォロワー限定になります。',
+    ar: 'هذا الأرشيف من موقع للأعضاء فقط. المنشورات التي كانت لجميع أعضائه أصبحت هنا للمتابعين فقط، لأن هذا الموقع عام.',
+  },
+  'import.ignored': {
+    en: 'These files and columns were not imported: {names}',
+    de: 'Diese Dateien und Spalten wurden nicht importiert: {names}',
+    es: 'Estos archivos y columnas no se importaron: {names}',
+    fr: 'Ces fichiers et colonnes n’ont pas été importés : {names}',
+    ja: '次のファイルと列はインポートされませんでした：{names}',
+    ar: 'لم تُستورد هذه الملفات والأعمدة: {names}',
+  },
   'import.nothingNew': {
     en: 'Nothing new was imported.',
     de: 'Es wurde nichts Neues importiert.',

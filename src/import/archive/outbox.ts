@@ -20,9 +20,16 @@ import {
   withPoll,
 } from './archived-post.ts';
 import { type ReadContext, readObject, readAllRecords } from './reading.ts';
+import { checkFields } from '../columns/marks.ts';
 
 // The `outbox.json` of Mastodon, Starling and others is an ActivityPub OrderedCollection, with a `Create` for each post and an `Announce`
 // for each repost.
+
+const knownFields = new Set(
+  `@context id type url attributedTo published updated to cc membersOnly inReplyTo isReply summary sensitive content contentMap attachment tag
+  quote quoteUrl quoteUri whoMayReply whoMayQuote interactionPolicy oneOf anyOf endTime closed votersCount atomUri inReplyToAtomUri
+  conversation context replies`.split(/\s+/),
+);
 
 const publicAddresses = new Set<unknown>(['https://www.w3.org/ns/activitystreams#Public', 'as:Public', 'Public']);
 
@@ -31,13 +38,17 @@ const publicAddresses = new Set<unknown>(['https://www.w3.org/ns/activitystreams
  * @throws {ImportFileError}
  */
 export async function readOutboxArchive(folder: Folder, file: InputFile, reading: ReadContext, serverOverride?: string): Promise<Archive> {
-  const actor = await readObject(folder.file('actor.json'));
+  const actor = forThisSite(await readObject(folder.file('actor.json')), reading);
   let actorId = asString(actor['id']);
   const posts: ArchivedPost[] = [];
   for await (const activity of readAllRecords([file], '$.orderedItems.*', reading)) {
     actorId ??= asString(activity['actor']);
-    const post = parseActivity(activity, folder, asString(actor['followers']));
-    if (post !== undefined) posts.push(reading.retain(file, post));
+    const note = forThisSite(getRecord(activity, 'object'), reading);
+    const post = parseActivity(activity, note, folder, asString(actor['followers']));
+    if (post === undefined) continue;
+    const leftOut = post.leftOut ?? checkFields(note, knownFields, file, reading);
+    const isNarrowed = 'membersOnly' in note && !reading.isClosedSite;
+    posts.push(reading.retain(file, { ...post, ...(leftOut && { leftOut }), ...(isNarrowed && { isNarrowed }) }));
   }
   const server = serverOverride ?? parseUrl(actorId ?? '')?.host;
   const username = asString(actor['preferredUsername']) ?? /\/(?:users\/|@)(\w+)$/.exec(actorId ?? '')?.[1];
@@ -45,11 +56,15 @@ export async function readOutboxArchive(folder: Folder, file: InputFile, reading
   return { folder, network, server, username, posts, ...(await readAccount(folder, actor, server, reading)) };
 }
 
-function parseActivity(activity: JsonRecord, folder: Folder, followersUrl: string | undefined): ArchivedPost | undefined {
+/** A members-only site exports the narrower audience. The original one applies only where it again means "all members". */
+function forThisSite(record: JsonRecord, { isClosedSite }: ReadContext): JsonRecord {
+  return isClosedSite ? { ...record, ...getRecord(record, 'membersOnly') } : record;
+}
+
+function parseActivity(activity: JsonRecord, note: JsonRecord, folder: Folder, followersUrl: string | undefined): ArchivedPost | undefined {
   const { type, actor, object, published } = activity;
   if (type === 'Announce') return { id: '', url: idOf(object) ?? '', text: '', leftOut: skipReasons.repost };
   if (type !== 'Create') return undefined;
-  const note = getRecord(activity, 'object');
   const [id, time] = [idOf(object), parseTimestamp(note['published'] ?? published)];
   if (id === undefined || time === undefined || !isRecord(object)) return { id: id ?? '', text: '', leftOut: skipReasons.unreadable };
   const parent = idOf(note['inReplyTo']) ?? (note['isReply'] === true ? `${id}#unavailable-parent` : undefined);

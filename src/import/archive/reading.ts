@@ -4,9 +4,13 @@ import type { CheckContext } from '../user-index.ts';
 import { ImportFileError, ImportLimitError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { type JsonRecord, type RecordPath, readRecords } from '../text/records.ts';
+import { IgnoredParts } from '../columns/ignored.ts';
 
 /** Files are streamed, but their posts stay in memory to be sorted and linked. This context enforces a memory budget for them. */
 export interface ReadContext extends CheckContext {
+  readonly ignored: IgnoredParts;
+  /** Columns that do not mark rows as private or deleted, whatever their names suggest. */
+  readonly ignoreColumns?: readonly string[] | undefined;
   /**
    * Charges a value to the memory budget, and returns a copy of it.
    * @throws {ImportFileError}
@@ -29,6 +33,7 @@ export function createReadContext(
   let bytes = 0;
   return {
     ...context,
+    ignored: new IgnoredParts(),
     retain(file, value) {
       const json = JSON.stringify(value);
       bytes += overheadBytes + 2 * json.length;

@@ -17,8 +17,14 @@ import {
   withPoll,
 } from './archived-post.ts';
 import { type ReadContext, readAllRecords } from './reading.ts';
+import { checkFields } from '../columns/marks.ts';
 
 // Statuses saved from Mastodon's API, and notes from Misskey's export or API. These files contain no media, and may have several authors.
+
+const knownFields = new Set(
+  `id uri url account created_at edited_at content text spoiler_text sensitive language visibility in_reply_to_id in_reply_to_account_id reblog
+  quote poll media_attachments mentions tags user userId createdAt updatedAt cw replyId renoteId fileIds files`.split(/\s+/),
+);
 
 const isNote = (record: JsonRecord): boolean => 'createdAt' in record && 'renoteId' in record;
 
@@ -53,7 +59,8 @@ export async function readStatuses(
       const account = { ...emptyAccount, ...(typeof locked === 'boolean' && { locked }) };
       archives.set(username, { folder, network: 'api', server: host, username, posts: [], account, leftOut: [] });
     }
-    archives.get(username)!.posts.push(reading.retain(file, parseStatus(status)));
+    const leftOut = checkFields(record, knownFields, file, reading);
+    archives.get(username)!.posts.push(reading.retain(file, { ...parseStatus(status), ...(leftOut && { leftOut }) }));
   }
   return [...archives.values()];
 }

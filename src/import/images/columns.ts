@@ -1,8 +1,8 @@
 import { dirname } from 'node:path';
 import { limits } from '../../config/limits.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
-import { type Layout, readRows, normalizeName } from '../text/layout.ts';
-import { isMissing } from '../text/missing.ts';
+import { type Layout, readRows } from '../text/layout.ts';
+import { isMissing, normalizeName } from '../../text/cells.ts';
 import type { Row } from '../text/rows.ts';
 import { findImage, type ImageReference } from './files.ts';
 

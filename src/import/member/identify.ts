@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { text } from 'node:stream/consumers';
+import { buffer } from 'node:stream/consumers';
 import { limits } from '../../config/limits.ts';
 import { ImportStopped } from '../../network/reporting/import/importer.ts';
 import { hasTweets } from '../archive/twitter.ts';
@@ -8,9 +8,12 @@ import type { ImportFiles } from '../check-files.ts';
 import { findArchives } from '../folders/find-archives.ts';
 import { openFolder } from '../folders/open-folder.ts';
 import type { ReaderJob } from './protocol.ts';
+import { readAccountList } from '../../text/account-list.ts';
+import { decodeList } from '../../text/list-table.ts';
+import { csvParser } from '../text/rows.ts';
 
-/** The second column tells a follow list from the lists of followers, mutes and notes. */
-const followListHeader = /^"?Account address"?[,;]"?Show boosts/i;
+/** Enough for a header below a few titles. The bytes are read as they are, so that a compressed list is not accepted. */
+const beginningBytes = 4_096;
 
 /**
  * Accepts only one person's ZIP or follow list. The importer's other formats name their own authors, or put posts into timelines.
@@ -20,7 +23,8 @@ const followListHeader = /^"?Account address"?[,;]"?Show boosts/i;
 export async function identifyUpload({ path, server, host, followersOnly }: ReaderJob, signal: AbortSignal): Promise<ImportFiles> {
   const root = await openFolder(path, signal);
   if (root === undefined) {
-    if (!followListHeader.test(await text(createReadStream(path, { end: 63 })))) throw new ImportStopped('unrecognized');
+    const beginning = decodeList(await buffer(createReadStream(path, { end: beginningBytes - 1 })));
+    if (readAccountList(beginning, csvParser).kind !== 'follows') throw new ImportStopped('unrecognized');
     if ((await stat(path)).size > limits.ownImportListBytesMax) throw new ImportStopped('too-complex');
     return { follows: path, server: server ?? host };
   }

@@ -13,9 +13,9 @@ import type { ImageUploader } from '../images/intake.ts';
 import { importCheckedFiles } from '../import-network.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { identifyUpload } from './identify.ts';
-import type { GatewayCalls, ImageResult, ReaderJob } from './protocol.ts';
+import type { GatewayCalls, ImageResult, ReaderJob, ReaderResult } from './protocol.ts';
 import { restrictPosts } from './restrict-posts.ts';
-import { skipReasonOf } from './skip-reasons.ts';
+import { describeIgnored, skipReasonOf } from './skip-reasons.ts';
 import { RemoteAccounts } from '../personal/remote-accounts.ts';
 
 /** Commands per message. The gateway handles each message in one turn of its event loop. */
@@ -29,7 +29,7 @@ const phases: Readonly<Record<string, ImportPhase>> = {
 };
 
 /**
- * Runs the importer of `starling import` on a member's upload. Returns what it skipped without asking the gateway.
+ * Runs the importer of `starling import` on a member's upload.
  * @throws {ImportFileError}
  * @throws {ImportStopped}
  */
@@ -37,7 +37,7 @@ export async function importUpload(
   job: ReaderJob,
   gateway: GatewayCalls,
   onProgress: (progress: ImportReport['progress']) => void,
-): Promise<ImportReport['skipped']> {
+): Promise<ReaderResult> {
   // The gateway stops an import by killing this process.
   const { signal } = new AbortController();
   const database = { query: gateway.query } as Queryable;
@@ -55,7 +55,7 @@ export async function importUpload(
   onProgress({ phase: 'reading', done: 0, total: 0 });
   const request = { ...(await identifyUpload(job, signal)), author: job.handle, passwordHash: noPassword, seed: 1, inFlight };
   const remoteAccounts = job.federates && job.server === undefined ? new RemoteAccounts(job.host) : undefined;
-  const files = await checkFiles(request, { signal, count: () => undefined, remoteAccounts });
+  const files = await checkFiles(request, { signal, count: () => undefined, remoteAccounts, isClosedSite: job.isClosedSite });
   const skipped: ImportReport['skipped'] = {};
   for (const list of remoteAccounts?.batches() ?? [])
     if (!(await gateway.importAccountList(list))) addCount(skipped, 'accounts', list.accounts.length);
@@ -66,7 +66,9 @@ export async function importUpload(
   const { leftOut, repeated } = await importCheckedFiles({ ...files, posts, newcomers: [] }, request, context);
   addCount(skipped, 'existing', repeated);
   for (const { what, count } of leftOut) addCount(skipped, skipReasonOf(what), count);
-  return skipped;
+  const narrowed = posts?.posts.filter(({ isNarrowed }) => isNarrowed).length;
+  const ignored = describeIgnored(files.ignored);
+  return { skipped, ...(narrowed && { narrowed }), ...(ignored.length > 0 && { ignored }) };
 }
 
 /** The importer handles one image at a time, so one file is enough to pass them to the gateway. */

@@ -13,6 +13,7 @@ import type { GatewayCalls, ImageResult } from './protocol.ts';
 import { runReader } from './reader.ts';
 import { importAccountList } from '../../network/federation/list-import/service.ts';
 import { isSiteFederating } from '../../network/model/fediverse.ts';
+import { isClosedSite } from '../../network/instance/members-only/setting.ts';
 
 type Ports = Parameters<typeof watchThrottle>[0] & Parameters<typeof openUploader>[0];
 
@@ -29,13 +30,19 @@ export async function importAsMember(task: ImportTask, ports: Ports, config: Pic
     host: new URL(context.clientInfo.publicUrl).host,
     namespace: ports.log.namespace,
     federates: isSiteFederating(context.services),
+    isClosedSite: isClosedSite(context.services),
     hasMediaStore: config.media !== undefined,
   };
   const throttle = await watchThrottle(ports);
   let uploader: ImageUploader | undefined;
   try {
     uploader = await openUploader(ports, config, task.signal);
-    const skipped = await runReader({ path, followersOnly, server, ...member, ...site }, createCalls(task, throttle, uploader), task);
+    const { skipped, ...notices } = await runReader(
+      { path, followersOnly, server, ...member, ...site },
+      createCalls(task, throttle, uploader),
+      task,
+    );
+    Object.assign(report, notices);
     for (const [reason, count] of Object.entries(skipped)) addCount(report.skipped, reason as SkipReason, count);
     await waitForReadModels(task);
   } finally {

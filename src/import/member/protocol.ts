@@ -19,6 +19,7 @@ export interface ReaderJob extends ImportOptions {
   readonly host: string;
   readonly namespace: string;
   readonly federates: boolean;
+  readonly isClosedSite: boolean;
   readonly hasMediaStore: boolean;
 }
 
@@ -33,11 +34,14 @@ export interface GatewayCalls extends Pick<CommandClient, 'sendAll'>, Pick<Query
   uploadImage(path: string, caption: Caption, purpose: Purpose | undefined): Promise<ImageResult<Image>>;
 }
 
+/** What the reader found out without asking the gateway. */
+export type ReaderResult = Pick<ImportReport, 'skipped' | 'narrowed' | 'ignored'>;
+
 export type ToReader = { readonly job: ReaderJob } | { readonly id: number; readonly result: unknown };
 
 export type FromReader =
   | { readonly id: number; readonly call: keyof GatewayCalls; readonly args: readonly unknown[] }
   | Pick<ImportReport, 'progress'>
-  | Pick<ImportReport, 'skipped'>
+  | ReaderResult
   | { readonly stopped: FailureCode }
   | { readonly failed: string };

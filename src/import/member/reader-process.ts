@@ -41,7 +41,7 @@ async function run(job: ReaderJob): Promise<FromReader> {
   // Makes this process the OOM killer's first choice.
   await writeFile('/proc/self/oom_score_adj', '1000').catch(() => undefined);
   await lowerPriority(process.pid);
-  return { skipped: await importUpload(job, gateway, (progress) => send({ progress })) };
+  return importUpload(job, gateway, (progress) => send({ progress }));
 }
 
 function describeFailure(error: unknown): FromReader {

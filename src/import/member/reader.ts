@@ -1,18 +1,14 @@
 import { fork } from 'node:child_process';
 import { limits } from '../../config/limits.ts';
-import { type ImportReport, ImportStopped, type ImportTask } from '../../network/reporting/import/importer.ts';
+import { ImportStopped, type ImportTask } from '../../network/reporting/import/importer.ts';
 import { readerProgram } from '../reader-program.ts';
-import type { FromReader, GatewayCalls, ReaderJob, ToReader } from './protocol.ts';
+import type { FromReader, GatewayCalls, ReaderJob, ReaderResult, ToReader } from './protocol.ts';
 
 /**
- * Runs the importer in a child process, so that no archive can block the gateway's event loop or exhaust its heap. Returns what it skipped.
+ * Runs the importer in a child process, so that no archive can block the gateway's event loop or exhaust its heap.
  * @throws {ImportStopped}
  */
-export async function runReader(
-  job: ReaderJob,
-  calls: GatewayCalls,
-  { context, report, signal }: ImportTask,
-): Promise<ImportReport['skipped']> {
+export async function runReader(job: ReaderJob, calls: GatewayCalls, { context, report, signal }: ImportTask): Promise<ReaderResult> {
   signal.throwIfAborted();
   const { clock } = context.services;
   // The child does not inherit our environment, which contains secrets.
@@ -40,7 +36,7 @@ export async function runReader(
       );
       child.on('message', (message: FromReader) => {
         if ('progress' in message) report.progress = message.progress;
-        else if ('skipped' in message) resolve(message.skipped);
+        else if ('skipped' in message) resolve(message);
         else if ('stopped' in message) reject(new ImportStopped(message.stopped));
         else if ('failed' in message) reject(new Error(message.failed));
         else {

@@ -4,17 +4,13 @@ import type { ReadContext } from '../archive/reading.ts';
 import { type Skipped, skippedItem } from '../skipped.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
-import { columnName, findHeader, isCommentOrBlank, type Layout } from '../text/layout.ts';
-import { readBeginning } from '../text/lines.ts';
-import { readCells } from '../text/rows.ts';
+import { readBeginning, readLines } from '../text/lines.ts';
 import { quote } from '../users.ts';
 import type { FollowOptions } from '../../network/graph/follow-options/events.ts';
 import type { AddressListKind } from './remote-accounts.ts';
-
-// Mastodon and Starling export follows, blocks and mutes with one address in each row, such as `ada@example.org`. Blocks have no header.
-
-export const addressPattern = /^@?([^\s@,;"]+)@([^\s@,;"]+)$/;
-const addressColumn = 'account address';
+import { addressPattern, readAccountList, type AccountList } from '../../text/account-list.ts';
+import { describeUnclear } from '../../text/list-table.ts';
+import { csvParser } from '../text/rows.ts';
 
 /** Has only the options that are on, so that an import never turns off what was chosen here. */
 export type FollowOptionsByHandle = ReadonlyMap<Handle, Partial<FollowOptions>>;
@@ -34,8 +30,8 @@ export function skippedAddress(kind: string, server: string | undefined, address
 }
 
 /** Undefined unless the file has Mastodon's header. */
-export async function findAddressHeader(file: InputFile): Promise<Layout | undefined> {
-  return findHeader((await readBeginning(file)).replaceAll(/\r\n?/g, '\n'), (names) => names.includes(addressColumn));
+export async function findListKind(file: InputFile): Promise<AccountList['kind']> {
+  return readAccountList(await readBeginning(file), csvParser).kind;
 }
 
 /** @throws {ImportFileError} */
@@ -47,38 +43,31 @@ export async function readAddresses(
 ): Promise<{ handles: Handle[]; followOptions: FollowOptionsByHandle; leftOut: Skipped[] }> {
   const followOptions = new Map<Handle, Partial<FollowOptions>>();
   if (file === undefined) return { handles: [], followOptions, leftOut: [] };
-  const layout = await findAddressHeader(file);
-  let header = layout?.header?.map(columnName) ?? [addressColumn];
-  let rowsToSkip = layout?.rowsAbove ?? 0;
-  const [handles, leftOut]: [Set<Handle>, Skipped[]] = [new Set(), []];
-  for await (const { rows, lineOf } of readCells(file, layout?.separator ?? ',')) {
-    reading.signal.throwIfAborted();
-    for (const [index, row] of rows.entries()) {
-      if (rowsToSkip-- > 0 || isCommentOrBlank(row)) continue;
-      const address = reading.retain(file, row[header.indexOf(addressColumn)]?.trim() ?? '');
-      const handle = toLocalHandle(server, address, reading);
-      if (handle !== undefined) {
-        handles.add(handle);
-        const options = parseFollowOptions(header, row);
-        if (Object.keys(options).length > 0) followOptions.set(handle, options);
-      } else if (addressPattern.test(address)) {
-        if (reading.remoteAccounts) reading.remoteAccounts.add(kind, address, parseFollowOptions(header, row));
-        else leftOut.push(skippedAddress(kind, server, address));
-      } else {
-        // Concatenated files repeat their header.
-        header = row.map(columnName);
-        if (!header.includes(addressColumn))
-          throw new ImportFileError(file, lineOf(index), `${quote(address)} is not an account address such as ada@example.org`);
-      }
-    }
+  const { accounts, excluded, unusedColumns, unclear } = readAccountList(await readWhole(file, reading), csvParser);
+  if (unclear) throw new ImportFileError(file, unclear.line, describeUnclear(unclear.column));
+  reading.ignored.add(file, 'columns', unusedColumns);
+  const handles = new Set<Handle>();
+  const leftOut = excluded.map((address) => skippedItem(`${kind} that are marked as private or deleted`, address));
+  for (const { address, notify, hideReposts, line } of accounts) {
+    const handle = toLocalHandle(server, address, reading);
+    const options = { ...(notify && { notify }), ...(hideReposts && { hideReposts }) };
+    if (handle !== undefined) {
+      handles.add(handle);
+      if (notify || hideReposts) followOptions.set(handle, options);
+    } else if (!addressPattern.test(address))
+      throw new ImportFileError(file, line, `${quote(address)} is not an account address such as ada@example.org`);
+    else if (reading.remoteAccounts) reading.remoteAccounts.add(kind, address, options);
+    else leftOut.push(skippedAddress(kind, server, address));
   }
   return { handles: [...handles], followOptions, leftOut };
 }
 
-function parseFollowOptions(header: readonly string[], row: readonly string[]): Partial<FollowOptions> {
-  const cell = (name: string) => row[header.indexOf(name)]?.trim() ?? '';
-  return {
-    ...(/^(?:true|1)$/i.test(cell('notify on new posts')) && { notify: true }),
-    ...(/^(?:false|0)$/i.test(cell('show boosts')) && { hideReposts: true }),
-  };
+/** Each line is charged to the memory budget, because it becomes several objects. */
+async function readWhole(file: InputFile, reading: ReadContext): Promise<string> {
+  const retained: string[] = [];
+  for await (const { lines } of readLines(file)) {
+    reading.signal.throwIfAborted();
+    for (const line of lines) retained.push(reading.retain(file, line));
+  }
+  return retained.join('\n');
 }

@@ -9,9 +9,8 @@ import { openFolder, parentFolder } from '../folders/open-folder.ts';
 import type { Skipped } from '../skipped.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
-import { columnName } from '../text/layout.ts';
 import { type FileUser, parseUser } from '../users.ts';
-import { findAddressHeader, readAddresses, type FollowOptionsByHandle } from './addresses-file.ts';
+import { findListKind, readAddresses, type FollowOptionsByHandle } from './addresses-file.ts';
 
 export interface FollowingFile {
   readonly file: InputFile;
@@ -33,9 +32,9 @@ export interface Following {
 export async function findFollowingFile(path: string, signal: AbortSignal): Promise<FollowingFile | undefined> {
   const root = await openFolder(path, signal);
   if (root === undefined) {
-    const header = (await findAddressHeader(path))?.header?.map(columnName);
-    if (header === undefined || header.includes('follower')) return undefined;
-    if (header.includes('hide notifications') || /^(?:muted|blocked)_accounts|^followers\./.test(basename(path)))
+    const kind = await findListKind(path);
+    if (kind === undefined) return undefined;
+    if (kind === 'mutes' || /^(?:muted|blocked)_accounts|^followers\./.test(basename(path)))
       throw new ImportFileError(path, undefined, 'does not list followed accounts: name following_accounts.csv instead');
     return { file: path, folder: await parentFolder(path) };
   }

@@ -8,7 +8,7 @@ import { separators } from '../text/layout.ts';
 import { readBeginning } from '../text/lines.ts';
 import { firstRows, isBlank, readCells, type Row } from '../text/rows.ts';
 import { quote } from '../users.ts';
-import { addressPattern } from './addresses-file.ts';
+import { addressPattern } from '../../text/account-list.ts';
 
 // Starling's and Mastodon's `lists.csv` has one row per member and no header: `Friends,ada@example.org`.
 

@@ -1,7 +1,8 @@
 import { countRecords } from '../archive/reading.ts';
-import type { Folder } from '../folders/folder.ts';
+import { type Folder, isSystemFile } from '../folders/folder.ts';
 import type { Skipped } from '../skipped.ts';
 import type { CheckContext } from '../user-index.ts';
+import type { Origin } from './archived-account.ts';
 
 /** Counts the records next to an `outbox.json` that are not imported. Missing or damaged files are ignored. */
 export async function countUnimported(folder: Folder, importsMessages: boolean, context: CheckContext): Promise<Skipped[]> {
@@ -14,4 +15,19 @@ export async function countUnimported(folder: Folder, importsMessages: boolean, 
       count: importsMessages ? 0 : await countRecords(files('messages.ndjson'), '$', context),
     },
   ];
+}
+
+/** The files that are imported or counted as skipped, and those that only present or repeat their content. */
+const accountedFor = {
+  outbox:
+    /^(?:(?:outbox|actor|private|featured|likes|bookmarks|votes)\.json|(?:(?:following|blocked|muted)_accounts|followers|follows|lists|bookmarks)\.csv|messages\.ndjson)$/,
+  twitter:
+    /^(?:(?:note-|community-|twitter-circle-)?tweets?|tweet-headers|account|profile|manifest|protected-history|like|following|block|mute|direct-messages?(?:-group)?|article)(?:-part\d+)?\.js$/,
+};
+
+/** Returns the data files of an archive that nothing reads. */
+export function findIgnoredFiles(network: Origin['network'], { names }: Folder): string[] {
+  if (network === 'api') return [];
+  const known = accountedFor[network === 'twitter' ? 'twitter' : 'outbox'];
+  return names.filter((name) => /\.(?:js|json|ndjson|csv)$/.test(name) && !known.test(name) && !isSystemFile(name)).toSorted();
 }

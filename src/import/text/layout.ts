@@ -2,6 +2,7 @@ import { readBeginning } from './lines.ts';
 import { readRecordHeader, readRecordRows } from './record-rows.ts';
 import { type RecordPath, detectRecordPath } from './records.ts';
 import { firstRows, isBlank, oneColumn, readCells, type Row, type RowBatch } from './rows.ts';
+import { normalizeName } from '../../text/cells.ts';
 
 /** The position and format of a table within its file. */
 export interface Layout {
@@ -104,13 +105,4 @@ function isSameName(one: string, other: string): boolean {
 /** Normalizes "Follower ID", "follower_id" and "followerId" to "follower". */
 export function columnName(cell: string): string {
   return normalizeName(cell).replace(/ (?:id|handle|name|number)$/, '');
-}
-
-/** Normalizes a name to lowercase words separated by spaces. */
-export function normalizeName(cell: string): string {
-  return cell
-    .trim()
-    .replace(/([a-z])([A-Z])/g, '$1 $2')
-    .toLowerCase()
-    .replace(/[\s_.-]+/g, ' ');
 }

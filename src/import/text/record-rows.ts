@@ -30,6 +30,12 @@ export async function* readRecordRows(file: string, path: RecordPath, header: Ro
   }
 }
 
+/** The names of a record's cells, and of the lists that yield none. */
+export function fieldNamesOf(record: JsonRecord): string[] {
+  const lists = Object.keys(record).filter((name) => Array.isArray(record[name]) && name !== 'referenced_tweets');
+  return [...flattenRecord(record).keys(), ...lists];
+}
+
 /** Flattens a record. Nested fields get dotted names, such as `user.screen_name`. */
 function flattenRecord(record: JsonRecord): Map<string, string> {
   const cells = new Map<string, string>();

@@ -3,6 +3,7 @@ import { limits } from '../../config/limits.ts';
 import { ImportFileError } from './import-file-error.ts';
 import type { InputFile } from './input-file.ts';
 import { readText } from './lines.ts';
+import type { CsvParser } from '../../text/list-table.ts';
 
 export type Row = readonly string[];
 
@@ -12,6 +13,9 @@ export interface RowBatch {
   /** The 1-based line on which a row starts. */
   lineOf(row: number): number;
 }
+
+/** For the readers that are shared with the site. */
+export const csvParser: CsvParser = Papa;
 
 /** A separator that does not occur in text, so that each line is one cell. */
 export const oneColumn = Papa.UNIT_SEP;

@@ -9,6 +9,7 @@ import { severities } from '../../text/domain-rule.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { asOperator, toJobError } from './as-operator.ts';
+import { decodeList, describeUnclear } from '../../text/list-table.ts';
 
 const listBytesMax = 32 * 1024 * 1024;
 
@@ -51,7 +52,8 @@ export const importDomainRulesJob = defineJob(
   'import-domain-rules',
   { file: pathArg, severity: optional(oneOf(severities)), dryRun: booleanArg },
   async (node, { file, severity: defaultSeverity, dryRun }, context) => {
-    const { rules, skipped } = readDomainList(await readList(file), Papa);
+    const { rules, skipped, unusedColumns, unclear } = readDomainList(await readList(file), Papa);
+    if (unclear) throw new JobFailed('BAD_FILE', `${file}:${unclear.line}: ${describeUnclear(unclear.column)}`);
     if (rules.length === 0)
       throw new JobFailed('BAD_FILE', `${file} contains no domains: use Mastodon's CSV format, or one domain on each line`);
     const set = rules.map(({ severity = defaultSeverity, ...rule }) => {
@@ -59,14 +61,14 @@ export const importDomainRulesJob = defineJob(
       throw new JobFailed('BAD_FILE', `${file} does not say what to do with ${rule.domain}: add --severity suspend, limit or allow`);
     });
     const outcome = await change(node, context, { set, keepExisting: true, dryRun });
-    return { ...outcome, covered: set.length - outcome.changes, skipped };
+    return { ...outcome, covered: set.length - outcome.changes, skipped, ...(unusedColumns.length > 0 && { unusedColumns }) };
   },
 );
 
 async function readList(file: string): Promise<string> {
   try {
     const found = await stat(file);
-    if (found.isFile() && found.size <= listBytesMax) return await readFile(file, 'utf8');
+    if (found.isFile() && found.size <= listBytesMax) return decodeList(await readFile(file));
   } catch (error) {
     throw new JobFailed('BAD_FILE', `the server cannot read the list: ${(error as Error).message}`);
   }

@@ -9,6 +9,7 @@ import { waitUntilReadable } from '../jobs/wait.ts';
 import { handleArg, pathArg, textArg, defineJob, optional, requireReadSide } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { readNumericIds } from '../../network/instance/rewinds/setting.ts';
+import { readIsClosedSite } from '../../network/instance/members-only/setting.ts';
 
 export const exportJob = defineJob(
   'export-user',
@@ -19,7 +20,7 @@ export const exportJob = defineJob(
     const store = node.media && storeAt(node.media, node.clock, context);
     const numericIds = await readNumericIds(node.log);
     const ports = { database, logId: node.log.id, numericIds, about: createAbout(node), features, store, publicUrl };
-    const archive = await exportAccount(ports, userIdOf(handle, node.log.namespace));
+    const archive = await exportAccount({ ...ports, isClosedSite: await readIsClosedSite(node) }, userIdOf(handle, node.log.namespace));
     if (archive === undefined)
       throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
     const opened = await open(file, 'wx', 0o600).catch((cause: NodeJS.ErrnoException) => {

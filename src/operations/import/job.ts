@@ -3,7 +3,18 @@ import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { limits } from '../../config/limits.ts';
 import type { Node } from '../../node/node.ts';
 import { waitUntilReadable, waitUntilProjected } from '../jobs/wait.ts';
-import { handleArg, integerArg, pathArg, booleanArg, textArg, defineJob, oneOf, optional, invalidArgument } from '../jobs/job.ts';
+import {
+  handleArg,
+  integerArg,
+  pathArg,
+  booleanArg,
+  textArg,
+  defineJob,
+  oneOf,
+  optional,
+  invalidArgument,
+  parseArguments,
+} from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { ImportFailed } from '../../import/import-failed.ts';
 import { importNetwork } from '../../import/import-network.ts';
@@ -12,6 +23,8 @@ import { postsFormats } from '../../import/posts-format.ts';
 import { throttledCommands } from '../../import/sending/throttled-commands.ts';
 import { withReport } from './report-file.ts';
 import { parseUrl } from '../../text/parse-url.ts';
+import { readIsClosedSite } from '../../network/instance/members-only/setting.ts';
+import type { ControlRequest } from '../control/protocol.ts';
 
 /** Nodes that are running an import. A concurrent import would only fill the mailboxes. */
 const importing = new WeakSet<Node>();
@@ -31,11 +44,20 @@ const parameters = {
   messages: optional(pathArg),
   server: optional(hostArg),
   followersOnly: booleanArg,
+  dateColumn: optional(textArg),
+  ignoreColumns: optional((value, name) =>
+    textArg(value, name)
+      .split(',')
+      .map((column) => column.trim()),
+  ),
   report: optional(pathArg),
   password: optional(textArg),
   seed: integerArg(1, 0, 2 ** 32 - 1),
   inFlight: integerArg(limits.importInFlightDefault, 1, limits.importInFlightMax),
 };
+
+/** Lets the command check the files without a node, as the job would. */
+export const parseImportArguments = (raw: ControlRequest['arguments']) => parseArguments(parameters, raw);
 
 export const importJob = defineJob('import', parameters, async (node, { password, report, ...args }, context) => {
   if ((args.follows ?? args.posts ?? args.messages) === undefined) throw invalidArgument('follows', 'or "posts" is required');
@@ -59,6 +81,7 @@ export const importJob = defineJob('import', parameters, async (node, { password
       clock: node.clock,
       log: node.log,
       readModels,
+      isClosedSite: await readIsClosedSite(node),
     };
     const summary = await withReport(report, (writeReport) =>
       importNetwork(request, { ...ports, openUploader: open, writeReport, ...context }),

@@ -21,16 +21,17 @@ export function defineJob<Args, Result>(
   parsers: { readonly [Name in keyof Args]: Parser<Args[Name]> },
   work: (node: Node, args: Args, context: JobContext) => Promise<Result>,
 ): Job<Result> {
-  return {
-    name,
-    async run(node, raw, context) {
-      const unknown = Object.keys(raw).find((argName) => !Object.hasOwn(parsers, argName));
-      if (unknown !== undefined)
-        throw invalidArgument(unknown, `is unknown (supported arguments: ${Object.keys(parsers).join(', ') || 'none'})`);
-      const args = Object.entries<Parser<unknown>>(parsers).map(([argName, parse]) => [argName, parse(raw[argName], argName)]);
-      return work(node, Object.fromEntries(args) as Args, context);
-    },
-  };
+  return { name, run: async (node, raw, context) => work(node, parseArguments(parsers, raw), context) };
+}
+
+export function parseArguments<Args>(
+  parsers: { readonly [Name in keyof Args]: Parser<Args[Name]> },
+  raw: ControlRequest['arguments'],
+): Args {
+  const unknown = Object.keys(raw).find((name) => !Object.hasOwn(parsers, name));
+  if (unknown !== undefined)
+    throw invalidArgument(unknown, `is unknown (supported arguments: ${Object.keys(parsers).join(', ') || 'none'})`);
+  return Object.fromEntries(Object.entries<Parser<unknown>>(parsers).map(([name, parse]) => [name, parse(raw[name], name)])) as Args;
 }
 
 const textLengthMax = 4_096;

@@ -10,13 +10,21 @@ const row = 'spam.example,silence,true,false,"spam, ""lots""",false';
 test.for([
   ["Mastodon's export", `${header}\n${row}\n`],
   ['no header', row],
+  ['other spellings below a title', `sep=,\nOur blocks\n#Domain,Severity,#Reject Media,rejectReports,Public comment\n${row}`],
   [
     'reordered columns without #',
     'severity,domain,private_comment,public_comment,reject_media\nsilence,spam.example,x,"spam, ""lots""",True',
   ],
   ["a spreadsheet's copy", `\ufeff${header.replaceAll(',', ';')}\r\n"Spam.Example";silence;TRUE;FALSE;"spam, ""lots""";FALSE\r\n;;;;;\r\n`],
 ])('reads a block list: %s', ([, text]) => {
-  expect(readDomainList(text!, Papa)).toEqual({ rules: [rule], skipped: [] });
+  expect(readDomainList(text!, Papa)).toMatchObject({ rules: [rule], skipped: [] });
+});
+
+test('names the columns that it ignores, and honors or reports those that mark a row as deleted', () => {
+  const read = (deleted: string) =>
+    readDomainList(`domain,obfuscate,Notes,deleted\na.example,false,,no\nb.example,false,,${deleted}`, Papa);
+  expect(read('yes')).toMatchObject({ rules: [{ domain: 'a.example' }], unusedColumns: ['Notes'], unclear: undefined });
+  expect(read('soon').unclear).toEqual({ line: 3, column: 'deleted' });
 });
 
 test('reads a plain list, and reports the rows that are not rules', () => {

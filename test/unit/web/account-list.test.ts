@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { guessKind, readAccountList } from '../../../web/site/reporting/import/account-list.ts';
+import { guessKind, readListFile, toAccountInputs } from '../../../web/site/reporting/import/account-list.ts';
 
 const ada = { address: 'ada@example.org', hideReposts: false, notify: false };
 
@@ -11,10 +11,16 @@ test.each([
   ['\uFEFF"Account address";"Show boosts"\r\n"Ada@example.org";FALSE\r\n', [{ ...ada, hideReposts: true }]],
   ['Account address,Hide notifications\nada@example.org,false', [ada]],
   ['ada@example.org,withReplies=false\n\nbroken', [ada, { ...ada, address: 'broken' }]],
+  ['sep=,\nAccount address,Show boosts\nada@example.org,false', [{ ...ada, hideReposts: true }]],
+  ['My follows;\n\nNotify on new posts;account_address\nWAHR;ada@example.org', [{ ...ada, notify: true }]],
+  ['Account address,deleted_at\nada@example.org,\nben@example.org,2020-01-01', [ada]],
   ['Friends,ada@example.org', []],
   ['https://example.org/@ada/1', []],
   ['', []],
-])('reads the account list %j', (text, accounts) => expect(readAccountList(text)).toEqual(accounts));
+])('reads the account list %j', async (text, accounts) => {
+  for (const encoding of ['utf8', 'utf16le'] as const)
+    expect(toAccountInputs(await readListFile(new Blob([Buffer.from(text, encoding)])))).toEqual(accounts);
+});
 
 test('guesses the kind of a list only from a familiar name', () => {
   const names = ['following_accounts (1).csv', 'blocked_accounts.csv', 'mute-2025-01-01.csv', 'followers.csv'];

@@ -96,7 +96,9 @@ function toActivity(source: ExportSource, entry: Post | ExportedAction): object 
     'unlisted' in entry && entry.unlisted
       ? { to: [followers], cc: entry.closed ? [] : [publicAudience] }
       : { to: [publicAudience], cc: [followers] };
-  const sent = { published: new Date(entry.time).toISOString(), ...audience };
+  // Other software takes the public address literally. So a post for all members is addressed to followers, with its audience recorded beside.
+  const isForMembers = source.isClosedSite && !('closed' in entry && entry.closed);
+  const sent = { published: new Date(entry.time).toISOString(), ...(isForMembers ? { to: [followers], cc: [] } : audience) };
   const activity = { id: `${id}#activity`, actor, ...sent };
   if (!('text' in entry)) return { type: 'Announce', ...activity, object: targetPostUrl(source, entry) };
   const content = html`<p>${linkedText(entry.text, publicUrl)}</p>`.markup;
@@ -106,6 +108,7 @@ function toActivity(source: ExportSource, entry: Post | ExportedAction): object 
     url: id,
     attributedTo: actor,
     ...sent,
+    ...(isForMembers && { membersOnly: audience }),
     inReplyTo: targetPostUrl(source, entry),
     // ActivityStreams has no terms for these four. The first marks a reply whose parent is unavailable.
     ...(entry.is_reply && entry.other_place === null && { isReply: true }),

@@ -2,6 +2,7 @@ import type { CurrentSettings } from '../../model/current-settings.ts';
 import { FollowedSetting, type Stored } from '../../model/site-setting.ts';
 import type { SystemStreamPorts } from '../../model/system-stream.ts';
 import { membersOnlyStream } from './events.ts';
+import type { EventLog } from '../../../events/event-log.ts';
 
 export const membersOnlySetting = new FollowedSetting({
   stream: membersOnlyStream,
@@ -29,4 +30,20 @@ export function membersOnlyOf(settings: CurrentSettings): MembersOnly {
     },
     onEnabled: (listener) => settings.onChange(membersOnlySetting, (isOn) => isOn && listener()),
   };
+}
+
+/** Whether a public post is visible only to the site's own users. */
+export function isClosedSite({
+  backendOnly = false,
+  membersOnly,
+}: {
+  readonly backendOnly?: boolean | undefined;
+  readonly membersOnly: MembersOnly;
+}): boolean {
+  return backendOnly || membersOnly.isOn;
+}
+
+/** Like `isClosedSite`, outside a gateway. */
+export async function readIsClosedSite({ backendOnly, log }: { readonly backendOnly: boolean; readonly log: EventLog }): Promise<boolean> {
+  return backendOnly || (await membersOnlySetting.read(log)).value;
 }

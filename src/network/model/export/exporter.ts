@@ -33,6 +33,8 @@ export interface ExportSource {
   readonly store: MediaStore | undefined;
   readonly publicUrl: string;
   readonly siteName: string;
+  /** Whether only members can read the site, so that `PUBLIC` does not mean everyone. */
+  readonly isClosedSite: boolean;
   /** The language of the HTML pages. */
   readonly language: Language;
   readonly t: ReturnType<typeof translatorOf>;

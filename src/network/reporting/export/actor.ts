@@ -9,6 +9,7 @@ import { toImageObject } from '../../model/export/images.ts';
 export async function buildActorDocument(source: ExportSource): Promise<object> {
   const { user, publicUrl, database } = source;
   const id = `${publicUrl}/@${user.handle}`;
+  const { locked } = (await findRelations(database, null, [user.id]))[0]!;
   return {
     '@context': [...activityStreams, { schema: 'http://schema.org#', PropertyValue: 'schema:PropertyValue', value: 'schema:value' }],
     type: user.bot ? 'Service' : 'Person',
@@ -25,7 +26,9 @@ export async function buildActorDocument(source: ExportSource): Promise<object> 
     published: new Date(user.createdAt).toISOString(),
     icon: toImageObject(source, user.avatar),
     image: toImageObject(source, user.header),
-    manuallyApprovesFollowers: (await findRelations(database, null, [user.id]))[0]!.locked,
+    manuallyApprovesFollowers: locked || source.isClosedSite,
+    // Only members could follow the account. Anywhere else, its posts are safe only if it approves its followers.
+    ...(source.isClosedSite && { membersOnly: { manuallyApprovesFollowers: locked } }),
     followers: `${id}/followers`,
     following: `${id}/following`,
     outbox: 'outbox.json',

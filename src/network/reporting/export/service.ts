@@ -11,6 +11,7 @@ import type { ExportSource } from '../../model/export/exporter.ts';
 import type { FeatureParts } from '../../model/feature.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { findOwner } from './queries.ts';
+import { isClosedSite } from '../../instance/members-only/setting.ts';
 
 export interface Archive {
   readonly fileName: string;
@@ -19,7 +20,7 @@ export interface Archive {
 }
 
 interface ExportPorts
-  extends Pick<ExportSource, 'database' | 'logId' | 'numericIds' | 'store' | 'publicUrl'>, Pick<NetworkServices, 'about'> {
+  extends Pick<ExportSource, 'database' | 'logId' | 'numericIds' | 'store' | 'publicUrl' | 'isClosedSite'>, Pick<NetworkServices, 'about'> {
   readonly features: readonly FeatureParts[];
 }
 
@@ -59,7 +60,7 @@ export function createOwnExport(
     await waitForLogTail(services);
     const { database, logId, numericIds, about, images } = services;
     const ports = { database, logId, numericIds, about, features, store: images.storage?.store, publicUrl: context.clientInfo.publicUrl };
-    const archive = await exportAccount(ports, viewerId, language);
+    const archive = await exportAccount({ ...ports, isClosedSite: isClosedSite(services) }, viewerId, language);
     if (archive === undefined) throw apiError('UNAUTHENTICATED');
     return archive;
   };

@@ -15,13 +15,17 @@ export type SkipReason =
   | 'rateLimited'
   | 'other';
 
-/** It contains only counts, so that no text from the archive is stored outside the log. */
+/** It contains only counts and the names of files and columns, so that no content of the archive is stored outside the log. */
 export interface ImportReport {
   /** `total` is 0 while it is unknown. */
   progress: { readonly phase: ImportPhase; readonly done: number; readonly total: number };
   readonly imported: { [Kind in ImportedKind]?: number };
   readonly skipped: { [Reason in SkipReason]?: number };
   madePrivate: boolean;
+  /** Posts for all members of a members-only site, which became followers-only. */
+  narrowed?: number;
+  /** The files and columns that were not read. */
+  ignored?: readonly string[];
 }
 
 export interface ImportOptions {

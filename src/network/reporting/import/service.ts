@@ -89,8 +89,10 @@ function requireCapacity(usage: Usage): void {
   if (refusal) throw apiError('RATE_LIMITED', refusal);
 }
 
-function findRefusal({ running, ownRunning, started }: Usage): ServerMessage | undefined {
+function findRefusal({ uploading, importing, ownRunning, started }: Usage): ServerMessage | undefined {
   if (ownRunning > 0) return serverMessage('error.importInProgress');
   if (started >= limits.ownImportsPerDayMax) return serverMessage('error.importDailyLimit');
-  return running >= limits.ownImportsAtOnceMax ? serverMessage('error.importsBusy') : undefined;
+  // The sender decides how long an upload takes, so it does not hold one of the few places in the queue.
+  const isBusy = importing >= limits.ownImportsAtOnceMax || uploading >= limits.ownImportUploadsAtOnceMax;
+  return isBusy ? serverMessage('error.importsBusy') : undefined;
 }

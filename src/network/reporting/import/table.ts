@@ -36,11 +36,12 @@ export interface ImportRow {
   readonly startedAt: number;
 }
 
-/** `running` covers the whole site, and the other fields one member's last 24 hours. */
-export type Usage = Readonly<Record<'running' | 'ownRunning' | 'started' | 'posts' | 'images', number>>;
+/** `uploading` and `importing` cover the whole site, and the other fields one member's last 24 hours. */
+export type Usage = Readonly<Record<'uploading' | 'importing' | 'ownRunning' | 'started' | 'posts' | 'images', number>>;
 
 const newLease = `now() + interval '60 seconds'`;
 const isRunning = 'outcome is null and lease_ends > now()';
+const isUploading = `(report -> 'progress' ->> 'phase' = 'uploading')`;
 
 export async function findLatestImport(db: Queryable, user: UserId): Promise<ImportRow | undefined> {
   const text = `select id, report, (extract(epoch from started_at) * 1000)::float8 as "startedAt",
@@ -50,7 +51,8 @@ export async function findLatestImport(db: Queryable, user: UserId): Promise<Imp
 }
 
 export async function readUsage(db: Queryable, user: UserId): Promise<Usage> {
-  const text = `select (select count(*)::int from starling.imports where ${isRunning}) as running,
+  const text = `select (select count(*)::int from starling.imports where ${isRunning} and ${isUploading}) as uploading,
+      (select count(*)::int from starling.imports where ${isRunning} and ${isUploading} is not true) as importing,
       (count(*) filter (where ${isRunning}))::int as "ownRunning", count(*)::int as started,
       coalesce(sum(posts), 0)::int as posts, coalesce(sum(images), 0)::int as images
     from starling.imports where user_id = $1 and started_at > now() - interval '24 hours'`;

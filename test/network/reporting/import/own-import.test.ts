@@ -2,7 +2,7 @@ import { readdir, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
-import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { receiveFile, removeAbandoned } from '../../../../src/network/reporting/import/files.ts';
 import type { ImportReport } from '../../../../src/network/reporting/import/importer.ts';
@@ -13,6 +13,7 @@ import {
   outbox,
   postsOn,
   quiet,
+  runImport,
   statusUrl,
   tweet,
   twitterFile,
@@ -26,6 +27,7 @@ import { createTempDir } from '../../../support/temp-dir.ts';
 import { signUp } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
+import { writeMembersOnly } from '../../../../src/network/instance/members-only/setting.ts';
 
 let system: WholeSystem;
 let folder: Awaited<ReturnType<typeof createTempDir>>;
@@ -100,6 +102,24 @@ describe('formats', () => {
     expect((await cyd.run(bytes)).imported).toEqual({ posts: 2, settings: 1 });
     for (const handle of ['ben', 'cyd']) expect(await postsOn(named, handle)).toEqual([{ text: 'Older' }, { text: 'Hello @named' }]);
     expect(await named.ask('{ unreadNotifications user(handle: "old") { id } }')).toEqual({ unreadNotifications: 1, user: null });
+  });
+
+  test('imports the posts of a members-only site as followers-only, unless this site is members-only too', async () => {
+    const [kim, lee, stranger] = [await member('kim'), await member('lee'), await member('stranger')];
+    await kim.post('For the club');
+    const setMembersOnly = (isOn: boolean) => writeMembersOnly(system.services.systemStreams, isOn);
+    await setMembersOnly(true);
+    onTestFinished(async () => void (await setMembersOnly(false)));
+    const { bytes } = await download(`${system.urls[0]}/export`, { headers: { authorization: `Bearer ${kim.token}` } });
+    const posts = join(folder.path, 'kim.zip');
+    await writeFile(posts, bytes);
+    expect(await runImport(system, { posts, author: 'inside' })).not.toHaveProperty('locked');
+
+    await setMembersOnly(false);
+    expect(await runImport(system, { posts, author: 'outside' })).toMatchObject({ narrowed: 1, locked: 1 });
+    expect(await lee.run(bytes)).toMatchObject({ imported: { posts: 1 }, narrowed: 1, madePrivate: true });
+    const visible = await Promise.all(['inside', 'outside', 'lee'].map((handle) => postsOn(stranger, handle)));
+    expect(visible).toEqual([[{ text: 'For the club' }], [], []]);
   });
 
   test('imports a video', async ({ skip }) => {
@@ -223,7 +243,11 @@ describe('uploads', () => {
     expect(await ivy.elsewhere.upload('x')).toMatchObject({ status: 429, error: { messageId: 'error.importInProgress' } });
     const insert = `insert into starling.imports (user_id, report, lease_ends) select gen_random_uuid(), '{}', 'infinity' from generate_series(2, $1)`;
     await sql(insert, limits.ownImportsAtOnceMax);
+    // A slow upload does not take the last place.
+    expect((await jon.elsewhere.send('/check?visibility=original&bytes=1')).status).toBe(200);
+    await sql(insert, 2);
     expect((await jon.elsewhere.upload('x')).error.messageId).toBe('error.importsBusy');
+    await sql(`delete from starling.imports where lease_ends = 'infinity'`);
     sending.destroy();
     expect((await ivy.ended()).failure.code).toBe('interrupted');
 

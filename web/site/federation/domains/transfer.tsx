@@ -8,6 +8,7 @@ import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { ChangeDialog, type ChangeProps } from './change-dialog.tsx';
 import { SeverityField } from './severity.tsx';
+import { decodeList } from '../../../../src/text/list-table.ts';
 
 const revokeDelayMs = 60_000;
 const skippedShownMax = 20;
@@ -17,11 +18,12 @@ export function ImportRules({ onChange }: Pick<ChangeProps, 'onChange'>) {
   const picker = useRef<HTMLInputElement>(null);
 
   async function read(): Promise<void> {
-    const text = await picker.current!.files?.[0]?.text();
+    const bytes = await picker.current!.files?.[0]?.arrayBuffer();
     // Otherwise, choosing the same file again would fire no event.
     picker.current!.value = '';
-    const found = readDomainList(text ?? '', Papa);
-    if (found.rules.length > 0) setList(found);
+    const found = readDomainList(decodeList(new Uint8Array(bytes ?? [])), Papa);
+    if (found.unclear) showToast(t('listImport.unclearColumn', found.unclear));
+    else if (found.rules.length > 0) setList(found);
     else showToast(t('domains.emptyFile'));
   }
 
@@ -31,18 +33,19 @@ export function ImportRules({ onChange }: Pick<ChangeProps, 'onChange'>) {
       <button class="button" type="button" onClick={() => picker.current!.click()}>
         {t('domains.import')}
       </button>
-      {list && <ImportDialog {...list} onChange={onChange} onClose={() => setList(undefined)} />}
+      {list && <ImportDialog list={list} onChange={onChange} onClose={() => setList(undefined)} />}
     </>
   );
 }
 
-function ImportDialog({ rules, skipped, ...props }: DomainList & ChangeProps) {
+function ImportDialog({ list: { rules, skipped, unusedColumns }, ...props }: { readonly list: DomainList } & ChangeProps) {
   // Nothing is preselected, because a plain list can also be an allow list.
   const [chosen, choose] = useState<DomainSeverity>();
   const set = rules.map((rule) => ({ ...rule, severity: (rule.severity?.toUpperCase() ?? chosen) as DomainSeverity }));
   return (
     <ChangeDialog {...props} title={t('domains.import')} input={{ set, keepExisting: true }}>
       <p>{t('domains.importHint', { number: rules.length })}</p>
+      {unusedColumns.length > 0 && <p>{t('listImport.ignored', { names: unusedColumns.join(', ') })}</p>}
       {skipped.length > 0 && (
         <details class="mod-quote">
           <summary>{t('domains.skipped', { number: skipped.length })}</summary>

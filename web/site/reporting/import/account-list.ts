@@ -1,24 +1,21 @@
+import { addressPattern, readAccountList, type AccountList } from '../../../../src/text/account-list.ts';
+import { decodeList } from '../../../../src/text/list-table.ts';
 import type { AccountListKind, ListedAccountInput } from './operations.generated.ts';
 
 /** Longer than any address. */
-const cellLengthMax = 400;
+const addressLengthMax = 400;
 
-/**
- * Reads a follow, block or mute list of Mastodon, GoToSocial, Misskey or Starling. Only some have a header. The columns that matter contain no
- * commas, so splitting the lines is enough. The result is empty if the first column has no address at all.
- */
-export function readAccountList(text: string): ListedAccountInput[] {
-  const rows = text
-    .split(/[\r\n]+/)
-    .map((line) => line.split(/[,;\t]/).map((cell) => cell.replaceAll('"', '').trim().toLowerCase().slice(0, cellLengthMax)))
-    .filter(([first]) => first !== '');
-  const header = rows[0]?.[0] === 'account address' ? rows.shift()! : [];
-  const accounts = rows.map((row) => ({
-    address: row[0]!,
-    hideReposts: row[header.indexOf('show boosts')] === 'false',
-    notify: row[header.indexOf('notify on new posts')] === 'true',
-  }));
-  return accounts.some(({ address }) => /^@?[^\s@/]+@[^\s@/]+$/.test(address)) ? accounts : [];
+export async function readListFile(file: Blob): Promise<AccountList> {
+  const [{ default: Papa }, bytes] = await Promise.all([import('papaparse'), file.arrayBuffer()]);
+  return readAccountList(decodeList(new Uint8Array(bytes)), Papa);
+}
+
+/** The server reports the invalid addresses. The result is empty if there is no valid one at all. */
+export function toAccountInputs({ accounts }: AccountList): ListedAccountInput[] {
+  const inputs = accounts
+    .filter(({ address }) => address !== '')
+    .map(({ address, hideReposts, notify }) => ({ address: address.toLowerCase().slice(0, addressLengthMax), hideReposts, notify }));
+  return inputs.some(({ address }) => addressPattern.test(address) && !address.includes('/')) ? inputs : [];
 }
 
 /** An unfamiliar name gets no guess, because following a list of blocked accounts would notify them all. */

@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks';
 import { site } from '../../../base/site.ts';
 import { t } from '../../../base/texts.ts';
 import { Form, type FormValues } from '../../../ui/form.tsx';
-import { ListImportForm } from './list-import.tsx';
+import { IgnoredParts, ListImportForm } from './list-import.tsx';
 import { uploadFile } from './requests.ts';
 
 export function ImportForm({ bytesMax }: { readonly bytesMax: number }) {
@@ -29,6 +29,7 @@ export function ImportForm({ bytesMax }: { readonly bytesMax: number }) {
       {file && !namesRemoteAccounts && (
         <Form key={file.name} submit={t('import.start')} onSubmit={start}>
           {isList ? <ServerField /> : <AudienceField />}
+          {isList && <IgnoredParts file={file} />}
         </Form>
       )}
     </>

@@ -1,12 +1,13 @@
-import { useEffect } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { guessKind } from './account-list.ts';
+import { guessKind, readListFile } from './account-list.ts';
 import { clearListImport, importList, listProgress, loadListProgress } from './list-requests.ts';
 import type { AccountListKind, ListProgress } from './operations.generated.ts';
+import type { AccountList } from '../../../../src/text/account-list.ts';
 
 const pollMs = 2_000;
 
@@ -36,7 +37,22 @@ export function ListImportForm({ file, onStarted }: { readonly file: File; reado
           </label>
         ))}
       </fieldset>
+      <IgnoredParts file={file} />
     </Form>
+  );
+}
+
+/** Says what the import of a list will leave out. If the file cannot be read, starting the import reports that. */
+export function IgnoredParts({ file }: { readonly file: File }) {
+  const [list, setList] = useState<AccountList>();
+  useEffect(() => void readListFile(file).then(setList, () => undefined), [file]);
+  if (list === undefined) return null;
+  const { unusedColumns, excluded } = list;
+  return (
+    <>
+      {unusedColumns.length > 0 && <p>{t('listImport.ignored', { names: unusedColumns.join(', ') })}</p>}
+      {excluded.length > 0 && <p>{t('listImport.excluded', { number: excluded.length })}</p>}
+    </>
   );
 }
 

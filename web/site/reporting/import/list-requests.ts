@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { mutateOnce } from '../../model/mutate.ts';
-import { readAccountList } from './account-list.ts';
+import { readListFile, toAccountInputs } from './account-list.ts';
 import {
   accountListImportQuery,
   clearAccountListImportMutation,
@@ -27,7 +27,9 @@ export async function clearListImport(): Promise<void> {
 
 /** A list joins a running import, and replaces the report of a finished one. */
 export async function importList(file: File, kind: AccountListKind): Promise<void> {
-  const accounts = readAccountList(await file.text());
+  const list = await readListFile(file);
+  if (list.unclear) throw new Error(t('listImport.unclearColumn', list.unclear));
+  const accounts = toAccountInputs(list);
   if (accounts.length === 0) throw new Error(t('listImport.noAddresses'));
   await loadListProgress();
   if (listProgress.value?.pendingCount === 0) await clearListImport();

@@ -54,7 +54,8 @@ export function ImportProgress({ progress }: { readonly progress: Import['progre
   );
 }
 
-export function ImportSummary({ latest: { failure, startedAt, imported, skipped, madePrivate } }: { readonly latest: Import }) {
+export function ImportSummary({ latest }: { readonly latest: Import }) {
+  const { failure, startedAt, imported, skipped, madePrivate, narrowed, ignored } = latest;
   return (
     <div class="import-card">
       <header>
@@ -63,9 +64,11 @@ export function ImportSummary({ latest: { failure, startedAt, imported, skipped,
       </header>
       {failure && <p>{new ApiError(failure, failure.code).message}</p>}
       {!failure && Object.keys(imported).length === 0 && <p>{t('import.nothingNew')}</p>}
+      {narrowed && <p>{t('import.narrowed')}</p>}
       {madePrivate && <p>{t('import.madePrivate')}</p>}
       <Counts title={t('import.imported')} labels={importedKinds} counts={imported} />
       <Counts title={t('import.skipped')} labels={skipReasons} counts={skipped} />
+      {ignored && <small>{t('import.ignored', { names: ignored.join(', ') })}</small>}
     </div>
   );
 }

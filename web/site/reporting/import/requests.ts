@@ -14,6 +14,8 @@ export interface Import {
   readonly imported: Readonly<Record<string, number>>;
   readonly skipped: Readonly<Record<string, number>>;
   readonly madePrivate: boolean;
+  readonly narrowed?: number;
+  readonly ignored?: readonly string[];
   readonly failure: Failure | null;
 }
 

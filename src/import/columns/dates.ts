@@ -1,0 +1,25 @@
+import { normalizeName } from '../../text/cells.ts';
+import { quote } from '../users.ts';
+
+const isoDate = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|UTC|[+-]\d\d(?::?\d\d)?)?)?$/i;
+const twitterDate = /^\w{3} \w{3} \d\d \d\d:\d\d:\d\d [+-]\d{4} \d{4}$/;
+
+/** Returns milliseconds since the epoch, or an error message. Forms such as 01/02/2024 are rejected, because they are ambiguous. */
+export function parseDateCell(cell: string, now: number): number | string {
+  const time = parseTime(cell.trim());
+  if (!(time >= 0)) return `${quote(cell)} is not a date such as 2019-03-04 or 2019-03-04T10:00:00Z`;
+  return time > now ? `the date ${quote(cell)} is in the future` : time;
+}
+
+function parseTime(text: string): number {
+  if (/^(?:\d{9,10}|\d{12,13})$/.test(text)) return Number(text) * (text.length > 10 ? 1 : 1_000);
+  if (twitterDate.test(text)) return Date.parse(text);
+  const [, day, time = '00:00', zone = 'Z'] = isoDate.exec(text) ?? [];
+  // JavaScript would turn February 30 into a day in March.
+  if (day === undefined || new Date(day).getUTCDate() !== Number(day.slice(8))) return NaN;
+  return Date.parse(`${day}T${time}${/^[+-]/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : 'Z'}`);
+}
+
+export function isDateName(column: string): boolean {
+  return /^(?:(?:created|posted|inserted|creation)(?: (?:at|on|date|time))?|date|time|timestamp|date ?time)$/.test(normalizeName(column));
+}
