@@ -91,6 +91,9 @@ test('a move resumes after kill -9, and a target that fails verification does no
   const database = await openDatabase({ url: env.DATABASE_URL }, { logger: silentLogger });
   await database.query({ text: `update ${live}.users set bio = 'not in the log'` }).finally(() => database.close());
   expect(await run(['move', 'jetstream:killed', at('different')], env, 1)).toContain('failed its verification: users');
+  // Both namespaces use this database, and only the source is held.
+  const allow = (space: string) => run(['outbound', 'allow', '--log', 'jetstream', '--space', space, '--data', at('killed')], env);
+  expect([await allow('renamed'), await allow('killed')]).toEqual([expect.stringContaining('already'), expect.stringContaining('now')]);
 });
 
 // No EventStoreDB server is available, so this uses the double of its protocol.
