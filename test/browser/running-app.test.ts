@@ -127,7 +127,7 @@ describe.skipIf(chromium === undefined)('the running app (skipped without Chromi
   });
 
   test('the club congratulates more often than the rate limits allow a user', async () => {
-    const headers = { 'content-type': 'application/json', 'demo-user': 'c45d81b7-9e03-4a6f-b2c8-5f17a3e9d064' };
+    const headers = { 'content-type': 'application/json', 'demo-user': '7e2a4d90-1c6b-4f38-8a57-d94b0e6f2c13' };
     for (let count = 0; count < 11; count += 1)
       expect((await fetch(`${app.url}/api/runs`, { method: 'POST', headers, body: '{"meters":10000}' })).status).toBe(200);
     const countReplies = async () => (await starling('events --user club --types post.created')).split('\n').length;
