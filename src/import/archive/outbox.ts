@@ -26,7 +26,7 @@ import { checkFields } from '../columns/marks.ts';
 // for each repost.
 
 const knownFields = new Set(
-  `@context id type url attributedTo published updated to cc membersOnly inReplyTo isReply summary sensitive content contentMap attachment tag
+  `@context id type url attributedTo published updated to cc audience membersOnly inReplyTo isReply summary sensitive content contentMap attachment tag
   quote quoteUrl quoteUri whoMayReply whoMayQuote interactionPolicy oneOf anyOf endTime closed votersCount atomUri inReplyToAtomUri
   conversation context replies`.split(/\s+/),
 );
