@@ -29,7 +29,7 @@ export async function runJob(
   // In a cluster, the temporary node takes no roles and only sends requests to the other nodes.
   const temporary = await runNode(config, config.logEngine === 'lmdb' ? roles : [], createLogger(config.logLevel)).catch(
     (error: unknown) => {
-      if (error instanceof DirectoryInUse)
+      if (error instanceof DirectoryInUse && error.pid !== undefined)
         throw new JobFailed(
           'STARTING',
           `Starling (pid ${error.pid}) is starting or stopping on ${config.dataDirectory}: try again in a moment`,

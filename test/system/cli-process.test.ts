@@ -143,7 +143,7 @@ describe('a running Starling', () => {
     const before = await gql(node.url, count);
     await node.kill();
     const left = (await readdir(dataDirectory)).filter((name) => name.startsWith('lock.') || name === 'control.sock');
-    expect(left).toHaveLength(2);
+    expect(left).toHaveLength(3);
     expect(await readdir(join(dataDirectory, 'postgres', 'cluster'))).toContain('postmaster.pid');
     expect((await runStarling(['status', '--data', dataDirectory])).exitCode).toBe(1);
 

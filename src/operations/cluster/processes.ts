@@ -16,6 +16,8 @@ export interface Program {
   readonly command: string;
   readonly args: readonly string[];
   readonly env: NodeJS.ProcessEnv;
+  /** File descriptors that the process keeps open. */
+  readonly inherited?: readonly number[];
   /** Filters the program's output. By default, every line is shown. */
   readonly shows?: (line: string) => boolean;
 }
@@ -46,10 +48,10 @@ export function superviseProcesses(ports: { output: ClusterOutput; clock: Clock;
   process.once('exit', killAll);
 
   async function supervise(program: Program, slot: Slot): Promise<void> {
-    const { name, command, args, env } = program;
+    const { name, command, args, env, inherited = [] } = program;
     while (!stopping.signal.aborted) {
       // `detached`: Ctrl-C reaches only this process, which then stops the others in order.
-      const child = spawnProcess(command, args, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+      const child = spawnProcess(command, args, { env, stdio: ['ignore', 'pipe', 'pipe', ...inherited], detached: true });
       slot.child = child;
       // The streams are missing if the spawn failed. The error event follows shortly.
       for (const stream of [child.stdout, child.stderr] as (Readable | undefined)[]) if (stream) showLines(stream, program, output);

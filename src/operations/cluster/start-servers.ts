@@ -1,6 +1,8 @@
+import { rm } from 'node:fs/promises';
 import type { Clock } from '../../platform/clock.ts';
 import { narrowEnvironment, readProgramSearch, type Config } from '../../config/config.ts';
 import { postgresFolder, type DataDirectory } from '../../platform/disk/data-directory.ts';
+import { openLivenessSocket, waitUntilClosed } from '../../platform/disk/liveness-socket.ts';
 import { ensureSiteKey } from '../../platform/disk/site-key-file.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
@@ -21,6 +23,9 @@ export interface SharedServers {
   readonly env: NodeJS.ProcessEnv;
 }
 
+/** The time that killed NATS servers get to exit. */
+const natsExitMs = 5_000;
+
 /** Starts the servers that all nodes share: PostgreSQL, and the NATS servers that replicate the log. */
 export async function startSharedServers(
   config: Config,
@@ -35,11 +40,12 @@ export async function startSharedServers(
   const { host, user, database } = postgres.connection;
   output.print(`${output.bold('postgresql')} runs with pid ${postgres.pid()}`);
 
+  const inherited = [await claimNatsStores(directory, clock, stack)];
   const processes = superviseProcesses(ports);
   stack.push('processes', () => processes.stop());
   const { environment } = narrowEnvironment([]);
   const nats = await configureNatsServers(natsServer.path, { directory: directory.path, ports: natsServer.ports, env: environment });
-  for (const program of nats.programs) processes.start(program);
+  for (const program of nats.programs) processes.start({ ...program, inherited });
   void superviseNatsHealth(nats, processes, clock, ports.signal);
 
   const natsUrl = nats.urls.join(',');
@@ -56,4 +62,19 @@ export async function startSharedServers(
     STARLING_LOG_LEVEL: config.logLevel,
   };
   return { processes, natsUrl, databaseUrl, env };
+}
+
+/** nats-server does not lock its store, and pid files cannot find the orphans of another container. Returns a descriptor to inherit. */
+async function claimNatsStores(directory: DataDirectory, clock: Clock, stack: ShutdownStack): Promise<number> {
+  const path = directory.inside('lock.nats.sock');
+  if (!(await waitUntilClosed(path, clock, natsExitMs)))
+    throw new Error(
+      `${directory.path} is in use by NATS servers that Starling cannot stop, probably in another container: stop them first`,
+    );
+  const socket = await openLivenessSocket(path);
+  stack.push('lock of the NATS stores', () => {
+    socket.close();
+    return rm(path, { force: true });
+  });
+  return socket.descriptor;
 }

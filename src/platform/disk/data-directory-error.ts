@@ -15,6 +15,7 @@ const reasons: Readonly<Record<string, string>> = {
   ENOSPC: 'the disk is full (free some space)',
   EDQUOT: 'the disk quota is exceeded (free some space)',
   ENAMETOOLONG: 'the path is too long',
+  ENOTSUP: 'its file system does not support Unix sockets or hard links',
   ELOOP: 'its symbolic links form a loop',
 };
 

@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import { DataDirectoryError, withDirectoryErrors } from './data-directory-error.ts';
 import { lockDirectory } from './directory-lock.ts';
 import { dataFormat, readFormat, versionDraft, versionFile, writeFormat } from './format-version.ts';
-import { folderForSocket } from './socket-path.ts';
+import { controlSocketName, folderForSocket } from './socket-path.ts';
 
 /** Folder of the event log inside the data directory. */
 export const logFolder = 'log';
@@ -81,7 +81,7 @@ export async function requireDataDirectory(path: string): Promise<void> {
 }
 
 export async function controlSocketOf(path: string): Promise<string> {
-  return join(await folderForSocket(resolve(path), 'control.sock'), 'control.sock');
+  return join(await folderForSocket(resolve(path), controlSocketName), controlSocketName);
 }
 
 /**

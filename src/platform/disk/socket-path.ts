@@ -6,6 +6,10 @@ import { join, resolve } from 'node:path';
 /** The maximum length of a Unix socket path (the kernel's `sun_path`), in bytes and excluding the terminating NUL. */
 const socketPathBytesMax = process.platform === 'darwin' ? 103 : 107;
 
+export const controlSocketName = 'control.sock';
+
+export const fitsSocketPath = (path: string): boolean => Buffer.byteLength(path) <= socketPathBytesMax;
+
 /**
  * Returns the folder in which to create a socket for `directory`. This is the directory itself or, if that path would be too long, a
  * private temporary folder. The temporary folder's name is derived from the path, so that other processes can find it.
@@ -13,7 +17,7 @@ const socketPathBytesMax = process.platform === 'darwin' ? 103 : 107;
  */
 export async function folderForSocket(directory: string, name: string): Promise<string> {
   const absolute = resolve(directory);
-  if (Buffer.byteLength(join(absolute, name)) <= socketPathBytesMax) return absolute;
+  if (fitsSocketPath(join(absolute, name))) return absolute;
   const folder = join(tmpdir(), `starling-${createHash('sha256').update(absolute).digest('hex').slice(0, 16)}`);
   await mkdir(folder, { mode: 0o700 }).catch((cause: NodeJS.ErrnoException) => {
     if (cause.code !== 'EEXIST')

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openDataDirectory, type DataDirectory } from './data-directory.ts';
 import { findLockHolder } from './directory-lock.ts';
+import { exists } from './exists.ts';
 
 const prefix = 'starling-node-';
 
@@ -25,7 +26,8 @@ export async function openTemporaryDirectory(parent = tmpdir()): Promise<DataDir
 
 /** Removes the temporary directories of killed processes. */
 export async function removeOrphans(parent = tmpdir()): Promise<void> {
-  for (const name of await readdir(parent)) {
+  // Nothing was left in a folder that does not exist.
+  for (const name of (await exists(parent)) ? await readdir(parent) : []) {
     const path = join(parent, name);
     if (name.startsWith(prefix) && (await isOrphan(path).catch(() => false))) await rm(path, { recursive: true, force: true });
   }

@@ -1,16 +1,22 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { access, chmod, chown, mkdir, readFile, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import { startEmbeddedPostgres, restartBackoffMsMin, postgresHealthyAfterMs } from '../../../src/projections/postgres/embedded/server.ts';
+import {
+  startEmbeddedPostgres,
+  restartBackoffMsMin,
+  postgresHealthyAfterMs,
+  findEmbeddedPostgres,
+} from '../../../src/projections/postgres/embedded/server.ts';
 import { findPostgresBinaries } from '../../../src/projections/postgres/embedded/binaries.ts';
 import { findPackagedPostgres } from '../../../src/projections/postgres/embedded/packaged-binaries.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { copyPostgresTemplate, initializePackagedCluster } from '../../support/postgres-template.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
+import { inContainer } from '../../support/container.ts';
 
 /** Creates a temporary directory, or the given subdirectory of one, with an initialized cluster. */
 async function initializedDirectory(...below: string[]): Promise<string> {
@@ -61,6 +67,8 @@ describe('the embedded PostgreSQL', () => {
     const pid = first.pid()!;
     await first.stop();
     expect(await isAlive(pid)).toBe(false);
+    // Kubernetes does this whenever it mounts a volume with `fsGroup`.
+    execFileSync('chmod', ['-R', 'g+rwXs', directory]);
     const second = await start(directory);
     expect(await query(second, 'select * from kept')).toEqual([{ x: 'é💩' }]);
     expect(second.restarts()).toBe(0);
@@ -104,6 +112,26 @@ describe('the embedded PostgreSQL', () => {
     const next = await start(directory);
     expect(await isAlive(pid)).toBe(false);
     expect(await query(next, 'select count(*) from kept')).toEqual([{ count: '0' }]);
+  });
+
+  it('refuses to start beside a server in another container, even if it cannot reach its socket', async ({ skip }) => {
+    const [command, ...args] = inContainer();
+    if (command === undefined) return skip('this system does not permit unshare');
+    const directory = await initializedDirectory();
+    const container = spawn(command, [...args, process.execPath, '--import', 'tsx', '-e', orphanScript(directory)], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    onTestFinished(() => void container.kill('SIGKILL'));
+    await new Promise((resolve) => container.stdout.once('data', resolve));
+    const lock = await readFile(join(directory, 'cluster', 'postmaster.pid'), 'utf8');
+    const clock = { ...systemClock, monotonicMs: () => systemClock.monotonicMs() * 500 };
+    const startBeside = () => startEmbeddedPostgres({ directory, logger: silentLogger, clock, environment: process.env });
+    await expect(startBeside()).rejects.toThrow('is in use by a PostgreSQL that Starling cannot stop');
+    await rm(join((await findEmbeddedPostgres(directory))!.host, '.s.PGSQL.5432'));
+    await expect(startBeside()).rejects.toThrow('is in use by a PostgreSQL that Starling cannot stop');
+    expect(await readFile(join(directory, 'cluster', 'postmaster.pid'), 'utf8')).toBe(lock);
+    container.kill('SIGKILL');
+    await query(await start(directory), 'select 1');
   });
 
   it('ignores stale lock files, even if another process has reused their PID', async () => {

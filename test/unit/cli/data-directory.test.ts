@@ -6,6 +6,9 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { controlSocketOf, openDataDirectory, requireDataDirectory } from '../../../src/platform/disk/data-directory.ts';
 import { DirectoryInUse, findLockHolder, lockDirectory } from '../../../src/platform/disk/directory-lock.ts';
 import { tempDir } from '../../support/temp-dir.ts';
+import { openLivenessSocket } from '../../../src/platform/disk/liveness-socket.ts';
+import { readProcessIdentity } from '../../../src/platform/disk/process-identity.ts';
+import { inContainer } from '../../support/container.ts';
 
 describe('openDataDirectory', () => {
   it('creates a private directory with a version file', async () => {
@@ -113,7 +116,7 @@ describe('the directory lock', () => {
     const path = await tempDir();
     const lock = await lockDirectory(path);
     expect(await findLockHolder(path)).toBe(process.pid);
-    await expect(lockDirectory(path)).rejects.toThrow(new DirectoryInUse(path, process.pid));
+    await expect(lockDirectory(path)).rejects.toThrow(`${path} is in use by another process (pid ${process.pid})`);
     await lock.release();
     expect(await findLockHolder(path)).toBeUndefined();
     await (await lockDirectory(path)).release();
@@ -126,8 +129,8 @@ describe('the directory lock', () => {
       await once(child, 'spawn');
       await writeFile(join(path, 'lock.7'), JSON.stringify({ pid: child.pid, start: '1', boot: 'before' }));
       const lock = await lockDirectory(path);
-      expect(await readdir(path)).toEqual(['lock.8']);
       await lock.release();
+      expect(await readdir(path)).toEqual(['lock.8']);
     } finally {
       child.kill('SIGKILL');
     }
@@ -144,11 +147,45 @@ describe('the directory lock', () => {
     const lock = await lockDirectory(path);
     await writeFile(join(path, 'lock.1000'), await readFile(join(path, 'lock.1'), 'utf8'));
     await expect(lockDirectory(path)).rejects.toThrow(DirectoryInUse);
-    expect((await readdir(path)).toSorted()).toEqual(['lock.1', 'lock.1000']);
     await lock.release();
+    expect((await readdir(path)).toSorted()).toEqual(['lock.1', 'lock.1000']);
   });
 
-  it('is acquired by exactly one of several competing processes', async () => {
+  it.each([
+    ['a short path', 'linux', 'short'],
+    ['a path that is too long for a socket', 'linux', 'long'.repeat(40)],
+    ['such a path on macOS', 'darwin', 'long'.repeat(40)],
+  ])('is held by a process whose pid means nothing here, with %s', async (_, platform, name) => {
+    const actual = process.platform;
+    Object.defineProperty(process, 'platform', { value: actual === 'linux' ? platform : actual });
+    onTestFinished(() => void Object.defineProperty(process, 'platform', { value: actual }));
+    const path = join(await tempDir(), name);
+    await mkdir(path);
+    const lock = await lockDirectory(path);
+    const file = join(path, 'lock.1');
+    await writeFile(file, JSON.stringify({ ...JSON.parse(await readFile(file, 'utf8')), pid: 4_194_304 }));
+    await expect(lockDirectory(path)).rejects.toThrow('is in use by another process (in another container)');
+    await lock.release();
+    await (await lockDirectory(path)).release();
+    expect(await readdir(path)).toEqual(['lock.2']);
+  });
+
+  it('respects the lock of 0.3.0, also in another container, and writes one that 0.3.0 respects', async () => {
+    const path = await tempDir();
+    const identity = (await readProcessIdentity(process.pid))!;
+    const lock = await lockDirectory(path);
+    expect(JSON.parse(await readFile(join(path, 'lock.1'), 'utf8'))).toMatchObject(identity);
+    await lock.release();
+    await writeFile(join(path, 'lock.2'), JSON.stringify(identity));
+    await expect(lockDirectory(path)).rejects.toThrow(DirectoryInUse);
+    await writeFile(join(path, 'lock.2'), JSON.stringify({ ...identity, pid: 4_194_304 }));
+    const control = await openLivenessSocket(join(path, 'control.sock'));
+    await expect(lockDirectory(path)).rejects.toThrow(DirectoryInUse);
+    control.close();
+    await (await lockDirectory(path)).release();
+  });
+
+  it('is acquired by exactly one of several competing processes, in containers if possible, and released by kill -9', async () => {
     const path = await tempDir();
     await writeFile(join(path, 'lock.3'), 'of a dead one');
     const script = `
@@ -156,14 +193,16 @@ describe('the directory lock', () => {
       try { await lockDirectory(${JSON.stringify(path)}); console.log('held'); } catch (error) { console.log(error.code); }
       setTimeout(() => {}, 60_000);
     `;
-    const children = Array.from({ length: 4 }, () =>
-      spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], { stdio: ['ignore', 'pipe', 'inherit'] }),
-    );
+    const [command, ...args] = [...inContainer(), process.execPath, '--import', 'tsx', '--input-type=module', '-e', script];
+    const children = Array.from({ length: 4 }, () => spawn(command, args, { stdio: ['ignore', 'pipe', 'inherit'] }));
     try {
       const outputs = await Promise.all(children.map(async (child) => String((await once(child.stdout, 'data'))[0]).trim()));
       expect(outputs.toSorted()).toEqual(['DATA_DIRECTORY_IN_USE', 'DATA_DIRECTORY_IN_USE', 'DATA_DIRECTORY_IN_USE', 'held']);
     } finally {
       for (const child of children) child.kill('SIGKILL');
     }
+    await expect.poll(() => findLockHolder(path), { timeout: 10_000 }).toBeUndefined();
+    await (await lockDirectory(path)).release();
+    expect(await readdir(path)).toEqual(['lock.5']);
   });
 });

@@ -1,7 +1,7 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { openTemporaryDirectory } from '../../../src/platform/disk/temporary-directory.ts';
+import { openTemporaryDirectory, removeOrphans } from '../../../src/platform/disk/temporary-directory.ts';
 import { readProcessIdentity } from '../../../src/platform/disk/process-identity.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
@@ -23,4 +23,8 @@ it("removes a node's temporary directory on release, or at the next start if the
   await running.release();
   await another.release();
   expect((await readdir(parent)).toSorted()).toEqual(others);
+});
+
+it('has nothing to remove if the temporary directory does not exist', async () => {
+  await expect(removeOrphans(join(await tempDir('temporary'), 'missing'))).resolves.toBeUndefined();
 });

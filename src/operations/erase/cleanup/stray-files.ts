@@ -5,11 +5,12 @@ import { exists } from '../../../platform/disk/exists.ts';
 import { removeOrphans } from '../../../platform/disk/temporary-directory.ts';
 import { findLocalCluster } from '../../cluster/local-cluster.ts';
 import { copiedTablesName } from '../../log-copy/copied-tables.ts';
+import { livenessSocketName } from '../../../projections/postgres/embedded/orphan.ts';
 
 /** Backups, exports, import files and reports, and renamed copies of Starling's own folders. */
 const possibleCopy =
   /\.(?:zip|gz|tgz|tar|ndjson|jsonl|csv|tsv|sql|dump)$|\.partial-\d+$|^(?:backup|export)|^(?:log|postgres|media|snapshots)[._-]/;
-const postgresEntries = new Set(['cluster', 'socket', 'libraries']);
+const postgresEntries = new Set(['cluster', 'socket', 'libraries', livenessSocketName]);
 
 /**
  * Removes the temporary files of interrupted commands. Files that an operator has put in the data directory are only named, because one of

@@ -1,28 +1,53 @@
 import { execFile } from 'node:child_process';
 import { readFile, readlink, realpath, rm } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
+import { waitUntilClosed } from '../../../platform/disk/liveness-socket.ts';
 
 /** How long to wait for each shutdown mode (fast, immediate, SIGKILL) before escalating. */
 const postgresStopMs = 10_000;
 
+/** A process that was just killed closes its socket within this time. */
+const socketCloseMs = 1_000;
+
+/** How long the backends of a killed server may take to notice it and exit. */
+const backendsExitMs = 60_000;
+
+/** Every process of a server inherits this liveness socket. PostgreSQL's own lock file and shared memory protect only one container. */
+export const livenessSocketName = 'running.sock';
+
+export const livenessSocketOf = (cluster: string): string => join(dirname(cluster), livenessSocketName);
+
 /**
  * Stops a server that a killed Starling process left running. Also removes stale lock files whose pid has been reused, which would prevent
  * a new server from starting. The caller holds the data directory's lock, so any server in it is an orphan.
+ * @throws {Error} if a server is running that this process cannot stop.
  */
-export async function stopOrphan(cluster: string, socketFolder: string, options: { clock: Clock; logger: Logger }): Promise<void> {
-  for (const lockFile of [join(cluster, 'postmaster.pid'), join(socketFolder, '.s.PGSQL.5432.lock')]) {
+export async function stopOrphan(
+  cluster: string,
+  socketFolder: string,
+  { clock, logger }: { clock: Clock; logger: Logger },
+): Promise<void> {
+  const socket = join(socketFolder, '.s.PGSQL.5432');
+  const lockFiles = [join(cluster, 'postmaster.pid'), `${socket}.lock`];
+  for (const lockFile of lockFiles) {
     const pid = await readPid(lockFile);
-    if (pid === undefined || !isAlive(pid)) continue;
-    if (await runsIn(pid, cluster)) {
-      options.logger.warn({ pid }, 'stopping a PostgreSQL that an earlier process left behind');
-      // A zombie process counts as exited. It has no working directory, so `runsIn` is false.
-      await stopPostmaster(pid, options.clock, async () => !isAlive(pid) || !(await runsIn(pid, cluster)));
-    } else {
-      await rm(lockFile, { force: true });
-    }
+    if (pid === undefined || !isAlive(pid) || !(await runsIn(pid, cluster))) continue;
+    logger.warn({ pid }, 'stopping a PostgreSQL that an earlier process left behind');
+    // A zombie process counts as exited. It has no working directory, so `runsIn` is false.
+    await stopPostmaster(pid, clock, async () => !isAlive(pid) || !(await runsIn(pid, cluster)));
+  }
+  // A server that accepts connections will not exit by itself. It may also be one of 0.3.0, which has no liveness socket.
+  const isServing = !(await waitUntilClosed(socket, clock, socketCloseMs));
+  if (isServing || !(await waitUntilClosed(livenessSocketOf(cluster), clock, backendsExitMs)))
+    throw new Error(
+      `${cluster} is in use by a PostgreSQL that Starling cannot stop, probably in another container: stop that container or server first`,
+    );
+  for (const lockFile of lockFiles) {
+    const pid = await readPid(lockFile);
+    if (pid !== undefined && isAlive(pid)) await rm(lockFile, { force: true });
   }
 }
 

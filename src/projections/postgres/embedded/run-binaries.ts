@@ -19,12 +19,17 @@ export const neutralEnvironment = { LC_ALL: 'C', TZ: 'UTC', PATH: '/usr/local/sb
  * PostgreSQL refuses to run as root, so root is mapped to an unprivileged user in a user namespace. The files still belong to root, so a
  * data directory under /root works, and no system user has to be created.
  */
-export function spawnUnprivileged(binary: string, args: readonly string[], libraryPath?: string): ChildProcess {
+export function spawnUnprivileged(
+  binary: string,
+  args: readonly string[],
+  libraryPath?: string,
+  inherited: readonly number[] = [],
+): ChildProcess {
   const root = process.getuid?.() === 0;
   const command = root ? 'unshare' : binary;
   const all = root ? ['--user', '--map-user=1000', '--map-group=1000', '--', binary, ...args] : args;
   const env = libraryPath === undefined ? neutralEnvironment : { ...neutralEnvironment, LD_LIBRARY_PATH: libraryPath };
-  return spawn(command, all, { env, stdio: ['ignore', 'ignore', 'pipe'], detached: true, cwd: '/' });
+  return spawn(command, all, { env, stdio: ['ignore', 'ignore', 'pipe', ...inherited], detached: true, cwd: '/' });
 }
 
 /** Explains the consequences of discarding PostgreSQL's files. */

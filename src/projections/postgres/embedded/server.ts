@@ -1,12 +1,14 @@
-import { chmod, mkdir, readFile } from 'node:fs/promises';
+import type { ChildProcess } from 'node:child_process';
+import { chmod, mkdir, readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import { exists } from '../../../platform/disk/exists.ts';
+import { isListening, openLivenessSocket } from '../../../platform/disk/liveness-socket.ts';
 import { folderForSocket } from '../../../platform/disk/socket-path.ts';
 import { findPostgresBinaries } from './binaries.ts';
 import { initializeCluster } from './data-files.ts';
-import { stopOrphan, stopPostmaster } from './orphan.ts';
+import { livenessSocketOf, stopOrphan, stopPostmaster } from './orphan.ts';
 import { collectOutput, explainFailure, spawnUnprivileged, type PostgresBinaries } from './run-binaries.ts';
 
 /** A server that has run for this long is considered healthy, which resets the restart backoff. */
@@ -131,6 +133,7 @@ export async function startEmbeddedPostgres(options: {
       stopping.abort();
       await restarting;
       if (!running.hasExited()) await stopPostmaster(running.pid, clock, running.hasExited);
+      if (!(await isListening(livenessSocketOf(cluster)))) await rm(livenessSocketOf(cluster), { force: true });
     },
   };
 }
@@ -177,11 +180,30 @@ async function startServer(
   clock: Clock,
   onLaunch?: () => void,
 ): Promise<Server> {
-  const deadline = clock.monotonicMs() + postgresStartMs;
   const all = Object.entries({ ...settings, ...(binaries.major >= 18 && settingsFrom18), unix_socket_directories: host });
   const args = ['-D', cluster, ...all.flatMap(([name, value]) => ['-c', `${name}=${value}`])];
+  // PostgreSQL refuses a folder that its group can write to, and Kubernetes adds that permission whenever it mounts a volume with
+  // `fsGroup`. If the folder belongs to another user, PostgreSQL says so.
+  await chmod(cluster, 0o700).catch(() => undefined);
+  const liveness = await openLivenessSocket(livenessSocketOf(cluster));
+  try {
+    return await spawnUntilReady(() => spawnUnprivileged(binaries.postgres, args, binaries.libraryPath, [liveness.descriptor]), {
+      cluster,
+      clock,
+      onLaunch,
+    });
+  } finally {
+    liveness.close();
+  }
+}
+
+async function spawnUntilReady(
+  spawnServer: () => ChildProcess,
+  { cluster, clock, onLaunch }: { cluster: string; clock: Clock; onLaunch: (() => void) | undefined },
+): Promise<Server> {
+  const deadline = clock.monotonicMs() + postgresStartMs;
   for (;;) {
-    const child = spawnUnprivileged(binaries.postgres, args, binaries.libraryPath);
+    const child = spawnServer();
     onLaunch?.();
     const output = collectOutput(child);
     let failure: unknown;
