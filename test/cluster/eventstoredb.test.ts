@@ -371,6 +371,14 @@ describe('a read from EventStoreDB', () => {
     await eventually(() => double.openReads === 0, 'the reads are canceled on the server');
   });
 
+  it('finds no commit at a position inside a record, where a subscription fails instead of retrying forever', async () => {
+    const log = await open();
+    const { position } = await log.append(stream, 'no-stream', commitOf(1));
+    const inside = { ...position, commit: position.commit - 1 };
+    expect(await log.commitAt(inside)).toBeUndefined();
+    await expect(log.subscribe(inside, controller.signal)[Symbol.asyncIterator]().next()).rejects.toThrow(LogCorrupt);
+  });
+
   it('goes to the leader', async () => {
     const log = await open();
     double.refusesLeaderCalls = refusals.notReady();

@@ -9,6 +9,12 @@ import { limits } from '../../config/limits.ts';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, WrongExpectedVersion } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
 
+/** No record starts at the position, so this log never issued it. */
+export class InvalidPosition extends LogCorrupt {}
+
+/** The first text is the server's response to a read, and the second its response to a subscription. */
+const invalidPosition = /ReadAllResult: InvalidPosition|read from an invalid position/;
+
 /** Translates a failed append into an `EventLog` error. */
 export function toAppendError(error: unknown, stream: StreamName): Error {
   if (error instanceof WrongExpectedVersionError) return new WrongExpectedVersion(stream, { cause: error });
@@ -23,6 +29,10 @@ export function toAppendError(error: unknown, stream: StreamName): Error {
 /** Translates a failed read or subscription into an `EventLog` error. */
 export function toReadError(error: unknown): Error {
   if (error instanceof LogUnavailable || error instanceof LogCorrupt) return error;
+  if (invalidPosition.test(messageOf(error)))
+    return new InvalidPosition('EventStoreDB has no event at a position that was read earlier: was it restored from a backup?', {
+      cause: error,
+    });
   return toDefiniteError(error) ?? new LogUnavailable(`the connection to EventStoreDB failed: ${messageOf(error)}`, { cause: error });
 }
 

@@ -21,6 +21,7 @@ import { createStreamHeads } from './heads.ts';
 import type { EventStoreDbLogOptions } from './options.ts';
 import { subscribeToCommits } from './subscription.ts';
 import { createLogEndFinder } from './tail.ts';
+import { InvalidPosition } from './failures.ts';
 
 /** Implements `EventLog` on EventStoreDB. */
 export function createStoredLog(
@@ -93,7 +94,10 @@ export function createStoredLog(
 
     async commitAt(position) {
       assertSameLog(id, position);
-      const last = await readLast(client.readAll({ from: position.commit, count: 1 }));
+      const last = await readLast(client.readAll({ from: position.commit, count: 1 })).catch((error: unknown) => {
+        if (error instanceof InvalidPosition) return undefined;
+        throw error;
+      });
       if (last?.position !== position.commit || !last.stream.startsWith(prefix)) return undefined;
       const { index, count } = indexInCommit(last);
       if (index !== count - 1) return undefined;

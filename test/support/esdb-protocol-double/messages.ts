@@ -82,6 +82,9 @@ export const refusals = {
       'leader-endpoint-host': host,
       'leader-endpoint-port': String(port),
     }),
+  // Services/Storage/StorageReaderWorker.All.cs answers InvalidPosition. Only the enumerators of subscriptions have a case for that result.
+  invalidReadPosition: () => refusal(grpc.status.UNKNOWN, 'Unexpected ReadAllResult: InvalidPosition >> no record starts here'),
+  invalidSubscriptionPosition: () => refusal(grpc.status.INVALID_ARGUMENT, 'Trying to read from an invalid position.'),
   noLeader: () => refusal(grpc.status.UNKNOWN, 'No leader info available in response'),
   notReady: () => refusal(grpc.status.UNAVAILABLE, 'Server Is Not Ready'),
   tooBusy: () => refusal(grpc.status.UNAVAILABLE, 'Server Is Too Busy'),

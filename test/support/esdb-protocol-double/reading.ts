@@ -1,7 +1,7 @@
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import type { ReadReq, ReadResp } from '@eventstore/db-client/generated/streams_pb.js';
 import { streams } from './generated.ts';
-import { eventResponse, identifierOf, nameOf } from './messages.ts';
+import { eventResponse, identifierOf, nameOf, refusals } from './messages.ts';
 import type { Store, StoredEvent } from './store.ts';
 
 type ReadCall = ServerWritableStream<ReadReq, ReadResp>;
@@ -20,6 +20,9 @@ const pageSize = 32;
 export async function handleRead(call: ReadCall, store: Store, options: ReadingOptions): Promise<void> {
   const request = call.request.getOptions();
   if (request === undefined) throw new Error('a read must have options');
+  const position = request.getAll()?.getPosition();
+  if (position && store.isInsideRecord(Number(position.getCommitPosition())))
+    return void call.emit('error', request.hasSubscription() ? refusals.invalidSubscriptionPosition() : refusals.invalidReadPosition());
   if (request.hasSubscription()) return subscribeToAll(call, request, store, options);
   const backwards = request.getReadDirection() === streams.ReadReq.Options.ReadDirection.BACKWARDS;
   const stream = request.getStream();

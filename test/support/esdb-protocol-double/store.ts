@@ -61,6 +61,12 @@ export class Store {
     return { kind: 'appended', revision: existing.length - 1, position: last?.position ?? 0 };
   }
 
+  // TransactionLog/Chunks/TFChunkReader.cs and TFChunk/TFChunkReadSide.cs: a read past the end finds nothing. Before the end, the bytes at
+  // the position are taken as the length of a record, which fails unless a record starts there.
+  isInsideRecord(position: number): boolean {
+    return position > 0 && position < this.#end && this.all[this.indexAt(position)]?.position !== position;
+  }
+
   /** Index in `all` of the first event at or after the position. */
   indexAt(position: number): number {
     let [low, high] = [0, this.all.length];

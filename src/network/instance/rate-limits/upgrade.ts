@@ -77,7 +77,8 @@ export async function predatesRateLimits(log: EventLog, eventTypes: EventTypes):
   if (tail === undefined) return false;
   const recent = { ...tail, commit: tail.commit - limits.upgradeScanCommits, index: 0 };
   // The newest commits usually settle it. Not every log numbers its commits consecutively.
-  if (recent.commit > 0 && (await log.commitAt(recent)) && !(await hasOnlyOldEvents(log, eventTypes, recent, tail))) return false;
+  if (log.dense && recent.commit > 0 && (await log.commitAt(recent)) && !(await hasOnlyOldEvents(log, eventTypes, recent, tail)))
+    return false;
   return hasOnlyOldEvents(log, eventTypes, 'start', tail);
 }
 
