@@ -183,5 +183,7 @@ export async function orUnavailable<T>(read: Promise<T>): Promise<T> {
 /** Translates a NATS or JetStream error into `LogUnavailable`. */
 export function toLogUnavailable(error: unknown): unknown {
   if (!(error instanceof NatsRequestFailed || error instanceof JetStreamError)) return error;
-  return new LogUnavailable(`JetStream request failed: ${error.message}`, { cause: error });
+  // A server whose disk has filled up stops answering JetStream requests without saying why. The advice comes first, so that it survives truncation.
+  const advice = `check the NATS servers' /healthz for a full disk, and see docs/running/troubleshooting.md`;
+  return new LogUnavailable(`JetStream request failed (${advice}): ${error.message}`, { cause: error });
 }
