@@ -112,14 +112,15 @@ async function passSafetyCheck(database: Database, commits: Commits): Promise<vo
 
 const structureOf = ({ metadata: _metadata, events, ...commit }: RecordedCommit) => ({ ...commit, events: events.length });
 
-/** Uses no redaction rule: text is live if the tables of the original log have it, or if the edit history of a live post shows it. */
+/** Uses no redaction rule: text is live if the tables of the original log have it, or if a live post's edit history or the About page shows it. */
 function liveMarkers(commits: Commits, rows: Rows): Set<string> {
   const posts = new Set(rows['network.posts']!.map(({ id }) => id));
   const versions = commits
     .flatMap(({ events }) => events)
     .filter((event) => event.type === 'PostCreated' || event.type === 'PostEdited')
     .filter(({ postId }) => posts.has(postId));
-  return new Set(markersIn([rows, versions.map(({ text, details }) => ({ ...details, text, media: null }))]));
+  const description = commits.findLast(({ events }) => events[0].type === 'SiteDescribed')?.events;
+  return new Set(markersIn([rows, description, versions.map(({ text, details }) => ({ ...details, text, media: null }))]));
 }
 
 function isEvidence({ stream, events }: RecordedCommit, { userId, postId }: Hold): boolean {

@@ -14,6 +14,7 @@ import { nextInvitationEvent } from './random-invitations.ts';
 import { handleOfUser } from './random-remote.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import { isRemoteHandle } from '../../../src/text/addresses.ts';
+import { siteStream } from '../../../src/network/instance/about/events.ts';
 
 export interface History {
   readonly log: EventLog;
@@ -79,6 +80,12 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     const event = nextAnnouncementEvent(turn);
     await log.append(announcementStream, await log.head(announcementStream), { time: turn.time, events: [event] });
     past.push({ ...event, owner: turn.state.userId });
+    if (event.type === 'AnnouncementRemoved') await describeSite(turn);
+  }
+
+  async function describeSite({ time, marker, state }: Turn): Promise<void> {
+    const texts = { name: 'Site', description: marker(), rules: [], contact: marker(), privacy: marker(), language: 'en' } as const;
+    await log.append(siteStream, await log.head(siteStream), { time, events: [{ type: 'SiteDescribed', by: state.userId, ...texts }] });
   }
 
   async function changeInvitation(turn: Turn): Promise<void> {

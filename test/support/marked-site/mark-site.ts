@@ -136,6 +136,10 @@ async function markHeldPosts(
 async function markAdministration(operator: Client, site: Site, markers: Markers): Promise<() => Promise<void>> {
   const mark = (label: string): string => markers.add('erased', label);
   const announcement = await operator.send('publishAnnouncement', { text: mark('announcement') }, 'id');
+  const { version } = (await operator.query('about { version }')).about;
+  const former = { description: mark('site: description'), contact: mark('site: contact'), privacy: mark('site: privacy') };
+  for (const [index, texts] of [former, { description: '', contact: '', privacy: '' }].entries())
+    await operator.send('describeSite', { name: 'Marked', rules: [], language: 'en', version: version + index, ...texts });
   await operator.mutate('setJoining(way: APPROVAL)');
   const { code } = (await operator.send('createInvitation', { note: mark('invitation note') }, 'invitation { code }')).invitation;
   markers.add('erased', 'invitation code', code);

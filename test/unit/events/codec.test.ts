@@ -963,7 +963,7 @@ describe('the codec', () => {
       EmailDigestsChosen: [],
       OperatorsChanged: [],
       SiteLogoChanged: [],
-      SiteDescribed: [],
+      SiteDescribed: ['description', 'contact', 'privacy'],
       RunStarted: [],
       RunEnded: [],
     });

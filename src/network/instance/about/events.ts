@@ -36,7 +36,17 @@ export const aboutEvents = {
   SiteDescribed: defineEvent<SiteDescribed, [UserId, string, string, string, string, string, Language]>({
     version: 1,
     generation: 4,
-    personal: [],
+    personal: ['description', 'contact', 'privacy'],
+    redaction: {
+      ends: () => 'description',
+      rules: [
+        {
+          fields: ['description', 'contact', 'privacy'],
+          until: () => 'description',
+          repair: { noneBecause: 'these texts are optional, and an operator can enter them again' },
+        },
+      ],
+    },
     affects: ['cache'],
     ifUndone: 'harmless',
     // Rules cannot contain line breaks.

@@ -1,11 +1,13 @@
+import { isDeepStrictEqual } from 'node:util';
 import { streamOwner, type UserId } from '../../../events/ids.ts';
+import { siteStream } from '../../../network/instance/about/events.ts';
 import { BitSet } from '../../../platform/collections/bit-set.ts';
 import { readCommits } from '../../log-copy/read-commits.ts';
 import { compareAccount } from './compare-account.ts';
 import { compareCommit } from './compare-commit.ts';
 import { compareEvidence } from './compare-evidence.ts';
 import type { Comparison } from './comparison.ts';
-import { pairCommits } from './difference.ts';
+import { nameCommit, pairCommits, unsafe } from './difference.ts';
 
 // Comparing the read models cannot detect the loss of data that is read from the log itself. These checks cover that data. They use neither
 // the redaction rules nor the plan, so a mistake in those stops the run. If you add a reader of personal fields in the log, add a check.
@@ -17,6 +19,15 @@ const concurrentAccounts = 8;
 export async function compareLiveData(comparison: Comparison): Promise<void> {
   await compareCommits(comparison);
   await compareEvidence(comparison);
+  await compareDescription(comparison);
+}
+
+/** The site's current description is read from the last commit of its stream. */
+async function compareDescription({ original, copy, cutoff }: Comparison): Promise<void> {
+  const head = await original.head(siteStream);
+  if (head === 'no-stream' || head.position.commit > cutoff) return;
+  const [before, after] = [await original.commitAt(head.position), await copy.commitAt(head.position)];
+  if (!isDeepStrictEqual(before?.events, after?.events)) throw unsafe(nameCommit(before!), "the site's current description");
 }
 
 async function compareCommits(comparison: Comparison): Promise<void> {
