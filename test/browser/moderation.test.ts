@@ -134,9 +134,11 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
     await inspect(window, 'deadlines');
   });
 
-  test('the queue lists requests to join, and appeals that need another reviewer', async () => {
+  test('the queue lists requests to join, and appeals with their images that need another reviewer', async () => {
     const ben = await join();
-    await decide(site.mod, ben, 'WARN');
+    const { id } = await ben.post('', { media: [{ id: (await ben.upload()).id }] });
+    await ben.act('updateProfile', `avatar: "${(await ben.upload('avatar')).id}" bio: "Cheap watches"`);
+    await decide(site.mod, ben, 'WARN DELETE REMOVE_AVATAR', `postId: "${id}"`);
     await ben.act(
       'appeal',
       `decisionId: "${(await caseOf(site.mod, ben, 'person { lastDecision }')).person.lastDecision}" words: "Unfair"`,
@@ -145,6 +147,12 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
     await userClient(site.system.urls[0], 'visitor').act('register', `handle: "applicant" password: "${password}" reason: "I like birds"`);
     const window = await open(site.mod, '/moderation');
     await window.getByText('Another staff member has to decide this appeal.').waitFor();
+    const appeal = window.locator('article', { hasText: 'Unfair' });
+    for (const summary of await appeal.locator('summary').all()) await summary.click();
+    await appeal.getByText('Cheap watches').waitFor();
+    await expect
+      .poll(() => appeal.locator('img').evaluateAll((images) => images.map((image) => Reflect.get(image, 'naturalWidth') > 0)))
+      .toEqual([true, true]);
     await inspect(window, 'queue');
     await window.getByRole('link', { name: 'I like birds' }).click();
     await window.waitForURL('**/settings/joining');

@@ -91,6 +91,14 @@ export const reportsTexts = {
     ja: '申し立てを却下',
     ar: 'رفض الاعتراض',
   },
+  'appeals.profileBefore': {
+    en: 'Profile before the decision',
+    de: 'Profil vor der Entscheidung',
+    es: 'El perfil antes de la decisión',
+    fr: 'Le profil avant la décision',
+    ja: '決定前のプロフィール',
+    ar: 'الملف الشخصي قبل القرار',
+  },
   'appeals.needsOtherStaff': {
     en: 'Another staff member has to decide this appeal.',
     de: 'Über diesen Einspruch muss jemand anderes aus dem Team entscheiden.',

@@ -12,6 +12,7 @@ import type { Images } from './images.ts';
 import { insertMissingUploads, newLease, wasUsed } from './uploads.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PeriodicJob } from '../../model/jobs/job.ts';
+import { isHeldImage } from '../../moderation/evidence/holds/sql.ts';
 
 // Garbage-collects unused media. A post that uses an image may not have reached the log or the read model yet, so the order of steps
 // matters:
@@ -82,22 +83,14 @@ export async function takeSweeperLock(db: Queryable): Promise<void> {
   await db.query({ text: `select pg_advisory_xact_lock(hashtext('starling.sweeper'))` });
 }
 
-/**
- * SQL condition on a `picture_uses` row: it was the avatar or header image when a report about the profile was filed, and that report is
- * still open.
- */
-export const isReportedProfileImage = `exists (select from ${live}.reports
-  where reports.user_id = picture_uses.shown_by and reports.post_id is null and closed_at is null
-    and reports.place between picture_uses.place and picture_uses.ended)`;
+/** SQL condition on a `picture_uses` row: the use is current, or is held as evidence. Deleting a post must not destroy the evidence. */
+const isRetained = (now?: string): string => `(picture_uses.ended is null or ${isHeldImage(now)})`;
 
-/**
- * SQL condition on a `picture_uses` row: the use is current, or is evidence in an open report. Deleting a reported post must not destroy
- * the evidence.
- */
-const isRetained = `(ended is null or shown_by in (select post_id from ${live}.reports where closed_at is null) or ${isReportedProfileImage})`;
+/** SQL condition on an `uploads` row: its files must be kept. By default, holds are evaluated by PostgreSQL's clock. */
+export const isInUseAt = (now?: string): string =>
+  `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id and ${isRetained(now)})`;
 
-/** SQL condition on an `uploads` row: its files must be kept. */
-export const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id and ${isRetained})`;
+export const isInUse = isInUseAt();
 
 /**
  * Updates leases from the read model. An image that is no longer used gets one more lease, so that its owner can delete and redraft a post.
@@ -106,7 +99,7 @@ export const isInUse = `exists (select from ${live}.picture_uses where picture_u
 async function updateLeases(db: Queryable): Promise<void> {
   const statements = [
     // Recreates rows after the loss of PostgreSQL. The uses themselves are replayed from the log.
-    insertMissingUploads(isRetained),
+    insertMissingUploads(isRetained()),
     `update starling.uploads set lease_ends = null, state = 'claimed' where lease_ends is not null and state <> 'going' and ${isInUse}`,
     `update starling.uploads set lease_ends = ${newLease} where lease_ends is null and not ${isInUse}`,
   ];

@@ -1702,6 +1702,7 @@ export interface ObjectTypes {
     readonly measures: ReadonlyArray<Measure>;
     readonly people?: number | null;
     readonly post?: Source<'Evidence'> | null;
+    readonly profiles: ReadonlyArray<Source<'ReportedProfile'>>;
     readonly rule: string;
     readonly until?: number | null;
     readonly words: string;

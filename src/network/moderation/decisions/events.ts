@@ -108,16 +108,16 @@ export const moderationEvents = {
 
 export type ModerationDecided = EventOf<typeof moderationEvents, 'ModerationDecided'>;
 
+export const profileMeasures: readonly Measure[] = ['REMOVE_AVATAR', 'REMOVE_HEADER', 'CLEAR_PROFILE'];
+export const strikeMeasures: readonly Measure[] = [...profileMeasures, 'WARN', 'DELETE', 'LIMIT', 'SUSPEND'];
+
 export function changesProfile(measures: readonly Measure[]): boolean {
-  return measures.includes('REMOVE_AVATAR') || measures.includes('REMOVE_HEADER') || measures.includes('CLEAR_PROFILE');
+  return measures.some((measure) => profileMeasures.includes(measure));
 }
 
 /** Whether the decision penalizes the user. Only strikes can be appealed, and a message alone is not one. */
 export function isStrike(measures: readonly Measure[]): boolean {
-  return (
-    changesProfile(measures) ||
-    measures.some((measure) => measure === 'WARN' || measure === 'DELETE' || measure === 'LIMIT' || measure === 'SUSPEND')
-  );
+  return measures.some((measure) => strikeMeasures.includes(measure));
 }
 
 /** The only detail of a decision that reporters can see. */

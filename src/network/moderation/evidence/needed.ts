@@ -1,10 +1,9 @@
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Case } from '../decisions/case.ts';
-import { isAppealable } from '../record/entry.ts';
-import { readPostDecisions } from '../record/queries.ts';
+import { readContestableDecisions } from '../record/queries.ts';
 import { findEvidence, type Evidence, type EvidenceServices } from './posts.ts';
-import { readReportedProfiles } from './profiles.ts';
+import { readDecidedProfiles, readReportedProfiles } from './profiles.ts';
 import { findReportCutoff } from './report-cutoff.ts';
 import { findActionEvidence, listEvidenceVersions } from './service.ts';
 
@@ -23,11 +22,15 @@ export async function* listNeededEvidence(db: Queryable, place: string, now: num
   });
   for (const subject of cases) yield { description: `report ${subject.reportId}`, read: (services) => readCase(services, subject, place) };
 
-  for (let page = await readPostDecisions(db, place); page.length > 0; page = await readPostDecisions(db, page.at(-1)!.id))
-    for (const entry of page.filter((each) => each.appeal === 'OPEN' || isAppealable(each, now)))
+  const readPage = (before: string) => readContestableDecisions(db, before, now);
+  for (let page = await readPage(place); page.length > 0; page = await readPage(page.at(-1)!.id))
+    for (const entry of page)
       yield {
         description: `an appeal against decision ${entry.decisionId}`,
-        read: async (services) => withVersions(services, await findActionEvidence(services, entry)),
+        read: async (services) => [
+          await withVersions(services, await findActionEvidence(services, entry)),
+          await readDecidedProfiles(services, entry, now),
+        ],
       };
 }
 

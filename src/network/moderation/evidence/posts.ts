@@ -14,6 +14,7 @@ import { isErasedPost } from '../../content/posts/redaction.ts';
 import { postTime, type PostId } from '../../model/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
+import { isHeldPost } from './holds/sql.ts';
 
 // Evidence is read from the event log, so editing or deleting a post cannot destroy it. Erasure can, once no hold applies.
 
@@ -62,11 +63,11 @@ const ancestorsMax = 3;
 /** This checks no permissions: `service.ts` decides what moderators may read. */
 export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff: Cutoff = cutoffAt(null)): Promise<Evidence | undefined> {
   const [found] = await sources.database.query<
-    Pick<Evidence, 'authorId' | 'handle' | 'deleted' | 'place' | 'deletedPlace'> & { reported: boolean }
+    Pick<Evidence, 'authorId' | 'handle' | 'deleted' | 'place' | 'deletedPlace'> & { isHeld: boolean }
   >({
     name: 'evidence',
     text: `select entries.place, ended as "deletedPlace", owner_id as "authorId", handle, ended is not null or ${isDeleted('users.id')} as deleted,
-        exists (select from ${live}.reports where user_id = owner_id and post_id = $1 and closed_at is null) as reported
+        ${isHeldPost('entries.owner_id', '$1')} as "isHeld"
       from ${live}.entries join ${live}.users on users.id = owner_id where post_id = $1 and not reposted`,
     values: [id],
   });
@@ -80,9 +81,8 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
   const erased = isErasedVersion(shown);
   const text = erased ? '' : [shown.text, ...(versions.find(({ poll }) => poll)?.poll?.options ?? [])].join('\n○ ');
   const preview = erased ? undefined : await findPreviewOfVersion(sources, id, versions.length - 1);
-  // The images of a deleted post are retained only while a report is open.
-  const pictures =
-    found.deleted && !found.reported ? [] : (await collectImages(sources, id, versions, cutoff)).concat(preview?.image ?? []);
+  // The images of a deleted post are retained only while it is held.
+  const pictures = found.deleted && !found.isHeld ? [] : (await collectImages(sources, id, versions, cutoff)).concat(preview?.image ?? []);
   return {
     ...found,
     postId: id,
@@ -114,17 +114,18 @@ async function collectImages(
 
 /** Finds a message only if it was reported, and reveals nothing else of its conversation. */
 async function findReportedMessage(sources: EvidenceServices, id: PostId): Promise<Evidence | undefined> {
-  const [found] = await sources.database.query<Pick<Evidence, 'authorId' | 'handle' | 'deleted'> & { place: string; waits: boolean }>({
-    text: `select sent.place, sender as "authorId", handle, not exists (select from ${live}.messages where id = $1) as deleted, closed_at is null as waits
+  const [found] = await sources.database.query<Pick<Evidence, 'authorId' | 'handle' | 'deleted'> & { place: string; isHeld: boolean }>({
+    text: `select sent.place, sender as "authorId", handle, not exists (select from ${live}.messages where id = $1) as deleted,
+        ${isHeldPost('sent.sender', '$1')} as "isHeld"
       from ${live}.sent_messages sent join ${live}.users on users.id = sender join ${live}.reports on (user_id, post_id) = (sender, sent.id)
-      where sent.id = $1 order by waits desc limit 1`,
+      where sent.id = $1 limit 1`,
     values: [id],
   });
   const event = found && (await readEventAt(sources, found.place));
   if (found === undefined || event?.type !== 'MessageSent') return undefined;
   const { text, time: createdAt, media = [] } = event;
   const erased = isErasedContent(event);
-  const pictures = erased || (found.deleted && !found.waits) ? [] : media;
+  const pictures = erased || (found.deleted && !found.isHeld) ? [] : media;
   return {
     ...found,
     postId: id,

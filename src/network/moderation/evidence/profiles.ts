@@ -1,9 +1,12 @@
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/live-schema.ts';
-import type { Image } from '../../model/image.ts';
+import { isErasedImage, type Image } from '../../model/image.ts';
 import type { ProfileField } from '../../model/user-row.ts';
 import { readEventAt, type EvidenceServices } from './posts.ts';
+import type { RecordEntry } from '../record/entry.ts';
+import { isContestable } from '../record/queries.ts';
+import { subjectsOfDecision } from './holds/sql.ts';
 
 export interface ReportedProfile {
   name: string;
@@ -20,14 +23,31 @@ export async function readReportedProfiles(
   count: number = limits.pageSizeDefault,
   place: string | null = null,
 ): Promise<ReportedProfile[]> {
+  const moments = `select place from ${live}.reports
+    where user_id = $1 and post_id is null and (place < $3) is not false and (closed_place is null or closed_place >= $3)`;
+  return readProfiles(sources, moments, [user, count, place]);
+}
+
+/** The versions of a profile that the entry of a decision is about, oldest first. There are none once its hold has ended. */
+export function readDecidedProfiles(
+  sources: EvidenceServices,
+  { id, userId }: Pick<RecordEntry, 'id' | 'userId'>,
+  now: number,
+): Promise<ReportedProfile[]> {
+  const moments = `select subject.place from ${live}.mod_record entry, lateral (${subjectsOfDecision}) subject
+    where entry.place = $3 and subject.post_id is null and ${isContestable('$4::float8')}`;
+  return readProfiles(sources, moments, [userId, limits.pageSizeDefault, id, now]);
+}
+
+/** `moments` is a query for log positions. `values` begin with the user and the maximum number of versions. */
+async function readProfiles(sources: EvidenceServices, moments: string, values: readonly unknown[]): Promise<ReportedProfile[]> {
   const versions = await sources.database.query<{ places: string[] }>({
     text: `select users.place || array(
         select max(change.place) from ${live}.profile_changes change
-        where change.user_id = $1 and change.place < reports.place group by field order by 1) as places
-      from ${live}.reports join ${live}.users on users.id = reports.user_id
-      where reports.user_id = $1 and post_id is null and (reports.place < $3) is not false and (closed_place is null or closed_place >= $3)
-      group by 1 order by min(reports.place) limit $2`,
-    values: [user, count, place],
+        where change.user_id = $1 and change.place < moment.place group by field order by 1) as places
+      from (${moments}) moment join ${live}.users on users.id = $1
+      group by 1 order by min(moment.place) limit $2`,
+    values,
   });
   return Promise.all(versions.map(({ places }) => rebuildProfile(sources, places)));
 }
@@ -41,5 +61,7 @@ async function rebuildProfile(sources: EvidenceServices, places: readonly string
     const { name = profile.name, bio = profile.bio, fields = profile.fields, avatar = profile.avatar, header = profile.header } = event;
     profile = { name, bio, fields, avatar, header };
   }
-  return profile;
+  // An earlier release held no profiles for appeals, and may have erased them.
+  const unlessErased = (image: Image | null) => (image && !isErasedImage(image) ? image : null);
+  return { ...profile, avatar: unlessErased(profile.avatar), header: unlessErased(profile.header) };
 }

@@ -1,9 +1,11 @@
 import { readVersions, toPostVersion, withPolls, type PostVersion } from '../../content/edits/versions.ts';
 import type { Context } from '../../model/context.ts';
 import type { Case } from '../decisions/case.ts';
-import type { Measure } from '../decisions/events.ts';
+import { changesProfile, type Measure } from '../decisions/events.ts';
 import { cutoffAt, findEvidence, isErasedVersion, isPubliclyReadable, type Evidence, type EvidenceServices } from './posts.ts';
 import { findReportCutoff } from './report-cutoff.ts';
+import { isAppealable, type RecordEntry } from '../record/entry.ts';
+import { readDecidedProfiles, type ReportedProfile } from './profiles.ts';
 
 // Moderators may read the version of a post that was reported, or that action was taken against. Beyond that, their role gives them no access to
 // followers-only or deleted text.
@@ -27,8 +29,17 @@ export async function findCaseEvidence(context: Context, { userId, postId }: Cas
 }
 
 /** The post or message of an entry in the moderation record, or undefined if the viewer may not read it. */
-export function findRecordEvidence(context: Context, entry: RecordedAction): Promise<Evidence | undefined> {
-  return findActionEvidence(context.services, entry, (post) => isReadableNow(post, context));
+export async function findRecordEvidence(context: Context, entry: RecordedAction): Promise<Evidence | undefined> {
+  const post = await findActionEvidence(context.services, entry, (found) => isReadableNow(found, context));
+  // The URL of a removed image would let its author keep sharing it.
+  return post?.deleted && entry.userId === context.viewerId ? { ...post, pictures: [] } : post;
+}
+
+/** The versions of the profile that a decision was about. Its owner is not shown them, for the same reason. */
+export async function listRecordProfiles({ services, viewerId }: Context, entry: RecordEntry): Promise<ReportedProfile[]> {
+  const mayHaveAny = entry.kind === 'DECISION' && (entry.postId === null || changesProfile(entry.measures));
+  const isHeld = entry.appeal === 'OPEN' || isAppealable(entry, services.clock.now());
+  return mayHaveAny && isHeld && entry.userId !== viewerId ? readDecidedProfiles(services, entry, services.clock.now()) : [];
 }
 
 /** Without `isReadable`, this returns only what the entry itself gives access to. */

@@ -4,7 +4,7 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/live-schema.ts';
 import { announcementKinds } from '../announcements/events.ts';
-import { commandLineDecisionId, type DecisionId, type Measure } from '../decisions/events.ts';
+import { commandLineDecisionId, strikeMeasures, type DecisionId, type Measure } from '../decisions/events.ts';
 import { isDeleted, isLimited } from '../../visibility/accounts-sql.ts';
 import type { RecordEntry } from './entry.ts';
 
@@ -23,6 +23,15 @@ const isLatestTo = (measure: Measure): string => `'${measure}' = any(entry.measu
 /** A limit or suspension belongs to the latest decision that imposed it. */
 const isInEffect = `((${isLatestTo('LIMIT')} and ${isLimited('entry.user_id')})
   or (${isLatestTo('SUSPEND')} and exists (select from ${live}.absences where absences.user_id = entry.user_id and state = 'suspended')))`;
+
+/**
+ * SQL condition on `entry`: it is a moderator's decision whose appeal is open, or still possible at `now`, which is an SQL expression for
+ * milliseconds since the epoch. See `appealDeadline`.
+ */
+export const isContestable = (now: string): string => `(entry.kind = 'DECISION' and entry.decision_id <> '${commandLineDecisionId}'
+  and entry.measures && '{${strikeMeasures.join()}}' and not ${isDeleted('entry.user_id')}
+  and coalesce((${appealStatusSql}) = 'OPEN',
+    ${now} < entry.at + ${limits.appealDays * 86_400_000} or ((entry.until is null or ${now} < entry.until) and ${isInEffect})))`;
 
 /** Newest first. `where` can refer to `entry`, and to `users` for the affected account. */
 function read(db: Queryable, where: string, values: readonly unknown[], count: number): Promise<RecordEntry[]> {
@@ -77,9 +86,9 @@ export async function findDecision(db: Queryable, user: UserId, id: DecisionId):
   return (await read(db, `entry.user_id = $1 and decision_id = $2 and kind = 'DECISION'`, [user, id], 1))[0];
 }
 
-/** The decisions about posts and messages before a log position, newest first. */
-export function readPostDecisions(db: Queryable, before: string): Promise<RecordEntry[]> {
-  return read(db, `kind = 'DECISION' and entry.post_id is not null and entry.place < $1`, [before], limits.pageSizeMax);
+/** The decisions before a log position whose appeal is open or possible at `now`, newest first. */
+export function readContestableDecisions(db: Queryable, before: string, now: number): Promise<RecordEntry[]> {
+  return read(db, `entry.place < $1 and ${isContestable('$2::float8')}`, [before, now], limits.pageSizeMax);
 }
 
 export async function findLastDecision(db: Queryable, user: UserId): Promise<RecordEntry | undefined> {

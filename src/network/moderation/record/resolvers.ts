@@ -1,6 +1,6 @@
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { appealDeadline } from '../decisions/appeal-period.ts';
-import { findRecordEvidence } from '../evidence/service.ts';
+import { findRecordEvidence, listRecordProfiles } from '../evidence/service.ts';
 import { countsAsStrike, isAppealable, isUncontestedStrike, type RecordEntry } from './entry.ts';
 
 declare module '../../model/graphql/sources.ts' {
@@ -12,6 +12,7 @@ declare module '../../model/graphql/sources.ts' {
 export const resolvers = {
   RecordEntry: {
     post: (entry, _, context) => findRecordEvidence(context, entry),
+    profiles: (entry, _, context) => listRecordProfiles(context, entry),
     isStrike: countsAsStrike,
     appealable: (entry, _, { services }) => isAppealable(entry, services.clock.now()),
     appealDeadline: (entry) => (isUncontestedStrike(entry) ? appealDeadline(entry) : null),

@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { packEventPosition } from '../../../events/position.ts';
-import { isInUse, takeSweeperLock } from '../../../network/instance/media/sweeper.ts';
+import { isInUseAt, takeSweeperLock } from '../../../network/instance/media/sweeper.ts';
 import { newLease } from '../../../network/instance/media/uploads.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Node } from '../../../node/node.ts';
@@ -31,7 +31,7 @@ export async function markErasedImages(
   scope: ErasureScope,
 ): Promise<number> {
   // The plan knows nothing about uses after the cutoff, which may be in their grace period.
-  const isUnused = `state <> 'going' and not ${isInUse} and not exists (
+  const isUnused = `state <> 'going' and not ${isInUseAt(String(scope.now))} and not exists (
     select from ${live}.picture_uses uses where uses.id = uploads.id and place >= ${packEventPosition(scope.cutoff + 1, 0)})`;
   let contested = 0;
   for (let after = ''; ;) {

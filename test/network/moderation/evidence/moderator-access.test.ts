@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
-import { isReportedProfileImage } from '../../../../src/network/instance/media/sweeper.ts';
+import { isHeldImage } from '../../../../src/network/moderation/evidence/holds/sql.ts';
 import { password } from '../../../support/lived-in/people.ts';
 import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';
@@ -98,13 +98,15 @@ describe('a case', () => {
     expect(profiles).toEqual(ids.slice(1).map((id) => ({ avatar: { url: expect.stringContaining(id) }, header: null })));
     expect((await download(profiles[0].avatar.url)).status).toBe(200);
     const sparedBySweeper = () =>
-      site.system.node.readSide!.database.query({ text: `select id from ${live}.picture_uses where ${isReportedProfileImage}` });
+      site.system.node.readSide!.database.query({
+        text: `select id from ${live}.picture_uses where owner in (select id from ${live}.users where handle = '${ben.handle}') and ended is not null and ${isHeldImage()}`,
+      });
     expect(await sparedBySweeper()).toEqual([{ id: ids[1] }]);
 
     expect(await decide(site.mod, ben, 'REMOVE_AVATAR REMOVE_HEADER')).toBe('ok');
     expect((await ada.ask(`{ user(${named(ben)}) { avatar { id } header { id } } }`)).user).toEqual({ avatar: null, header: null });
     expect((await download(`${site.system.urls[0]}/media/${ids[2]}/original`)).status).toBe(404);
-    expect(await sparedBySweeper()).toEqual([]);
+    expect(await sparedBySweeper()).toHaveLength(3);
     expect(await lastEntry(site.mod, 'appealable')).toEqual({ appealable: true });
   });
 

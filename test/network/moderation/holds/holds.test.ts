@@ -6,6 +6,8 @@ import { password } from '../../../support/lived-in/people.ts';
 import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { checkedErasure, dayMs, daysAgo, eraseLog } from '../../../support/redacted-copy.ts';
 import { userClient } from '../../../support/user-client.ts';
+import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
+import { download } from '../../../support/images.ts';
 
 const { site, join, caseOf, decide } = useModeratedSite();
 
@@ -210,4 +212,50 @@ test('the record and the command line say that the evidence of closed cases is e
   expect(await site.system.runJob({ job: 'list-reports', arguments: {} }, quietJob)).toMatchObject({
     reports: expect.arrayContaining([id, message].map((postId) => expect.objectContaining({ postId, erased: true }))),
   });
+});
+
+test('the images of a post, a message and a profile are kept and shown to staff until their appeals are decided', async () => {
+  const [ada, ben] = [await join(), await join()];
+  const ids = [(await ada.upload()).id, (await ada.upload()).id, (await ada.upload('avatar')).id];
+  const unseen = (await ada.upload()).id;
+  const post = await ada.post('', { media: [{ id: ids[0] }] });
+  const { message } = (
+    await ada.ask(`mutation { sendMessage(input: { to: ["${ben.handle}"] text: "" media: [{ id: "${ids[1]}" }] }) { message { id } } }`)
+  ).sendMessage;
+  await ada.act('updateProfile', `avatar: "${ids[2]}" bio: "<bio>"`);
+  for (const target of [aboutPost(ada, post.id), `messageId: "${message.id}"`]) await report(ben, target);
+  expect(await ada.act('editPost', `id: "${post.id}" text: "" media: [{ id: "${unseen}" }]`)).toBe('ok');
+  const decisions: string[] = [];
+  for (const [measures, more] of [
+    ['DELETE', `postId: "${post.id}"`],
+    ['DELETE', `postId: "${message.id}"`],
+    ['REMOVE_AVATAR CLEAR_PROFILE', ''],
+  ] as const) {
+    expect(await decide(site.mod, ada, measures, more)).toBe('ok');
+    decisions.push(await lastDecision(ada));
+  }
+  async function sweptImages(): Promise<string[]> {
+    const { database } = site.system.services;
+    for (let round = 0; round < 2; round += 1) {
+      await database.query({ text: `update starling.uploads set lease_ends = lease_ends - interval '25 hours'` });
+      await sweep(site.system.services);
+    }
+    const kept = (await database.query<{ id: string }>({ text: 'select id from starling.uploads' })).map(({ id }) => id);
+    return [...ids, unseen].filter((id) => !kept.includes(id));
+  }
+  expect(await sweptImages()).toEqual([unseen]);
+  expect((await spared(ada, 29)).words).toEqual(['bio']);
+  expect(await spared(ada, 30)).toEqual(nothing);
+
+  for (const id of decisions) await appeal(ada, id);
+  const fields = 'post { pictures { url } } profiles { avatar { url } }';
+  const urlsIn = (result: unknown) => JSON.stringify(result).match(/http[^"]+/g) ?? [];
+  const shown = urlsIn(await caseOf(site.mod2, ada, `appeals { decision { ${fields} } }`));
+  expect(shown.map((url) => ids.findIndex((id) => url.includes(id))).toSorted((a, b) => a - b)).toEqual([0, 1, 2]);
+  for (const url of shown) expect((await download(url)).status).toBe(200);
+  expect(urlsIn(await ada.ask(`{ standing { history { ${fields} } } }`))).toEqual([]);
+
+  for (const id of decisions) await site.mod2.act('answerAppeal', `handle: "${ada.handle}" decisionId: "${id}" granted: false`);
+  expect(urlsIn(await history(ada, fields))).toEqual([]);
+  expect(await sweptImages()).toEqual([...ids, unseen]);
 });

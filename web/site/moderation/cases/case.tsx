@@ -17,6 +17,7 @@ import { RecordEntry } from '../record/entry.tsx';
 import { AccountActions } from '../administration/account-actions.tsx';
 import { makeNoteMutation, lookAtCaseMutation, caseQuery, type Case } from './operations.generated.ts';
 import { isRemoteHandle } from '../../../../src/text/addresses.ts';
+import { ProfileEvidence, ProfileImages } from '../evidence/profile.tsx';
 
 interface CaseTarget {
   readonly handle: string;
@@ -81,11 +82,7 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
       {post?.isQuote && <p class="mod-meta">{quoted ? t('moderation.quotedPost') : t('quotes.unavailable')}</p>}
       {quoted && <PostEvidence post={quoted} />}
       {profiles.map((profile, index) => (
-        <blockquote key={index} class="mod-quote">
-          <p class="mod-meta">{t('moderation.reportedProfile')}</p>
-          <PlainText text={[profile.name, profile.bio, ...profile.fields.map(({ name, value }) => `${name}: ${value}`)].join('\n')} />
-          <ProfileImages {...profile} />
-        </blockquote>
+        <ProfileEvidence key={index} profile={profile} title={t('moderation.reportedProfile')} />
       ))}
       {(person.avatar ?? person.header) && (
         <details class="mod-quote">
@@ -95,15 +92,6 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
       )}
       <Reports title={t('moderation.reportCount', { count: reports.length })} reports={reports} />
     </>
-  );
-}
-
-function ProfileImages({ avatar, header }: Pick<Case['person'], 'avatar' | 'header'>) {
-  return (
-    <div class="mod-row mod-profile-images">
-      {avatar && <img src={avatar.url} alt={t('profile.avatar')} width={160} height={160} loading="lazy" />}
-      {header && <img src={header.url} alt={t('profile.header')} width={480} height={160} loading="lazy" />}
-    </div>
   );
 }
 

@@ -2,7 +2,7 @@
 import type { Operation } from '../../../base/operation.ts';
 import { appealFragment, type Appeal } from '../decisions/operations.generated.ts';
 import { entryFragment, type Entry } from '../record/operations.generated.ts';
-import { evidenceFragment, moderatedUserFragment, type Evidence, type ModeratedUser } from '../evidence/fragments.generated.ts';
+import { evidenceFragment, moderatedUserFragment, reportedProfileFragment, type Evidence, type ModeratedUser, type ReportedProfile } from '../evidence/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type MakeNoteInput = { readonly commandId?: string | null; readonly handle: string; readonly words: string };
@@ -44,15 +44,9 @@ export type Case = {
   readonly appeals: ReadonlyArray<Appeal>;
   readonly above: ReadonlyArray<Evidence>;
   readonly quoted: Evidence | null;
-  readonly profiles: ReadonlyArray<{
-    readonly name: string;
-    readonly bio: string;
-    readonly fields: ReadonlyArray<{ readonly name: string; readonly value: string }>;
-    readonly avatar: { readonly url: string } | null;
-    readonly header: { readonly url: string } | null;
-  }>;
+  readonly profiles: ReadonlyArray<ReportedProfile>;
 };
-export const caseFragment = "fragment Case on Case{person{...ModeratedUser header{url}viewerMayChangeSuspension lastDecision history{...Entry}}post{...Evidence}reports{id at by reason}otherReports{id at by reason}appeals{...Appeal}above{...Evidence}quoted{...Evidence}profiles{name bio fields{name value}avatar{url}header{url}}}";
+export const caseFragment = "fragment Case on Case{person{...ModeratedUser header{url}viewerMayChangeSuspension lastDecision history{...Entry}}post{...Evidence}reports{id at by reason}otherReports{id at by reason}appeals{...Appeal}above{...Evidence}quoted{...Evidence}profiles{...ReportedProfile}}";
 
 export type QueueQuery = {
   readonly moderation: {
@@ -68,7 +62,7 @@ export type QueueQuery = {
   }>;
 };
 export const queueQuery = (
-  "{moderation{waiting cases(first:50){...QueuedCase}appeals{...Appeal}}applications{id handle reason createdAt}}" + queuedCaseFragment + appealFragment + moderatedUserFragment + evidenceFragment + entryFragment
+  "{moderation{waiting cases(first:50){...QueuedCase}appeals{...Appeal}}applications{id handle reason createdAt}}" + queuedCaseFragment + appealFragment + moderatedUserFragment + evidenceFragment + entryFragment + reportedProfileFragment
 ) as Operation<QueueQuery, Record<string, never>>;
 
 export type CaseQuery = {
@@ -77,7 +71,7 @@ export type CaseQuery = {
   readonly moderation: { readonly case: Case | null };
 };
 export const caseQuery = (
-  "query($handle:String!$postId:ID){viewerRole about{rules}moderation{case(handle:$handle postId:$postId){...Case}}}" + caseFragment + moderatedUserFragment + entryFragment + evidenceFragment + appealFragment
+  "query($handle:String!$postId:ID){viewerRole about{rules}moderation{case(handle:$handle postId:$postId){...Case}}}" + caseFragment + moderatedUserFragment + entryFragment + evidenceFragment + appealFragment + reportedProfileFragment
 ) as Operation<CaseQuery, { readonly handle: string; readonly postId?: string | null }>;
 
 export type LookAtCaseMutation = { readonly lookAtCase: ReadonlyArray<string> };

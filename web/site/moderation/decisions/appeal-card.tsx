@@ -12,6 +12,7 @@ import { casePath } from '../../identity/roles/role.ts';
 import { RecordEntry } from '../record/entry.tsx';
 import { PlainText, MessageField } from '../evidence/text.tsx';
 import { answerAppealMutation, type Appeal } from './operations.generated.ts';
+import { ProfileEvidence } from '../evidence/profile.tsx';
 
 export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly reload: Reload }) {
   const [granted, setGranted] = useState<boolean>();
@@ -31,6 +32,14 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
   const [approveLabel, rejectLabel] = [t('appeals.approve'), t('appeals.reject')];
   return (
     <RecordEntry entry={{ ...appeal.decision, appeal: null }} where="record">
+      {appeal.decision.profiles.length > 0 && (
+        <details>
+          <summary>{t('appeals.profileBefore')}</summary>
+          {appeal.decision.profiles.map((profile, index) => (
+            <ProfileEvidence key={index} profile={profile} />
+          ))}
+        </details>
+      )}
       <div class="mod-hint">
         <b>{t('appeals.appeal')}</b> · <Time at={appeal.at} />
         <PlainText text={appeal.words} />

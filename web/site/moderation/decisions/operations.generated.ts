@@ -1,6 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Entry } from '../record/operations.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
+import type { ReportedProfile } from '../evidence/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type AnswerAppealInput = {
@@ -28,9 +29,9 @@ export type Appeal = {
   readonly at: string;
   readonly words: string;
   readonly viewerMayDecide: boolean;
-  readonly decision: Entry;
+  readonly decision: Entry & { readonly profiles: ReadonlyArray<ReportedProfile> };
 };
-export const appealFragment = "fragment Appeal on Appeal{at words viewerMayDecide decision{...Entry}}";
+export const appealFragment = "fragment Appeal on Appeal{at words viewerMayDecide decision{...Entry profiles{...ReportedProfile}}}";
 
 export type DecideMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const decideMutation = (

@@ -46,3 +46,12 @@ export type ModeratedUser = {
   readonly avatar: { readonly url: string } | null;
 };
 export const moderatedUserFragment = "fragment ModeratedUser on ModeratedPerson{handle name createdAt invitedBy role limited suspended deleted avatar{url}}";
+
+export type ReportedProfile = {
+  readonly name: string;
+  readonly bio: string;
+  readonly fields: ReadonlyArray<{ readonly name: string; readonly value: string }>;
+  readonly avatar: { readonly url: string } | null;
+  readonly header: { readonly url: string } | null;
+};
+export const reportedProfileFragment = "fragment ReportedProfile on ReportedProfile{name bio fields{name value}avatar{url}header{url}}";

@@ -4,13 +4,14 @@ import { groupBy } from '../../../../platform/group-by.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { ReportId } from '../../../model/report-id.ts';
 import { appealDeadline, isInAppealPeriod } from '../../decisions/appeal-period.ts';
-import { isStrike, type DecisionId, type ModerationDecided } from '../../decisions/events.ts';
+import { changesProfile, isStrike, type DecisionId, type ModerationDecided } from '../../decisions/events.ts';
 import type { ReportMade } from '../../reports/events.ts';
 import { findHeldEvents, type Claim, type HeldEvent, type ReportedVersions } from './held-events.ts';
 import type { Hold } from './hold.ts';
 
-// Erasure spares the evidence of open reports, and of decisions that are under appeal or can still be appealed. A granted appeal restores
-// no content, so nothing else is held. Memory use grows with the number of moderation cases, not with the log.
+// This applies the rule of `sql.ts` to the log. Erasure spares the evidence of open reports, and of decisions that are under appeal or can
+// still be appealed. A granted appeal restores no content, so nothing else is held. Memory use grows with the number of moderation cases,
+// not with the log.
 
 export interface Holds {
   /** Returns the holds that keep a personal field of an event from being erased. */
@@ -25,9 +26,11 @@ interface Report extends ReportedVersions {
   closedIn: number;
 }
 
-/** A decision against a post or message whose appeal, if any, has not been decided. */
+/** A decision whose appeal, if any, has not been decided. */
 interface Strike {
-  readonly postId: PostId;
+  /** Null if the decision is about the account. */
+  readonly postId: PostId | null;
+  readonly changedProfile: boolean;
   readonly commit: number;
   readonly at: number;
   readonly until: number | null;
@@ -99,7 +102,7 @@ export class HoldTracker {
       this.#accounts.set(stream, account);
       if (measures.includes('LIMIT')) account.limitedBy = decisionId;
       if (measures.includes('SUSPEND')) account.suspendedBy = decisionId;
-      if (postId !== null) account.strikes.set(decisionId, { postId, commit, at: time, until, isAppealed: false });
+      account.strikes.set(decisionId, { postId, changedProfile: changesProfile(measures), commit, at: time, until, isAppealed: false });
     }
     for (const id of reportIds) this.#close(id, commit);
   }
@@ -113,14 +116,17 @@ export class HoldTracker {
       for (const { hold, commit } of reports) yield { hold, commit, reports };
     }
     for (const [stream, { strikes, limitedBy, suspendedBy }] of this.#accounts)
-      for (const [id, { postId, commit, isAppealed, at, until }] of strikes) {
-        const subject = { id, userId: streamOwner(stream)!, postId };
-        const reports = openAt(postId, commit);
+      for (const [id, { postId, changedProfile, commit, isAppealed, at, until }] of strikes) {
         const times = { at, until, isInEffect: id === limitedBy || id === suspendedBy };
-        const deadline = appealDeadline(times);
-        if (isAppealed) yield { hold: { kind: 'open-appeal', ...subject }, commit, reports };
-        else if (isInAppealPeriod(times, this.#now))
-          yield { hold: { kind: 'appeal-period', ...subject, ...(deadline !== null && { until: deadline }) }, commit, reports };
+        if (!isAppealed && !isInAppealPeriod(times, this.#now)) continue;
+        const [userId, deadline] = [streamOwner(stream)!, appealDeadline(times)];
+        const hold: Hold = isAppealed
+          ? { kind: 'open-appeal', id, userId }
+          : { kind: 'appeal-period', id, userId, ...(deadline !== null && { until: deadline }) };
+        const reports = openAt(postId ?? userId, commit);
+        if (postId !== null) yield { hold: { ...hold, postId }, commit, reports };
+        else for (const report of reports) yield { hold, commit: report.commit, reports };
+        if (changedProfile) yield { hold, commit, reports };
       }
   }
 
@@ -129,7 +135,8 @@ export class HoldTracker {
       if (event.type === 'ReportMade') return holdOfReport(event);
       if (event.type !== 'AppealMade') continue;
       const strike = this.#accounts.get(stream)?.strikes.get(event.decisionId);
-      if (strike) return { kind: 'open-appeal', id: event.decisionId, userId: streamOwner(stream)!, postId: strike.postId };
+      if (strike)
+        return { kind: 'open-appeal', id: event.decisionId, userId: streamOwner(stream)!, ...(strike.postId && { postId: strike.postId }) };
     }
     return undefined;
   }
