@@ -7,6 +7,7 @@ import { mailsState } from './instance/mail/feature.ts';
 import { stateTables } from './state-tables.ts';
 import type { StateTable } from './model/state-table.ts';
 import type { PeriodicJob } from './model/jobs/job.ts';
+import { correctFutureTimes } from './future-times.ts';
 
 // Events do not update state tables, so this job deletes their expired rows and the rows of deleted accounts.
 
@@ -19,26 +20,37 @@ export function retentionJob(ports: Ports): PeriodicJob {
   return { name: 'retention', sends: false, firstMs: 1_000, intervalMs: 60_000, failure, run: () => applyRetention(ports) };
 }
 
+/** A table that fails does not stop the others. The first error is thrown at the end. */
 export async function applyRetention(ports: Ports): Promise<void> {
-  const { database, logger, metrics } = ports;
-  for (const table of stateTables) {
-    const count = await deleteExpired(ports, table);
-    if (table !== mailsState) continue;
-    metrics.mails.inc({ outcome: 'expired' }, count);
-    if (count > 0) logger.warn({ count }, 'dropped emails that expired before the mail server (STARLING_MAIL) accepted them');
-  }
-  await deleteIdleApps(database);
+  const { database } = ports;
+  // This comes first, so that an outage fails once instead of for every table. A backup can run this before the read model exists.
+  const hasReadModel = (await database.query({ text: `select where to_regclass('${live}.absences') is not null` })).length > 0;
+  const steps = [
+    ...stateTables.flatMap((table) => [() => correctTimes(ports, table), () => expire(ports, table)]),
+    () => deleteIdleApps(database),
+    ...(hasReadModel ? [() => deleteRecordedAddresses(database), () => deleteRecordedInvitations(database)] : []),
+    ...(hasReadModel ? stateTables.map((table) => () => deleteRowsOfDeletedAccounts(ports, table)) : []),
+  ];
+  const errors: unknown[] = [];
+  for (const step of steps) await step().catch((error: unknown) => errors.push(error));
+  if (errors.length > 0) throw errors[0];
+}
 
-  // A backup can run this before the read model exists.
-  if ((await database.query({ text: `select where to_regclass('${live}.absences') is null` })).length > 0) return;
-  await deleteRecordedAddresses(database);
-  await deleteRecordedInvitations(database);
-  for (const { name, onAccountDeletion } of stateTables) {
-    if (typeof onAccountDeletion === 'string') continue;
-    await database.query({
-      text: `delete from ${name} where ${onAccountDeletion.deleteBy} in (${selectDeletedUserIds})`,
-    });
-  }
+async function correctTimes({ database, logger }: Ports, table: StateTable): Promise<void> {
+  const count = await correctFutureTimes(database, table);
+  if (count > 0) logger.warn({ table: table.name, count }, "corrected times that were written while PostgreSQL's clock was ahead");
+}
+
+async function expire(ports: Ports, table: StateTable): Promise<void> {
+  const count = await deleteExpired(ports, table);
+  if (table !== mailsState) return;
+  ports.metrics.mails.inc({ outcome: 'expired' }, count);
+  if (count > 0) ports.logger.warn({ count }, 'dropped emails that expired before the mail server (STARLING_MAIL) accepted them');
+}
+
+async function deleteRowsOfDeletedAccounts({ database }: Ports, { name, onAccountDeletion }: StateTable): Promise<void> {
+  if (typeof onAccountDeletion === 'string') return;
+  await database.query({ text: `delete from ${name} where ${onAccountDeletion.deleteBy} in (${selectDeletedUserIds})` });
 }
 
 /** Returns the number of deleted rows. */

@@ -4,11 +4,18 @@ import { loadSavedSessions, saveSessions, savedSessionsName } from '../../src/op
 import { openDataDirectory } from '../../src/platform/disk/data-directory.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { bookkeepingTables, stateTables } from '../../src/network/state-tables.ts';
-import { stateMigrations } from '../../src/network/tables.ts';
+import { projections, stateMigrations } from '../../src/network/tables.ts';
 import { migrate } from '../../src/projections/migrate.ts';
 import type { Database } from '../../src/projections/postgres/database.ts';
 import { startTestPostgres, type TestPostgres } from '../support/postgres.ts';
 import { tempDir } from '../support/temp-dir.ts';
+import { layOutTables } from '../../src/network/extension/tables/layout.ts';
+import { applyRetention } from '../../src/network/retention.ts';
+import { systemClock } from '../../src/platform/clock.ts';
+import { createMetrics } from '../../src/platform/metrics.ts';
+import type { SchemaName } from '../../src/projections/projection.ts';
+import { inSchema } from '../../src/projections/tables/table-sql.ts';
+import { shadowTablesSql } from '../../src/projections/replay/shadow.ts';
 
 let postgres: TestPostgres;
 let database: Database;
@@ -75,4 +82,43 @@ test('a restore keeps a JSON null, such as a cleared default language, and Unico
   await sql(`insert into starling.app_notes values (gen_random_uuid(), 'posting', 'a\u2028b', 'null')`);
   await restoreAfter('truncate starling.app_notes');
   expect(await sql('select name, value::text from starling.app_notes')).toEqual([{ name: 'a\u2028b', value: 'null' }]);
+});
+
+test('every table has a replica identity, also while a read model is being rebuilt', async () => {
+  const extension = layOutTables({ runs: { from: 'posts', columns: { meters: 'integer' } } } as never);
+  const all = [...projections, { ...projections[0], tables: extension }];
+  const statements = all.flatMap((projection, index) => [
+    `create schema rebuilt_${index}`,
+    ...shadowTablesSql(projection).map((text) => inSchema(text, `rebuilt_${index}` as SchemaName)),
+  ]);
+  onTestFinished(async () => void (await sql(`drop schema ${all.map((_, index) => `rebuilt_${index}`).join()} cascade`)));
+  await sql(statements.join(';'));
+  expect(
+    await sql(`select relid::regclass from pg_stat_user_tables join pg_class on oid = relid
+      where relreplident <> 'f' and not exists (select from pg_index where indrelid = relid and indisprimary)`),
+  ).toEqual([]);
+});
+
+const retain = () => applyRetention({ database, clock: systemClock, logger: silentLogger, metrics: createMetrics() });
+
+test('retention continues after a table that fails, and then reports the error', async () => {
+  await sql(`insert into starling.sweeper_rests values (now()); alter table starling.code_redemptions rename to hidden`);
+  onTestFinished(async () => void (await sql('alter table starling.hidden rename to code_redemptions')));
+  await expect(retain()).rejects.toThrow('code_redemptions');
+  expect(await sql('select from starling.sweeper_rests where until <= now()')).toEqual([]);
+});
+
+test('every lease and retry time is declared as a timer', async () => {
+  const found = await sql<{ name: string; column: string }>(`select table_schema || '.' || table_name as name, column_name as column
+    from information_schema.columns where data_type = 'timestamp with time zone' and column_name ~ '^(due|retry)_at$|_until$|^lease'`);
+  expect(found.filter(({ name, column }) => !stateTables.find((table) => table.name === name)?.timers?.[column])).toEqual([]);
+});
+
+test('retention ends the waits and restarts the lifetimes that a wrong clock wrote, and no others', async () => {
+  await sql(`truncate starling.sweeper_rests; insert into starling.sweeper_rests values (now() + interval '1 year');
+    insert into starling.federation_peers (host, due_at) values ('ahead', now() + interval '1 year'), ('down', now() + interval '24 hours')`);
+  await retain();
+  const days = (column: string) => `round(extract(epoch from ${column} - now()) / 86400)::int as days`;
+  expect(await sql(`select ${days('until')} from starling.sweeper_rests`)).toEqual([{ days: 7 }]);
+  expect(await sql(`select ${days('due_at')} from starling.federation_peers order by host`)).toEqual([{ days: 0 }, { days: 1 }]);
 });

@@ -40,6 +40,8 @@ export const operationsLimits = {
   erasureBackoffMsMax: 24 * 3_600_000,
   /** How long a scheduled erasure can be late before `status` warns. A run on a busy site can take hours. */
   erasureOverdueMs: 24 * 3_600_000,
+  /** How far in the future an erasure or a deletion can be dated before it counts as recorded by a wrong clock. */
+  erasureClockSkewMsMax: 3_600_000,
 
   // ---- Moves and point-in-time recovery
   /** How long `move` and `recover` wait for a NATS server of a stopped `starling cluster`, which may have a large log to check. */

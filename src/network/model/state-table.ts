@@ -1,8 +1,15 @@
+import { limits } from '../../config/limits.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { RecoveryRule } from './recovery.ts';
 
 /** Declares how backups, recovery, account deletion, retention and erasure treat a table that cannot be rebuilt from the log. */
 export type StateTable = Policies & (BackedUp | { readonly backup: 'none' });
+
+/** A timer for a lease that its holder renews, or that covers one request. */
+export const leaseWait = { waitMsMax: 10 * 60_000 };
+
+/** A timer for the next attempt of a queued job, which the other side can postpone with `Retry-After`. */
+export const retryWait = { waitMsMax: limits.deliveryRetryAfterMsMax };
 
 interface BackedUp {
   /**
@@ -31,6 +38,11 @@ interface Policies {
   readonly parent?: { readonly table: string; readonly key: string; readonly by: string };
   /** The column by which the cleanup job finds expired rows: a `timestamptz`, or a `bigint` of milliseconds since the epoch. */
   readonly expiry: { readonly timestamp: string } | { readonly epochMs: string } | 'by-feature' | 'never';
+  /**
+   * The `timestamptz` columns that hold up work, each with the furthest that it is ever set ahead. A later time was written by a wrong
+   * clock. The cleanup job then ends a wait, such as a lease or a backoff, and restarts a lifetime.
+   */
+  readonly timers?: Readonly<Record<string, { readonly waitMsMax: number } | { readonly lifetimeMsMax: number }>>;
   /**
    * Deleted rows remain in PostgreSQL's files, so erasure must rewrite every table that can contain personal text. It first applies
    * `onAccountDeletion` and `expiry`. Use `rewriteAfter` to remove anything else, such as rows whose policy is `by-feature`.

@@ -13,8 +13,8 @@ export function startErasureScheduler(node: Node): () => Promise<void> {
 
 export async function eraseIfDue(node: Node, signal: AbortSignal): Promise<void> {
   const [state, now] = [await readErasureState(node.log), node.clock.now()];
-  node.metrics.erasureOverdue.set(Math.max(0, now - (dueAt(state) ?? now)) / 1000);
-  if (now < (nextRunAt(state) ?? Infinity)) return;
+  node.metrics.erasureOverdue.set(Math.max(0, now - (dueAt(state, now) ?? now)) / 1000);
+  if (now < (nextRunAt(state, now) ?? Infinity)) return;
   const { erase } = await import('./run.ts');
   await erase(node, { graceMs: state.schedule.graceMs, job: { signal, report: () => undefined } }).catch((error: unknown) => {
     if (!(error instanceof ReplayRunning)) throw error;

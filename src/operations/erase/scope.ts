@@ -3,13 +3,14 @@ import { createPauser } from '../../platform/throttle.ts';
 import type { JobContext } from '../jobs/context.ts';
 import type { ErasurePlan, ErasureScope } from './plan.ts';
 import { planErasure } from './planning/plan-erasure.ts';
-import { readErasureState } from '../../network/instance/erasure/state.ts';
+import { isInFuture, readErasureState } from '../../network/instance/erasure/state.ts';
 
 /** A run covers at least what the previous one did. It thus finishes an interrupted urgent erasure, and reviews all earlier holds. */
 export async function chooseScope({ log, clock }: Node, graceMs: number): Promise<ErasureScope> {
   const { completed, unfinished } = await readErasureState(log);
   const now = Math.floor(clock.now());
-  const covered = Math.min(now, (unfinished ?? completed)?.deletedBy ?? 0);
+  const previous = unfinished ?? completed;
+  const covered = previous === undefined || isInFuture(previous.time, now) ? 0 : Math.min(now, previous.deletedBy);
   return { cutoff: (await log.tail())?.position.commit ?? 0, deletedBy: Math.max(now - graceMs, covered), now };
 }
 

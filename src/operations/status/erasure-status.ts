@@ -1,7 +1,7 @@
 import { limits } from '../../config/limits.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { supportsOnlineErasure } from '../../network/instance/erasure/schedule.ts';
-import { dueAt, nextRunAt, readErasureState } from '../../network/instance/erasure/state.ts';
+import { dueAt, isInFuture, nextRunAt, readErasureState } from '../../network/instance/erasure/state.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { isReplayLockedSql } from '../../projections/runner/checkpoints.ts';
@@ -38,12 +38,15 @@ export async function loadErasureStatus(ports: Ports): Promise<ErasureStatus | n
 export async function readErasureStatus({ log, database, clock }: Ports): Promise<ErasureStatus> {
   const state = await readErasureState(log);
   const { schedule, completed, unfinished } = state;
-  const [due, next, now] = [dueAt(state), nextRunAt(state), clock.now()];
+  const now = clock.now();
+  const [due, next] = [dueAt(state, now), nextRunAt(state, now)];
   const isRunning = unfinished?.type === 'ErasureStarted' && (await mayBeLocked(database));
 
   function findWarnings(): string[] {
     if (unfinished?.type === 'ErasureFailed') return [`the last erasure failed at ${iso(unfinished.time)}: ${unfinished.reason}`];
     if (unfinished && !isRunning) return [`the erasure that began at ${iso(unfinished.time)} was interrupted: run "starling erase" again`];
+    if (!isRunning && completed && isInFuture(completed.time, now))
+      return [`the last erasure is dated ${iso(completed.time)}, which is in the future: check the clocks, and run "starling erase"`];
     if (isRunning || due === null || now - due <= limits.erasureOverdueMs) return [];
     return [`an erasure has been due since ${iso(due)}: run "starling erase"`];
   }
@@ -56,7 +59,7 @@ export async function readErasureStatus({ log, database, clock }: Ports): Promis
     lastRun: completed
       ? {
           completedAt: iso(completed.time),
-          ageSeconds: (now - completed.time) / 1000,
+          ageSeconds: Math.max(0, now - completed.time) / 1000,
           deletedBy: iso(completed.deletedBy),
           holds: completed.holds,
         }

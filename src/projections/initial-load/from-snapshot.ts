@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { finishSettingsSql } from '../replay/shadow.ts';
+import { finishSettingsSql, postponedKeySql } from '../replay/shadow.ts';
 import { hashDefinition, readHeader, rowsFile, type SavedTable } from '../snapshot/format.ts';
 import { buildInShadow, type LoadContext } from './build.ts';
 import { inSchema } from '../tables/table-sql.ts';
@@ -38,7 +38,9 @@ export async function loadFromSnapshot(folder: string, context: LoadContext): Pr
       await db.query({ text: finishSettingsSql });
       for (const [index, table] of tables.entries()) {
         context.report({ phase: 'building indexes', done: index, total: tables.length, unit: 'tables' });
-        await db.query({ text: inSchema([...table.indexes, table.key, `analyze schema.${table.name}`].join(';'), held.schema) });
+        await db.query({
+          text: inSchema([...table.indexes, postponedKeySql(table), `analyze schema.${table.name}`].join(';'), held.schema),
+        });
       }
       held.place = header.place;
     }),

@@ -15,7 +15,7 @@ import type { Database, Queryable } from '../postgres/database.ts';
 import { assertOwnsSchemas } from '../owner.ts';
 import { unpackCommitNumber } from '../../events/position.ts';
 import { inSchema } from '../tables/table-sql.ts';
-import { tableSql, type Loader, type Projection, type SchemaName } from '../projection.ts';
+import { tableSql, type Loader, type Projection, type SchemaName, type TableSql } from '../projection.ts';
 import { findMissingPart } from './catalog.ts';
 import { digestTable, type TableDigest } from './digest.ts';
 
@@ -60,9 +60,16 @@ export async function createShadow(database: Database, projection: Projection, l
   });
 }
 
-/** Omits the indexes that `finishShadow` builds. */
+/** Omits the indexes that `finishShadow` builds. If a publication includes a table, deleting from it requires a replica identity. */
 export function shadowTablesSql({ tables }: Projection): string[] {
-  return tables.map((table) => (table.indexedAfterLoad ? table.create : tableSql(table)));
+  return tables.map((table) =>
+    table.indexedAfterLoad ? `${table.create}; alter table schema.${table.name} replica identity full` : tableSql(table),
+  );
+}
+
+/** Gives a table of `shadowTablesSql` its primary key, once its indexes exist. */
+export function postponedKeySql({ name, key }: TableSql): string {
+  return `${key}; alter table schema.${name} replica identity default`;
 }
 
 /**
@@ -161,7 +168,7 @@ export async function finishShadow(
     throttle,
     (sql) => execute([sql]),
   );
-  await execute(unindexed.map(({ key }) => key));
+  await execute(unindexed.map(postponedKeySql));
   await mapThrottled(projection.tables, throttle, ({ name }) => execute([`analyze schema.${name}`]));
 }
 

@@ -6,6 +6,8 @@ import { deleteObsoleteJobs } from './queue.ts';
 import { previewStateTables, previewVersions } from './tables.ts';
 import type { LinkPreviews } from './worker.ts';
 import { linkPreviewsSetting } from './setting.ts';
+import { retryWait } from '../../model/state-table.ts';
+import { limits } from '../../../config/limits.ts';
 
 export const linkPreviewsFeature: Feature<'linkPreviews'> = {
   events: linkPreviewEvents,
@@ -21,6 +23,7 @@ export const linkPreviewsFeature: Feature<'linkPreviews'> = {
         backup: 'none',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
+        timers: { due_at: retryWait },
         onErasure: { rewriteAfter: deleteObsoleteJobs },
         dependsOnPositions: true,
       },
@@ -31,6 +34,7 @@ export const linkPreviewsFeature: Feature<'linkPreviews'> = {
         backup: 'none',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
+        timers: { fetched_at: { waitMsMax: 0 }, cached_until: { waitMsMax: limits.previewCachedMs } },
         onErasure: { rewriteAfter: clearFetches },
       },
     ],

@@ -1,6 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { listImportErrors } from './errors.ts';
 import { listImportTable } from './table.ts';
+import { retryWait } from '../../model/state-table.ts';
 
 export const listImportFeature: Feature<'listImport'> = {
   errors: listImportErrors,
@@ -14,6 +15,7 @@ export const listImportFeature: Feature<'listImport'> = {
         backup: 'none',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
+        timers: { due_at: retryWait },
         onErasure: 'rewrite',
       },
     ],

@@ -3,6 +3,7 @@ import { moveCommands } from './commands.ts';
 import { moveErrors } from './errors.ts';
 import { moveEvents } from './events.ts';
 import { accountAliases, recentMovesTable } from './tables.ts';
+import { limits } from '../../../config/limits.ts';
 
 export const movesFeature: Feature<'moves'> = {
   events: moveEvents,
@@ -19,6 +20,7 @@ export const movesFeature: Feature<'moves'> = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'expires_at' },
+        timers: { expires_at: { lifetimeMsMax: limits.moveCooldownMs } },
         onErasure: 'rewrite',
       },
     ],

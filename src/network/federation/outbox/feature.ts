@@ -1,6 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { outboxTables } from './tables.ts';
 import { keepRows } from '../../model/recovery.ts';
+import { retryWait, leaseWait } from '../../model/state-table.ts';
 
 const queue = {
   notInLogBecause: 'a restored system must not send anything again',
@@ -13,12 +14,19 @@ export const federationOutboxFeature: Feature = {
   state: {
     migrations: [outboxTables],
     tables: [
-      { ...queue, name: 'starling.federation_peers', description: 'health of other servers', expiry: { timestamp: 'expires_at' } },
+      {
+        ...queue,
+        name: 'starling.federation_peers',
+        description: 'health of other servers',
+        expiry: { timestamp: 'expires_at' },
+        timers: { due_at: retryWait, paused_until: retryWait, leased_until: leaseWait },
+      },
       {
         ...queue,
         name: 'starling.federation_deliveries',
         description: 'unsent activities',
         expiry: { timestamp: 'expires_at' },
+        timers: { retry_at: retryWait },
         dependsOnPositions: true,
       },
       {

@@ -1,5 +1,6 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Feature } from '../../model/feature.ts';
+import { limits } from '../../../config/limits.ts';
 
 const tasksTable: StateTableSql = {
   name: 'federation tasks',
@@ -30,6 +31,7 @@ export const federationTasksFeature: Feature = {
         backup: 'none',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
+        timers: { due_at: { waitMsMax: limits.federationRetryMs } },
         onErasure: 'rewrite',
       },
     ],

@@ -2,6 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { digestCommands } from './commands.ts';
 import { digestEvents } from './events.ts';
 import { digestSubscribers, digestTables } from './tables.ts';
+import { retryWait } from '../../model/state-table.ts';
 
 /** Optional email about missed mentions and direct messages. */
 export const emailDigestsFeature: Feature<'emailDigests'> = {
@@ -18,6 +19,7 @@ export const emailDigestsFeature: Feature<'emailDigests'> = {
         backup: 'none',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
+        timers: { due_at: retryWait },
         onErasure: 'rewrite',
         dependsOnPositions: true,
       },

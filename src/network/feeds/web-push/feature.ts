@@ -2,6 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { webPushTables } from './tables.ts';
 import type { WebPush } from './web-push.ts';
 import { keepRows } from '../../model/recovery.ts';
+import { retryWait } from '../../model/state-table.ts';
 
 export const webPushFeature: Feature = {
   state: {
@@ -37,6 +38,7 @@ export const webPushFeature: Feature = {
         onAccountDeletion: 'by-feature',
         parent: { table: 'starling.push_subscriptions', key: 'token_hash', by: 'token_hash' },
         expiry: 'by-feature',
+        timers: { due_at: retryWait },
         onErasure: 'rewrite',
         dependsOnPositions: true,
       },

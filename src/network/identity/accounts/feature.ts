@@ -24,6 +24,7 @@ export const accountsFeature: Feature<'accounts'> = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: 'by-feature',
+        timers: { expires_at: { waitMsMax: 24 * 3_600_000 } },
         onErasure: { rewriteAfter: (database) => database.query({ text: 'delete from starling.challenges where expires_at <= now()' }) },
         dependsOnPositions: true,
       },

@@ -1,5 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import { deliveryDestinationsTable } from './table.ts';
+import { retryWait, leaseWait } from '../../model/state-table.ts';
 
 export const deliveryFeature: Feature = {
   state: {
@@ -12,6 +13,7 @@ export const deliveryFeature: Feature = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'expires_at' },
+        timers: { paused_until: retryWait, probe_until: leaseWait },
         onErasure: 'rewrite',
       },
     ],

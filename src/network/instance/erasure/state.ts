@@ -37,16 +37,21 @@ export async function readErasureState(log: EventLog): Promise<ErasureState> {
   return { schedule, completed, unfinished: attempt && attempt.commit > (completed?.commit ?? 0) ? attempt : undefined };
 }
 
+/** Whether a stored time was recorded by a clock that was ahead. Such a time must not postpone anything. */
+export const isInFuture = (time: number, now: number): boolean => time > now + limits.erasureClockSkewMsMax;
+
 /** Returns the time at which the schedule requires a run, or null without a schedule. */
-export function dueAt({ schedule: { intervalMs, graceMs, setAt }, completed }: ErasureState): number | null {
+export function dueAt({ schedule: { intervalMs, graceMs, setAt }, completed }: ErasureState, now: number): number | null {
   if (intervalMs === null || setAt === null) return null;
+  if (isInFuture(completed?.time ?? setAt, now)) return now;
   // A manual run with a longer grace period has left content that the schedule promises to erase.
-  return Math.max(setAt, completed ? Math.min(completed.time, completed.deletedBy + graceMs) : 0) + intervalMs;
+  const lastRunAt = completed ? Math.min(completed.time, completed.deletedBy + graceMs) : 0;
+  return Math.max(isInFuture(setAt, now) ? 0 : setAt, lastRunAt) + intervalMs;
 }
 
 /** Like `dueAt`, but backs off after failures. That includes crashes, so a run that kills its node cannot cause a restart loop. */
-export function nextRunAt(state: ErasureState): number | null {
-  const [due, { unfinished }] = [dueAt(state), state];
-  if (due === null || unfinished === undefined) return due;
+export function nextRunAt(state: ErasureState, now: number): number | null {
+  const [due, { unfinished }] = [dueAt(state, now), state];
+  if (due === null || unfinished === undefined || isInFuture(unfinished.time, now)) return due;
   return Math.max(due, unfinished.time + Math.min(limits.erasureBackoffMsMax, limits.erasureBackoffMsMin * 2 ** (unfinished.attempt - 1)));
 }

@@ -1,8 +1,8 @@
 import type { Feature } from '../../model/feature.ts';
-import type { StateTable } from '../../model/state-table.ts';
 import { mailErrors } from './errors.ts';
 import type { Mail } from './mail.ts';
 import { mailTables, linkIssuerColumns } from './tables.ts';
+import { retryWait, type StateTable } from '../../model/state-table.ts';
 
 export const mailsState: StateTable = {
   name: 'starling.mails',
@@ -11,6 +11,7 @@ export const mailsState: StateTable = {
   backup: 'none',
   onAccountDeletion: { deleteBy: 'user_id' },
   expiry: { timestamp: 'expires_at' },
+  timers: { due_at: retryWait },
   onErasure: 'rewrite',
 };
 
@@ -36,6 +37,7 @@ export const mailFeature: Feature<'mail'> = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'expires_at' },
+        timers: { expires_at: { waitMsMax: 3_600_000 } },
         onErasure: 'rewrite',
       },
       mailsState,

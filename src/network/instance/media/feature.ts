@@ -1,9 +1,10 @@
 import type { Feature } from '../../model/feature.ts';
-import type { StateTable } from '../../model/state-table.ts';
 import { mediaErrors } from './errors.ts';
 import type { Images } from './images.ts';
-import { uploadsTable } from './uploads.ts';
+import { uploadsTable, sweeperRestsIdentity } from './uploads.ts';
 import { transcodesTable } from './clips/transcodes.ts';
+import { limits } from '../../../config/limits.ts';
+import { leaseWait, type StateTable } from '../../model/state-table.ts';
 
 export const uploadsState: StateTable = {
   name: 'starling.uploads',
@@ -14,13 +15,14 @@ export const uploadsState: StateTable = {
   onRecovery: (row, { images }) => images.has(row['id'] as string) && row['state'] !== 'going',
   onAccountDeletion: 'by-feature',
   expiry: 'by-feature',
+  timers: { lease_ends: { lifetimeMsMax: limits.uploadLeaseMs } },
   onErasure: 'rewrite',
 };
 
 export const mediaFeature: Feature<'media'> = {
   errors: mediaErrors,
   state: {
-    migrations: [uploadsTable, transcodesTable],
+    migrations: [uploadsTable, transcodesTable, sweeperRestsIdentity],
     tables: [
       {
         name: 'starling.sweeper_rests',
@@ -29,6 +31,7 @@ export const mediaFeature: Feature<'media'> = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'until' },
+        timers: { until: { lifetimeMsMax: 7 * 24 * 3_600_000 } },
         onErasure: { skipBecause: 'it stores nothing about users' },
       },
       uploadsState,
@@ -39,6 +42,7 @@ export const mediaFeature: Feature<'media'> = {
         backup: 'none',
         onAccountDeletion: { deleteBy: 'owner' },
         expiry: { timestamp: 'expires_at' },
+        timers: { alive_until: leaseWait },
         onErasure: 'rewrite',
       },
     ],

@@ -34,6 +34,13 @@ export const uploadsTable: StateTableSql = {
   create table if not exists starling.sweeper_rests (until timestamptz not null default now() + interval '7 days')`,
 };
 
+/** The table has no key, and PostgreSQL refuses to delete from a published table that has no replica identity. */
+export const sweeperRestsIdentity: StateTableSql = {
+  name: 'replica identity of sweeper rests',
+  schema: 'starling',
+  sql: 'alter table starling.sweeper_rests replica identity full',
+};
+
 /** SQL for the expiry time of a lease that starts now. */
 export const newLease = `now() + interval '${limits.uploadLeaseMs} milliseconds'`;
 /** SQL condition on an `uploads` row: the image has been used at least once. */

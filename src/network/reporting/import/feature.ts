@@ -1,6 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import type { ImportRunner } from './runner.ts';
 import { importsTable } from './table.ts';
+import { leaseWait } from '../../model/state-table.ts';
 
 export const importFeature: Feature = {
   state: {
@@ -13,6 +14,7 @@ export const importFeature: Feature = {
         backup: 'none',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
+        timers: { lease_ends: leaseWait, started_at: { waitMsMax: 0 } },
         onErasure: 'rewrite',
       },
     ],

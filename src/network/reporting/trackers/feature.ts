@@ -7,6 +7,7 @@ import type { Source, SourceRef } from './message.ts';
 import type { TrackerStore } from './store.ts';
 import { inLogColumn, trackerDefinitions, trackerTables } from './tables.ts';
 import { clampPositions, isBy, keepIfCreatedBy } from '../../model/recovery.ts';
+import { leaseWait } from '../../model/state-table.ts';
 
 export const trackersFeature: Feature<'trackers'> = {
   events: trackerEvents,
@@ -25,6 +26,7 @@ export const trackersFeature: Feature<'trackers'> = {
         onRecovery: (row, point) => row['type'] !== 'STARLING' || clampPositions('cursor')(row, point),
         onAccountDeletion: 'keep',
         expiry: 'never',
+        timers: { reader_until: leaseWait },
         onErasure: 'rewrite',
       },
       {

@@ -3,6 +3,8 @@ import { webhookEvents } from './events.ts';
 import { webhookTable, skippedColumn } from './table.ts';
 import { parseCursor } from '../event-feed/cursor.ts';
 import { recordedCursor } from './checkpoint.ts';
+import { limits } from '../../../config/limits.ts';
+import { leaseWait } from '../../model/state-table.ts';
 
 export const webhooksFeature: Feature<'webhooks'> = {
   events: webhookEvents,
@@ -20,6 +22,7 @@ export const webhooksFeature: Feature<'webhooks'> = {
         }),
         onAccountDeletion: 'keep',
         expiry: 'never',
+        timers: { leased_until: leaseWait, record_at: { waitMsMax: limits.webhookRecordIntervalMs } },
         onErasure: { skipBecause: 'it stores nothing about users' },
         dependsOnPositions: true,
       },

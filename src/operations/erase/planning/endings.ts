@@ -6,6 +6,7 @@ import { redactionOf } from '../../../events/redaction.ts';
 import type { ContentKey, ContentKeys, RedactionRule } from '../../../events/redaction-rules.ts';
 import { LargeMap } from '../../../platform/collections/large-collections.ts';
 import { DigestMap } from './digest-map.ts';
+import { isInFuture } from '../../../network/instance/erasure/state.ts';
 
 /**
  * Records the last position at which each content key ended, counting only events that are past the grace period. Content before that
@@ -14,6 +15,9 @@ import { DigestMap } from './digest-map.ts';
 export class Endings {
   readonly #types: EventTypes;
   readonly #deletedBy: number;
+  readonly #now: number;
+  /** Endings that a wrong clock dated in the future. They are past the grace period once a later commit is. */
+  readonly #undated: { readonly key: ContentKey; readonly stream: StreamName; readonly commit: number; readonly place: number }[] = [];
   readonly #keys = new DigestMap();
   /** The last position at which a replacing event listed each item. */
   readonly #items = new DigestMap();
@@ -21,12 +25,15 @@ export class Endings {
   /** The commit that ended each stream. Every commit is looked up here, so it avoids the cost of a digest. */
   readonly #streams = new LargeMap<StreamName, number>();
 
-  constructor(types: EventTypes, deletedBy: number) {
+  constructor(types: EventTypes, deletedBy: number, now = Infinity) {
     this.#types = types;
     this.#deletedBy = deletedBy;
+    this.#now = now;
   }
 
   add({ commit, stream, time, events }: RecordedCommit): void {
+    if (time <= this.#deletedBy && this.#undated.length > 0)
+      for (const each of this.#undated.splice(0)) this.#end(each.key, each.stream, each.commit, each.place);
     for (const [index, event] of events.entries()) {
       const redaction = redactionOf(event, this.#types);
       if (redaction?.ends === undefined) continue;
@@ -35,12 +42,16 @@ export class Endings {
       for (const key of toList(redaction.ends(event, stream))) {
         for (const item of items) this.#items.raise(nameOf(key, stream, item), place);
         // Only the commit's time counts. The dates in ids and in imported history can be years older.
-        if (time > this.#deletedBy) continue;
-        this.#streamsWithEndings.raise(stream, place);
-        if (isStreamKey(key)) this.#streams.set(key.stream, commit);
-        else this.#keys.raise(nameOf(key, stream), place);
+        if (time <= this.#deletedBy) this.#end(key, stream, commit, place);
+        else if (isInFuture(time, this.#now)) this.#undated.push({ key, stream, commit, place });
       }
     }
+  }
+
+  #end(key: ContentKey, stream: StreamName, commit: number, place: number): void {
+    this.#streamsWithEndings.raise(stream, place);
+    if (isStreamKey(key)) this.#streams.set(key.stream, commit);
+    else this.#keys.raise(nameOf(key, stream), place);
   }
 
   /** Returns the number of the commit that ended the whole stream. */

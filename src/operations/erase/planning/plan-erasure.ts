@@ -23,7 +23,7 @@ export async function planErasure(
   scope: ErasureScope,
   { job, pauseIfDue }: { readonly job: JobContext; readonly pauseIfDue?: PauseIfDue | undefined },
 ): Promise<ErasurePlan> {
-  const endings = new Endings(eventTypes, scope.deletedBy);
+  const endings = new Endings(eventTypes, scope.deletedBy, scope.now);
   const tracker = new HoldTracker(scope.now);
   for await (const batch of readCommits(log, 'start', scope.cutoff, job.signal)) {
     for (const commit of batch) {
