@@ -3,8 +3,9 @@ import { dirname } from 'node:path';
 import { limits } from '../config/limits.ts';
 import { freeBytes } from '../platform/disk/disk-space.ts';
 import { clipFileTooLarge } from './clips/errors.ts';
-import { isClip, signatureBytes } from './clips/formats.ts';
+import { isClip } from './clips/formats.ts';
 import { MediaError } from './image.ts';
+import { signatureBytes } from './signatures.ts';
 import { toStoreError } from './store/file-store.ts';
 import { MediaStoreUnavailable } from './store/media-store.ts';
 

@@ -10,6 +10,18 @@ import { axeViolations, openWindows, type Window, type Windows } from '../suppor
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
 const attach = (window: Window, name: string, mimeType: string, buffer: Buffer) =>
   window.locator('input[type=file][multiple]').setInputFiles({ name, mimeType, buffer });
+/** Playwright would guess a type from the name. The padding is an MP4 box that players skip. */
+const attachWithoutType = (window: Window, name: string, buffer: Buffer, paddingBytes = 0) =>
+  window.locator('input[type=file][multiple]').evaluate(
+    (input, [fileName, bytes, size]) => {
+      const padding = new Uint8Array(size);
+      if (size > 0) padding.set([size >> 24, (size >> 16) & 255, (size >> 8) & 255, size & 255, 102, 114, 101, 101]);
+      const transfer = new (Reflect.get(globalThis, 'DataTransfer'))();
+      transfer.items.add(new File([new Uint8Array(bytes), padding], fileName));
+      Object.assign(input, { files: transfer.files }).dispatchEvent(new Event('change', { bubbles: true }));
+    },
+    [name, [...buffer], paddingBytes] as const,
+  );
 const submit = (window: Window) => window.locator('.composer [type=submit]').click();
 
 async function play(window: Window, kind: 'video' | 'audio'): Promise<void> {
@@ -36,9 +48,9 @@ describe.skipIf(ffmpegMissing || (await findBrowser()) === undefined)('video and
     return Object.assign(window, { token });
   }
 
-  test("a phone's rotated HDR video plays upright, and is downloaded only on request", async () => {
+  test("a phone's large, rotated HDR video without a type plays upright, and is downloaded only on request", async () => {
     const ada = await join('ada');
-    await attach(ada, 'IMG_0001.MOV', 'video/quicktime', await phoneClip('arib-std-b67'));
+    await attachWithoutType(ada, 'IMG_0001.MOV', await phoneClip('arib-std-b67'), 17 * 2 ** 20);
     await ada.getByLabel('Alt text for file 1').fill('A red corner');
     await submit(ada);
     await ada.locator('video[aria-label="A red corner"]').waitFor();
@@ -88,7 +100,7 @@ describe.skipIf(ffmpegMissing || (await findBrowser()) === undefined)('video and
     await cleo.locator('.composer textarea').fill('My holiday');
     await attach(cleo, 'cut.mov', 'video/quicktime', (await phoneClip()).subarray(0, 3_000));
     await attach(cleo, 'list.mp4', 'video/mp4', Buffer.from('#EXTM3U\npart.ts\n'));
-    await attach(cleo, 'long.mkv', 'video/x-matroska', await slowClip());
+    await attach(cleo, 'long', 'application/octet-stream', await slowClip());
     await cleo.getByText('Processing…').waitFor();
     const before = await pending();
     await cleo.reload();
@@ -106,9 +118,12 @@ describe.skipIf(ffmpegMissing || (await findBrowser()) === undefined)('video and
     await system.caughtUp();
     await dan.follow(`${url}/messages`);
     await dan.getByText('Listen').click();
-    await attach(dan, 'memo.ogg', 'audio/ogg', await generateClip('ogg', tone()));
+    await attachWithoutType(dan, 'memo', await generateClip('ogg', tone()));
+    await dan.getByLabel('Alt text for file 1').waitFor();
     await button(dan, 'Send').click();
     await play(dan, 'audio');
+    await dan.follow(`${url}/settings/data`);
+    await dan.getByText(/audio files take up [\d.]+ MB/).waitFor();
     expect(dan.complaints).toEqual([]);
   });
 

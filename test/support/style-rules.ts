@@ -27,10 +27,10 @@ export function violations(rules: readonly Rule[], files: readonly SourceFile[])
 /** `places` are files or folders. */
 const isIn = (path: string, places: readonly string[]): boolean => places.some((place) => `${path}/`.startsWith(`${place}/`));
 
-const sharedWithSite = ['src/text', 'src/i18n'];
+const sharedWithSite = ['src/text', 'src/i18n', 'src/media/signatures.ts'];
 
 const siteImports: Rule = {
-  name: 'the site shares only text handling and translations with the server',
+  name: 'the site shares only text handling, translations and file signatures with the server',
   instead: 'give the site everything else through the API',
   bad: { path: 'web/x.ts', text: "import { x } from '../src/config/x.ts';" },
   find: (file) =>

@@ -1,5 +1,6 @@
 import { serverMessage } from '../../i18n/server-message.ts';
 import { MediaError } from '../image.ts';
+import { clipSignatures, playlistSignature, signatureBytes, unsupportedClipSignature } from '../signatures.ts';
 import { clipUnsupported } from './errors.ts';
 
 // A clip is a video or audio file. This file lists the formats that uploads can have.
@@ -25,31 +26,14 @@ const otherDecoders = ['libdav1d', 'libaom-av1', 'mp3float', 'amrnb', 'amrwb'];
 const subtitleDecoders = ['mov_text', 'srt', 'subrip', 'ssa', 'ass', 'webvtt', 'text', 'cc_dec'];
 export const decoders = [...videoCodecs, ...audioCodecs, ...otherDecoders, ...subtitleDecoders, ...coverCodecs];
 
-/** How much of a file `isClip` needs. */
-export const signatureBytes = 32;
-
-/** Each pattern matches the first bytes of a file, read as Latin-1. */
-const signatures = [
-  // HEIC, AVIF and Canon's raw images use the same container as MP4.
-  /^.{4}ftyp(?!avi[fs]|he[iv].|m[is]f.|crx )/s,
-  /^.{4}(moov|mdat|wide)/s,
-  /^.E\xdf\xa3/s,
-  /^(OggS|fLaC|ID3|RIFF.{4}WAVE)/s,
-  // The header of an MP3 or AAC frame.
-  /^\xff[\xe2\xe3\xf0-\xf3\xf8-\xfb]/,
-];
-const playlist = /^(\xef\xbb\xbf)?\s*(#EXTM3U|ffconcat|\[playlist\])/i;
-/** AVI, Flash Video, Windows Media, AIFF and MPEG program streams. */
-const unsupported = /^(RIFF.{4}AVI |FLV|0&\xb2u|FORM.{4}AIF|\0\0.\xba)/s;
-
 /**
  * Tells a clip from an image by its first bytes.
  * @throws {MediaError} for a playlist or an unsupported container.
  */
 export function isClip(start: Buffer): boolean {
   const text = start.toString('latin1', 0, signatureBytes);
-  if (signatures.some((signature) => signature.test(text))) return true;
-  if (playlist.test(text)) throw new MediaError('media-type-unsupported', serverMessage('error.clipIsPlaylist'));
-  if (unsupported.test(text)) throw clipUnsupported();
+  if (clipSignatures.some((signature) => signature.test(text))) return true;
+  if (playlistSignature.test(text)) throw new MediaError('media-type-unsupported', serverMessage('error.clipIsPlaylist'));
+  if (unsupportedClipSignature.test(text)) throw clipUnsupported();
   return false;
 }

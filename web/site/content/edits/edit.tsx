@@ -58,7 +58,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
     unsaved.set(version, { ...edited, ...part });
     setEdited({ ...edited, ...part });
   };
-  const onFiles = (files: readonly File[]) => setAttachError(attach(draftKey, files, media.length));
+  const onFiles = (files: readonly File[]) => void attach(draftKey, files, media.length).then(setAttachError);
   const save = async () => {
     const added = await Promise.all(pictures.map(finishUpload));
     // The post may have been edited elsewhere, so only the fields that were changed here are sent.

@@ -1,5 +1,6 @@
 import { computed } from '@preact/signals';
 import { t } from '../../../base/texts.ts';
+import { withRealType } from './file-type.ts';
 import { saveFile } from './files.ts';
 import { newCommandId } from '../../model/mutate.ts';
 import { isScalable, imageBytesMax } from './scale-image.ts';
@@ -11,7 +12,8 @@ import { pendingPosts, type PendingPost } from '../../model/outbox.ts';
 const imagesMax = 4;
 
 /** Adds images to a draft and starts uploading them. Returns a message if some were left out. */
-export function attach(draftKey: string, files: readonly File[], existingCount = 0): string | undefined {
+export async function attach(draftKey: string, chosen: readonly File[], existingCount = 0): Promise<string | undefined> {
+  const files = await Promise.all(chosen.map(withRealType));
   const { pictures = [] } = draftOf(draftKey);
   const fitting = files.filter((file) => file.size <= imageBytesMax || isScalable(file) || isClip(file));
   const added = fitting.slice(0, imagesMax - existingCount - pictures.length).map((file) => {

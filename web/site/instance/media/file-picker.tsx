@@ -8,7 +8,7 @@ interface FilePickerProps {
   readonly label: string;
   readonly class: string;
   readonly from?: 'one' | 'many' | 'camera';
-  /** The content types to offer in addition to images. */
+  /** The content types and extensions to offer in addition to images. */
   readonly otherTypes?: readonly string[];
   readonly onFiles: OnFiles;
   readonly children: ComponentChildren;

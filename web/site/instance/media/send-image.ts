@@ -1,6 +1,7 @@
 import { siteUrl } from '../../../base/urls.ts';
 import { ApiError, clearRejectedToken, token, unreachableError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
+import { withRealType } from './file-type.ts';
 import { imageBytesMax, scaleImage } from './scale-image.ts';
 import type { ServerMessage } from '../../../../src/i18n/server-message.ts';
 
@@ -27,7 +28,7 @@ interface UploadOptions {
  * @throws {ApiError}
  */
 export async function sendImage(chosen: Blob, options: UploadOptions): Promise<string> {
-  const file = await scaleImage(chosen);
+  const file = await scaleImage(await withRealType(chosen));
   // Check the size first, so that a long upload does not end in a rejection.
   if (file.size > imageBytesMax) throw new ApiError(tooLarge, 'TOO_LARGE');
   return sendFile(file, options);

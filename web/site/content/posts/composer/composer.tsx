@@ -56,7 +56,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
     (!poll || isValidPoll(poll)) &&
     !findScheduleProblem(draftOf(draftKey));
   const onFiles = (files: readonly File[]) => {
-    setAttachError(attach(draftKey, files));
+    void attach(draftKey, files).then(setAttachError);
     if (!form.current!.contains(document.activeElement)) field.current?.focus();
   };
   const onImages = (changed: readonly Attachment[]) => {
