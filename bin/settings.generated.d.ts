@@ -84,6 +84,8 @@ export interface StarlingSettings {
   readonly mediaUrl?: string | undefined;
   /** JavaScript module that adds tables, GraphQL fields and a rule for posts; experimental (default: none). */
   readonly extension?: string | URL | undefined;
+  /** Space for each user's images, videos and audio files (default: no limit). */
+  readonly storageQuota?: number | undefined;
   /** Maximum number of orphaned images (whose posts are missing from the database) that one cleanup deletes (default 100). */
   readonly sweepMax?: number | undefined;
   /** Separate port for /metrics, /healthz and /readyz; also works on nodes without the gateway role (default: none). */

@@ -45,6 +45,7 @@ import {
   parseSpace,
   parseSwitch,
   parseCacheMegabytes,
+  parseQuotaMegabytes,
 } from './parse-settings.ts';
 import { findFederationObstacle } from './federation.ts';
 
@@ -133,6 +134,8 @@ export interface Config {
   readonly extension: string | undefined;
   /** How many images that belong to unknown posts one cleanup run can delete. */
   readonly sweepMax: number | undefined;
+  /** Undefined means no limit. */
+  readonly storageQuotaMb: number | undefined;
   /** A separate port that serves only metrics and health checks. */
   readonly metricsPort: number | undefined;
 }
@@ -250,6 +253,7 @@ export function readConfig(
     ffmpeg: readFfmpegPaths(),
     mediaUrl: read('mediaUrl', parsePublicUrl),
     extension: read('extension', parsePath),
+    storageQuotaMb: read('storageQuota', parseQuotaMegabytes),
     sweepMax: read('sweepMax', parseCount),
     metricsPort: read('metricsPort', parsePort),
   };

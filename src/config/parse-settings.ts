@@ -40,6 +40,11 @@ export function parseCacheMegabytes(text: string): number {
   throw new Error(`"${text}" is not a number of megabytes from 64 to 999999`);
 }
 
+export function parseQuotaMegabytes(text: string): number {
+  if (/^\d{1,8}$/.test(text) && Number(text) > 0) return Number(text);
+  throw new Error(`"${text}" is not a number of megabytes from 1 to 99999999; omit the setting for no limit`);
+}
+
 export function parseDays(text: string): number {
   if (/^\d{1,4}$/.test(text) && Number(text) > 0) return Number(text);
   throw new Error(`"${text}" is not a number of days from 1 to 9999`);

@@ -268,6 +268,12 @@ export const settings = {
     placeholder: 'FILE',
     description: 'JavaScript module that adds tables, GraphQL fields and a rule for posts; experimental (default: none)',
   },
+  storageQuota: {
+    environment: 'STARLING_STORAGE_QUOTA',
+    flag: 'storage-quota',
+    placeholder: 'MB',
+    description: "space for each user's images, videos and audio files (default: no limit)",
+  },
   sweepMax: {
     environment: 'STARLING_SWEEP_MAX',
     flag: 'sweep-max',

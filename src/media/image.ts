@@ -52,6 +52,7 @@ export const mediaErrors = {
     422,
     serverMessage('error.animationTooLong', { frames: limits.mediaFramesMax, max: limits.mediaFramePixelsMax / 1e6 }),
   ],
+  'media-quota-exceeded': [422, 'The file does not fit in your storage quota. Delete posts or messages with media to make room.'],
   'media-too-many-uploads': [429, serverMessage('error.tooManyUnusedUploads', { max: limits.uploadsUnusedMax })],
   'media-unavailable': [503, serverMessage('error.mediaUnavailable')],
 } as const;

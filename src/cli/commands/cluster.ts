@@ -48,6 +48,7 @@ const gatewayVariables: readonly SettingName[] = [
   'webhookSecret',
   'webhookTypes',
   'previewOrigins',
+  'storageQuota',
   'internetAccess',
 ];
 

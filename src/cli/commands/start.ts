@@ -34,6 +34,7 @@ export const spec: CommandSpec = {
     'timelineMemory',
     'mediaUrl',
     'ffmpeg',
+    'storageQuota',
     'sweepMax',
     'extension',
     'logLevel',

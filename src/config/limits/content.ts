@@ -252,6 +252,8 @@ export const contentLimits = {
   uploadsUnusedMax: 100,
   /** Stored size of a user's unused uploads, beyond which new ones are rejected. */
   uploadsUnusedBytesMax: 2 * 1024 * 1024 * 1024,
+  /** A user's latest deleted files that stop counting toward the storage quota at once. Earlier ones do when the cleanup removes them. */
+  storageDeletionsMax: 1_000,
   /** Lifetime of an unused upload. */
   uploadLeaseMs: 24 * 3_600_000,
   /**

@@ -135,6 +135,23 @@ export const mediaTexts = {
     ar: { one: 'إظهار الصورة', two: 'إظهار الصورتين', few: 'إظهار {count} صور', many: 'إظهار {count} صورة', other: 'إظهار {count} صورة' },
   },
   'media.play': { en: 'Play', de: 'Abspielen', es: 'Reproducir', fr: 'Lire', ja: '再生', ar: 'تشغيل' },
+  'media.storage': { en: 'Storage', de: 'Speicherplatz', es: 'Almacenamiento', fr: 'Stockage', ja: 'ストレージ', ar: 'مساحة التخزين' },
+  'media.storageUsed': {
+    en: 'Your images, videos and audio files take up {size}.',
+    de: 'Deine Bilder, Videos und Audiodateien belegen {size}.',
+    es: 'Tus imágenes, vídeos y archivos de audio ocupan {size}.',
+    fr: 'Tes images, vidéos et fichiers audio occupent {size}.',
+    ja: '画像・動画・音声ファイルの使用量は{size}です。',
+    ar: 'تشغل صورك ومقاطع الفيديو والملفات الصوتية {size}.',
+  },
+  'media.storageUsedOf': {
+    en: 'Your images, videos and audio files take up {size} of {max}. To make room, delete posts or messages with media.',
+    de: 'Deine Bilder, Videos und Audiodateien belegen {size} von {max}. Lösche Beiträge oder Nachrichten mit Medien, um Platz zu schaffen.',
+    es: 'Tus imágenes, vídeos y archivos de audio ocupan {size} de {max}. Para liberar espacio, elimina publicaciones o mensajes con archivos.',
+    fr: 'Tes images, vidéos et fichiers audio occupent {size} sur {max}. Pour libérer de l’espace, supprime des publications ou des messages avec des médias.',
+    ja: '画像・動画・音声ファイルの使用量は{max}中{size}です。空きを増やすには、メディア付きの投稿やメッセージを削除してください。',
+    ar: 'تشغل صورك ومقاطع الفيديو والملفات الصوتية {size} من {max}. لتوفير مساحة، احذف منشورات أو رسائل تحتوي على وسائط.',
+  },
   'media.tooLarge': {
     en: 'Images can be up to 16 MiB. Choose a smaller one.',
     de: 'Ein Bild darf bis zu 16 MiB groß sein. Wähle ein kleineres.',

@@ -37,11 +37,16 @@ export async function openUploader(
   ports: Pick<ImagePorts, 'log' | 'database' | 'clock' | 'random' | 'logger'>,
   { media, ffmpeg }: Pick<Config, 'media' | 'ffmpeg'>,
   signal: AbortSignal,
+  storageQuotaMb?: number,
 ): Promise<ImageUploader | undefined> {
   if (media === undefined) return undefined;
   const { log, database, clock, random, logger } = ports;
   // Use a separate registry, because the node's metrics describe the gateway's decoder.
-  const images = await startImages({ log, database, clock, random, logger, metrics: createMetrics() }, { media, ffmpeg }, { signal });
+  const images = await startImages(
+    { log, database, clock, random, logger, metrics: createMetrics() },
+    { media, ffmpeg, storageQuotaMb },
+    { signal },
+  );
   return {
     findExistingPosts: (ids) =>
       database.query({

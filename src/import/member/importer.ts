@@ -21,7 +21,11 @@ type Ports = Parameters<typeof watchThrottle>[0] & Parameters<typeof openUploade
 const readModelWaitsMax = 120;
 
 /** The gateway's side of a member's import. See `Importer`. */
-export async function importAsMember(task: ImportTask, ports: Ports, config: Pick<Config, 'media' | 'ffmpeg'>): Promise<void> {
+export async function importAsMember(
+  task: ImportTask,
+  ports: Ports,
+  config: Pick<Config, 'media' | 'ffmpeg' | 'storageQuotaMb'>,
+): Promise<void> {
   const { context, path, followersOnly, server, report } = task;
   const user = await loadOrWait(context, context.loaders.users, viewerOf(context));
   if (user === null) throw new ImportStopped('account-inactive');
@@ -36,7 +40,7 @@ export async function importAsMember(task: ImportTask, ports: Ports, config: Pic
   const throttle = await watchThrottle(ports);
   let uploader: ImageUploader | undefined;
   try {
-    uploader = await openUploader(ports, config, task.signal);
+    uploader = await openUploader(ports, config, task.signal, config.storageQuotaMb);
     const { skipped, ...notices } = await runReader(
       { path, followersOnly, server, ...member, ...site },
       createCalls(task, throttle, uploader),
@@ -61,6 +65,7 @@ function createCalls(task: ImportTask, throttle: Throttle, uploader: ImageUpload
     try {
       return { value: await work() };
     } catch (error) {
+      if (error instanceof MediaError && error.code === 'media-quota-exceeded') throw new ImportStopped('storage-quota');
       if (error instanceof MediaError && error.code !== 'media-unavailable') return { rejected: error.code };
       throw error;
     } finally {

@@ -49,6 +49,14 @@ export const importErrorTexts = {
     ja: 'サーバーの空き容量が足りません。運営者に連絡してください。',
     ar: 'لا توجد مساحة كافية على الخادم لهذا الملف. أبلغ مشغّل الموقع.',
   },
+  'error.importStorageQuota': {
+    en: 'Your storage is full. Delete some of your posts with media, or ask the site’s operator for more space. Then import the file again to continue.',
+    de: 'Dein Speicherplatz ist voll. Lösche einige deiner Beiträge mit Medien, oder bitte den Betreiber um mehr Platz. Importiere die Datei dann erneut, um fortzufahren.',
+    es: 'Tu almacenamiento está lleno. Elimina algunas publicaciones con archivos, o pide más espacio a quien administra el sitio. Después, importa el archivo de nuevo para continuar.',
+    fr: 'Ton espace de stockage est plein. Supprime des publications avec des médias, ou demande plus d’espace à l’administrateur du site. Importe ensuite à nouveau le fichier pour continuer.',
+    ja: 'ストレージがいっぱいです。メディア付きの投稿を削除するか、運営者に容量の追加を依頼してから、もう一度インポートしてください。',
+    ar: 'مساحتك التخزينية ممتلئة. احذف بعض منشوراتك التي تحتوي على وسائط، أو اطلب مساحة أكبر من مشغّل الموقع، ثم استورد الملف مجددًا للمتابعة.',
+  },
   'error.importDailyLimit': {
     en: 'You have reached the daily import limit. Upload the same file in 24 hours to continue.',
     de: 'Du hast das Tageslimit für Importe erreicht. Lade dieselbe Datei in 24 Stunden hoch, um fortzufahren.',

@@ -40,8 +40,9 @@ async function loadCached({ database, images }: AttemptPorts, job: Job, url: URL
   const page = await findCachedPage(database, url);
   if (page === null) return { type: 'discard' };
   if (page?.image === undefined) return page;
-  const image = await copyImage(images, job.userId, page.image);
-  return image && { ...page, image };
+  const { image: cached, ...texts } = page;
+  const image = await copyImage(images, job.userId, cached);
+  return image === null ? texts : image && { ...texts, image };
 }
 
 async function loadFresh(ports: AttemptPorts, job: Job, url: URL, signal: AbortSignal): Promise<PagePreview | AttemptResult> {
@@ -64,7 +65,8 @@ async function loadFresh(ports: AttemptPorts, job: Job, url: URL, signal: AbortS
   const { title, description, siteName, imageAlt } = fetched.metadata;
   const image = fetched.imageFile && (await storeImage(images, job.userId, fetched.imageFile, imageAlt));
   const page = { title, description, siteName, ...(image && { image }) };
-  await cachePage(database, fetchId, page);
+  // One user's full quota must not cost others the image.
+  if (image !== null) await cachePage(database, fetchId, page);
   return page;
 }
 

@@ -154,7 +154,11 @@ export const imageUses = readModelTable({
     open: 'boolean not null',
   },
   key: ['id', 'place'],
-  indexes: { picture_uses_shown_by: '(shown_by)', picture_uses_of: '(owner, purpose)' },
+  indexes: {
+    picture_uses_shown_by: '(shown_by)',
+    picture_uses_of: '(owner, purpose)',
+    picture_uses_ended: '(owner, ended) where ended is not null',
+  },
   readsSystemStreams: true,
   addedBy: {
     SiteLogoChanged: ({ logo }) =>

@@ -1,6 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { mediaErrors } from './errors.ts';
 import type { Images } from './images.ts';
+import { storageUseTable } from './quota.ts';
 import { uploadsTable, sweeperRestsIdentity } from './uploads.ts';
 import { transcodesTable } from './clips/transcodes.ts';
 import { limits } from '../../../config/limits.ts';
@@ -22,7 +23,7 @@ export const uploadsState: StateTable = {
 export const mediaFeature: Feature<'media'> = {
   errors: mediaErrors,
   state: {
-    migrations: [uploadsTable, transcodesTable, sweeperRestsIdentity],
+    migrations: [uploadsTable, transcodesTable, sweeperRestsIdentity, storageUseTable],
     tables: [
       {
         name: 'starling.sweeper_rests',
@@ -35,6 +36,15 @@ export const mediaFeature: Feature<'media'> = {
         onErasure: { skipBecause: 'it stores nothing about users' },
       },
       uploadsState,
+      {
+        name: 'starling.storage_use',
+        description: "the total size of each user's media",
+        notInLogBecause: 'it is computed from the uploads',
+        backup: 'none',
+        onAccountDeletion: 'by-feature',
+        expiry: 'by-feature',
+        onErasure: { skipBecause: 'it stores only user ids and sizes' },
+      },
       {
         name: 'starling.transcodes',
         description: 'the progress of video and audio uploads',

@@ -10,7 +10,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { StoreJob } from '../../../media/store/media-store.ts';
 import type { DependencyHealth } from '../health/health.ts';
 import { monitorStorage } from '../health/storage.ts';
-import { createIntake, type IntakePorts, type UploadSource } from './intake.ts';
+import { createIntake, type IntakePorts, type IntakeSettings, type UploadSource } from './intake.ts';
 
 export interface ImagePorts extends IntakePorts {
   readonly log: Pick<EventLog, 'namespace'>;
@@ -18,22 +18,21 @@ export interface ImagePorts extends IntakePorts {
   readonly health?: DependencyHealth;
 }
 
-interface ImageSettings {
+interface ImageSettings extends IntakeSettings {
   /** Uploads are rejected if this is not set. */
   readonly media?: StoreAddress | undefined;
   readonly mediaUrl?: string | undefined;
-  /** Where to look for ffmpeg. */
-  readonly ffmpeg?: readonly string[] | undefined;
 }
 
 export type Images = Awaited<ReturnType<typeof startImages>>;
 
 /** Starts a gateway's image services. Close them after the gateway. */
-export async function startImages(ports: ImagePorts, { media, mediaUrl, ffmpeg = [] }: ImageSettings, job?: StoreJob) {
+export async function startImages(ports: ImagePorts, settings: ImageSettings, job?: StoreJob) {
+  const { media, mediaUrl } = settings;
   const { log, clock, siblings } = ports;
   const opened = media && (await openStorage(media, clock, job));
   const storage = opened && ports.health ? monitorStorage(opened, ports.health) : opened;
-  const intake = createIntake(ports, requireStorage, ffmpeg, job?.signal);
+  const intake = createIntake(ports, requireStorage, settings, job?.signal);
   const uploadSlots = createSlots('uploads', { all: limits.uploadsAtOnceMax, each: limits.uploadsAtOncePerUserMax }, siblings);
 
   function requireStorage() {
@@ -50,6 +49,8 @@ export async function startImages(ports: ImagePorts, { media, mediaUrl, ffmpeg =
         serverMessage('error.tooManyConcurrentUploads', { max: limits.uploadsAtOncePerUserMax }),
       );
     try {
+      // The stored size is known only after encoding, which a user without any room is spared.
+      await intake.quota.requireRoom(owner, 1);
       const unused = await intake.uploads.measureUnused(owner);
       if (unused.count >= limits.uploadsUnusedMax) throw new MediaError('media-too-many-uploads');
       if (unused.bytes >= limits.uploadsUnusedBytesMax)

@@ -17,6 +17,7 @@ import type { Database } from '../../../projections/postgres/database.ts';
 import { crops, type Caption, type Image, type Purpose } from '../../model/image.ts';
 import { createTranscoder, type AdmittedClip } from './clips/transcoder.ts';
 import { createTranscodes, type PendingClip } from './clips/transcodes.ts';
+import { createQuota } from './quota.ts';
 import { createUploads } from './uploads.ts';
 
 // Every file is received into a temporary folder, encoded, and stored. A clip can take minutes, so its uploader does not wait:
@@ -37,6 +38,12 @@ export interface IntakePorts {
   readonly siblings?: Siblings;
 }
 
+export interface IntakeSettings {
+  /** Where to look for ffmpeg. */
+  readonly ffmpeg?: readonly string[] | undefined;
+  readonly storageQuotaMb?: number | undefined;
+}
+
 export interface UploadSource {
   /** Writes the file to `path`. To accept video and audio as well as images, pass `admitClip` to `saveUpload` or `receiveForm`. */
   send(path: string, admitClip: AdmitClip): Promise<Caption & { readonly purpose: Purpose }>;
@@ -54,14 +61,15 @@ interface Received {
 }
 
 /** The methods throw `MediaError` and `MediaStoreUnavailable`. */
-export function createIntake(ports: IntakePorts, storage: () => Storage, ffmpegPaths: readonly string[], signal?: AbortSignal) {
+export function createIntake(ports: IntakePorts, storage: () => Storage, settings: IntakeSettings, signal?: AbortSignal) {
   const { database, clock, random, logger, metrics } = ports;
   const [uploads, transcodes] = [createUploads(database), createTranscodes(database)];
+  const quota = createQuota(database, settings.storageQuotaMb);
   const decoder = new Decoder(clock);
   const stopping = new AbortController();
   const stop = () => stopping.abort();
   signal?.addEventListener('abort', stop, { signal: stopping.signal });
-  const transcoder = createTranscoder(ports, decoder, ffmpegPaths, stopping.signal);
+  const transcoder = createTranscoder(ports, decoder, settings.ffmpeg ?? [], stopping.signal);
   const stopMeasuring = metrics.beforeScrape(async () => metrics.mediaWaiting.set(decoder.waiting));
   const background = new Set<Promise<unknown>>();
 
@@ -82,7 +90,7 @@ export function createIntake(ports: IntakePorts, storage: () => Storage, ffmpegP
 
   async function store({ id, owner, purpose, folder }: Received, files: Encoded['files'], image?: Image): Promise<void> {
     // Insert the row first, so that a crash cannot leave files that the sweeper does not know about.
-    await uploads.add(id, owner, purpose, files, image);
+    if (!(await uploads.add(id, owner, purpose, files, image, await quota.storedBytesMax(owner)))) throw quota.exceeded();
     try {
       for (const variant of variants) await storage().store.put(`${id}.${variant}`, join(folder, variant));
     } catch (cause) {
@@ -131,6 +139,7 @@ export function createIntake(ports: IntakePorts, storage: () => Storage, ffmpegP
   return {
     uploads,
     transcodes,
+    quota,
     acceptsClips: transcoder.isAvailable,
 
     /** Resolves once the files are stored. */

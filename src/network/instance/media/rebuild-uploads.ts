@@ -7,6 +7,7 @@ import { readFiles } from '../../../media/store/read-files.ts';
 import { plainArray, type Database } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { imagesInEvent } from './images-in-event.ts';
+import { recountStorage } from './quota.ts';
 import { insertMissingUploads } from './uploads.ts';
 import type { PeriodicJob } from '../../model/jobs/job.ts';
 
@@ -28,6 +29,7 @@ export function rebuildUploadsJob(ports: Ports, store: MediaStore): PeriodicJob 
     if (end && !(await ports.caughtUp.waitFor(['network'], end, retryMs, true))) return retryMs;
     await scanStoreOnce(ports.database, store, signal);
     await completeRows(ports, store, signal);
+    await recountStorage(ports.database);
     return rebuildIntervalMs;
   }
   return { name: 'rebuild of uploads', sends: false, firstMs: 0, intervalMs: rebuildIntervalMs, failure, run };

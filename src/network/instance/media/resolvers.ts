@@ -1,6 +1,7 @@
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { imageUrl, type Attachment } from './urls.ts';
 import { formatPlayback } from './clips/playback.ts';
+import { getStorageUse } from './service/storage-use.ts';
 import { getUploadLimits } from './service/upload-limits.ts';
 
 declare module '../../model/graphql/sources.ts' {
@@ -12,6 +13,7 @@ declare module '../../model/graphql/sources.ts' {
 export const resolvers = {
   Query: {
     uploadLimits: (_, __, context) => getUploadLimits(context),
+    storageUse: (_, { handle }, context) => getStorageUse(context, handle ?? undefined),
   },
 
   Media: {

@@ -9,7 +9,7 @@ import { positionParameter } from '../../../events/position.ts';
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import type { Images } from './images.ts';
-import { insertMissingUploads, newLease, wasUsed } from './uploads.ts';
+import { deleteUploadRow, insertMissingUploads, newLease, wasUsed } from './uploads.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PeriodicJob } from '../../model/jobs/job.ts';
 import { isHeldImage } from '../../moderation/evidence/holds/sql.ts';
@@ -134,7 +134,6 @@ async function deleteMarked({ database, metrics }: SweeperPorts, store: MediaSto
   for (const { id } of await database.query<{ id: string }>({ text: `select id from starling.uploads where state = 'going'` })) {
     if (signal?.aborted) return;
     await Promise.all(variants.map((variant) => store.delete(`${id}.${variant}`)));
-    const deleted = await database.query({ text: 'delete from starling.uploads where id = $1 returning id', values: [id] });
-    metrics.mediaSwept.inc(deleted.length);
+    metrics.mediaSwept.inc(await deleteUploadRow(database, id));
   }
 }

@@ -70,11 +70,22 @@ export function createUploads(database: Database) {
   const query = <Row extends object>(name: string, text: string, ...values: unknown[]) => database.query<Row>({ name, text, values });
 
   return {
-    /** Without `image`, the upload cannot be found or claimed yet. */
-    async add(id: string, owner: UserId, purpose: Purpose, files: Encoded['files'], image?: Image): Promise<void> {
-      const insert = `insert into starling.uploads values ($1, $2, $3, 'new', ${newLease}, $4, $5, $6)`;
-      const bytes = files.original.bytes + files.small.bytes;
-      await query('add-upload', insert, id, owner, purpose, image ? JSON.stringify(image) : null, JSON.stringify(files), bytes);
+    /** Returns false if the owner would then store more than `storedBytesMax`. Without `image`, the upload cannot be found or claimed yet. */
+    async add(
+      id: string,
+      owner: UserId,
+      purpose: Purpose,
+      files: Encoded['files'],
+      image: Image | undefined,
+      storedBytesMax: number | null,
+    ): Promise<boolean> {
+      // The lock on the owner's total orders concurrent uploads, on any gateway.
+      const insert = `with counted as (
+          insert into starling.storage_use select $2::uuid, $6::integer where ($6 > $7::bigint) is not true
+          on conflict (owner) do update set bytes = storage_use.bytes + $6 where (storage_use.bytes + $6 > $7) is not true returning 1)
+        insert into starling.uploads select $1, $2, $3, 'new', ${newLease}, $4, $5, $6 from counted returning 1`;
+      const [picture, bytes] = [image ? JSON.stringify(image) : null, files.original.bytes + files.small.bytes];
+      return (await query('add-upload', insert, id, owner, purpose, picture, JSON.stringify(files), bytes, storedBytesMax)).length > 0;
     },
 
     /** Marks the upload for deletion by the sweeper. */
@@ -129,6 +140,15 @@ export function createUploads(database: Database) {
       return (await query<{ access: Access }>('picture-access', select, plainArray(ids))).map(({ access }) => access);
     },
   };
+}
+
+/** Call it once the files are deleted. Returns the number of deleted rows. */
+export async function deleteUploadRow(db: Queryable, id: string): Promise<number> {
+  const text = `with deleted as (delete from starling.uploads where id = $1 returning owner, bytes),
+      counted as (update starling.storage_use total set bytes = total.bytes - deleted.bytes from deleted
+        where total.owner = deleted.owner and deleted.bytes is not null)
+    select from deleted`;
+  return (await db.query({ text, values: [id] })).length;
 }
 
 export async function pauseSweeper(db: Queryable): Promise<void> {

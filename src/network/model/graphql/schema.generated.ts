@@ -1661,6 +1661,7 @@ export interface ObjectTypes {
     readonly staff: ReadonlyArray<Source<'User'>>;
     readonly standing: Source<'Standing'>;
     readonly statistics: Source<'Statistics'>;
+    readonly storageUse?: Source<'StorageUse'> | null;
     readonly suggestions: ReadonlyArray<Source<'Suggestion'>>;
     readonly suspendedAccount?: Source<'SuspendedAccount'> | null;
     readonly suspendedAccounts: ReadonlyArray<Source<'SuspendedAccount'>>;
@@ -1850,6 +1851,10 @@ export interface ObjectTypes {
     readonly elapsedSeconds: number;
     readonly runs: Source<'RunConnection'>;
     readonly speed: number;
+  };
+  StorageUse: {
+    readonly bytes: number;
+    readonly bytesMax?: number | null;
   };
   StoredPictures: {
     readonly bytes: number;
@@ -2735,6 +2740,9 @@ export interface FieldArguments {
   };
   'Query.statistics': {
     readonly atLeast?: Position | null;
+  };
+  'Query.storageUse': {
+    readonly handle?: string | null;
   };
   'Query.suggestions': {
     readonly first: number | null;

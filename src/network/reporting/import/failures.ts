@@ -6,6 +6,7 @@ export const failureMessages = {
   damaged: serverMessage('error.importDamaged'),
   'too-complex': serverMessage('error.importTooComplex'),
   'no-space': serverMessage('error.importNoSpace'),
+  'storage-quota': serverMessage('error.importStorageQuota'),
   'daily-limit': serverMessage('error.importDailyLimit'),
   'account-inactive': serverMessage('error.importAccountInactive'),
   canceled: serverMessage('error.importCanceled'),

@@ -4,7 +4,7 @@ import { nameOfStore, type StoreAddress } from '../../../config/addresses/media-
 import { variants } from '../../../media/image.ts';
 import { openStorage } from '../../../media/storage.ts';
 import { MediaStoreUnavailable, type MediaKey, type MediaStore } from '../../../media/store/media-store.ts';
-import { insertMissingUploads } from '../../../network/instance/media/uploads.ts';
+import { deleteUploadRow, insertMissingUploads } from '../../../network/instance/media/uploads.ts';
 import type { Node } from '../../../node/node.ts';
 import { exists } from '../../../platform/disk/exists.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
@@ -112,7 +112,7 @@ async function deleteMarked({ database, signal, pauseIfDue }: ScrubPorts, store:
       const keys = variants.map((variant): MediaKey => `${id}.${variant}`);
       if (!(await Promise.all(keys.map((key) => store.get(key)))).some(Boolean)) continue;
       await Promise.all(keys.map((key) => store.delete(key)));
-      await database.query({ text: 'delete from starling.uploads where id = $1', values: [id] });
+      await deleteUploadRow(database, id);
       deleted += 1;
       await pauseIfDue();
     }

@@ -13,7 +13,7 @@ import { quietJob, useModeratedSite, type Member } from '../../../support/modera
 
 const [news, slow, intranet] = await Promise.all([startLinkedSite(), startLinkedSite(), startLinkedSite()]);
 afterAll(() => Promise.all([news, slow, intranet].map((each) => each.close())));
-const { site, join, caseOf, decide } = useModeratedSite({ previewOrigins: `${news.origin},${slow.origin}` });
+const { site, join, caseOf, decide } = useModeratedSite({ storageQuota: '10', previewOrigins: `${news.origin},${slow.origin}` });
 
 const fields = 'linkPreview { url title description image { id url } }';
 const sql = (text: string) => site.system.services.database.query({ text });
@@ -78,6 +78,17 @@ test('a cached page is fetched once, and each post owns its image', async () => 
   await decide(site.mod, ann, 'SUSPEND');
   const urls = [first.preview.image.url, second.preview.image.url, second.preview.image.url.split('?')[0]];
   expect(await Promise.all(urls.map(async (url) => (await download(url)).status))).toEqual([404, 200, 404]);
+});
+
+test("a full storage quota costs only its owner's previews their image, and operators see the use", async () => {
+  const [ann, ben] = [await join(), await join()];
+  await sql(`insert into starling.storage_use values ('${idOf(ann)}', 9999999)`);
+  const images = [];
+  for (const user of [ann, ben, ann]) images.push((await share(user, `${news.origin}/full`)).preview.image !== null);
+  expect(images).toEqual([false, true, false]);
+  expect(await site.root.ask(`{ storageUse(handle: "${ann.handle}") { bytes bytesMax } }`)).toEqual({
+    storageUse: { bytes: 9_999_999, bytesMax: 1e7 },
+  });
 });
 
 test('an edit keeps the preview of an unchanged link, and otherwise replaces or removes it', async () => {
@@ -189,7 +200,7 @@ test('a server error is retried, and a missing page is remembered', async () => 
 
 test('a throttled page is fetched again after the time that it asks for', async () => {
   const ann = await join();
-  const { id } = await ann.post(news.serve('/busy', (_, response) => response.writeHead(429, { 'retry-after': 600 }).end()));
+  const { id } = await ann.post(news.serve('/busy', (_, response) => response.writeHead(429, { 'retry-after': '600' }).end()));
   await expect.poll(() => sql(`select from starling.preview_jobs where due_at > now() + interval '9 minutes'`)).toHaveLength(1);
   news.serve('/busy', html('<title>Calm</title>'));
   await sql('update starling.preview_jobs set due_at = now()');

@@ -85,7 +85,7 @@ describe('transcoding', () => {
 
   test('does not fill a gap between frames with copies', async () => {
     const { uploaded, tracks } = await transcode(await generateClip('mkv', `${pattern()} -vf setpts=PTS+gte(N\\,9)*1140/TB`));
-    expect([uploaded.playback?.seconds, tracks[0]!['nb_frames']]).toEqual([expect.closeTo(1_141, 0), '10']);
+    expect({ ...uploaded.playback, ...tracks[0] }).toMatchObject({ seconds: expect.closeTo(1_141, 0), nb_frames: '10' });
   });
 
   test('stops a small file that produces far more output than its size explains', async () => {

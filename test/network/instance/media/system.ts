@@ -15,12 +15,12 @@ export type MediaSystem = Awaited<ReturnType<typeof startMediaSystem>>;
 export type MediaUser = Awaited<ReturnType<MediaSystem['createUser']>>;
 
 /** Starts a system whose gateway accepts uploads and runs on a manual clock. */
-export async function startMediaSystem() {
+export async function startMediaSystem(settings: { readonly storageQuotaMb?: number } = {}) {
   const [system, folder] = await Promise.all([startSystem(), createTempDir('pictures')]);
   const { log, database } = system;
   const clock = createManualClock();
   const ports = { ...system.services, log, database, clock };
-  const services = { ...ports, images: await startImages(ports, { media: { folder: folder.path } }) };
+  const services = { ...ports, images: await startImages(ports, { media: { folder: folder.path }, ...settings }) };
   const gateway = await createGateway(services, {
     schema: createSchema(networkApi),
     ready: async () => ({ ready: true, details: {} }),

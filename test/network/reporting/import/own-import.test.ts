@@ -23,6 +23,7 @@ import {
 import { ffmpeg, ffmpegMissing, generateClip, pattern } from '../../../support/clips.ts';
 import { download, sample } from '../../../support/images.ts';
 import { importClient } from '../../../support/import-client.ts';
+import { gql } from '../../../support/graphql-client.ts';
 import { createTempDir } from '../../../support/temp-dir.ts';
 import { signUp } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -42,7 +43,13 @@ beforeAll(async () => {
   folder = await createTempDir('own-import');
   const extension = join(folder.path, 'rules.mjs');
   await writeFile(extension, rule);
-  system = await startWholeSystem({ extension, ffmpeg, rates: 'follows=3,posts=10,uploads=10', publicUrl: 'https://here.example' });
+  system = await startWholeSystem({
+    extension,
+    ffmpeg,
+    storageQuota: '10',
+    rates: 'follows=3,posts=10,uploads=10',
+    publicUrl: 'https://here.example',
+  });
 });
 afterEach(async () => {
   vi.unstubAllGlobals();
@@ -208,6 +215,16 @@ describe('rules', () => {
     expect(await user.elsewhere.run(await file(2))).toMatchObject({ failure: { code: 'daily-limit' } });
     await sql(`update starling.imports set started_at = started_at - interval '1 day' where id = $1`, id);
     expect(await user.run(await file(2))).toMatchObject({ state: 'done', imported: { posts: 1, images: 1 } });
+  });
+
+  test('stops at the storage quota, and continues once there is room', async () => {
+    const user = await member('hoarder');
+    const file = await mastodon([{ content: 'Look', ...image('a.jpg') }], { 'a.jpg': sample('location.jpg') });
+    const { id } = (await gql(system.urls[0], '{ viewer { id } }', {}, user.token)).viewer;
+    await sql('insert into starling.storage_use values ($1, 9999999)', id);
+    expect(await user.run(file)).toMatchObject({ failure: { code: 'storage-quota' } });
+    await sql('delete from starling.storage_use where owner = $1', id);
+    expect(await user.run(file)).toMatchObject({ state: 'done', imported: { posts: 1, images: 1 } });
   });
 
   test.for([

@@ -11,6 +11,7 @@ import { DeleteAccount } from '../../identity/accounts/delete-account.tsx';
 import { LoginSettings } from '../../identity/accounts/login-settings.tsx';
 import { Sessions } from '../../identity/accounts/sessions.tsx';
 import { EmailSettings } from '../../identity/email/settings.tsx';
+import { StorageUse } from '../../instance/media/storage-use.tsx';
 import { ExportData } from '../../reporting/export/export.tsx';
 import { ImportData } from '../../reporting/import/import.tsx';
 import { Appearance, Language, Shortcuts } from './appearance.tsx';
@@ -82,6 +83,7 @@ function DataPage() {
     <>
       {!site.isBackendOnly && <ImportData />}
       <ExportData />
+      <StorageUse />
     </>
   );
 }

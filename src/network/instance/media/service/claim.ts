@@ -2,6 +2,7 @@ import { limits } from '../../../../config/limits.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
+import { MediaError } from '../../../../media/image.ts';
 import type { Context } from '../../../model/context.ts';
 import { isImageId, type Image, type Purpose } from '../../../model/image.ts';
 import { fail, type Result } from '../../../model/result.ts';
@@ -46,6 +47,9 @@ export async function claimAttachments(
 export async function claimImage(context: Context, purpose: Purpose, input: MediaInput): Promise<Image | undefined> {
   const found = isImageId(input.id) ? await context.services.images.uploads.claim(viewerOf(context), input.id) : undefined;
   if (found === undefined) return undefined;
+  await context.services.images.quota.requireRoomToReuse(viewerOf(context), input.id).catch((error: unknown) => {
+    throw error instanceof MediaError ? badUserInput(error.reason) : error;
+  });
   if (found.purpose !== purpose)
     throw badUserInput(`This image was uploaded with the purpose "${found.purpose}". Upload it again with the purpose "${purpose}".`);
   return withCaption(found.picture, input);
