@@ -12,7 +12,7 @@ import type { Images } from './images.ts';
 import { deleteUploadRow, insertMissingUploads, newLease, wasUsed } from './uploads.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PeriodicJob } from '../../model/jobs/job.ts';
-import { isHeldImage } from '../../moderation/evidence/holds/sql.ts';
+import { isHeldImage } from '../../visibility/holds-sql.ts';
 
 // Garbage-collects unused media. A post that uses an image may not have reached the log or the read model yet, so the order of steps
 // matters:

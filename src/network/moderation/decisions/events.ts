@@ -5,6 +5,7 @@ import { isTimedId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseReportId } from '../../model/report-id.ts';
+import { profileMeasures, strikeMeasures } from '../../model/strikes.ts';
 
 // These events are in the stream of the user they concern. The effects of a decision, an appeal or an expiry follow it in the same commit.
 
@@ -108,16 +109,13 @@ export const moderationEvents = {
 
 export type ModerationDecided = EventOf<typeof moderationEvents, 'ModerationDecided'>;
 
-export const profileMeasures: readonly Measure[] = ['REMOVE_AVATAR', 'REMOVE_HEADER', 'CLEAR_PROFILE'];
-export const strikeMeasures: readonly Measure[] = [...profileMeasures, 'WARN', 'DELETE', 'LIMIT', 'SUSPEND'];
-
 export function changesProfile(measures: readonly Measure[]): boolean {
-  return measures.some((measure) => profileMeasures.includes(measure));
+  return profileMeasures.some((measure) => measures.includes(measure));
 }
 
 /** Whether the decision penalizes the user. Only strikes can be appealed, and a message alone is not one. */
 export function isStrike(measures: readonly Measure[]): boolean {
-  return measures.some((measure) => strikeMeasures.includes(measure));
+  return strikeMeasures.some((measure) => measures.includes(measure));
 }
 
 /** The only detail of a decision that reporters can see. */

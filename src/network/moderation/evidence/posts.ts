@@ -14,7 +14,7 @@ import { isErasedPost } from '../../content/posts/redaction.ts';
 import { postTime, type PostId } from '../../model/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { isHeldPost } from './holds/sql.ts';
+import { isHeldPost } from '../../visibility/holds-sql.ts';
 
 // Evidence is read from the event log, so editing or deleting a post cannot destroy it. Erasure can, once no hold applies.
 

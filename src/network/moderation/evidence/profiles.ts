@@ -5,8 +5,8 @@ import { isErasedImage, type Image } from '../../model/image.ts';
 import type { ProfileField } from '../../model/user-row.ts';
 import { readEventAt, type EvidenceServices } from './posts.ts';
 import type { RecordEntry } from '../record/entry.ts';
-import { isContestable } from '../record/queries.ts';
-import { subjectsOfDecision } from './holds/sql.ts';
+import { isContestable } from '../../visibility/decisions-sql.ts';
+import { subjectsOfDecision } from '../../visibility/holds-sql.ts';
 
 export interface ReportedProfile {
   name: string;

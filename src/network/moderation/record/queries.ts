@@ -4,34 +4,10 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/live-schema.ts';
 import { announcementKinds } from '../announcements/events.ts';
-import { commandLineDecisionId, strikeMeasures, type DecisionId, type Measure } from '../decisions/events.ts';
-import { isDeleted, isLimited } from '../../visibility/accounts-sql.ts';
+import { commandLineDecisionId, type DecisionId } from '../decisions/events.ts';
+import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { RecordEntry } from './entry.ts';
-
-const later = `from ${live}.mod_record later
-  where (later.user_id, later.decision_id) = (entry.user_id, entry.decision_id) and later.place > entry.place`;
-
-/** Command-line suspensions share one id, so an appeal belongs to the latest suspension before it. */
-const appealStatusSql = `select case later.kind when 'APPEAL_GRANTED' then 'GRANTED' when 'APPEAL_DECLINED' then 'DECLINED' else
-    (select 'OPEN' from ${live}.open_appeals where (open_appeals.user_id, open_appeals.place) = (later.user_id, later.place)) end
-  ${later} and entry.kind = 'DECISION' and later.kind like 'APPEAL%' and later.place < all (select later.place ${later} and later.kind = 'DECISION')
-  order by later.place desc limit 1`;
-
-const isLatestTo = (measure: Measure): string => `'${measure}' = any(entry.measures) and not exists (select from ${live}.mod_record later
-  where later.user_id = entry.user_id and later.place > entry.place and '${measure}' = any(later.measures))`;
-
-/** A limit or suspension belongs to the latest decision that imposed it. */
-const isInEffect = `((${isLatestTo('LIMIT')} and ${isLimited('entry.user_id')})
-  or (${isLatestTo('SUSPEND')} and exists (select from ${live}.absences where absences.user_id = entry.user_id and state = 'suspended')))`;
-
-/**
- * SQL condition on `entry`: it is a moderator's decision whose appeal is open, or still possible at `now`, which is an SQL expression for
- * milliseconds since the epoch. See `appealDeadline`.
- */
-export const isContestable = (now: string): string => `(entry.kind = 'DECISION' and entry.decision_id <> '${commandLineDecisionId}'
-  and entry.measures && '{${strikeMeasures.join()}}' and not ${isDeleted('entry.user_id')}
-  and coalesce((${appealStatusSql}) = 'OPEN',
-    ${now} < entry.at + ${limits.appealDays * 86_400_000} or ((entry.until is null or ${now} < entry.until) and ${isInEffect})))`;
+import { appealStatusSql, isContestable, isInEffect } from '../../visibility/decisions-sql.ts';
 
 /** Newest first. `where` can refer to `entry`, and to `users` for the affected account. */
 function read(db: Queryable, where: string, values: readonly unknown[], count: number): Promise<RecordEntry[]> {

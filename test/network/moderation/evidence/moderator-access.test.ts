@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
-import { isHeldImage } from '../../../../src/network/moderation/evidence/holds/sql.ts';
+import { isHeldImage } from '../../../../src/network/visibility/holds-sql.ts';
 import { password } from '../../../support/lived-in/people.ts';
 import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';

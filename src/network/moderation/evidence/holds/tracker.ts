@@ -9,9 +9,9 @@ import type { ReportMade } from '../../reports/events.ts';
 import { findHeldEvents, type Claim, type HeldEvent, type ReportedVersions } from './held-events.ts';
 import type { Hold } from './hold.ts';
 
-// This applies the rule of `sql.ts` to the log. Erasure spares the evidence of open reports, and of decisions that are under appeal or can
-// still be appealed. A granted appeal restores no content, so nothing else is held. Memory use grows with the number of moderation cases,
-// not with the log.
+// This applies the rule of `visibility/holds-sql.ts` to the log. Erasure spares the evidence of open reports, and of decisions that are
+// under appeal or can still be appealed. A granted appeal restores no content, so nothing else is held. Memory use grows with the number
+// of moderation cases, not with the log.
 
 export interface Holds {
   /** Returns the holds that keep a personal field of an event from being erased. */

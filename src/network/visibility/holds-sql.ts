@@ -1,9 +1,9 @@
-import { live } from '../../../model/live-schema.ts';
-import { profileMeasures } from '../../decisions/events.ts';
-import { isContestable } from '../../record/queries.ts';
+import { live } from '../model/live-schema.ts';
+import { profileMeasures } from '../model/strikes.ts';
+import { isContestable } from './decisions-sql.ts';
 
 // The rule for holds: content is kept for an open report, and for a decision whose appeal is open or still possible. It decides which
-// images the sweeper keeps and staff see. `tracker.ts` applies it to the log for an erasure, which stops unless the two agree.
+// images the sweeper keeps and staff see. `HoldTracker` applies it to the log for an erasure, which stops unless the two agree.
 //
 // `now` is an SQL expression for the time at which appeal deadlines are evaluated, in milliseconds since the epoch.
 
