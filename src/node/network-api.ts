@@ -176,6 +176,7 @@ async function start(
     extension,
     extensionTables: extension && (await import('../network/extension/tables/reader.ts')).openTables(extension, ports),
     postRule: await createPostRule(extension, settings),
+    inspectsPosts: extension?.beforePost !== undefined,
     limitUpload: rateLimiter.limitUpload,
     suggested: config.suggested,
     searchIndex: new SearchIndexReader(engineServices),

@@ -5,12 +5,10 @@ import { ImportFileError, ImportLimitError } from '../text/import-file-error.ts'
 import type { InputFile } from '../text/input-file.ts';
 import { type JsonRecord, type RecordPath, readRecords } from '../text/records.ts';
 import { IgnoredParts } from '../columns/ignored.ts';
+import type { ColumnContext } from '../columns/marks.ts';
 
 /** Files are streamed, but their posts stay in memory to be sorted and linked. This context enforces a memory budget for them. */
-export interface ReadContext extends CheckContext {
-  readonly ignored: IgnoredParts;
-  /** Columns that do not mark rows as private or deleted, whatever their names suggest. */
-  readonly ignoreColumns?: readonly string[] | undefined;
+export interface ReadContext extends CheckContext, ColumnContext {
   /**
    * Charges a value to the memory budget, and returns a copy of it.
    * @throws {ImportFileError}

@@ -1,10 +1,16 @@
 import { findMark, type Mark } from '../../text/row-marks.ts';
-import type { ReadContext } from '../archive/reading.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import type { JsonRecord } from '../text/records.ts';
 import type { Row } from '../text/rows.ts';
 import { quote } from '../users.ts';
+import type { IgnoredParts } from './ignored.ts';
+
+export interface ColumnContext {
+  readonly ignored: IgnoredParts;
+  /** Columns that do not mark rows as private or deleted, whatever their names suggest. */
+  readonly ignoreColumns?: readonly string[] | undefined;
+}
 
 /** A column that can mark a row as private or deleted. */
 export interface MarkColumn {
@@ -33,7 +39,7 @@ export function checkMarks(row: Row, columns: readonly MarkColumn[] = []): Exclu
 export const excludedReason = (kind: string, column: string): string => `${kind} that the column ${quote(column)} excludes`;
 
 /** Returns undefined for a column that is no mark, or that the operator has chosen to ignore. */
-export function findMarkUnlessIgnored(name: string, { ignoreColumns = [] }: Pick<ReadContext, 'ignoreColumns'>): Mark | undefined {
+export function findMarkUnlessIgnored(name: string, { ignoreColumns = [] }: ColumnContext): Mark | undefined {
   return ignoreColumns.some((each) => each.toLowerCase() === name.trim().toLowerCase()) ? undefined : findMark(name);
 }
 
@@ -42,7 +48,7 @@ export function findMarkUnlessIgnored(name: string, { ignoreColumns = [] }: Pick
  * @param known The fields that the caller reads, or that merely repeat those.
  * @throws {ImportFileError}
  */
-export function checkFields(record: JsonRecord, known: ReadonlySet<string>, file: InputFile, reading: ReadContext): string | undefined {
+export function checkFields(record: JsonRecord, known: ReadonlySet<string>, file: InputFile, reading: ColumnContext): string | undefined {
   const columns: MarkColumn[] = [];
   const row: string[] = [];
   for (const [name, value] of Object.entries(record)) {

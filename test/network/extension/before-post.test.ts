@@ -106,9 +106,15 @@ test('does not apply the rule to direct messages or imports', async () => {
 test('gives the rows of imported posts their original date', async () => {
   const posts = join(await tempDir(), 'statuses.json');
   const createdAt = '2018-01-02T03:04:05.000Z';
-  const account = { id: '1', username: 'maria', acct: 'maria' };
-  const uri = 'https://old.example/users/maria/statuses/1';
-  await writeFile(posts, JSON.stringify([{ id: '1', created_at: createdAt, content: '<p>Old</p>', visibility: 'public', uri, account }]));
+  // Statuses by several authors are not imported as history, so only their ids have the date.
+  const statuses = ['maria', 'bo'].map((username) => ({
+    id: username,
+    created_at: createdAt,
+    content: 'Old',
+    visibility: 'public',
+    account: { username },
+  }));
+  await writeFile(posts, JSON.stringify(statuses));
   await job('import', { posts });
   probe.resolve = async (_, __, { sql }) => (await sql('select min(created_at) from lengths'))[0].min;
   await expect.poll(() => query('{ extDateTime }')).toEqual({ extDateTime: createdAt });

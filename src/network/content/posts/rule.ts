@@ -43,7 +43,7 @@ export function draftOfEdit({ id, inReplyTo, quotedId, poll }: PostRow, { text, 
  * know it in advance. Only the narrower answer is fixed, so a stale read model never publishes more than the author or the rule expects.
  */
 export async function findDefaultAudience(context: Context): Promise<true | undefined> {
-  if (context.services.extension?.beforePost === undefined) return undefined;
+  if (!context.services.inspectsPosts) return undefined;
   return (await context.loaders.shownRelation(viewerOf(context), 'locked')) || undefined;
 }
 
@@ -53,6 +53,8 @@ export type PostRule = (context: Context, draft: PostDraft) => Promise<string | 
 declare module '../../model/context.ts' {
   interface NetworkServices {
     readonly postRule?: PostRule | undefined;
+    /** Whether the product has a rule of its own. Otherwise, `postRule` never reads the draft. */
+    readonly inspectsPosts?: boolean;
   }
 }
 
