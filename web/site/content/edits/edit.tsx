@@ -7,7 +7,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Counter } from '../posts/composer/counter.tsx';
 import { TextField } from '../posts/composer/text-field.tsx';
-import { attach } from '../../instance/media/draft-images.ts';
+import { attach } from '../../instance/media/attach.ts';
 import { draftOf, saveDraft, type Attachment } from '../../model/drafts.ts';
 import { discardDraft } from '../../model/outbox.ts';
 import { cachedPost } from '../../model/posts.ts';
@@ -58,7 +58,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
     unsaved.set(version, { ...edited, ...part });
     setEdited({ ...edited, ...part });
   };
-  const onFiles = (files: readonly File[]) => void attach(draftKey, files, media.length).then(setAttachError);
+  const onFiles = (files: readonly File[]) => setAttachError(attach(draftKey, files, media.length));
   const save = async () => {
     const added = await Promise.all(pictures.map(finishUpload));
     // The post may have been edited elsewhere, so only the fields that were changed here are sent.

@@ -1,8 +1,12 @@
 import type { ComponentChildren, RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { withRealType } from './file-type.ts';
 import { imageTypes } from './send-image.ts';
 
 type OnFiles = (files: readonly File[]) => void;
+
+/** Every chosen, pasted or dropped file passes through here, so the rest of the site can trust its type. */
+const handOver = (files: readonly File[], onFiles: OnFiles): void => void Promise.all(files.map(withRealType)).then(onFiles);
 
 interface FilePickerProps {
   readonly label: string;
@@ -21,7 +25,7 @@ export function FilePicker({ label, class: className, from = 'one', otherTypes =
     const files = [...input.current!.files!];
     // Reset the input, so that the same file can be chosen again.
     input.current!.value = '';
-    if (files.length > 0) onFiles(files);
+    if (files.length > 0) handOver(files, onFiles);
   };
   return (
     <>
@@ -47,7 +51,7 @@ export function handlePastedFiles(event: ClipboardEvent, onFiles: OnFiles): void
   // Office apps copy an image of the text along with the text itself.
   if (data.types.includes('text/html') && data.getData('text/plain').trim() !== '' && !data.types.includes('text/uri-list')) return;
   event.preventDefault();
-  onFiles([...data.files]);
+  handOver([...data.files], onFiles);
 }
 
 /** Accepts files dropped anywhere in the window, unless a dialog covers `form`. Returns true during a drag. */
@@ -62,7 +66,7 @@ export function useDrop(form: RefObject<HTMLElement | null>, onFiles: OnFiles): 
       if (isCovered || !event.dataTransfer?.types.includes('Files')) return;
       event.preventDefault();
       setDragging(event.type === 'dragover' || (event.type === 'dragleave' && event.relatedTarget !== null));
-      if (event.type === 'drop') latest.current([...event.dataTransfer.files]);
+      if (event.type === 'drop') handOver([...event.dataTransfer.files], latest.current);
     };
     for (const type of ['dragover', 'dragleave', 'drop'] as const) addEventListener(type, onDrag, { signal: controller.signal });
     return () => controller.abort();

@@ -14,7 +14,7 @@ interface StoredFile {
 const store = createStore(`starling:${rootUrl.pathname}:pictures`, 'files');
 const files = new Map<string, Promise<Blob | undefined>>();
 
-export function saveFile(key: string, file: Blob): void {
+export function saveFile(key: string, file: File): void {
   const copy = async () => {
     if (isClip(file)) {
       // A video may not fit in memory, so the browser copies it while the upload runs.

@@ -1,5 +1,5 @@
-/** The server's limit on the size of a file. */
-export const imageBytesMax = 16 * 1024 * 1024;
+import { imageBytesMax } from './image-limit.ts';
+
 /** The lowest of the server's limits on pixels, and the number of pixels that it keeps. */
 const pixelsMax = 25_000_000;
 const pixelsKept = 3_840 * 2_160;

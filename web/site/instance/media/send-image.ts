@@ -1,8 +1,7 @@
 import { siteUrl } from '../../../base/urls.ts';
 import { ApiError, clearRejectedToken, token, unreachableError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { withRealType } from './file-type.ts';
-import { imageBytesMax, scaleImage } from './scale-image.ts';
+import { imageBytesMax } from './image-limit.ts';
 import type { ServerMessage } from '../../../../src/i18n/server-message.ts';
 
 /** When a file input accepts only these types, iOS converts HEIC photos to JPEG. */
@@ -28,7 +27,9 @@ interface UploadOptions {
  * @throws {ApiError}
  */
 export async function sendImage(chosen: Blob, options: UploadOptions): Promise<string> {
-  const file = await scaleImage(await withRealType(chosen));
+  // The composer has usually loaded this module. Most images need no scaling, so they are sent even without it.
+  const scaling = await import('./scale-image.ts').catch(() => undefined);
+  const file = scaling ? await scaling.scaleImage(chosen) : chosen;
   // Check the size first, so that a long upload does not end in a rejection.
   if (file.size > imageBytesMax) throw new ApiError(tooLarge, 'TOO_LARGE');
   return sendFile(file, options);

@@ -3,7 +3,7 @@ import { isLongerThan } from '../../../../src/text/text-length.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { attach } from '../../instance/media/draft-images.ts';
+import { attach } from '../../instance/media/attach.ts';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
 import { AttachButton } from '../../instance/media/attach-button.tsx';
 import { Attachments, isPostable } from '../../instance/media/attachments.tsx';
@@ -19,10 +19,10 @@ export function MessageComposer({ draftKey, onSend }: { readonly draftKey: strin
   const { text, pictures = [] } = draftOf(draftKey);
   const isTooLong = text.length > graphemesMax && (new Blob([text]).size > bytesMax || isLongerThan(text, graphemesMax));
   const canSend = (text.trim() !== '' || pictures.length > 0) && !isTooLong && pictures.every(isPostable);
-  const onFiles = (files: readonly File[]) =>
-    void attach(draftKey, files).then((error) => {
-      if (error) showToast(pictures.length + files.length > imagesMax ? t('messages.tooManyImages', { max: imagesMax }) : error);
-    });
+  const onFiles = (files: readonly File[]) => {
+    const error = attach(draftKey, files);
+    if (error) showToast(pictures.length + files.length > imagesMax ? t('messages.tooManyImages', { max: imagesMax }) : error);
+  };
   const isDropping = useDrop(form, onFiles);
   useLayoutEffect(() => void (touch.matches || field.current!.focus()), []);
   useLayoutEffect(() => {

@@ -5,7 +5,7 @@ import { Counter } from './counter.tsx';
 import { FurtherPosts } from './further-posts.tsx';
 import { overflowIndex } from './post-length.ts';
 import { TextField } from './text-field.tsx';
-import { attach } from '../../../instance/media/draft-images.ts';
+import { attach } from '../../../instance/media/attach.ts';
 import { draftOf, saveDraft, type Attachment } from '../../../model/drafts.ts';
 import { publishDraft } from '../publish.ts';
 import { cachedPost } from '../../../model/posts.ts';
@@ -56,7 +56,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
     (!poll || isValidPoll(poll)) &&
     !findScheduleProblem(draftOf(draftKey));
   const onFiles = (files: readonly File[]) => {
-    void attach(draftKey, files).then(setAttachError);
+    setAttachError(attach(draftKey, files));
     if (!form.current!.contains(document.activeElement)) field.current?.focus();
   };
   const onImages = (changed: readonly Attachment[]) => {
