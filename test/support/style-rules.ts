@@ -142,8 +142,9 @@ const bans: readonly Ban[] = [
     pattern: /\blog\.append\(/,
     instead: 'send a command, or call SiteSetting.change or appendSystemEvent, which check that the log is intact',
     bad: 'await log.append(stream, head, commit);',
-    // The erasure schedule is the first commit of a new log.
+    // The erasure schedule is the first commit of a new log, and a rewind is the first one after a loss.
     except: [
+      'src/network/instance/rewinds/record.ts',
       'src/events',
       'src/actors',
       'src/node/cores',

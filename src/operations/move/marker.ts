@@ -1,12 +1,13 @@
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { WrongExpectedVersion, type EventLog } from '../../events/event-log.ts';
-import { outboundStream } from '../../network/instance/outbound/events.ts';
+import type { EventLog } from '../../events/event-log.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { MoveSource } from './source.ts';
+import { openSystemStreams } from '../../network/system-streams.ts';
+import { outboundBlock } from '../../network/instance/outbound/gate.ts';
 
 // The source of a move is a second copy of the site, and a service manager may start it again. The move leaves a marker outside the log, so
 // that it can be repeated without copying the marker. The source's next start turns the marker into an event that holds outbound traffic.
@@ -40,11 +41,8 @@ export async function holdIfMoved(location: { directory: string } | { space: str
   const isMarked =
     'space' in location ? (await row('select', location.space)).length > 0 : await exists(join(location.directory, markerFile));
   if (!isMarked) return;
-  try {
-    await log.append(outboundStream, await log.head(outboundStream), { time: clock.now(), events: [{ type: 'SiteMovedAway' }] });
-  } catch (error) {
-    // Another gateway has just done the same.
-    if (!(error instanceof WrongExpectedVersion)) throw error;
-  }
+  // Every node had stopped for the move, which needs this release.
+  const streams = openSystemStreams({ log, database, clock }, { understands: () => true });
+  await outboundBlock.change(streams, (reason) => (reason === 'moved' ? [] : [{ type: 'SiteMovedAway' }]));
   await ('space' in location ? row('delete', location.space) : rm(join(location.directory, markerFile)));
 }

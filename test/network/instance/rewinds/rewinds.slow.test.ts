@@ -65,7 +65,7 @@ beforeAll(async () => {
   await ada.act('cancelScheduledPost', `id: "${(await ada.ask('{ scheduledPosts { id } }')).scheduledPosts[0].id}"`);
   lost = [];
   for (let count = 0; count < 6; count++) lost.push(await pathOf(ada, 'Lost'));
-  bensToken = (await signUp(system.urls[0], 'ben'))[0].token;
+  bensToken = (await signUp(system.urls[0], 'ben'))[0].token!;
   await system.caughtUp();
   await system.stop();
   const { now } = Date;
