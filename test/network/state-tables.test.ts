@@ -102,9 +102,9 @@ test('every table has a replica identity, also while a read model is being rebui
 const retain = () => applyRetention({ database, clock: systemClock, logger: silentLogger, metrics: createMetrics() });
 
 test('retention continues after a table that fails, and then reports the error', async () => {
-  await sql(`insert into starling.sweeper_rests values (now()); alter table starling.code_redemptions rename to hidden`);
-  onTestFinished(async () => void (await sql('alter table starling.hidden rename to code_redemptions')));
-  await expect(retain()).rejects.toThrow('code_redemptions');
+  await sql(`insert into starling.sweeper_rests values (now()); alter table starling.case_looks rename to hidden`);
+  onTestFinished(async () => void (await sql('alter table starling.hidden rename to case_looks')));
+  await expect(retain()).rejects.toThrow('case_looks');
   expect(await sql('select from starling.sweeper_rests where until <= now()')).toEqual([]);
 });
 
