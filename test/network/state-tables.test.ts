@@ -13,7 +13,6 @@ import { layOutTables } from '../../src/network/extension/tables/layout.ts';
 import { applyRetention } from '../../src/network/retention.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { createMetrics } from '../../src/platform/metrics.ts';
-import type { SchemaName } from '../../src/projections/projection.ts';
 import { inSchema } from '../../src/projections/tables/table-sql.ts';
 import { shadowTablesSql } from '../../src/projections/replay/shadow.ts';
 
@@ -89,7 +88,7 @@ test('every table has a replica identity, also while a read model is being rebui
   const all = [...projections, { ...projections[0], tables: extension }];
   const statements = all.flatMap((projection, index) => [
     `create schema rebuilt_${index}`,
-    ...shadowTablesSql(projection).map((text) => inSchema(text, `rebuilt_${index}` as SchemaName)),
+    ...shadowTablesSql(projection).map((text) => inSchema(text, `rebuilt_${index}`)),
   ]);
   onTestFinished(async () => void (await sql(`drop schema ${all.map((_, index) => `rebuilt_${index}`).join()} cascade`)));
   await sql(statements.join(';'));

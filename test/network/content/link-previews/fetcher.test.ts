@@ -7,7 +7,10 @@ import { html, redirect, startLinkedSite } from '../../../support/linked-site.ts
 
 const [news, other, intranet] = await Promise.all([startLinkedSite(), startLinkedSite(), startLinkedSite()]);
 const fetcher = createPageFetcher(systemClock, { internet: noInternet, privateOrigins: [news.origin, other.origin] });
-afterAll(() => Promise.all([fetcher.close(), news.close(), other.close(), intranet.close()]));
+afterAll(async () => {
+  fetcher.close();
+  await Promise.all([news.close(), other.close(), intranet.close()]);
+});
 
 const preview = (url: string) => fetcher.fetch(new URL(url), 'https://club.example', new AbortController().signal);
 const refresh = (url: string) => html(`<meta http-equiv="refresh" content="0;url=${url}"><title>${url}</title>`);
