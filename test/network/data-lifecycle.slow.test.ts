@@ -32,6 +32,7 @@ import { domainRulesStream } from '../../src/network/federation/domains/events.t
 import { serverIdentityStream } from '../../src/network/federation/server/events.ts';
 import { systemStreamsOf } from '../../src/operations/jobs/system-streams.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
+import { rewindsStream } from '../../src/network/instance/rewinds/events.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -47,7 +48,10 @@ const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
   [upgradeExemptionStream, { type: 'UpgradeExemptionSet', exemptBefore: null }],
   [extensionStream, { type: 'RequiredExtensionChanged', name: null }],
   [outboundStream, { type: 'OutboundBlocked' }],
+  [outboundStream, { type: 'SiteMovedAway' }],
   [outboundStream, { type: 'OutboundAllowed' }],
+  [rewindsStream, { type: 'SiteRewound', cause: 'restore' }],
+  [rewindsStream, { type: 'SiteResumed' }],
   [linkPreviewsStream, { type: 'LinkPreviewsSet', enabled: false }],
 ];
 
