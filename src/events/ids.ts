@@ -27,6 +27,9 @@ const commandIdPattern = new RegExp(`^[^\\p{C}]{1,${limits.commandIdLengthMax}}$
 
 export const runsStream = 'runs' as StreamName;
 
+/** The stream that records when the log went back in time. */
+export const rewindsStream = 'rewinds' as StreamName;
+
 /**
  * Returns the lowercase handle, or undefined if it is invalid. Validates first, because lowercasing turns the Kelvin sign into an ASCII k.
  */

@@ -27,12 +27,11 @@ import { upgradeExemptionStream } from '../../src/network/instance/rate-limits/e
 import { conversationIdOf } from '../../src/network/messaging/direct-messages/events.ts';
 import { recordAttempt } from '../../src/operations/erase/history.ts';
 import { storeRemoteActor } from '../support/federation/remote-account.ts';
-import { userIdOf, type StreamName } from '../../src/events/ids.ts';
+import { userIdOf, rewindsStream, type StreamName } from '../../src/events/ids.ts';
 import { domainRulesStream } from '../../src/network/federation/domains/events.ts';
 import { serverIdentityStream } from '../../src/network/federation/server/events.ts';
 import { systemStreamsOf } from '../../src/operations/jobs/system-streams.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
-import { rewindsStream } from '../../src/network/instance/rewinds/events.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
-import { streamOwner, type StreamName } from '../../events/ids.ts';
+import { streamOwner, rewindsStream, type StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { isRedacted } from '../../events/redaction.ts';
 import { generationOf } from '../../events/codec.ts';
@@ -18,7 +18,6 @@ import { ErasedContent, type Repair } from './erased-content.ts';
 import { trackImports, type ImportRun } from './imports.ts';
 import { exceeds, type Bounds } from './point.ts';
 import { CarryOvers, type CarriedOver } from './carry-over.ts';
-import { rewindsStream } from '../../network/instance/rewinds/events.ts';
 
 /** Describes a log on both sides of the recovery point. */
 export interface Survey {

@@ -1,7 +1,7 @@
 import { limits } from '../../config/limits.ts';
 import type { EventLog, NonEmpty } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
-import { newLogId, type StreamName } from '../../events/ids.ts';
+import { newLogId, rewindsStream, type StreamName } from '../../events/ids.ts';
 import { openLmdbImport, openLmdbLog } from '../../events/lmdb/log.ts';
 import { eventTypes } from '../../network/events.ts';
 import { outboundStream } from '../../network/instance/outbound/events.ts';
@@ -9,7 +9,6 @@ import { JobFailed } from '../jobs/job-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import type { RecoveryContext } from './source.ts';
 import { createRedactionDigest, type Survey } from './survey.ts';
-import { rewindsStream } from '../../network/instance/rewinds/events.ts';
 
 type Context = Pick<RecoveryContext, 'ports' | 'job'>;
 

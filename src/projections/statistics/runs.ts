@@ -1,11 +1,11 @@
 import type { SchemaName } from '../projection.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
-import type { RunId } from '../../events/ids.ts';
 import { packEventPosition } from '../../events/position.ts';
 import { plainArray, type Queryable } from '../postgres/database.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { toTableSql } from '../tables/table.ts';
+import { rewindsStream, type RunId } from '../../events/ids.ts';
 
 /** A run is the period from a start of the system until its shutdown. Times are in milliseconds since the epoch. */
 export const runs = toTableSql({
@@ -34,13 +34,14 @@ export interface AssignedEvent {
 
 /**
  * Assigns each event to the most recently started run, even if that run has ended, because commands can still arrive during shutdown.
- * Events before the first run are skipped.
+ * Events before the first run are skipped, and so are rewinds, which happen between runs.
  * `before` is the last run that started before these commits.
  */
 export function assignEventsToRuns(commits: readonly RecordedCommit[], before: RunId | undefined): AssignedEvent[] {
   const found: AssignedEvent[] = [];
   let run = before;
-  for (const { commit, time, events } of commits) {
+  for (const { stream, commit, time, events } of commits) {
+    if (stream === rewindsStream) continue;
     for (const [index, event] of events.entries()) {
       if (event.type === 'RunStarted') run = event.runId;
       else if (event.type !== 'RunEnded' && run !== undefined)

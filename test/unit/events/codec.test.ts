@@ -10,7 +10,6 @@ import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
 import { membersOnlyStream } from '../../../src/network/instance/members-only/events.ts';
 import { linkPreviewsStream } from '../../../src/network/content/link-previews/events.ts';
-import type { CommandId, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { DecisionId } from '../../../src/network/moderation/decisions/events.ts';
@@ -20,7 +19,7 @@ import { outboundStream } from '../../../src/network/instance/outbound/events.ts
 import type { ConversationId, MessageId } from '../../../src/network/messaging/direct-messages/events.ts';
 import { erasureStreams } from '../../../src/network/instance/erasure/events.ts';
 import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
-import { rewindsStream } from '../../../src/network/instance/rewinds/events.ts';
+import { rewindsStream, type CommandId, type RunId, type StreamName, type UserId } from '../../../src/events/ids.ts';
 
 const userId = '5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10' as UserId;
 const otherId = '9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21' as UserId;

@@ -2,13 +2,12 @@ import { limits } from '../../../config/limits.ts';
 import { generationOf } from '../../../events/codec.ts';
 import { LogUnavailable, type EventLog } from '../../../events/event-log.ts';
 import type { EventTypes } from '../../../events/event-types.ts';
-import { streamOwner } from '../../../events/ids.ts';
+import { streamOwner, rewindsStream } from '../../../events/ids.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Position } from '../../../events/position.ts';
 import { upgradeExemptionStream } from './events.ts';
 import { SiteSetting } from '../../model/site-setting.ts';
-import { rewindsStream } from '../rewinds/events.ts';
 
 // Bots that were written before Starling had rate limits do not expect them. An upgrade from such a release therefore exempts the existing accounts until
 // the operator sets --rates. Data does not record which release wrote it, so the first start looks for traces of a later one and stores the result.

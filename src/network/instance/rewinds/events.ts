@@ -1,8 +1,5 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import type { StreamName } from '../../../events/ids.ts';
-
-export const rewindsStream = 'rewinds' as StreamName;
 
 export const rewindEvents = {
   /** The log may once have had other commits from this position on. An empty database counts, because it hides whether the log is older. */

@@ -1,7 +1,8 @@
 import { WrongExpectedVersion, type EventLog } from '../../../events/event-log.ts';
 import type { EventOf } from '../../../events/event-types.ts';
 import type { Clock } from '../../../platform/clock.ts';
-import { rewindsStream, type rewindEvents } from './events.ts';
+import type { rewindEvents } from './events.ts';
+import { rewindsStream } from '../../../events/ids.ts';
 
 export type RewindCause = EventOf<typeof rewindEvents, 'SiteRewound'>['cause'];
 

@@ -1,7 +1,7 @@
 import { FollowedSetting, type ReadableLog } from '../../model/site-setting.ts';
 import type { SystemStreamPorts } from '../../model/system-stream.ts';
-import { rewindsStream } from './events.ts';
 import { NumericIds } from '../../../events/numeric-ids.ts';
+import { rewindsStream } from '../../../events/ids.ts';
 
 // However a site goes back in time, its log records a rewind. What must not happen twice reads it here, and need not know the cause.
 
