@@ -10,7 +10,7 @@ const summary = { place: '1', locked: false, posted_at: null };
 const context = {
   clientInfo: { publicUrl: `http://${'a'.repeat(10_000)}.example` },
   loaders: { cache: { accountSummary: () => summary } },
-  services: { membersOnly: { isOn: false }, operators: { named: [] } },
+  services: { membersOnly: { isOn: false }, operators: { named: [] }, numericIds: { formatPlace: String } },
 } as unknown as Context;
 
 const users = Array.from({ length: 1_000 }, (_, index) => ({ id: `${index}`, handle: 'amy', bio: '', createdAt: 0 }) as UserRow);
