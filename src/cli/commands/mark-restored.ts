@@ -9,7 +9,7 @@ export const spec: CommandSpec = {
   summary: 'Prepare a system that you restored with other tools, such as pg_restore or a disk snapshot, for its first start.',
   notes: [
     'Run it before you start any node. "starling restore" and "starling recover" do not need it.',
-    'It discards queued email, notifications and activities, and links that work once. Overdue scheduled posts become drafts, new posts never get the URLs of lost ones, and no unused image is deleted for a week.',
+    'It discards queued email, notifications and activities, and links that work once. Overdue scheduled posts wait for their authors, new posts never get the URLs of lost ones, and no unused image is deleted for a week.',
   ],
 };
 

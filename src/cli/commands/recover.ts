@@ -33,7 +33,7 @@ export const spec: CommandSpec = {
     logLevel: 'log level (default warn)',
   },
   notes: [
-    'The source is only read. Everything after the point is undone in the new system, including deletions, suspensions, blocks and password changes. Erased content does not come back. The copy is never more open than the source: it keeps the stricter access settings, and scheduled posts that were changed or are overdue become drafts.',
+    'The source is only read. Everything after the point is undone in the new system, including deletions, suspensions, blocks and password changes. Erased content does not come back. The copy is never more open than the source: it keeps the stricter access settings, and scheduled posts that were changed or are overdue wait for their authors.',
     'The new system sends no email, Web Push notifications or webhooks, and does not federate, until you run "starling outbound allow". Its event log has a new id, as after a restore.',
     'If the command is interrupted, run it again. To recover into a cluster, recover into a directory, and then use "starling move".',
   ],
@@ -64,7 +64,7 @@ export async function run(
   const recovered = await recoverSystem(from, to.directory, until, context).finally(display.finish);
   const lines = [
     ...describePoint(recovered),
-    ...findWarnings(recovered),
+    ...findWarnings(recovered, to.directory),
     '',
     'Start the recovered system, with another --port if the original is running:',
     `  ${commandInDirectory('start', to.directory)}`,

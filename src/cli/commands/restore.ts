@@ -14,10 +14,13 @@ export const spec: CommandSpec = {
   options: { 'without-read-models': { description: 'ignore the snapshot of the read models, and rebuild them from the event log' } },
   settings: ['data', 'logLevel'],
   environment: ['media'],
-  settingDescriptions: { media: 'the media store to restore the images to (default: media in the data directory)' },
+  settingDescriptions: {
+    logLevel: 'log level (default warn)',
+    media: 'the media store to restore the images to (default: media in the data directory)',
+  },
   notes: [
     'The restored system sends email, Web Push notifications and webhooks as soon as it starts, and federates if you start it with --federation. To test a backup, or to restore it only up to a certain time, use "starling recover".',
-    'Scheduled posts that are overdue at the first start become drafts for their authors to confirm. New posts never get the URLs of lost ones.',
+    'Scheduled posts that are overdue at the first start are not published, and wait for their authors. New posts never get the URLs of lost ones.',
     'If a restore is interrupted, run it again. The next start loads the snapshot of the read models, or rebuilds them from the event log if it is missing, damaged or from another version. /readyz returns 503 until they have caught up.',
     "The restored event log gets a new id. Starling rejects positions and cursors from before the restore, because they could refer to events that were lost. It also rejects a DATABASE_URL that contains the old log's read models: use a different database, or drop the schemas that the error message lists.",
   ],
@@ -27,7 +30,7 @@ export async function run(args: Arguments, { terminal, clock }: CommandContext):
   const options = { withoutReadModels: args.switches.has('without-read-models') };
   const { manifest, dataDirectory, media, snapshots } = await restoreBackup(
     resolve(args.positionals[0]!),
-    readConfig(args.flags),
+    readConfig(args.flags, undefined, undefined, { logLevel: 'warn' }),
     clock,
     options,
   );
@@ -41,6 +44,6 @@ export async function run(args: Arguments, { terminal, clock }: CommandContext):
     terminal.notice(
       `Warning: ignored the snapshot of the read model "${name}" (${reason}). The first start rebuilds it from the event log.`,
     );
-  for (const warning of restoreWarnings(manifest.createdAt)) terminal.notice(warning);
+  for (const warning of restoreWarnings(manifest.createdAt, dataDirectory)) terminal.notice(warning);
   return 0;
 }

@@ -28,7 +28,7 @@ export function* summaryLines(summary: ImportSummary, args: ImportFlags): Genera
   yield* itemized('Skipped', leftOut, examples);
   yield* ignoredLines('Ignored', summary);
   const dateColumn = findUnusedDate(summary, args);
-  if (dateColumn) yield `The posts are dated today. Only --date-column would have used ${JSON.stringify(dateColumn)}.`;
+  if (dateColumn && summary.posts > 0) yield `The posts are dated today, because you did not pass --date-column ${shellWord(dateColumn)}.`;
   yield* itemized('Warning', warnings, examples);
   if (warnings.length > 0) yield 'These posts are still visible. To delete one, run "starling post delete ID".';
   if (args.report !== undefined) yield `The full list of skipped items is in ${args.report}.`;
@@ -53,7 +53,8 @@ export function* previewLines(preview: Preview, args: ImportFlags): Generator<st
   yield* itemized('Would skip', leftOut, examples);
   yield* ignoredLines('Would ignore', preview);
   const dateColumn = findUnusedDate(preview, args);
-  if (dateColumn) yield `The posts would be dated today. To keep their dates, add --date-column ${shellWord(dateColumn)}.`;
+  if (dateColumn && preview.posts > 0)
+    yield `The posts would be dated today. To keep their dates, add --date-column ${shellWord(dateColumn)}.`;
   if (preview.hasPublicTweets) yield 'The tweets would be public. If they were protected or for a Circle, add --followers-only.';
   yield 'Nothing was written. A dry run does not read images, and does not check which users and posts already exist.';
 }

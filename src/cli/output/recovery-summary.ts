@@ -6,10 +6,14 @@ import type { RecoveredSystem, RecoveryPreview } from '../../operations/recover/
 import { toIsoTime } from '../../platform/iso-time.ts';
 import { counted } from '../../text/counted.ts';
 import { undoRuleOf } from '../../network/events.ts';
+import { commandInDirectory } from './start-command.ts';
 
 /** A backup does not know what was closed after it. */
-const settingsWarning =
-  'the site has the settings of the backup. If you closed it after that, run "starling registration closed" or "starling members-only on" before you start it.';
+function settingsWarning(directory?: string): string {
+  const command = (words: string) => `"${directory === undefined ? `starling ${words}` : commandInDirectory(words, directory, [])}"`;
+  const where = directory === undefined ? ' on this system' : '';
+  return `the site has the settings of the backup. If you closed it after that, run ${command('registration close')} or ${command('members-only on')}${where} before you start it.`;
+}
 
 const erasedNames: Partial<Record<EventType, string>> = {
   AccountDeleted: 'account',
@@ -37,7 +41,7 @@ export function describeImports({ imports, logId }: RecoveryPreview): string[] {
   return lines.length > 0 ? ['Recent imports, and the point just before each:', ...lines] : [];
 }
 
-export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem>): string[] {
+export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem>, directory?: string): string[] {
   const { omitted, repairs, accounts, backupTime, hasTables = true, missingImages = 0, logFaults = [] } = recovery;
   const repaired = [...repairs.values()].flat().flatMap((repair) => (repair === 'password' ? [] : repair.type));
   const erased = new Map<string, number>();
@@ -55,7 +59,7 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
     undone && `these later changes are undone: ${undone}. Repeat them, or tell their users, before you open the site.`,
     backupTime &&
       `all deletions, suspensions, blocks and password changes since the backup of ${backupTime} are undone, and cannot be counted.`,
-    backupTime && settingsWarning,
+    backupTime && settingsWarning(directory),
     omitted.backdated > 0 &&
       `a clock was wrong, so the omitted part includes ${counted(omitted.backdated, 'commit')} with an earlier time. To choose the point exactly, use an id from "starling events".`,
     erased.size > 0 &&
@@ -73,11 +77,11 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
 }
 
 /** For a restore, which cannot know what it undoes. */
-export function restoreWarnings(savedAt: string): string[] {
+export function restoreWarnings(savedAt: string, directory?: string): string[] {
   return [
     `everything after ${savedAt} is undone, including deletions, erasures, suspensions, blocks and password changes. Repeat those before you open the site.`,
-    settingsWarning,
-    'scheduled posts that are overdue at the first start become drafts. Later ones are published, even if their authors canceled them after the backup, so ask your members to check them.',
+    settingsWarning(directory),
+    'scheduled posts that are overdue at the first start are not published, and wait for their authors. Later ones are published, even if their authors canceled them after the backup, so ask your members to check them.',
   ].map((warning) => `Warning: ${warning}`);
 }
 

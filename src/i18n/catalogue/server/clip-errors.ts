@@ -98,12 +98,12 @@ export const clipErrorTexts = {
     ar: 'يمكنك رفع {max} ملفات فيديو أو صوت كحد أقصى في آن واحد. انتظر حتى يجهز أحدها.',
   },
   'error.storageQuotaExceeded': {
-    en: 'This file does not fit in your {max} MB of storage. Delete some of your posts or messages with media, or ask the site’s operator for more space.',
-    de: 'Diese Datei passt nicht mehr in deine {max} MB Speicherplatz. Lösche einige deiner Beiträge oder Nachrichten mit Medien, oder bitte den Betreiber um mehr Platz.',
-    es: 'Este archivo no cabe en tus {max} MB de almacenamiento. Elimina algunas de tus publicaciones o mensajes con archivos, o pide más espacio a quien administra el sitio.',
-    fr: 'Ce fichier ne tient pas dans tes {max} Mo de stockage. Supprime des publications ou des messages avec des médias, ou demande plus d’espace à l’administrateur du site.',
-    ja: 'このファイルはストレージ容量（{max} MB）に収まりません。メディア付きの投稿やメッセージを削除するか、運営者に容量の追加を依頼してください。',
-    ar: 'لا تتسع مساحتك التخزينية ({max} ميغابايت) لهذا الملف. احذف بعض منشوراتك أو رسائلك التي تحتوي على وسائط، أو اطلب مساحة أكبر من مشغّل الموقع.',
+    en: 'This file does not fit in your {max} MB of storage. Delete some of your posts or messages with media, or ask the site’s operator for more space. Files that you deleted recently can still count for a day.',
+    de: 'Diese Datei passt nicht mehr in deine {max} MB Speicherplatz. Lösche einige deiner Beiträge oder Nachrichten mit Medien, oder bitte den Betreiber um mehr Platz. Kürzlich gelöschte Dateien können noch einen Tag lang mitzählen.',
+    es: 'Este archivo no cabe en tus {max} MB de almacenamiento. Elimina algunas de tus publicaciones o mensajes con archivos, o pide más espacio a quien administra el sitio. Los archivos eliminados hace poco pueden seguir contando durante un día.',
+    fr: 'Ce fichier ne tient pas dans tes {max} Mo de stockage. Supprime des publications ou des messages avec des médias, ou demande plus d’espace à l’administrateur du site. Les fichiers supprimés récemment peuvent encore compter pendant un jour.',
+    ja: 'このファイルはストレージ容量（{max} MB）に収まりません。メディア付きの投稿やメッセージを削除するか、運営者に容量の追加を依頼してください。最近削除したファイルは、1日間は使用量に含まれることがあります。',
+    ar: 'لا تتسع مساحتك التخزينية ({max} ميغابايت) لهذا الملف. احذف بعض منشوراتك أو رسائلك التي تحتوي على وسائط، أو اطلب مساحة أكبر من مشغّل الموقع. قد تبقى الملفات المحذوفة حديثًا محسوبة لمدة يوم.',
   },
   'error.unusedUploadsTooLarge': {
     en: 'You have uploaded too many large files without posting them. Post some of them, or try again tomorrow.',

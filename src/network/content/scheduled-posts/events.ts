@@ -11,7 +11,7 @@ const scheduleKey = ({ scheduleId }: { readonly scheduleId: ScheduleId }) => `sc
 
 /** A post that was changed, canceled or published after the point must not go out in its earlier form. Its author gets it as a draft. */
 const keepUnpublished: CarryOver = {
-  keeps: 'changes to scheduled posts, which become drafts',
+  keeps: 'changes to scheduled posts, which wait for their authors',
   carryOver(undone, kept) {
     const latest = new Map(kept.map((event) => [event['scheduleId'], event.type]));
     const waiting = [...new Set(undone.map((event) => event['scheduleId']))].filter((id) => latest.get(id) === 'PostScheduled');

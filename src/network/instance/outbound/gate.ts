@@ -37,5 +37,5 @@ const warnings = {
   recovered:
     'this system is a recovered copy, and sends no email, Web Push notifications or webhooks: once it has replaced the original, run "starling outbound allow"',
   moved:
-    'this system is the source of a move, so it does not federate, publish scheduled posts, or send email, Web Push notifications or webhooks: stop it and use the new system or, if you have abandoned that, run "starling outbound allow"',
+    'this system is the source of a move, so what users write here never reaches the new system, and it does not federate, publish scheduled posts, or send email, Web Push notifications or webhooks: stop it and use the new system or, if you have abandoned that, run "starling outbound allow"',
 };
