@@ -51,10 +51,12 @@ const others: Readonly<Record<string, unknown[]>> = {
   findFirstRow: [() => false],
 };
 
-const files = readdirSync('src/text').filter((file) => file !== 'minute.ts');
+const takesNoText = ['decodeList', 'formatMinute'];
+const files = readdirSync('src/text');
 const modules = await Promise.all(files.map((file) => import(`../../../src/text/${file.replace('.ts', '')}.ts`)));
 const functions = [...modules, { describeDevice, findFirstRow, htmlToText, parseEndpoint, toPattern }]
   .flatMap((module: object) => Object.entries(module))
+  .filter(([name]) => !takesNoText.includes(name))
   .filter((entry): entry is [string, Parse] => typeof entry[1] === 'function' && entry[1].length <= 1 + (others[entry[0]]?.length ?? 0));
 
 function cpuMs(work: () => unknown): number {

@@ -13,7 +13,7 @@ declare module '../../model/graphql/sources.ts' {
 export const resolvers = {
   Query: {
     uploadLimits: (_, __, context) => getUploadLimits(context),
-    storageUse: (_, { handle }, context) => getStorageUse(context, handle ?? undefined),
+    storageUse: (_, __, context) => getStorageUse(context),
   },
 
   Media: {

@@ -1661,7 +1661,7 @@ export interface ObjectTypes {
     readonly staff: ReadonlyArray<Source<'User'>>;
     readonly standing: Source<'Standing'>;
     readonly statistics: Source<'Statistics'>;
-    readonly storageUse?: Source<'StorageUse'> | null;
+    readonly storageUse: Source<'StorageUse'>;
     readonly suggestions: ReadonlyArray<Source<'Suggestion'>>;
     readonly suspendedAccount?: Source<'SuspendedAccount'> | null;
     readonly suspendedAccounts: ReadonlyArray<Source<'SuspendedAccount'>>;
@@ -2740,9 +2740,6 @@ export interface FieldArguments {
   };
   'Query.statistics': {
     readonly atLeast?: Position | null;
-  };
-  'Query.storageUse': {
-    readonly handle?: string | null;
   };
   'Query.suggestions': {
     readonly first: number | null;

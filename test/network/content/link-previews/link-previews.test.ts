@@ -86,7 +86,7 @@ test("a full storage quota costs only its owner's previews their image, and oper
   const images = [];
   for (const user of [ann, ben, ann]) images.push((await share(user, `${news.origin}/full`)).preview.image !== null);
   expect(images).toEqual([false, true, false]);
-  expect(await site.root.ask(`{ storageUse(handle: "${ann.handle}") { bytes bytesMax } }`)).toEqual({
+  expect(await ann.ask('{ storageUse { bytes bytesMax } }')).toEqual({
     storageUse: { bytes: 9_999_999, bytesMax: 1e7 },
   });
 });

@@ -93,5 +93,4 @@ test('the total is rebuilt from the files after the loss of the tables, and is p
   await sql('truncate starling.uploads, starling.storage_use');
   await rebuildUploadsJob(system.services, system.services.images.storage!.store).run(new AbortController().signal);
   expect([before > 0, await usedBy(dora)]).toEqual([true, before]);
-  await expect(gql(system.url, '{ storageUse(handle: "ada") { bytes } }', {}, dora.token)).rejects.toThrow(/operator/i);
 });

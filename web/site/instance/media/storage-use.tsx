@@ -8,7 +8,7 @@ const formatSize = (bytes: number): string =>
 
 /** Shows how much space the viewer's media takes up. */
 export function StorageUse() {
-  const [use, setUse] = useState<StorageUseQuery['storageUse']>(null);
+  const [use, setUse] = useState<StorageUseQuery['storageUse'] | null>(null);
   useEffect(() => {
     void execute(storageUseQuery)
       .then((data) => setUse(data.storageUse))

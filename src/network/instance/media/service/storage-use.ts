@@ -1,7 +1,5 @@
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { findUserId } from '../../../model/lookups.ts';
-import { requireOperator } from '../../../model/operators.ts';
 
 export interface StorageUse {
   readonly bytes: number;
@@ -9,13 +7,10 @@ export interface StorageUse {
 }
 
 /**
- * Returns the viewer's use, or that of the user with `handle`. Returns null if there is no such active user.
+ * Nobody else can read a user's total, because it would show when they send files in direct messages.
  * @throws UNAUTHENTICATED
- * @throws FORBIDDEN
  */
-export async function getStorageUse(context: Context, handle: string | undefined): Promise<StorageUse | null> {
-  if (handle !== undefined) requireOperator(context);
-  const owner = handle === undefined ? viewerOf(context) : await findUserId(handle, context);
+export async function getStorageUse(context: Context): Promise<StorageUse> {
   const { quota } = context.services.images;
-  return owner ? { bytes: await quota.usedBy(owner), bytesMax: quota.bytesMax } : null;
+  return { bytes: await quota.usedBy(viewerOf(context)), bytesMax: quota.bytesMax };
 }
