@@ -91,7 +91,8 @@ test('the commands in the manual recover a running system to just before an impo
   const before = await positionOf('data');
   const point = /--until (\S+)/.exec(await run(dryRun))![1]!;
   const output = await run([...recover.slice(0, -1), point]);
-  expect(output).toMatch(/undone: 1 account deletion, 1 post deletion, 1 suspension,.* 1 block, 1 password change, 1 ended invitation\./);
+  expect(output).toMatch(/undone: 1 account deletion, 1 block,.* 1 password change, 1 post deletion, 1 profile change, 1 suspension\./);
+  expect(output).toContain('Kept from after the point: the end of invitations');
 
   const copy = await start('data-recovered');
   expect(await publicTexts(copy.url)).toEqual(['by cyd', 'deleted later', 'kept']);
@@ -119,7 +120,7 @@ test('erased content stays deleted, and an erased password lets nobody in', slow
   const output = await run(['recover', at('erased'), at('repaired'), '--until', history.position]);
   expect(output).toMatch(/stays deleted or is reset: 2 account settings, 1 post, 1 account, 1 invitation\./);
   expect(output).toContain('was erased: @ben.');
-  expect(output).toContain('undone: 1 suspension');
+  expect(output).toMatch(/undone: (?!.*deletion).*1 suspension/);
 
   const copy = await start('repaired');
   expect(await publicTexts(copy.url)).toEqual(['kept']);

@@ -5,7 +5,6 @@ import type { Context, NetworkServices } from '../../model/context.ts';
 import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
 import { selectUpcoming, selectById, type ScheduledPost } from './queries.ts';
 import { publishScheduledPost } from './service/publish.ts';
-import { isResumed, resume, rewinds } from '../../instance/rewinds/setting.ts';
 
 /** Each round looks this far ahead, so only a post that is scheduled on shorter notice can be late. */
 export const intervalMs = 5_000;
@@ -24,7 +23,6 @@ export class Publisher {
 
   /** Publishes one batch, and returns the milliseconds until the next is due. */
   async publishDue(now: number, signal?: AbortSignal): Promise<number> {
-    if (!isResumed(this.#services.settings.current(rewinds))) await resume(this.#services.systemStreams);
     for (const [author, time] of this.#retryAt) if (time <= now) this.#retryAt.delete(author);
     const upcoming = await selectUpcoming(this.#services.database, now + intervalMs, [...this.#retryAt.keys()]);
     if (upcoming[0] === undefined) return intervalMs;

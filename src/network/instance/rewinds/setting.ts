@@ -1,5 +1,4 @@
 import { FollowedSetting, type ReadableLog } from '../../model/site-setting.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
 import { NumericIds } from '../../../events/numeric-ids.ts';
 import { rewindsStream } from '../../../events/ids.ts';
 
@@ -23,13 +22,6 @@ export const rewinds = new FollowedSetting({
   evolve: (all, [event], { commit, time }) =>
     event!.type === 'SiteRewound' ? [...all, { commit, time }] : all.map((rewind) => ({ resumedAt: time, ...rewind })),
 });
-
-export const isResumed = (all: readonly Rewind[]): boolean => all.every(({ resumedAt }) => resumedAt !== undefined);
-
-/** Call this before publishing anything that has been waiting. */
-export async function resume(ports: SystemStreamPorts): Promise<readonly Rewind[]> {
-  return (await rewinds.change(ports, (all) => (isResumed(all) ? [] : [{ type: 'SiteResumed' }]))).value;
-}
 
 /** Whether something that was planned in `commit` fell due in a lost period, in which it may have happened or been canceled. */
 export function fellDueInLostTime(all: readonly Rewind[], commit: number, dueAt: number): boolean {

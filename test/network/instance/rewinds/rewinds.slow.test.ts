@@ -12,6 +12,7 @@ import { signUp, userClient, type UserClient } from '../../../support/user-clien
 import { eventually } from '../../../support/wait-for.ts';
 import { startReceiver } from '../../../support/webhook-receiver.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
+import { rewinds } from '../../../../src/network/instance/rewinds/setting.ts';
 
 // Ada schedules two posts, and the site is saved. She then cancels the first and posts again, and Ben signs up. Two hours later, when the
 // canceled post would be overdue, the site goes back to the saved state in each possible way.
@@ -110,6 +111,10 @@ test.for(Object.keys(ways))('%s publishes nothing, and gives no lost URL or sess
     { text: 'Canceled', failure: { code: 'schedule-interrupted' } },
     { text: 'Later', failure: null },
   ]);
+
+  // Otherwise, the later post would become a draft too.
+  const resumedAt = await eventually(() => system.services.settings.current(rewinds).at(-1)?.resumedAt, 'the site has resumed');
+  expect(resumedAt).toBeLessThanOrEqual(Date.now());
 
   const added: string[] = [];
   for (const _ of lost) added.push(await pathOf(ada, 'New'));
