@@ -19,7 +19,7 @@ import { refuseClusterDirectory } from './cluster/local-cluster.ts';
 import { startErasureScheduler } from './erase/scheduler.ts';
 import { refuseSharedServices } from './recover/isolation.ts';
 import { recordRewind } from '../network/instance/rewinds/record.ts';
-import { holdIfMoved } from './move/marker.ts';
+import { applyMoveMarker } from './move/marker.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface LocalNode {
@@ -59,7 +59,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
           );
       });
       const location = config.logEngine === 'lmdb' ? { directory: opened.path } : { space: config.space ?? 'starling' };
-      if (roles.includes('gateway')) await holdIfMoved(location, { database, log, clock: systemClock });
+      if (roles.includes('gateway')) await applyMoveMarker(location, { database, log, clock: systemClock });
       if (roles.includes('gateway')) for (const warning of await outboundWarnings(log)) logger.warn({}, warning);
       const { updateUpgradeExemption } = await import('../network/instance/rate-limits/upgrade.ts');
       const circumstances = { ratesAreSet: config.rates !== undefined, hasMediaStore: await exists(opened.inside('media/incoming')) };

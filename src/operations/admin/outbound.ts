@@ -3,19 +3,21 @@ import { discardMails } from '../../network/instance/mail/queue.ts';
 import { isOutboundBlocked, outboundBlock } from '../../network/instance/outbound/gate.ts';
 import { defineJob, requireReadSide } from '../jobs/job.ts';
 import { systemStreamsOf } from '../jobs/system-streams.ts';
-import { holdIfMoved } from '../move/marker.ts';
+import { applyMoveMarker, removeMoveMarker } from '../move/marker.ts';
 
 /** The webhook's checkpoint stays, because its receiver needs every event to remain consistent with the site. */
 export const allowOutboundJob = defineJob('allow-outbound', {}, async (node) => {
   const { log } = node;
   const { database } = requireReadSide(node);
   // The source of a move may not have been started since.
-  await holdIfMoved(node.embeddedLog ? { directory: node.directory.path } : node, { ...node, database });
+  const location = node.embeddedLog ? { directory: node.directory.path } : { space: node.space };
+  await applyMoveMarker(location, { ...node, database });
   if (!(await isOutboundBlocked(log))) return { wasBlocked: false, discardedEmails: 0 };
 
   // The backlog goes first, so that a crash cannot release it.
   const discardedEmails = await discardMails(database);
   await discardPushes(database, (await log.tail())!.position);
+  await removeMoveMarker(location, database);
   await outboundBlock.change(systemStreamsOf(node), (isBlocked) => (isBlocked ? [{ type: 'OutboundAllowed' }] : []));
   return { wasBlocked: true, discardedEmails };
 });

@@ -10,7 +10,7 @@ import { openSystemStreams } from '../../network/system-streams.ts';
 import { outboundBlock } from '../../network/instance/outbound/gate.ts';
 
 // The source of a move is a second copy of the site, and a service manager may start it again. The move leaves a marker outside the log, so
-// that it can be repeated without copying the marker. The source's next start turns the marker into an event that holds outbound traffic.
+// that no copy has it. Each start makes the log agree with the marker: it holds outbound traffic, or ends a hold that was copied with the log.
 // A cluster has no directory, so its marker is a row. The row names its namespace, because the target may take over the database.
 
 const markerFile = 'moved';
@@ -34,15 +34,25 @@ interface Ports {
   readonly clock: Clock;
 }
 
-/** Call this before a gateway starts its jobs. Pass the data directory if the log is in it, and otherwise the NATS namespace. */
-export async function holdIfMoved(location: { directory: string } | { space: string }, { database, log, clock }: Ports): Promise<void> {
-  const row = (verb: string, space: string) =>
-    database.query({ text: `${verb} from starling.moved_spaces where space = $1`, values: [space] });
+/** The data directory if the log is in it, and otherwise the NATS namespace. */
+type Location = { readonly directory: string } | { readonly space: string };
+
+/** Call this before a gateway starts its jobs. */
+export async function applyMoveMarker(location: Location, ports: Ports): Promise<void> {
   const isMarked =
-    'space' in location ? (await row('select', location.space)).length > 0 : await exists(join(location.directory, markerFile));
-  if (!isMarked) return;
+    'space' in location
+      ? (await ports.database.query({ text: 'select from starling.moved_spaces where space = $1', values: [location.space] })).length > 0
+      : await exists(join(location.directory, markerFile));
   // Every node had stopped for the move, which needs this release.
-  const streams = openSystemStreams({ log, database, clock }, { understands: () => true });
-  await outboundBlock.change(streams, (reason) => (reason === 'moved' ? [] : [{ type: 'SiteMovedAway' }]));
-  await ('space' in location ? row('delete', location.space) : rm(join(location.directory, markerFile)));
+  const changing = outboundBlock.change(openSystemStreams(ports, { understands: () => true }), (reason) => {
+    if (isMarked) return reason ? [] : [{ type: 'SiteMovedAway' }];
+    return reason === 'moved' ? [{ type: 'OutboundAllowed' }] : [];
+  });
+  // Without a marker, a gateway can start while the log is unavailable. A copied hold then stays, and `status` reports it.
+  await (isMarked ? changing : changing.catch(() => undefined));
+}
+
+export async function removeMoveMarker(location: Location, database: Database): Promise<void> {
+  if ('space' in location) await database.query({ text: 'delete from starling.moved_spaces where space = $1', values: [location.space] });
+  else await rm(join(location.directory, markerFile), { force: true });
 }
