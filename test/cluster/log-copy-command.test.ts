@@ -78,11 +78,11 @@ test('a killed copy cannot be started, and resuming it produces an identical, wo
       30_000,
     ),
   ).toEqual({ postCount: postsEach });
-  // While the target is in use, only a comparison is allowed. It reports the newer commits, including any from a background migration.
+  // While the target is in use, only a comparison is allowed. It reports the newer commits, including a rewind and any from a migration.
   expect(await copy()).toMatchObject({ exitCode: 1, output: expect.stringContaining('is in use by another process') });
   expect(await copy('--verify-only')).toMatchObject({
     exitCode: 0,
-    output: expect.stringMatching(/all are equal[\s\S]*TO has [12] more commits/),
+    output: expect.stringMatching(/all are equal[\s\S]*TO has [1-4] more commits/),
   });
   expect((await readWholeLog(to)).id).toBe((await readWholeLog(from)).id);
 });

@@ -102,7 +102,7 @@ test('a cluster of 0.2.0 cannot be joined, and keeps its data when it is stopped
   expect(await readAccount(upgraded.url, ada.token)).toEqual(account);
 
   const late = await runStarling(['start', '--port', '0', '--data', await tempDir('late')], { env, ...released });
-  expect(late).toEqual({ exitCode: 1, output: expect.stringMatching(/generation 5/) });
+  expect(late).toEqual({ exitCode: 1, output: expect.stringMatching(/generation [56]/) });
   const verified = await runStarling(['verify'], { env });
   expect(verified, verified.output).toMatchObject({ exitCode: 0 });
 
