@@ -2,6 +2,7 @@ import { Parser } from 'htmlparser2';
 import { limits } from '../../../../config/limits.ts';
 import { sanitizeLine } from '../../../../text/control-characters.ts';
 import { parseUrl } from '../../../../text/parse-url.ts';
+import { parseRecord } from '../../../../platform/json.ts';
 
 export interface PageMetadata {
   /** Empty if the page has none. */
@@ -49,7 +50,7 @@ export function parsePage(html: string, pageUrl: URL): ParsedPage {
 
 /** Completes a page's metadata from its oEmbed description. The HTML in that description is never used. */
 export function withOembed(page: PageMetadata, json: string, oembedUrl: URL): PageMetadata {
-  const oembed = parseObject(json);
+  const oembed = parseRecord(json) ?? {};
   const text = (name: string): string => (typeof oembed[name] === 'string' ? oembed[name] : '');
   return {
     ...page,
@@ -57,14 +58,6 @@ export function withOembed(page: PageMetadata, json: string, oembedUrl: URL): Pa
     siteName: page.siteName || toLine(text('provider_name'), limits.previewTitleLengthMax),
     imageUrl: page.imageUrl ?? toUrl(text('thumbnail_url') || (text('type') === 'photo' ? text('url') : ''), oembedUrl),
   };
-}
-
-function parseObject(json: string): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(json)) as Record<string, unknown>;
-  } catch {
-    return {};
-  }
 }
 
 /** A page that reloads itself, or waits for ten seconds or more, is meant to be read. */
