@@ -1,15 +1,16 @@
 import { limits } from '../../../config/limits.ts';
 import { isVisible } from '../../../text/visible-text.ts';
 import type { PostDetails } from '../../content/posts/details.ts';
-import type { Image } from '../../model/image.ts';
 import type { QuotePolicy } from '../../model/quote-policy.ts';
 import type { RemoteContent } from '../../model/remote.ts';
-import { documentOf, documentsOf, hasType, haveSameOrigin, listOf, uriOf, urisOf, type Document } from '../protocol/document.ts';
+import { documentOf, hasType, haveSameOrigin, listOf, uriOf, urisOf, type Document } from '../protocol/document.ts';
+import { readAttachments } from './attachments.ts';
 import { readAudience, readQuotePolicy, type Audience } from './audience.ts';
-import { readEmojis, readFileUrl, readImage } from './images.ts';
+import { readEmojis } from './images.ts';
+import { readOptions } from './note-options.ts';
 import { isShortPost, readNoteText, tagsOf } from './note-text.ts';
 import { readPoll, type RemotePoll } from './poll.ts';
-import { readHtml, readPageUrl, readTime } from './text.ts';
+import { readPageUrl, readTime } from './text.ts';
 
 /** A remote post or direct message, within the limits for remote content. Its references are still URIs. */
 export interface Note {
@@ -77,28 +78,6 @@ function readOrigin(document: Document, uri: string, now: number): RemoteContent
     ...(updatedAt !== undefined && { updatedAt }),
     ...(emojis.length > 0 && { emojis }),
   };
-}
-
-function readOptions(document: Document): Pick<PostDetails, 'contentWarning' | 'sensitive' | 'language'> {
-  // An article's summary is an excerpt, not a warning.
-  const contentWarning = isShortPost(document) ? readHtml(document['summary'], limits.postGraphemesMax) : '';
-  const [language = ''] = Object.keys(documentOf(document['contentMap']) ?? {});
-  return {
-    ...(isVisible(contentWarning) && { contentWarning, sensitive: true }),
-    ...(document['sensitive'] === true && { sensitive: true }),
-    ...(/^[a-z]{2,3}(?:-[A-Z][a-z]{3})?(?:-[A-Z]{2})?$/.test(language) && language !== 'und' && { language }),
-  };
-}
-
-/** Video, audio and other files become links. */
-function readAttachments(document: Document, uri: string): { media: Image[]; links: string[] } {
-  const [media, links] = [new Map<string, Image>(), [] as string[]];
-  for (const attachment of documentsOf(document['attachment']).slice(0, limits.remoteAttachmentsMax)) {
-    const [image, url] = [readImage(attachment, uri), readFileUrl(attachment)];
-    if (image) media.set(image.id, image);
-    else if (url) links.push(url);
-  }
-  return { media: [...media.values()], links };
 }
 
 /** A mention gives access to a restricted post, so it counts there only if the user is also addressed. */

@@ -1,0 +1,15 @@
+import { limits } from '../../../config/limits.ts';
+import type { Image } from '../../model/image.ts';
+import { documentsOf, type Document } from '../protocol/document.ts';
+import { readFileUrl, readImage } from './images.ts';
+
+/** Video, audio and other files become links. */
+export function readAttachments(document: Document, uri: string): { media: Image[]; links: string[] } {
+  const [media, links] = [new Map<string, Image>(), [] as string[]];
+  for (const attachment of documentsOf(document['attachment']).slice(0, limits.remoteAttachmentsMax)) {
+    const [image, url] = [readImage(attachment, uri), readFileUrl(attachment)];
+    if (image) media.set(image.id, image);
+    else if (url) links.push(url);
+  }
+  return { media: [...media.values()], links };
+}
