@@ -4,6 +4,7 @@ import { limits } from '../config/limits.ts';
 import type { Clock } from '../platform/clock.ts';
 
 const dayMs = 24 * 3_600_000;
+const permanentDay = 9_999_999;
 const cachedSignaturesMax = 10_000;
 
 /**
@@ -20,7 +21,9 @@ export function createUrlSigner(secret: string, clock: Clock) {
   return {
     sign: (id: string): string => signatureOf(id, today() + 1),
     /** For other servers, which may keep the URL instead of a copy. It works until the image is deleted. */
-    signPermanently: (id: string): string => signatureOf(id, 9_999_999),
+    signPermanently: (id: string): string => signatureOf(id, permanentDay),
+    /** Does not verify the signature. */
+    isPermanent: (signature: unknown): boolean => Number.parseInt(String(signature), 10) === permanentDay,
     /** Changes when the results of `signForPeriod` do. */
     period,
     /** Like `sign`, but constant for `limits.memberMediaUrlDays`, and valid for one more such period. */

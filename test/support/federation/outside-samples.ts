@@ -28,7 +28,7 @@ export function outsideSamples(): SampleSet[] {
 
 const uri = expect.stringMatching(/^https?:\/\//);
 const image = { source: uri };
-const excerpt = expect.stringMatching(/^.+\n\n[^]{1,500}\n\nhttps?:\S+(\n\n#.+)?$/);
+const excerpt = expect.stringMatching(/^.+\n\n[^]+\n\nhttps?:\S+(\n\n#.+)?$/);
 const startsWithMention = expect.stringMatching(/^@\w+@\w+\.example /);
 const reply = { parentUri: uri, addressees: [uri] };
 

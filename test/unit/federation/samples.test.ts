@@ -131,7 +131,7 @@ const notes: SampleSet['notes'] = {
   'pleroma/question': { question: { poll: { endsAt: Date.parse('2026-03-15T09:02:11.198Z') }, votes: [6, 1], voters: 7, isClosed: true } },
   'pleroma/question-open': { question: { poll: { endsAt: Date.parse('2027-01-05T12:00:00Z'), multiple: true }, isClosed: false } },
   'wordpress/announce-update': {
-    text: expect.stringMatching(/^Every step\n\nStep 1 [^]{400,500}\n\nhttps:\/\/wordpress\.example\/\?p=311$/),
+    text: expect.stringMatching(/^Every step\n\nStep 1 [^]{500,}\n\nhttps:\/\/wordpress\.example\/\?p=311$/),
   },
   'wordpress/article': {
     text: 'Cleaning the lens\n\nIt takes two days …\n\nhttps://wordpress.example/cleaning-the-lens/\n\n#fresnel',

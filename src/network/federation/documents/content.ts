@@ -7,6 +7,7 @@ import { hostOf, type Document } from '../protocol/document.ts';
 import { uriOfUser } from '../server/local-users.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { writeAudience, type Audience } from '../vocabulary/audience.ts';
+import { writeSummary } from '../vocabulary/content-warning.ts';
 import { writeAttachment } from './attachments.ts';
 
 export interface Content extends Pick<PostRow, 'text' | 'contentWarning' | 'sensitive' | 'media'> {
@@ -31,7 +32,7 @@ export async function writeContent(services: FederatingServices, content: Conten
       author,
       addressees.map((user) => uriOfUser(origin, user)),
     ),
-    summary: content.contentWarning ?? undefined,
+    summary: content.contentWarning ? writeSummary(content.contentWarning) : undefined,
     sensitive: content.sensitive,
     content: textToHtml(text, origin, addressees),
     attachment: await Promise.all(media.map((image) => writeAttachment(services, image, isRestricted))),

@@ -8,6 +8,7 @@ import { enqueueActivities } from '../outbox/enqueue.ts';
 import type { Publisher, Reaction } from '../outbox/publisher.ts';
 import { postPublisher, postRefresh } from '../posts/publisher.ts';
 import { enqueueTasks, type Task } from '../tasks/task.ts';
+import { writeOptionName } from '../vocabulary/poll-options.ts';
 
 interface VoteJob {
   readonly postId: PostId;
@@ -35,7 +36,7 @@ export const votePublisher: Publisher<VoteJob> = {
     const vote = {
       id,
       type: 'Note',
-      name,
+      name: writeOptionName(name, post.remote.uri),
       attributedTo: actor,
       to: [post.author.remote!.uri],
       inReplyTo: post.remote.uri,

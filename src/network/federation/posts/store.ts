@@ -16,6 +16,7 @@ import { haveSameOrigin } from '../protocol/document.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';
 import { remoteContext, type FederatingServices } from '../server/services.ts';
 import type { Note } from '../vocabulary/note.ts';
+import { withAddressDomain } from '../vocabulary/split-domain.ts';
 import { findLocalAddressees, findMentions } from '../actors/mentions.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { hasExpired } from '../expiry/queries.ts';
@@ -30,7 +31,8 @@ export async function storeNote(services: FederatingServices, author: RemoteActo
   const object = { actorUri: author.uri, uri: note.details.remote.uri };
   if (author.isSuspended) return;
   if (!(await isRetracted(services.database, object))) {
-    await (note.audience === 'direct' ? storeMessage(services, author, note) : storePost(services, author, note, arrival));
+    const named = withAddressDomain(note, author.handle);
+    await (note.audience === 'direct' ? storeMessage(services, author, named) : storePost(services, author, named, arrival));
     // A concurrent Delete may have found nothing to delete yet.
     if (!(await isRetracted(services.database, object))) return;
   }

@@ -1,15 +1,21 @@
 import { limits } from '../../../config/limits.ts';
 import type { Image } from '../../model/image.ts';
-import { documentsOf, type Document } from '../protocol/document.ts';
+import { documentsOf, hasType, type Document } from '../protocol/document.ts';
 import { readFileUrl, readImage } from './images.ts';
+import { isShortPost } from './note-text.ts';
 
 /** Video, audio and other files become links. */
 export function readAttachments(document: Document, uri: string): { media: Image[]; links: string[] } {
   const [media, links] = [new Map<string, Image>(), [] as string[]];
   for (const attachment of documentsOf(document['attachment']).slice(0, limits.remoteAttachmentsMax)) {
-    const [image, url] = [readImage(attachment, uri), readFileUrl(attachment)];
+    const [image, url] = [isPreviewedLink(attachment, document) ? undefined : readImage(attachment, uri), readFileUrl(attachment)];
     if (image) media.set(image.id, image);
     else if (url) links.push(url);
   }
   return { media: [...media.values()], links };
+}
+
+/** Mastodon attaches the link that it previews, which is a page whatever its name ends with. On Lemmy, such a link is the post's image. */
+function isPreviewedLink(attachment: Document, post: Document): boolean {
+  return hasType(attachment, 'Link') && attachment['mediaType'] === undefined && isShortPost(post);
 }

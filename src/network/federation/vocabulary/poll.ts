@@ -1,6 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import { endlessPollTime, type Poll } from '../../model/poll.ts';
 import { documentOf, documentsOf, type Document } from '../protocol/document.ts';
+import { readOptionName } from './poll-options.ts';
 import { cleanText, readTime } from './text.ts';
 
 export interface RemotePoll {
@@ -24,7 +25,7 @@ export function readPoll(document: Document, now: number): RemotePoll | undefine
   const closedAt = document['closed'] === true ? now : readTime(document['closed']);
   return {
     poll: {
-      options: options.map(({ name, content }) => cleanText(name ?? content, optionLengthMax)),
+      options: options.map(({ name, content }) => cleanText(readOptionName(name ?? content, document['id']), optionLengthMax)),
       endsAt: Math.min(readTime(document['endTime']) ?? endlessPollTime, closedAt ?? endlessPollTime),
       ...(multiple.length > 0 && { multiple: true }),
     },

@@ -1,5 +1,6 @@
 import { isRecord } from '../../../platform/json.ts';
-import { htmlToText, type HtmlOptions } from '../../model/html-text.ts';
+import type { HtmlOptions } from '../../model/html-inline.ts';
+import { htmlToText } from '../../model/html-text.ts';
 import { listOf, stringOf, uriOf, type Document } from '../protocol/document.ts';
 
 /** Makes another server's text storable, and shortens it to `lengthMax` UTF-16 code units. */
@@ -24,6 +25,15 @@ const tagsMax = 5_000;
 export function readHtml(value: unknown, lengthMax: number, options: HtmlOptions = {}): string {
   const html = (stringOf(value) ?? '').split('<', tagsMax + 1).join('<');
   return cleanText(htmlToText(html, { qualifyMentions: true, ...options }), lengthMax);
+}
+
+const namedCharacters: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'", nbsp: '\u00a0' };
+
+/** Undoes HTML escaping in text that may never have been escaped. Unlike a parser, it leaves `this&nothing` alone. */
+export function decodeEntities(text: string): string {
+  return text.replaceAll(/&(?:([a-z]{2,4})|#(\d{1,6}|x[\da-f]{1,5}));/gi, (found, name?: string, code?: string) =>
+    name ? (namedCharacters[name] ?? found) : String.fromCodePoint(Number(`0${code}`)),
+  );
 }
 
 /** Returns milliseconds since the epoch. A time without a zone is in UTC. */

@@ -15,11 +15,13 @@ export function createDownloadAuthorizer(services: NetworkServices): AuthorizeDo
 
   return async (id, signature) => {
     if (!isImageId(id)) return undefined;
+    const isMembersOnly = services.membersOnly.isOn;
+    // Only other servers have such URLs.
+    if (isMembersOnly && signatures.isPermanent(signature)) return undefined;
     if (signatures.verify(evidenceSigningInput(id), signature)) return 'private';
     let access = await (services.remoteMedia && isRemoteImage({ id }) ? services.remoteMedia.accessTo(id) : accesses.load(id));
     if (signatures.verify(redraftSigningInput(id), signature)) return access === 'none' ? undefined : 'private';
     if (signatures.verify(id, signature)) return access === 'none' || access === 'redraft' ? undefined : 'private';
-    const isMembersOnly = services.membersOnly.isOn;
     if (isMembersOnly && !signatures.verify(memberSigningInput(id), signature)) return undefined;
     if (access === 'claimed') {
       // Its post may not have reached the read model yet.
