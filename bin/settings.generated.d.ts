@@ -42,6 +42,8 @@ export interface StarlingSettings {
   readonly federation?: boolean | undefined;
   /** Comma-separated ActivityPub servers to allow on your private network or over plain HTTP, such as http://127.0.0.1:4001 (default: only public HTTPS servers). */
   readonly federationOrigins?: string | readonly string[] | undefined;
+  /** How much content that nobody here follows one server can send in a day; its budgets for reports and media grow in proportion (default: 256). */
+  readonly federationBudget?: number | undefined;
   /** How long to keep posts and profiles from other servers that no local user has interacted with (default: 90). */
   readonly remoteContentDays?: number | undefined;
   /** Disk space for cached images from other servers (default: 1024). */

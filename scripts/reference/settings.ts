@@ -15,6 +15,7 @@ const groups: Readonly<Record<string, readonly SettingName[]>> = {
     'previewOrigins',
     'federation',
     'federationOrigins',
+    'federationBudget',
     'remoteContentDays',
     'remoteMediaCache',
     'internetAccess',

@@ -44,6 +44,7 @@ import {
   parseServerKeys,
   parseSpace,
   parseSwitch,
+  parseBudgetMegabytes,
   parseCacheMegabytes,
   parseQuotaMegabytes,
 } from './parse-settings.ts';
@@ -98,6 +99,7 @@ export interface Config {
   readonly previewOrigins: readonly string[];
   readonly federation: boolean;
   readonly federationOrigins: readonly string[];
+  readonly federationBudgetMb: number;
   readonly remoteContentDays: number;
   readonly remoteMediaCacheMb: number;
   readonly internetAccess: readonly InternetFeature[];
@@ -233,6 +235,7 @@ export function readConfig(
     previewOrigins: read('previewOrigins', parsePrivateOrigins) ?? [],
     federation: read('federation', parseSwitch) ?? false,
     federationOrigins: read('federationOrigins', parsePrivateOrigins) ?? [],
+    federationBudgetMb: read('federationBudget', parseBudgetMegabytes) ?? 256,
     remoteContentDays: read('remoteContentDays', parseDays) ?? 90,
     remoteMediaCacheMb: read('remoteMediaCache', parseCacheMegabytes) ?? 1_024,
     internetAccess: read('internetAccess', parseInternetAccess) ?? internetFeatures,

@@ -34,6 +34,11 @@ export function parseMegabytes(text: string): number {
   throw new Error(`"${text}" is not a number of megabytes from 0 to 999999`);
 }
 
+export function parseBudgetMegabytes(text: string): number {
+  if (/^\d{1,6}$/.test(text) && Number(text) >= 1) return Number(text);
+  throw new Error(`"${text}" is not a number of megabytes from 1 to 999999`);
+}
+
 /** Images are served from the cache, so it must hold those of a few pages. */
 export function parseCacheMegabytes(text: string): number {
   if (/^\d{1,6}$/.test(text) && Number(text) >= 64) return Number(text);

@@ -140,6 +140,13 @@ export const settings = {
     description:
       'comma-separated ActivityPub servers to allow on your private network or over plain HTTP, such as http://127.0.0.1:4001 (default: only public HTTPS servers)',
   },
+  federationBudget: {
+    environment: 'STARLING_FEDERATION_BUDGET',
+    flag: 'federation-budget',
+    placeholder: 'MB',
+    description:
+      'how much content that nobody here follows one server can send in a day; its budgets for reports and media grow in proportion (default: 256)',
+  },
   remoteContentDays: {
     environment: 'STARLING_REMOTE_CONTENT_DAYS',
     flag: 'remote-content-days',

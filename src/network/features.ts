@@ -70,6 +70,7 @@ export { webPushFeature } from './feeds/web-push/feature.ts';
 
 export { federationFeature } from './federation/feature.ts';
 export { remoteActorsFeature } from './federation/actors/feature.ts';
+export { budgetsFeature } from './federation/budgets/feature.ts';
 export { domainsFeature } from './federation/domains/feature.ts';
 export { remoteExpiryFeature } from './federation/expiry/feature.ts';
 export { ledgerFeature } from './federation/ledger/feature.ts';

@@ -14,6 +14,7 @@ import { MinuteCounter } from '../network/federation/server/minute-counter.ts';
 import { domainRulesSetting } from '../network/federation/domains/rules.ts';
 import { createLookups } from '../network/federation/lookup/service.ts';
 import type { Fediverse } from '../network/model/fediverse.ts';
+import { Budgets } from '../network/federation/budgets/budgets.ts';
 
 type Ports = GatewayPorts & { readonly outbound: OutboundGate; readonly internet: Internet };
 
@@ -44,6 +45,7 @@ export async function startFederation(local: NetworkServices, ports: Ports, conf
     },
     wakeUps: new EventTarget(),
     authenticator: new Authenticator(client, ports.clock),
+    budgets: new Budgets(local, config.federationBudgetMb),
     newAccounts: new MinuteCounter(ports.clock, limits.remoteAccountsPerMinuteMax),
   };
   const services = Object.assign(local, { federation });

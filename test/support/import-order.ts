@@ -16,7 +16,7 @@ export const areas = [
 ];
 
 const federationFolders = [
-  ['protocol', 'server', 'vocabulary'],
+  ['protocol', 'server', 'vocabulary', 'budgets'],
   ['domains', 'peers', 'media', 'actors', 'objects', 'expiry', 'remote-content'],
   ['tasks', 'outbox', 'ledger'],
   ['moves', 'documents', 'messages', 'posts', 'fetches', 'polls', 'quotes', 'reactions', 'relationships', 'reports'],

@@ -38,6 +38,7 @@ const settings: readonly SettingName[] = [
   'publicUrl',
   'federation',
   'federationOrigins',
+  'federationBudget',
   'remoteContentDays',
   'remoteMediaCache',
 ];
@@ -124,6 +125,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
         STARLING_PUBLIC_URL: config.publicUrl ?? '',
         STARLING_FEDERATION: String(config.federation),
         STARLING_FEDERATION_ORIGINS: config.federationOrigins.join(),
+        STARLING_FEDERATION_BUDGET: String(config.federationBudgetMb),
         STARLING_REMOTE_CONTENT_DAYS: String(config.remoteContentDays),
         STARLING_REMOTE_MEDIA_CACHE: String(config.remoteMediaCacheMb),
         STARLING_BACKEND_ONLY: String(config.backendOnly),

@@ -21,6 +21,7 @@ export const spec: CommandSpec = {
     'previewOrigins',
     'federation',
     'federationOrigins',
+    'federationBudget',
     'remoteContentDays',
     'remoteMediaCache',
     'internetAccess',

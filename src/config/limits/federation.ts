@@ -16,6 +16,20 @@ export const federationLimits = {
   inboxPerMinuteMax: 6_000,
   /** Refused activities and key fetches per minute that one IP address can cause, for each gateway process. */
   inboxUnverifiedPerMinuteMax: 600,
+  /** An activity counts as one more refused activity for each multiple of this size, unless it is verified content within its server's budget. */
+  inboxUnverifiedBytes: 16 * 1024,
+  /** Deletions of unknown accounts per minute from one IP address, for each gateway process. They do not hold up other activities. */
+  inboxUnknownDeletionsPerMinuteMax: 6_000,
+  /** The least that an activity or a fetch counts toward a server's daily budget. */
+  budgetActivityBytesMin: 2 * 1024,
+  /** A server can file one report a day for each multiple of this in `--federation-budget`. */
+  budgetMegabytesPerReport: 8,
+  /** Daily time for downloading and decoding a server's media, for each megabyte of `--federation-budget`. */
+  budgetMediaSecondsPerMegabyte: 30,
+  /** The least that a download counts toward that time. */
+  budgetDownloadMsMin: 250,
+  /** The longest `Retry-After` for a server that has used up a budget. Some servers hold back all their activities for that time. */
+  budgetRetryAfterMsMax: 15 * 60_000,
   /** Public keys that one gateway process fetches at the same time. One IP address can use an eighth of them. */
   inboxKeyFetchesMax: 64,
   /** New accounts per minute from one server, for each gateway process. */

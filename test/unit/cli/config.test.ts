@@ -15,6 +15,7 @@ describe('readConfig', () => {
       previewOrigins: [],
       federation: false,
       federationOrigins: [],
+      federationBudgetMb: 256,
       remoteContentDays: 90,
       remoteMediaCacheMb: 1_024,
       internetAccess: ['push', 'previews', 'federation'],

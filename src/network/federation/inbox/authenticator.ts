@@ -16,6 +16,7 @@ import { KeyOwners, type KeyOwner } from './key-owners.ts';
 import { MinuteCounter } from '../server/minute-counter.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { resumeHost } from '../outbox/queue.ts';
+import { chargeProfile } from '../budgets/content.ts';
 
 declare module '../server/services.ts' {
   interface Federation {
@@ -114,8 +115,9 @@ export class Authenticator {
     const { document } = await this.#owners.fetch(signature.keyId, subnet);
     if (!this.#matches(signature, readKeys(document))) throw new ActivityRefused(401, mismatch);
     const uri = document.id;
-    const isKnown = (await findActor(services.database, uri)) !== undefined;
-    return isKnown ? { uri, known: await storeActor(services, document) } : { uri, known: undefined, document };
+    const known = await findActor(services.database, uri);
+    if (known === undefined) return { uri, known, document };
+    return { uri, known: await storeActor(services, await chargeProfile(services, document, known.userId)) };
   }
 
   #matches(signature: Signature, keys: readonly PublicKey[]): boolean {

@@ -10,6 +10,8 @@ import type { PeerRequest, Sender } from './authenticator.ts';
 import { activityHandlers } from './handlers.ts';
 import { ActivityRefused, type Incoming } from '../actors/incoming.ts';
 import { handleForwarded } from '../fetches/forwarded.ts';
+import { chargeProfile } from '../budgets/content.ts';
+import { chargeActivity, isAlwaysWanted } from './admit.ts';
 
 /**
  * Verifies an activity and applies it. `accepted` means that it is authentic, and durably stored if it concerns this server.
@@ -19,13 +21,19 @@ export async function receiveActivity(
   services: FederatingServices,
   request: PeerRequest & { readonly body: Buffer },
 ): Promise<'accepted' | 'unverified'> {
-  const { authenticator } = services.federation;
+  const { authenticator, budgets } = services.federation;
+  const { body, subnet } = request;
   function refuseUnverified(error: unknown): never {
-    if (error instanceof ActivityRefused && error.status < 429) authenticator.unverified.add(request.subnet);
+    if (error instanceof ActivityRefused && error.status < 429) authenticator.unverified.add(subnet);
     throw error;
   }
 
-  const activity = parseDocument(request.body);
+  // Parsing is expensive, so a large body counts as several unverified requests until it turns out to be content that is admitted.
+  const weight = Math.floor(body.length / limits.inboxUnverifiedBytes);
+  authenticator.requireAllowance(subnet);
+  if (weight > 0) authenticator.unverified.add(subnet, weight);
+
+  const activity = parseDocument(body);
   if (activity === undefined)
     refuseUnverified(new ActivityRefused(400, `The body must be a JSON object with at most ${limits.federationDocumentDepthMax} levels.`));
   const actorUri = uriOf(activity['actor']);
@@ -33,18 +41,26 @@ export async function receiveActivity(
 
   // Large servers announce every deleted account to everyone. Their keys can no longer be fetched.
   const deletesActor = hasType(activity, 'Delete') && uriOf(activity['object']) === actorUri;
-  if (deletesActor && (await findActor(services.database, actorUri)) === undefined) return 'unverified';
+  if (deletesActor && (await findActor(services.database, actorUri)) === undefined) {
+    // They have a counter of their own, so that a wave of them holds up nothing else from that server.
+    if (budgets.unknownDeletions.isExhausted(subnet)) throw new ActivityRefused(429, 'Too many unknown accounts were deleted.');
+    budgets.unknownDeletions.add(subnet);
+    return 'unverified';
+  }
 
   const sender = await authenticator.authenticate(services, request, actorUri).catch(refuseUnverified);
+  const isFree = isAlwaysWanted(activity, body.length);
+  const charged = isFree ? services : await chargeActivity(services, sender, body.length);
+  if (weight > 0 && !isFree) authenticator.unverified.add(subnet, -weight);
   if (sender.uri !== actorUri) {
-    if (sender.known?.isSuspended === false) await handleForwarded(services, activity);
+    if (sender.known?.isSuspended === false) await handleForwarded(charged, activity);
     return 'unverified';
   }
   if (!haveSameOrigin(uriOf(activity['id']) ?? actorUri, actorUri))
     throw new ActivityRefused(403, "The activity's id belongs to another server.");
 
-  const commandId = hash('sha256', request.body, 'base64url').slice(0, 22) as CommandId;
-  const incoming: Incoming = { services, activity, actorUri, commandId, ...describeSender(services, sender) };
+  const commandId = hash('sha256', body, 'base64url').slice(0, 22) as CommandId;
+  const incoming: Incoming = { services: charged, activity, actorUri, commandId, ...describeSender(services, sender) };
   for (const [type, handle] of activityHandlers) if (hasType(activity, type) && (await handle(incoming))) break;
   return 'accepted';
 }
@@ -55,6 +71,6 @@ function describeSender(services: FederatingServices, sender: Sender): Pick<Inco
   return {
     known: undefined,
     followersUri: uriOf(sender.document['followers']) ?? null,
-    ensureActor: () => (stored ??= storeActor(services, sender.document)),
+    ensureActor: () => (stored ??= chargeProfile(services, sender.document).then((document) => storeActor(services, document))),
   };
 }

@@ -25,7 +25,11 @@ export interface ClientOptions extends Destinations {
   /** Whether this system may contact other servers at all. */
   readonly isOpen: () => Promise<boolean>;
   readonly allowsHost: (host: string) => boolean;
+  readonly meter?: Meter;
 }
+
+/** Wraps every GET request. It can refuse one with `FetchFailed`. */
+type Meter = (fetch: () => Promise<GuardedResponse>) => Promise<GuardedResponse>;
 
 export interface FetchOptions {
   /** The URI of the local actor who signs the request. Defaults to the server's actor. */
@@ -52,13 +56,19 @@ export class FederationClient {
   readonly #options: ClientOptions;
   readonly #http: GuardedClient;
   readonly #userAgent: string;
-  readonly #closing = new AbortController();
+  readonly #closing: AbortController;
 
-  constructor(options: ClientOptions) {
+  constructor(options: ClientOptions, parent?: FederationClient) {
     this.#options = options;
-    this.#http = createGuardedClient(options.clock, options);
-    this.#userAgent = `Starling/${readVersion().version} (+${options.origin}/)`;
+    this.#http = parent ? parent.#http : createGuardedClient(options.clock, options);
+    this.#userAgent = parent ? parent.#userAgent : `Starling/${readVersion().version} (+${options.origin}/)`;
+    this.#closing = parent ? parent.#closing : new AbortController();
     setMaxListeners(0, this.#closing.signal);
+  }
+
+  /** Returns a client that shares this one's connections. */
+  metered(meter: Meter): FederationClient {
+    return new FederationClient({ ...this.#options, meter }, this);
   }
 
   /** HTTPS, unless the operator has listed the host's HTTP origin. */
@@ -107,17 +117,19 @@ export class FederationClient {
     url: string,
     { headers, allowsHost, ...options }: Partial<Omit<GetOptions, 'allowsUrl'> & Pick<ClientOptions, 'allowsHost'>>,
   ): Promise<GuardedResponse> {
-    const response = await this.#request(() =>
-      this.#http.get(new URL(url), {
-        bytesMax: limits.federationDocumentBytesMax,
-        timeoutMs: limits.federationTimeoutMs,
-        redirectsMax: limits.federationRedirectsMax,
-        signal: this.#closing.signal,
-        ...options,
-        allowsUrl: (each) => (allowsHost ? this.#isSecure(each) && allowsHost(each.host) : this.allows(each)),
-        headers: (each) => ({ 'user-agent': this.#userAgent, ...headers?.(each) }),
-      }),
-    );
+    const fetch = () =>
+      this.#request(() =>
+        this.#http.get(new URL(url), {
+          bytesMax: limits.federationDocumentBytesMax,
+          timeoutMs: limits.federationTimeoutMs,
+          redirectsMax: limits.federationRedirectsMax,
+          signal: this.#closing.signal,
+          ...options,
+          allowsUrl: (each) => (allowsHost ? this.#isSecure(each) && allowsHost(each.host) : this.allows(each)),
+          headers: (each) => ({ 'user-agent': this.#userAgent, ...headers?.(each) }),
+        }),
+      );
+    const response = await (this.#options.meter?.(fetch) ?? fetch());
     if (response.status !== 200) throw new FetchFailed(failureOf(response.status), `status ${response.status}`);
     if (response.isComplete) return response;
     const isTooLarge = response.body.length >= (options.bytesMax ?? limits.federationDocumentBytesMax);

@@ -16,9 +16,9 @@ export class MinuteCounter {
     return this.#count(key) >= this.#max;
   }
 
-  /** Returns the new count. */
-  add(key: string): number {
-    const count = this.#count(key) + 1;
+  /** Returns the new count. A negative amount takes an earlier one back. */
+  add(key: string, amount = 1): number {
+    const count = Math.max(0, this.#count(key) + amount);
     this.#counts.set(key, count);
     return count;
   }

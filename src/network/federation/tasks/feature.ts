@@ -20,9 +20,16 @@ create index if not exists federation_tasks_due on starling.federation_tasks (du
 create index if not exists federation_tasks_by_host on starling.federation_tasks (host);`,
 };
 
+const payerColumn: StateTableSql = {
+  name: 'payers of federation tasks',
+  schema: 'starling',
+  // The host to whose budget the task's fetches are charged, if any.
+  sql: 'alter table starling.federation_tasks add column if not exists payer text',
+};
+
 export const federationTasksFeature: Feature = {
   state: {
-    migrations: [tasksTable],
+    migrations: [tasksTable, payerColumn],
     tables: [
       {
         name: 'starling.federation_tasks',

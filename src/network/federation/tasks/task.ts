@@ -47,12 +47,12 @@ export async function enqueueTasks<Input>(
     text: `with wanted as (select * from json_to_recordset($2) as wanted (id text, input text, host text, "userId" uuid, "delayMs" float8)),
       crowded as (select from (select distinct host from wanted where "delayMs" is null) hosts
         where exists (select from starling.federation_tasks waiting where waiting.host = hosts.host offset ${limits.federationTasksPerHostMax})),
-      queued as (insert into starling.federation_tasks (id, name, input, host, user_id, due_at, expires_at)
-        select id || case when exists (${started}) then '+' else '' end, $1, input::json, host, "userId", due, due + interval '${limits.federationRetryMs} ms'
+      queued as (insert into starling.federation_tasks (id, name, input, host, user_id, payer, due_at, expires_at)
+        select id || case when exists (${started}) then '+' else '' end, $1, input::json, host, "userId", $3::text, due, due + interval '${limits.federationRetryMs} ms'
         from wanted, lateral (select clock_timestamp() + coalesce("delayMs", 0) * interval '1 ms' as due) times
         where not exists (select from crowded) on conflict do nothing)
       select from crowded`,
-    values: [task.name, JSON.stringify(rows)],
+    values: [task.name, JSON.stringify(rows), federation.payer ?? null],
   });
   if (full.length > 0) throw apiError('OVERLOADED', undefined, { retryAfterMs: 60_000 });
   federation.wakeUps.dispatchEvent(new Event('tasks'));

@@ -5,16 +5,18 @@ import { startDeliveryWorker, type DeliveryWorker } from '../../instance/deliver
 import { FetchFailed } from '../protocol/fetch-failed.ts';
 import type { FederatingJobServices } from '../server/services.ts';
 import { isTemporary, type Task } from './task.ts';
+import { chargedTo } from '../budgets/content.ts';
 
 interface Payload {
   readonly name: string;
   readonly input: unknown;
+  readonly payer: string | null;
 }
 
 const definition: QueueDefinition = {
   name: 'federation-tasks',
   table: 'starling.federation_tasks',
-  columns: 'job.name, job.input',
+  columns: 'job.name, job.input, job.payer',
   deliverable: 'job.expires_at > now()',
   destination: 'job.host',
   lane: 'job.host',
@@ -26,12 +28,12 @@ const definition: QueueDefinition = {
 const attemptsMax = 30;
 
 export function startTaskWorker(services: FederatingJobServices, tasks: readonly Task<unknown>[]): DeliveryWorker {
-  async function attempt({ name, input, attempts }: Payload & Lease): Promise<AttemptResult> {
+  async function attempt({ name, input, payer, attempts }: Payload & Lease): Promise<AttemptResult> {
     // A newer node may know the task.
     const task = tasks.find((each) => each.name === name);
     if (task === undefined) return { type: 'retry' };
     try {
-      await task.run(services, input, attempts);
+      await task.run(payer === null ? services : chargedTo(services, payer), input, attempts);
       return { type: 'done' };
     } catch (error) {
       if (hasCode(error, 'RATE_LIMITED') || (isTemporary(error) && attempts < attemptsMax)) return { type: 'retry' };

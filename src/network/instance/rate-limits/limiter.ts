@@ -168,7 +168,7 @@ export async function loadAllowances(context: Context, charges: readonly Charge[
     Promise.all(charges.map(follows)),
   ]);
   return {
-    isNew: newDays > 0 && (row === null || Math.abs(now - (row.remote?.publishedAt ?? row.createdAt)) < newDays * 86_400_000),
+    isNew: newDays > 0 && (row === null || Math.abs(now - row.createdAt) < newDays * 86_400_000),
     exempt,
     followedBy,
   };

@@ -52,6 +52,8 @@ export type Role = 'OPERATOR' | 'MODERATOR';
 
 export type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS';
 
+export type ServerBudgetKind = 'CONTENT' | 'REPORTS' | 'MEDIA';
+
 export type SetupLinkState = 'VALID' | 'USED' | 'INVALID';
 
 export type SuggestionReason = 'FRIENDS' | 'CHOSEN' | 'POPULAR';
@@ -1656,6 +1658,7 @@ export interface ObjectTypes {
     readonly scheduledPosts: ReadonlyArray<Source<'ScheduledPost'>>;
     readonly search: Source<'SearchConnection'>;
     readonly sendsMail: boolean;
+    readonly serverBudgets: ReadonlyArray<Source<'ServerBudget'>>;
     readonly sessions: ReadonlyArray<Source<'Session'>>;
     readonly setupLink: SetupLinkState;
     readonly staff: ReadonlyArray<Source<'User'>>;
@@ -1811,6 +1814,14 @@ export interface ObjectTypes {
   SearchEdge: {
     readonly cursor: string;
     readonly node: SearchResult;
+  };
+  ServerBudget: {
+    readonly domain: string;
+    readonly kind: ServerBudgetKind;
+    readonly resetsAt: number;
+    readonly size: number;
+    readonly used: number;
+    readonly usedUp: boolean;
   };
   Session: {
     readonly app?: Source<'App'> | null;
