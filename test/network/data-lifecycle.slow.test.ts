@@ -151,6 +151,7 @@ async function addRemoteData({ node }: WholeSystem): Promise<void> {
   await execute('CreatePost', { postId, text: 'said_remotely', details: { remote, mentions: [friend] }, closed: false });
   await execute('ExpirePost', { postId });
   await execute('MakeReport', { reportId: newId(), userId, reason: 'Spam', forward: true }, idOf(friend));
+  for (const flag of [{ isSuspended: true }, {}] as const) await execute('StoreRemoteActor', { ...storeRemoteActor('bob'), ...flag });
   await execute('ApplyDomainMeasure', { measure: 'limit', byOperator: true });
 
   const [time, domain] = [clock.now(), 'spam.example'];

@@ -73,6 +73,22 @@ export const fediverseTexts = {
     ja: 'アカウントをこのサイトに限定',
     ar: 'إبقاء حسابي محليًا',
   },
+  'fediverse.indexable': {
+    en: 'Include my public posts in search results on other servers',
+    de: 'Meine öffentlichen Beiträge in Suchergebnissen anderer Server zeigen',
+    es: 'Incluir mis publicaciones públicas en los resultados de búsqueda de otros servidores',
+    fr: 'Inclure mes publications publiques dans les résultats de recherche des autres serveurs',
+    ja: '公開投稿を他のサーバーの検索結果に含める',
+    ar: 'تضمين منشوراتي العامة في نتائج البحث على الخوادم الأخرى',
+  },
+  'fediverse.indexableHint': {
+    en: 'Some servers ignore this choice. The search on this site always finds your public posts.',
+    de: 'Manche Server ignorieren diese Einstellung. Die Suche hier findet deine öffentlichen Beiträge immer.',
+    es: 'Algunos servidores ignoran esta opción. La búsqueda de este sitio siempre encuentra tus publicaciones públicas.',
+    fr: 'Certains serveurs ignorent ce choix. La recherche de ce site trouve toujours vos publications publiques.',
+    ja: 'この設定を無視するサーバーもあります。このサイトの検索では、公開投稿は常に見つかります。',
+    ar: 'تتجاهل بعض الخوادم هذا الخيار. يعثر البحث في هذا الموقع دائمًا على منشوراتك العامة.',
+  },
   'fediverse.keepLocalHint': {
     en: 'You will lose your followers on other servers and stop following people there. Changing this back does not restore those follows.',
     de: 'Du verlierst deine Follower auf anderen Servern und folgst dort niemandem mehr. Das bleibt auch so, wenn du die Einstellung zurücknimmst.',

@@ -21,6 +21,8 @@ import { sendTotalsAfterVote, sendTotalsTask, votePublisher } from './polls/outg
 import { quotePublisher, refreshRevokedQuote } from './quotes/publisher.ts';
 import { reportPublisher } from './reports/publisher.ts';
 import { checkInboxTask } from './outbox/missing-inbox.ts';
+import { recheckActorTask } from './updates/actors.ts';
+import { fetchPinTask, recheckPinsTask } from './updates/pins.ts';
 
 export const publishers: readonly Publisher<unknown>[] = [
   profilePublisher,
@@ -56,6 +58,9 @@ export const tasks: readonly Task<unknown>[] = [
   fetchRepliesTask,
   fetchProfileTask,
   fetchRepostTask,
+  recheckActorTask,
+  fetchPinTask,
+  recheckPinsTask,
   repeatFollowTask,
   sendTotalsTask,
   checkInboxTask,

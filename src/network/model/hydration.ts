@@ -21,6 +21,8 @@ export interface HydrationCache {
   withCounts(row: PostRow): MaybePromise<PostRow | null>;
   /** Does not check visibility. */
   uncheckedPost(id: PostId): MaybePromise<CachedPost | null>;
+  /** Like `uncheckedPost`, with everything up to date that this viewer's access depends on. */
+  postToCheck(viewerId: UserId | null, id: PostId): MaybePromise<CachedPost | null>;
   /** Whether a feed may show the post as the ancestor of a reply. */
   showsAsAncestor(viewer: UserId | null, post: CachedPost): boolean;
   /** `id` is the quoting post. */

@@ -24,6 +24,12 @@ export interface RemoteProfile extends RemoteOrigin {
   readonly locked: boolean;
   /** The URI of the account to which the user has moved. */
   readonly movedTo?: string;
+  /** The user agrees that anyone can find their public posts by text search. */
+  readonly indexable?: true;
+  /** The posts that the user shows only to readers who are logged in. */
+  readonly hiddenFromVisitors?: 'unlisted' | 'all';
+  /** The current `name@host` of an account that has been renamed. Its handle never changes. */
+  readonly address?: string;
 }
 
 export interface RemoteContent extends RemoteOrigin {

@@ -6,6 +6,7 @@ export interface AccountSummary {
   readonly locked: boolean;
   readonly moderator: boolean;
   readonly discoverable: boolean;
+  readonly indexable: boolean;
   readonly posted_at: number | null;
 }
 

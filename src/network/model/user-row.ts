@@ -3,6 +3,7 @@ import type { UserId } from '../../events/ids.ts';
 import type { Image } from './image.ts';
 import { column, selectList, type Complete, type Selected } from './selection.ts';
 import type { RemoteProfile } from './remote.ts';
+import { addressOfHandle } from '../../text/addresses.ts';
 
 /** A labeled line of plain text in a profile, such as a website or pronouns. */
 export type ProfileField = { readonly name: string; readonly value: string };
@@ -84,5 +85,9 @@ export function userRow(found: UserColumns): UserRow {
 
 /** The time to show. The `createdAt` of a remote user is when this site first saw them. */
 export const joinedAt = ({ createdAt, remote }: UserRow): number => remote?.publishedAt ?? createdAt;
+
+/** The `name@host` by which other servers know a remote user. */
+export const remoteAddressOf = ({ handle, remote }: Pick<UserRow, 'handle' | 'remote'>): string =>
+  remote?.address ?? addressOfHandle(handle);
 
 export const profileUrl = (publicUrl: string, { handle }: UserRow): string => `${publicUrl}/@${handle}`;

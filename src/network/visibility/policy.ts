@@ -1,5 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import type { PostRow } from '../model/post-row.ts';
+import type { UserRow } from '../model/user-row.ts';
 import { isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from './accounts-policy.ts';
 
 // Post visibility in TypeScript, for pages from memory, cached posts, subscriptions and reports. sql.ts has the same functions in the same order.
@@ -9,7 +10,7 @@ import { isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from './a
 
 /** The part of a `ResolvedPost` that visibility depends on. */
 export interface PostAccess {
-  readonly row: Pick<PostRow, 'parentAuthorId' | 'followersOnly' | 'unlisted'> & { readonly author: { readonly id: UserId } };
+  readonly row: Pick<PostRow, 'parentAuthorId' | 'followersOnly' | 'unlisted'> & { readonly author: Pick<UserRow, 'id' | 'remote'> };
   readonly mentionedIds: readonly UserId[];
 }
 
@@ -30,7 +31,15 @@ export function isWithheld(viewer: Viewer, authorId: UserId, authorState: Accoun
 
 /** The audience that the author chose: the base audience, plus the users whom the current version mentions. */
 export function isInAudience(viewer: Viewer, post: PostAccess): boolean {
+  if (isHiddenFromVisitor(viewer, post)) return false;
   return isInBaseAudience(viewer, post) || (viewer.viewerId !== null && post.mentionedIds.includes(viewer.viewerId));
+}
+
+/** A remote author can keep their unlisted posts, or all of them, from readers who are not logged in. */
+export function isHiddenFromVisitor({ viewerId }: Viewer, { row }: PostAccess): boolean {
+  if (viewerId !== null) return false;
+  const hidden = row.author.remote?.hiddenFromVisitors;
+  return hidden === 'all' || (hidden === 'unlisted' && row.unlisted);
 }
 
 /**
@@ -60,5 +69,7 @@ export function passesFeedRules(viewer: Viewer, post: PostAccess, authorState: A
 
 /** The complete rule for public and hashtag timelines. Followers-only posts are always unlisted. */
 export function isListedFor(viewer: Viewer, post: PostAccess, authorState: AccountState): boolean {
-  return !post.row.unlisted && passesFeedRules(viewer, post, authorState) && authorState !== 'limited';
+  return (
+    !post.row.unlisted && passesFeedRules(viewer, post, authorState) && authorState !== 'limited' && !isHiddenFromVisitor(viewer, post)
+  );
 }

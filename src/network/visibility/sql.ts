@@ -20,9 +20,14 @@ export function isWithheld(viewer: string, author: UserSql): string {
 }
 
 export function isInAudience(viewer: UserSql, post: string): string {
-  return `(${isInBaseAudience(viewer, post)}
+  return `(not ${isHiddenFromVisitor(viewer, post)} and (${isInBaseAudience(viewer, post)}
     or exists (select from ${live}.mentions named join ${live}.users reader using (handle)
-      where named.post_id = ${post}.id and reader.id = ${viewer} offset 0))`;
+      where named.post_id = ${post}.id and reader.id = ${viewer} offset 0)))`;
+}
+
+export function isHiddenFromVisitor(viewer: string, post: string): string {
+  return `(${viewer}::uuid is null and exists (select from ${live}.remote_actors chooser where chooser.user_id = ${post}.author_id
+    and (hidden_from_visitors = 'all' or (hidden_from_visitors = 'unlisted' and ${post}.unlisted)) offset 0))`;
 }
 
 export function isInBaseAudience(viewer: UserSql, post: string): string {
@@ -45,5 +50,6 @@ export function passesFeedRules(viewer: string): string {
 }
 
 export function isListedFor(viewer: string): string {
-  return `(not posts.unlisted and ${passesFeedRules(viewer)} and not ${isLimited('posts.author_id')})`;
+  return `(not posts.unlisted and ${passesFeedRules(viewer)} and not ${isLimited('posts.author_id')}
+    and (posts.remote is null or not ${isHiddenFromVisitor(viewer, 'posts')}))`;
 }

@@ -70,7 +70,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     passwordHash: marker(),
     ...pick([{}, { identity: digest(marker()) }, { externalId: marker() }]),
   }),
-  StoreRemoteActor: newRemoteActor,
+  StoreRemoteActor: (turn) => ({ ...newRemoteActor(turn), ...(turn.oneIn(4) && { isSuspended: true }) }),
   ApplyDomainMeasure: ({ pick }) => ({ measure: pick(['suspend', 'limit', 'none', 'none']) }),
   UpdateProfile: profile,
   ChangeFaces: (turn) => ({

@@ -78,7 +78,7 @@ test('a suspended domain sends and receives nothing, and its follows return with
   await becomes(bob, 'suspended');
   expect(await relatedHandles(root, 'followers')).toEqual([]);
   expect(await decide(bob, 'RESTORE')).toBe('restricted-by-domain');
-  await expect(runJob('restore-user', { handle: bob.handle })).rejects.toThrow('because of its server');
+  await expect(runJob('restore-user', { handle: bob.handle })).rejects.toThrow('by a domain rule');
   peer.requests.length = 0;
   await root.post('Not for them');
   await system.settled();

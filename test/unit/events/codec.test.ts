@@ -222,6 +222,10 @@ const version1: Record<
     `[1,"link-previews",3,8,1763700000123,null,[["LinkPreviewsSet",1,true]]]`,
     { ...recordedOf({ type: 'LinkPreviewsSet', enabled: true }), stream: linkPreviewsStream },
   ],
+  RemoteActorSuspended: written(`["RemoteActorSuspended",1,{"receivedAt":5}]`, {
+    type: 'RemoteActorSuspended',
+    lastUpdate: { receivedAt: 5 },
+  }),
   RemoteActorChanged: written(`["RemoteActorChanged",1,"hash","",null]`, { type: 'RemoteActorChanged', uriHash: 'hash', digest: '' }),
   DomainRuleSet: written(`["DomainRuleSet",1,"spam.example","limit",true,false,"Spam"]`, {
     type: 'DomainRuleSet',
@@ -891,6 +895,7 @@ describe('the codec', () => {
       RequiredExtensionChanged: [],
       OutboundBlocked: [],
       RemoteActorChanged: ['digest', 'actor'],
+      RemoteActorSuspended: [],
       DomainRuleSet: [],
       DomainRuleRemoved: [],
       PostExpired: [],

@@ -49,7 +49,7 @@ export const loadOwnUser = async (context: Context) => orNotFound(await getViewe
 
 async function loadCredentialAccount(context: Context, { exact = false } = {}) {
   const user = await loadOwnUser(context);
-  const [account, defaults, { notSuggested }, requests] = await Promise.all([
+  const [account, defaults, { notSuggested, indexable }, requests] = await Promise.all([
     toAccount(user, context),
     getPostingDefaults(context, { exact }),
     getPrivacySettings(context),
@@ -62,13 +62,14 @@ async function loadCredentialAccount(context: Context, { exact = false } = {}) {
     follow_requests_count: requests.edges.length,
     hide_collections: false,
     discoverable: !notSuggested,
-    indexable: true,
+    indexable,
     attribution_domains: [],
     quote_policy: toMastodonQuotePolicy(await getDefaultQuotePolicy(context)),
   };
   return {
     ...account,
     discoverable: !notSuggested,
+    indexable,
     source,
     role: toOwnRole(account.roles),
   };
@@ -88,6 +89,8 @@ async function update({ params, context }: Call) {
   if (locked !== before.locked) await completeWrite(context, setAccountLocked(context, { locked }));
   const choices = { notSuggested: !discoverable };
   if (discoverable !== before.discoverable) await completeWrite(context, changePrivacySettings(context, choices));
+  const indexable = params.flag('indexable') ?? before.indexable;
+  if (indexable !== before.indexable) await completeWrite(context, changePrivacySettings(context, { indexable }));
   const choose = (setting: Setting) => completeWrite(context, choosePostingDefault(context, setting));
   if (privacy && privacy !== before.source.privacy) await choose({ name: privacyName(locked), value: privacy });
   if (sensitive !== undefined && sensitive !== before.source.sensitive) await choose({ name: 'sensitive', value: sensitive });
@@ -126,5 +129,4 @@ function parseDefaults(params: Params) {
 
 function rejectUnsupported(params: Params): void {
   if (params.flag('hide_collections')) throw unsupported('hiding your followers and follows');
-  if (params.flag('indexable') === false) throw unsupported('excluding public posts from search. Use unlisted posts instead');
 }

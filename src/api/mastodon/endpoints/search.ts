@@ -80,7 +80,9 @@ async function findByAddress(address: string, call: Call): Promise<readonly User
   if (resolved) return [resolved];
   const prefix = address.replace(/^@/, '').toLowerCase();
   const matches = await topResults(searchForUsers, `@${prefix}`, call.context);
-  return matches.filter(({ handle }) => handle === prefix || addressOfHandle(handle).startsWith(prefix));
+  return matches.filter(
+    ({ handle, remote }) => handle === prefix || addressOfHandle(handle).startsWith(prefix) || remote?.address?.startsWith(prefix),
+  );
 }
 
 async function findPosts(query: string, count: number, call: Call): Promise<readonly PostRow[]> {

@@ -79,7 +79,12 @@ export async function toUnavailableAccount(id: UserId, context: Context): Promis
   const counts = { followerCount: 0, followingCount: 0, postCount: 0 };
   const user: UserRow = { id, handle: '-' as Handle, name: t('profile.unavailable'), bio: '', createdAt: 0, ...counts };
   return {
-    ...serialize(user, { place: '0', locked: false, moderator: false, discoverable: false, posted_at: null }, null, context),
+    ...serialize(
+      user,
+      { place: '0', locked: false, moderator: false, discoverable: false, indexable: false, posted_at: null },
+      null,
+      context,
+    ),
     id: hexToNumericId(id),
   };
 }
@@ -114,7 +119,7 @@ function serialize(user: UserRow, summary: AccountSummary, role: Role | null, co
     noindex: remote !== undefined,
     hide_collections: false,
     discoverable: !remote && summary.discoverable,
-    indexable: !remote,
+    indexable: remote ? (remote.indexable ?? false) : summary.indexable,
     emojis: toEmojis(remote, context),
     roles: toRoleBadges(role),
     fields: (user.fields ?? []).map(({ name, value }) => ({ name, value: lineToHtml(value, root, mentioned), verified_at: null })),

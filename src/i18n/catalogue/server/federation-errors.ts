@@ -26,12 +26,12 @@ export const federationErrorTexts = {
     ar: 'الحد الأقصى لقواعد النطاقات هو {max}. أزل بعضها أولًا.',
   },
   'error.restrictedByDomain': {
-    en: 'This account is restricted because of its server. An operator can change that in the domain rules.',
-    de: 'Dieses Konto ist wegen seines Servers eingeschränkt. Betreiber können das in den Domain-Regeln ändern.',
-    es: 'Esta cuenta está restringida por su servidor. Un operador puede cambiarlo en las reglas de dominio.',
-    fr: 'Ce compte est restreint à cause de son serveur. Un opérateur peut changer cela dans les règles de domaine.',
-    ja: 'このアカウントは所属サーバーが理由で制限されています。運営者がドメインルールで変更できます。',
-    ar: 'هذا الحساب مقيّد بسبب خادمه. يمكن للمشغّل تغيير ذلك في قواعد النطاقات.',
+    en: 'This account is restricted by a domain rule, which an operator can change, or its own server has suspended it.',
+    de: 'Dieses Konto ist durch eine Domain-Regel eingeschränkt, die Betreiber ändern können, oder sein eigener Server hat es gesperrt.',
+    es: 'Esta cuenta está restringida por una regla de dominio, que un operador puede cambiar, o su propio servidor la ha suspendido.',
+    fr: 'Ce compte est restreint par une règle de domaine, qu’un opérateur peut modifier, ou son propre serveur l’a suspendu.',
+    ja: 'このアカウントは、運営者が変更できるドメインルールで制限されているか、所属サーバーによって停止されています。',
+    ar: 'هذا الحساب مقيّد بقاعدة نطاق يمكن للمشغّل تغييرها، أو أن خادمه قد علّقه.',
   },
   'error.notFederating': {
     en: 'This site is not connected to other servers.',

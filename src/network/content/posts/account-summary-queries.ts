@@ -16,6 +16,7 @@ export const readAccountSummaries = sharedStatement<AccountSummary, 'ids'>(
     exists (select from ${live}.locks where user_id = wanted.id and ended is null) as locked,
     exists (select from ${live}.moderators where user_id = wanted.id) as moderator,
     not ${hasChosen('wanted.id', 'notSuggested')} as discoverable,
+    ${hasChosen('wanted.id', 'indexable')} as indexable,
     (select max(created_at)::float8 from (
       (select created_at, closed from ${live}.posts where author_id = wanted.id and not history order by place desc limit ${lastPostsMax})
       union all

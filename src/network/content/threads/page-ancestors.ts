@@ -30,7 +30,7 @@ export async function ancestorsFromCache(replies: readonly PostRow[], cache: Hyd
   const collectAncestors = async (reply: PostRow) => {
     let [current, steps] = [reply, initialSteps(reply)];
     for (let depth = 0; depth < ancestorsMax && current.inReplyTo !== null; depth += 1) {
-      const post = await cache.uncheckedPost(current.inReplyTo);
+      const post = await cache.postToCheck(viewer, current.inReplyTo);
       if (post === null || !cache.showsAsAncestor(viewer, post)) return;
       if (steps > 0 || post.row.author.id !== current.author.id) steps += 1;
       current = post.row;

@@ -13,5 +13,17 @@ export interface RemoteActor {
   readonly followersUri: string | null;
   readonly featuredUri: string | null;
   readonly keys: readonly PublicKey[];
+  /** For any reason: by a moderator, by a domain rule or by the account's own server. */
   readonly isSuspended: boolean;
+  readonly isSuspendedAtHome: boolean;
+  /** As in `RemoteProfile`. */
+  readonly address: string | null;
+  readonly lastUpdate: ActorUpdate | null;
+}
+
+/** A signed Update that has changed an account. Both times are in milliseconds since the epoch. */
+export interface ActorUpdate {
+  readonly receivedAt: number;
+  /** By the sender's clock, if it states one. */
+  readonly sentAt?: number;
 }

@@ -10,10 +10,11 @@ import { areProfileImages } from '../../identity/accounts/events.ts';
 import { noPassword } from '../../identity/accounts/login-methods.ts';
 import { hasValidDetails } from '../../identity/accounts/profile-details.ts';
 import type { ActorDocument } from './document.ts';
-import { isActorDetails, type RemoteActorChanged } from './events.ts';
+import type { HomeSuspensionState } from '../domains/commands.ts';
+import { isActorDetails, needsGeneration6, type RemoteActorChanged } from './events.ts';
 
-interface RemoteActorState {
-  remoteActor: Pick<RemoteActorChanged, 'uriHash' | 'digest'> | null;
+interface RemoteActorState extends HomeSuspensionState {
+  remoteActor: (Pick<RemoteActorChanged, 'uriHash' | 'digest'> & { readonly sentAt?: number }) | null;
 }
 
 export const shortHash = (text: string): string => hash('sha256', text, 'base64url').slice(0, 22);
@@ -21,16 +22,24 @@ export const shortHash = (text: string): string => hash('sha256', text, 'base64u
 /** Creates or updates a remote account. */
 const storeRemoteActor = defineCommand('StoreRemoteActor', {
   rateLimit: 'profile',
-  format: 7,
+  format: 8,
+  requiredFormat: ({ actor, isSuspended }) => (isSuspended || needsGeneration6(actor) ? 8 : 7),
   fields: {
     handle: field.anyString.where((handle) => normalizeAddress(handle) === handle).as<Handle>(),
     actor: field.matching(isActorDetails),
     profile: field.matching(isProfile),
+    /** Its own server has suspended it. Such a document is emptied, so it replaces nothing. */
+    isSuspended: field.flag,
   },
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
   fingerprint: ['handle'],
-  decide({ handle, actor, profile }, { registered, standing, remoteActor }: RemoteActorState & AccountState) {
-    const [uriHash, digest] = [shortHash(actor.shown.uri), shortHash(JSON.stringify([actor, profile]))];
+  decide(
+    { handle, actor, profile, isSuspended },
+    { registered, standing, remoteActor, isSuspendedAtHome }: RemoteActorState & AccountState,
+  ) {
+    const { lastUpdate, ...stated } = actor;
+    const [uriHash, digest] = [shortHash(actor.shown.uri), shortHash(JSON.stringify([stated, profile]))];
+    const suspension = isSuspended ? ([{ type: 'RemoteActorSuspended', ...(lastUpdate && { lastUpdate }) }] as const) : [];
     const changes = [
       { type: 'RemoteActorChanged', uriHash, digest, actor },
       { ...profile, type: 'ProfileChanged' },
@@ -40,9 +49,13 @@ const storeRemoteActor = defineCommand('StoreRemoteActor', {
         { type: 'UserRegistered', handle, name: profile.name, passwordHash: noPassword },
         { type: 'AccountLocked' },
         ...changes,
+        ...suspension,
       );
     if (remoteActor?.uriHash !== uriHash) return reject('handle-taken');
     if (standing === 'deleted') return reject('user-not-found');
+    if ((lastUpdate?.sentAt ?? Infinity) < (remoteActor.sentAt ?? 0)) return accept();
+    if (isSuspended) return isSuspendedAtHome ? accept() : accept(...suspension);
+    if (isSuspendedAtHome) return accept(...changes);
     return standing === 'suspended' || remoteActor.digest === digest ? accept() : accept(...changes);
   },
 });
@@ -60,12 +73,19 @@ function isProfile(value: unknown): value is ActorDocument['profile'] {
 }
 
 const handlers: EventHandlers<RemoteActorState> = {
-  RemoteActorChanged: (state, { uriHash, digest }) => void (state.remoteActor = { uriHash, digest }),
+  RemoteActorChanged(state, { uriHash, digest, actor }) {
+    state.remoteActor = { uriHash, digest, sentAt: actor?.lastUpdate?.sentAt ?? 0 };
+    state.isSuspendedAtHome = false;
+  },
+  RemoteActorSuspended(state, { lastUpdate }) {
+    state.remoteActor &&= { ...state.remoteActor, sentAt: lastUpdate?.sentAt ?? 0 };
+    state.isSuspendedAtHome = true;
+  },
   AccountDeleted: (state) => void (state.remoteActor &&= { ...state.remoteActor, digest: '' }),
 };
 
 export const remoteActorCommands = {
-  initial: { remoteActor: null } as RemoteActorState,
+  initial: { remoteActor: null, isSuspendedAtHome: false } as RemoteActorState,
   rejections: [],
   commands: [storeRemoteActor],
   handlers,

@@ -2,6 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { normalizeAddress } from '../../../text/addresses.ts';
 import type { ProfileChanged } from '../../identity/accounts/events.ts';
+import type { RemoteProfile } from '../../model/remote.ts';
 import type { ProfileField } from '../../model/user-row.ts';
 import type { ActorDetails } from './events.ts';
 import { documentOf, documentsOf, hasType, haveSameOrigin, hostOf, uriOf, urisOf, type Document } from '../protocol/document.ts';
@@ -14,6 +15,8 @@ export interface ActorDocument {
   readonly address: Handle;
   readonly actor: ActorDetails;
   readonly profile: Required<Omit<ProfileChanged, 'type'>>;
+  /** The actor's own server has suspended it. */
+  readonly isSuspended: boolean;
 }
 
 export const isActor = (document: Document | undefined): boolean =>
@@ -44,6 +47,7 @@ export function readActor(document: Document, now: number): ActorDocument | unde
         ...(publishedAt <= now && { publishedAt }),
         ...(emojis.length > 0 && { emojis }),
         ...(movedTo && { movedTo }),
+        ...readChoices(document),
       },
       inbox,
       sharedInbox: own(documentOf(document['endpoints'])?.['sharedInbox'] ?? document['sharedInbox']),
@@ -59,6 +63,16 @@ export function readActor(document: Document, now: number): ActorDocument | unde
       fields: readFields(document),
       bot: hasType(document, 'Service', 'Application'),
     },
+    isSuspended: document['suspended'] === true,
+  };
+}
+
+/** `indexable` is from FEP-5feb, and the other two properties are GoToSocial's. */
+function readChoices(document: Document): Pick<RemoteProfile, 'indexable' | 'hiddenFromVisitors'> {
+  return {
+    ...(document['indexable'] === true && { indexable: true }),
+    ...(document['hidesCcPublicFromUnauthedWeb'] === true && { hiddenFromVisitors: 'unlisted' }),
+    ...(document['hidesToPublicFromUnauthedWeb'] === true && { hiddenFromVisitors: 'all' }),
   };
 }
 

@@ -1,12 +1,25 @@
+import { isDeepStrictEqual } from 'node:util';
 import { defineEvent, isText } from '../../../events/event-types.ts';
 import { field, type Typed } from '../../../events/fields.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { isRemoteOrigin, type RemoteProfile } from '../../model/remote.ts';
-import type { RemoteActor } from './actor.ts';
+import type { ActorUpdate, RemoteActor } from './actor.ts';
 
 export type ActorDetails = Pick<RemoteActor, 'inbox' | 'sharedInbox' | 'followersUri' | 'featuredUri' | 'keys'> & {
   readonly shown: RemoteProfile;
+  readonly lastUpdate?: ActorUpdate;
 };
+
+/** The details that nodes of event generation 5 know. */
+export function toGeneration5({ lastUpdate: _lastUpdate, ...actor }: ActorDetails): ActorDetails {
+  const { indexable: _indexable, hiddenFromVisitors: _hidden, address: _address, ...shown } = actor.shown;
+  return { ...actor, shown };
+}
+
+export const needsGeneration6 = (actor: ActorDetails | undefined): boolean =>
+  actor !== undefined && !isDeepStrictEqual(actor, toGeneration5(actor));
+
+const isActorUpdate = (value: unknown): value is ActorUpdate => isRecord(value) && Number.isFinite(value['receivedAt']);
 
 export function isActorDetails(value: unknown): value is ActorDetails {
   return isRecord(value) && isRemoteOrigin(value['shown']) && isText(value['inbox']) && Array.isArray(value['keys']);
@@ -28,16 +41,19 @@ const actorKey = () => 'remote actor';
 /** A recovery to an earlier point makes a former version the current one, and the account must still be reachable then. */
 function keepOnlyAddresses({ actor, ...event }: RemoteActorChanged): RemoteActorChanged {
   if (actor === undefined) return event;
-  const { uri, locked } = actor.shown;
-  return { ...event, digest: '', actor: { ...actor, shown: { uri, url: uri, locked } } };
+  const { uri, locked, hiddenFromVisitors } = actor.shown;
+  return { ...event, digest: '', actor: { ...actor, shown: { uri, url: uri, locked, ...(hiddenFromVisitors && { hiddenFromVisitors }) } } };
 }
 
 export const remoteActorEvents = {
   /** Follows the `UserRegistered` of a remote account, and precedes each `ProfileChanged` from its server. */
   RemoteActorChanged: defineEvent('RemoteActorChanged', {
-    generation: 5,
+    version: 2,
+    generation: 6,
     fields: actorFields,
-    affects: ['cache'],
+    oldest: ({ actor }) => (needsGeneration6(actor) ? { version: 2, generation: 6 } : { version: 1, generation: 5 }),
+    upcasters: { 1: (fields) => fields },
+    affects: ['cache', 'timelines'],
     ifUndone: 'harmless',
     redaction: {
       ends: actorKey,
@@ -51,5 +67,12 @@ export const remoteActorEvents = {
         { fields: ['digest', 'actor'] },
       ],
     },
+  }),
+  /** The account's own server has suspended it, until the next `RemoteActorChanged`. `ApplyDomainMeasure` then suspends it here. */
+  RemoteActorSuspended: defineEvent('RemoteActorSuspended', {
+    generation: 6,
+    fields: { lastUpdate: field.matching(isActorUpdate).optional() },
+    affects: [],
+    ifUndone: 'harmless',
   }),
 };

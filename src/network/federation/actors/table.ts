@@ -19,6 +19,13 @@ export const remoteActors = readModelTable({
     featured_uri: 'text',
     // JSON.
     keys: 'text not null',
+    is_suspended_at_home: 'boolean not null',
+    // The next three are as in `RemoteProfile`.
+    is_indexable: 'boolean not null',
+    hidden_from_visitors: 'text',
+    current_address: 'text',
+    // An `ActorUpdate` as JSON.
+    last_update: 'text',
     // Milliseconds since the epoch.
     changed_at: 'bigint not null',
   },
@@ -41,9 +48,21 @@ export const remoteActors = readModelTable({
             followers_uri: actor.followersUri,
             featured_uri: actor.featuredUri,
             keys: JSON.stringify(actor.keys),
+            is_suspended_at_home: false,
+            is_indexable: actor.shown.indexable ?? false,
+            hidden_from_visitors: actor.shown.hiddenFromVisitors ?? null,
+            current_address: actor.shown.address ?? null,
+            last_update: actor.lastUpdate ? JSON.stringify(actor.lastUpdate) : null,
             changed_at: time,
           }
         : [],
+  },
+  changedBy: {
+    RemoteActorSuspended: ({ lastUpdate }, { user }) => ({
+      user_id: user,
+      is_suspended_at_home: true,
+      last_update: lastUpdate ? JSON.stringify(lastUpdate) : null,
+    }),
   },
   removedBy: { RemoteActorChanged: matchEventUser },
   onAccountDeletion: { deleteBy: ['user_id'] },

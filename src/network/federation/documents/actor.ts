@@ -56,6 +56,7 @@ export async function writeActor(services: FederatingServices, user: UserRow): P
     featured: `${id}/featured`,
     manuallyApprovesFollowers: locked,
     discoverable: !privacy.notSuggested,
+    indexable: privacy.indexable,
     ...(aliases.length > 0 && { alsoKnownAs: aliases.map(({ uri }) => uri) }),
     movedTo: target?.remote?.uri,
     attachment: (user.fields ?? []).map(({ name, value }) => ({ type: 'PropertyValue', name, value: lineToHtml(value, origin) })),

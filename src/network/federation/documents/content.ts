@@ -1,8 +1,7 @@
-import { addressOfHandle } from '../../../text/addresses.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { textToHtml } from '../../model/text-html.ts';
-import type { UserRow } from '../../model/user-row.ts';
+import { remoteAddressOf, type UserRow } from '../../model/user-row.ts';
 import { hostOf, type Document } from '../protocol/document.ts';
 import { uriOfUser } from '../server/local-users.ts';
 import type { FederatingServices } from '../server/services.ts';
@@ -23,7 +22,8 @@ export async function writeContent(services: FederatingServices, content: Conten
   const { text, audience, addressees, media = [] } = content;
   const author = uriOfUser(origin, content.author);
   const isRestricted = audience === 'followers' || audience === 'direct';
-  const nameOf = ({ handle, remote }: UserRow): string => (remote ? `@${addressOfHandle(handle)}` : `@${handle}@${hostOf(origin)}`);
+  const nameOf = ({ handle, remote }: UserRow): string =>
+    remote ? `@${remoteAddressOf({ handle, remote })}` : `@${handle}@${hostOf(origin)}`;
   return {
     type: 'Note',
     attributedTo: author,

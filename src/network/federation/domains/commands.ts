@@ -5,17 +5,26 @@ import type { ModerationState } from '../../moderation/decisions/commands.ts';
 import type { DomainMeasure } from './events.ts';
 import { operatorOnly } from '../../model/operator-flag.ts';
 
+export interface HomeSuspensionState {
+  /** The account's own server has suspended it. */
+  isSuspendedAtHome: boolean;
+}
+
 interface DomainMeasureState {
-  /** The measure that the account has only because of its domain. Lifting the rule must not lift a moderator's decision. */
+  /** The measure that the account has only because of its domain's rule or its own server. Their end must not lift a moderator's decision. */
   domainMeasure: DomainMeasure;
 }
 
+type State = DomainMeasureState & HomeSuspensionState & AccountState & ModerationState;
+
+/** `measure` is what the domain's rule requires. */
 const applyDomainMeasure = defineCommand('ApplyDomainMeasure', {
   rateLimit: 'unlimited',
   format: 7,
   fields: { measure: field.oneOf<DomainMeasure>(['suspend', 'limit', 'none']), byOperator: operatorOnly },
   fingerprint: ['measure'],
-  decide({ measure: wanted }, { domainMeasure, isRemote, standing, moderated }: DomainMeasureState & AccountState & ModerationState) {
+  decide({ measure: byRule }, { domainMeasure, isSuspendedAtHome, isRemote, standing, moderated }: State) {
+    const wanted = isSuspendedAtHome ? 'suspend' : byRule;
     if (!isRemote || wanted === domainMeasure) return accept();
     const isInForce = wanted === 'suspend' ? standing === 'suspended' : Boolean(moderated.limitedBy);
     const measure = isInForce ? 'none' : wanted;

@@ -7,7 +7,8 @@ import { contextFor, federationJobs, type FederatingServices } from '../server/s
 import type { DomainMeasure } from './events.ts';
 import { domainRulesSetting } from './rules.ts';
 
-// A domain rule takes effect by suspending or limiting each account, so every existing visibility rule applies to it.
+// A domain rule takes effect by suspending or limiting each account, so every existing visibility rule applies to it. So does a suspension by
+// the account's own server.
 
 /** Catches accounts that a crash or a moderator has left out of line with their domain. */
 const recheckMs = 600_000;
@@ -19,7 +20,7 @@ export async function applyMeasure(services: FederatingServices, userId: UserId,
 }
 
 export const jobs = federationJobs((services) => {
-  let enforced = { rules: domainRulesSetting.empty.value, at: Infinity };
+  let enforced = { rules: domainRulesSetting.empty.value, at: services.clock.monotonicMs() };
   async function run(signal: AbortSignal): Promise<void> {
     const current = { rules: services.federation.domains, at: services.clock.monotonicMs() };
     if (current.rules === enforced.rules && current.at - enforced.at < recheckMs) return;
@@ -33,13 +34,13 @@ export const jobs = federationJobs((services) => {
 async function enforceRules(services: FederatingServices, signal: AbortSignal): Promise<void> {
   const { database, federation } = services;
   await waitForLogTail(services);
-  const groups = await database.query<{ server: string; host: string; measure: string }>({
-    text: `select distinct server, host, coalesce(measure, 'none') as measure from ${accounts}`,
+  const groups = await database.query<{ server: string; host: string; measure: string; atHome: boolean }>({
+    text: `select distinct server, host, is_suspended_at_home as "atHome", coalesce(measure, 'none') as measure from ${accounts}`,
   });
-  for (const { server, host, measure } of groups) {
-    if (federation.domains.measureFor(server, host) === measure) continue;
-    const text = `select user_id from ${accounts} where server = $1 and host = $2 and coalesce(measure, 'none') = $3`;
-    const remaining = [...(await database.query<{ user_id: UserId }>({ text, values: [server, host, measure] }))];
+  for (const { server, host, measure, atHome } of groups) {
+    if ((atHome ? 'suspend' : federation.domains.measureFor(server, host)) === measure) continue;
+    const text = `select user_id from ${accounts} where server = $1 and host = $2 and coalesce(measure, 'none') = $3 and is_suspended_at_home = $4`;
+    const remaining = [...(await database.query<{ user_id: UserId }>({ text, values: [server, host, measure, atHome] }))];
     while (remaining.length > 0 && !signal.aborted)
       await Promise.all(
         remaining

@@ -11,7 +11,7 @@ export const domainEventsPerCommit = 250;
 
 export type DomainMeasure = 'suspend' | 'limit' | 'none';
 
-/** In a remote user's stream. The suspension or limit that follows it in the commit is due to their domain's rule. */
+/** In a remote user's stream. The suspension or limit that follows it in the commit is due to their domain's rule or their own server. */
 export type DomainMeasureApplied = { readonly type: 'DomainMeasureApplied'; readonly measure: DomainMeasure };
 
 /** A blocked server must stay blocked. */

@@ -1,7 +1,7 @@
 import { matchEventUser } from '../../identity/accounts/table.ts';
 import { readModelTable } from '../../model/table.ts';
 
-/** The accounts that a domain rule has suspended or limited. */
+/** The accounts that are suspended or limited only because of a domain rule, or because their own server has suspended them. */
 export const domainMeasures = readModelTable({
   name: 'domain_measures',
   columns: { user_id: 'uuid not null', place: 'bigint not null', measure: 'text not null' },

@@ -14,6 +14,7 @@ import { createBudget, fetchPost, storeFetched } from './fetch-post.ts';
 import { syncPosts } from './tasks.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
+import { hasRecentPinChange } from '../tasks/recheck.ts';
 
 const pagesMax = 4;
 
@@ -90,7 +91,7 @@ export function fetchProfile(services: FederatingServices, { userId, uri }: Remo
 
 async function syncPins(services: FederatingServices, actor: RemoteActor): Promise<void> {
   const featured = actor.featuredUri && (await services.federation.client.fetchDocument(actor.featuredUri).catch(ignoreFetchFailure));
-  if (!featured) return;
+  if (!featured || (await hasRecentPinChange(services, hostOf(actor.uri), actor.userId))) return;
   const [context, budget, wanted] = [remoteContext(services, actor), createBudget(true), new Array<PostId>()];
   for (const uri of urisOf(await readCollection(services, featured, actor.uri)).slice(0, limits.pinsMax)) {
     const id = await fetchPost(services, uri, budget).catch(ignoreFetchFailure);

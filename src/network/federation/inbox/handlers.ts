@@ -1,12 +1,13 @@
 import type { ActivityHandler } from '../actors/incoming.ts';
-import { handleActorDelete, handleActorUpdate } from '../actors/handlers.ts';
+import { handleActorDelete } from '../actors/handlers.ts';
 import { undoHandler, reversibleHandler } from '../ledger/reversible.ts';
 import { follow, handleFollow } from '../relationships/followers.ts';
 import { handleVote } from '../polls/votes.ts';
-import { handleDelete, handleNote } from './post-handlers.ts';
+import { forTombstone, handleDelete, handleNote } from './post-handlers.ts';
 import { announce, handleAnnounce, like } from '../reactions/incoming.ts';
 import { handleFlag } from '../reports/incoming.ts';
-import { handlePinChange } from '../fetches/backfill.ts';
+import { handleActorUpdate } from '../updates/actors.ts';
+import { handlePinChange } from '../updates/pins.ts';
 import { block } from '../relationships/blocks.ts';
 import { handleFollowAnswer } from '../relationships/following.ts';
 import { handleMove } from '../moves/incoming.ts';
@@ -28,6 +29,8 @@ export const activityHandlers: readonly (readonly [type: string, handler: Activi
   // A vote is addressed like a direct message, so it is tried first.
   ['Create', handleVote],
   ['Create', handleNote],
+  ['Update', forTombstone(handleActorDelete)],
+  ['Update', forTombstone(handleDelete)],
   ['Update', handleActorUpdate],
   ['Update', handleNote],
   ['Delete', handleActorDelete],

@@ -8,6 +8,7 @@ import { deleteObject, storeNote } from '../posts/store.ts';
 import { findMissingReferences } from '../fetches/fetch-post.ts';
 import { completeNoteTask, syncPosts } from '../fetches/tasks.ts';
 import { enqueueTasks } from '../tasks/task.ts';
+import { recheckActor } from '../updates/actors.ts';
 
 /** Handles Create and Update alike, because either can arrive first. */
 export const handleNote: ActivityHandler = async (incoming) => {
@@ -21,6 +22,8 @@ export const handleNote: ActivityHandler = async (incoming) => {
   if (note?.authorUri !== actorUri)
     throw new ActivityRefused(403, "The object is not the actor's own, or its id belongs to another server.");
 
+  // The Update that ended the suspension may have been lost.
+  if (known?.isSuspendedAtHome) await recheckActor(services, known);
   const isWanted = hasType(activity, 'Create') ? concernsUs : isUpdateWanted;
   if (!(await isWanted(services, note, known))) return true;
   const [author, [missing]] = [await incoming.ensureActor(), await findMissingReferences(services, note)];
@@ -51,3 +54,8 @@ export const handleDelete: ActivityHandler = async ({ services, activity, actorU
   if (author) await deleteObject(services, author, uri);
   return true;
 };
+
+/** NodeBB deletes a message with an Update whose object is a Tombstone. */
+export function forTombstone(handle: ActivityHandler): ActivityHandler {
+  return async (incoming) => hasType(documentOf(incoming.activity['object']), 'Tombstone') && handle(incoming);
+}

@@ -1,5 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { findActorById } from '../actors/queries.ts';
+import { domainMeasureOf } from '../actors/store.ts';
+import { applyMeasure } from '../domains/enforce.ts';
 import { listRestrictions } from '../ledger/queries.ts';
 import { endIfUndone } from '../ledger/reversible.ts';
 import type { Reaction } from '../outbox/publisher.ts';
@@ -11,6 +13,9 @@ import { reversibles } from './handlers.ts';
 export const catchUpAccountTask: Task<UserId> = {
   name: 'catch up account',
   async run(services, userId) {
+    // A moderator has lifted their own decision, but the account's server has not.
+    const actor = await findActorById(services.database, userId);
+    if (actor?.isSuspendedAtHome) return applyMeasure(services, userId, domainMeasureOf(services, actor));
     for (const reversible of reversibles)
       for (const subject of await listRestrictions(services.database, userId, reversible.kind)) {
         if (subject.isOn) await reversible.set(remoteContext(services, subject), subject.target, true);

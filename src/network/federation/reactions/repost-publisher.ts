@@ -36,7 +36,8 @@ export const repostPublisher: Publisher<RepostJob> = {
       object: await findObjectUri(services, postId),
     };
     if (isUndo) return { activity: { type: 'Undo', ...writeAudience('public', actor, []), published: toIsoTime(time), object: announce } };
-    const post = await contextFor(services, null).loaders.posts.load(postId);
+    const seen = await context.loaders.posts.load(postId);
+    const post = seen?.author.remote?.hiddenFromVisitors ? seen : await contextFor(services, null).loaders.posts.load(postId);
     if (post === null || (await isLocalOnly(services, post.author.id))) return undefined;
     return {
       activity: {

@@ -1,14 +1,14 @@
 import DataLoader from 'dataloader';
 import type { UserId } from '../../../events/ids.ts';
-import { addressOfHandle, fullAddress } from '../../../text/addresses.ts';
+import { fullAddress } from '../../../text/addresses.ts';
 import { findLocalOnly } from '../../identity/privacy/queries.ts';
 import type { Context } from '../../model/context.ts';
 import { isSiteFederating } from '../../model/fediverse.ts';
-import type { UserRow } from '../../model/user-row.ts';
+import { remoteAddressOf, type UserRow } from '../../model/user-row.ts';
 
 /** Returns null if other servers cannot find the user. */
 export async function findFediverseAddress({ services, loaders }: Context, { id, handle, remote }: UserRow): Promise<string | null> {
-  if (remote) return addressOfHandle(handle);
+  if (remote) return remoteAddressOf({ handle, remote });
   if (!isSiteFederating(services)) return null;
   const read = async (ids: readonly UserId[]): Promise<boolean[]> => {
     const found = await findLocalOnly(services.database, ids);

@@ -17,6 +17,8 @@ const context = [
     movedTo: reference('as:movedTo'),
     blurhash: 'toot:blurhash',
     discoverable: 'toot:discoverable',
+    indexable: 'toot:indexable',
+    suspended: 'toot:suspended',
     votersCount: 'toot:votersCount',
     focalPoint: { '@container': '@list', '@id': 'toot:focalPoint' },
     featured: reference('toot:featured'),

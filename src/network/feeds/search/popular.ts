@@ -5,6 +5,7 @@ import { live } from '../../model/live-schema.ts';
 import { lifetimeOfRanking, rankTrends, type Ranking } from '../trends/ranking.ts';
 import { CachedValue } from '../../../platform/cached-value.ts';
 import { countedTags, type CountedTag } from './search-hashtags.ts';
+import { allUserWordsSql } from './tables.ts';
 
 /** With a cache of this size, a search that matches 1% of all names still finds a full 100 results. */
 const cachedMax = 10_000;
@@ -16,7 +17,7 @@ const staleMsMax = 60 * 60_000;
 
 /** Each word is preceded by a space, so that a prefix match is a substring search. */
 const mostFollowed = `
-  select id, coalesce((select ' ' || array_to_string(handle_words || name_words, ' ') from ${live}.user_words where user_id = most.id), '') as words
+  select id, coalesce((select ' ' || array_to_string(${allUserWordsSql}, ' ') from ${live}.user_words where user_id = most.id), '') as words
   from (select id, handle, follower_count from ${live}.users where host is null order by follower_count desc, handle limit ${cachedMax}) most
   order by follower_count desc, handle`;
 

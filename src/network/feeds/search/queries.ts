@@ -6,7 +6,7 @@ import { searchSchema } from './projection.ts';
 import { spanBits, postSpansSql, postTermsSql } from './tables.ts';
 import { authorWord } from './terms.ts';
 import { hiddenFrom, isLimited } from '../../visibility/accounts-sql.ts';
-import { passesFeedRules } from '../../visibility/sql.ts';
+import { isHiddenFromVisitor, passesFeedRules } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
 import { live } from '../../model/live-schema.ts';
@@ -44,8 +44,17 @@ const library = `select id as post_id from ${live}.posts where author_id = $3::u
   ${['likes', 'reposts', 'bookmarks'].map((table) => `union select post_id from ${live}.${table} where user_id = $3::uuid`).join(' ')}
   union select post_id from ${live}.mentions where handle = (select handle from ${live}.users where id = $3::uuid)`;
 
+/** The post is in the viewer's library, or replies to them. */
+const involvesViewer = `posts.parent_author_id = $3::uuid
+  ${['likes', 'reposts', 'bookmarks'].map((table) => `or exists (select from ${live}.${table} where (user_id, post_id) = ($3::uuid, posts.id) offset 0)`).join(' ')}
+  or exists (select from ${live}.mentions join ${live}.users using (handle) where post_id = posts.id and users.id = $3::uuid offset 0)`;
+
+/** A remote author must have agreed to text search (FEP-5feb). Otherwise a post is found only by the members whom it involves. */
+const hasConsent = `(posts.remote is null or (not ${isHiddenFromVisitor('$3::uuid', 'posts')}
+  and (exists (select from ${live}.remote_actors where user_id = posts.author_id and is_indexable offset 0) or (${involvesViewer}) is true)))`;
+
 /** Posts of a limited account appear only in that account's own searches. */
-const isSearchable = `${passesFeedRules('$3::uuid')} and (not ${isLimited('posts.author_id')} or posts.author_id = $3::uuid)`;
+const isSearchable = `${passesFeedRules('$3::uuid')} and (not ${isLimited('posts.author_id')} or posts.author_id = $3::uuid) and ${hasConsent}`;
 
 /**
  * Joins the index row `found` to its post. The index may be behind or ahead of `posts`, so its terms count only if they come from the version

@@ -69,11 +69,14 @@ export const historyWords = table({
   appendedByReplay: true,
 });
 
+/** An SQL expression for all the words by which a user is found. */
+export const allUserWordsSql = '(handle_words || address_words || name_words)';
+
 /** The tsvector for prefix matches. `array_to_tsvector` applies no language rules, such as stemming. */
-export const userWordsSql = 'array_to_tsvector(handle_words || name_words)';
+export const userWordsSql = `array_to_tsvector(${allUserWordsSql})`;
 
 /** The one- and two-letter prefixes of each word. They are indexed separately, because a prefix scan for them would read too many words. */
-export const userInitialsSql = '((handle_words || name_words)::varchar(1)[]::text[] || (handle_words || name_words)::varchar(2)[]::text[])';
+export const userInitialsSql = `(${allUserWordsSql}::varchar(1)[]::text[] || ${allUserWordsSql}::varchar(2)[]::text[])`;
 
 export const userWords = readModelTable({
   name: 'user_words',
@@ -81,6 +84,8 @@ export const userWords = readModelTable({
     user_id: 'uuid not null',
     place: 'bigint not null',
     handle_words: 'text[] collate "C" not null',
+    // The new address of a remote user who has been renamed.
+    address_words: 'text[] collate "C" not null',
     name_words: 'text[] collate "C" not null',
   },
   key: ['user_id'],
@@ -89,12 +94,14 @@ export const userWords = readModelTable({
     UserRegistered: ({ handle, name }, { user }) => ({
       user_id: user,
       handle_words: splitName(handle).join(' '),
+      address_words: '',
       name_words: splitName(name).join(' '),
     }),
   },
   removedBy: { AccountDeleted: (_, { user }) => ({ user_id: user }) },
   changedBy: {
     AccountDeleted: (_, { user }) => ({ user_id: user, name_words: '' }),
+    RemoteActorChanged: ({ actor }, { user }) => ({ user_id: user, address_words: splitName(actor?.shown.address ?? '').join(' ') }),
     ProfileChanged: ({ name }, { user }) => (name === undefined ? [] : { user_id: user, name_words: splitName(name).join(' ') }),
   },
   onAccountDeletion: 'by-feature',

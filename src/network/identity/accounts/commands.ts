@@ -26,7 +26,7 @@ export interface AccountState {
   /** Never reset, because handles are not reused. */
   registered: boolean;
   isRemote: boolean;
-  /** The measure that a remote account has only because of its domain's rule. Staff cannot lift it for a single account. */
+  /** The measure that a remote account has only because of its domain's rule or its own server. Staff cannot lift it for a single account. */
   domainMeasure?: 'suspend' | 'limit' | 'none';
   standing: 'active' | 'suspended' | 'deleted';
 }

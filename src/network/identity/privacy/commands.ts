@@ -16,7 +16,8 @@ const changedSettings = (command: ChangePrivacy) =>
 const changePrivacy: CommandDefinition<ChangePrivacy, object, never> = {
   type: 'ChangePrivacy',
   rateLimit: 'own-counter',
-  format: 6,
+  format: 8,
+  requiredFormat: ({ indexable }) => (indexable === undefined ? 6 : 8),
   parse: toChangePrivacyCommand,
   fingerprintFields: changedSettings,
   conflictKey: () => 'privacy',

@@ -1,14 +1,20 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 
-/** All are off by default. `strangersApart` filters notifications from strangers, `hidesReadMarks` turns off read receipts, and `localOnly` opts out of federation. */
-export const privacyChoices = ['strangersApart', 'notSuggested', 'hidesReadMarks', 'localOnly'] as const;
+/**
+ * All are off by default. `strangersApart` filters notifications from strangers, `hidesReadMarks` turns off read receipts, `localOnly` opts out of
+ * federation, and `indexable` lets other servers include public posts in their text search.
+ */
+export const privacyChoices = ['strangersApart', 'notSuggested', 'hidesReadMarks', 'localOnly', 'indexable'] as const;
 export type PrivacyChoice = (typeof privacyChoices)[number];
 
 export const privacyEvents = {
   PrivacyChosen: defineEvent('PrivacyChosen', {
-    generation: 4,
+    version: 2,
+    generation: 6,
     fields: { choice: field.nonEmptyText.as<PrivacyChoice>(), on: field.boolean },
+    oldest: ({ choice }) => (choice === 'indexable' ? { version: 2, generation: 6 } : { version: 1, generation: 4 }),
+    upcasters: { 1: (fields) => fields },
     affects: [],
     ifUndone: { warn: 'privacy change' },
     redaction: { placeholder: true },

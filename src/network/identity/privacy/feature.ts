@@ -8,7 +8,7 @@ export const privacyFeature: Feature<'privacy'> = {
   commands: [privacyCommands],
   tables: [privacy],
   resolvers: () => import('./resolvers.ts'),
-  export: { noneBecause: 'these settings have no meaning on other networks' },
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

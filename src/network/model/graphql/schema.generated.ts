@@ -161,6 +161,7 @@ export interface ChangePrivacyInput {
   readonly notSuggested?: boolean | null;
   readonly hidesReadMarks?: boolean | null;
   readonly localOnly?: boolean | null;
+  readonly indexable?: boolean | null;
   readonly commandId?: string | null;
 }
 
@@ -1584,6 +1585,7 @@ export interface ObjectTypes {
   };
   Privacy: {
     readonly hidesReadMarks: boolean;
+    readonly indexable: boolean;
     readonly localOnly: boolean;
     readonly notSuggested: boolean;
     readonly strangersApart: boolean;

@@ -29,6 +29,40 @@ test('ignores the updates of a suspended account', () =>
     .when(update)
     .isAcceptedWithNothingToRecord());
 
+const suspend = { ...storeRemoteActor('ann'), isSuspended: true } as const;
+const applyRules = { type: 'ApplyDomainMeasure', measure: 'none', byOperator: true } as const;
+const suspendedAtHome = [
+  { type: 'RemoteActorSuspended' },
+  { type: 'DomainMeasureApplied', measure: 'suspend' },
+  { type: 'AccountSuspended' },
+] as const;
+
+test("a suspension by the account's own server keeps the profile, and outlasts the domain's rules", () => {
+  const [flagged, ...measure] = suspendedAtHome;
+  given(...stored)
+    .when(suspend)
+    .isAcceptedWith(flagged);
+  given(...stored, flagged)
+    .when(applyRules)
+    .isAcceptedWith(...measure);
+  given(...stored, ...suspendedAtHome)
+    .when(applyRules)
+    .isAcceptedWithNothingToRecord();
+});
+
+test("the end of that suspension does not lift a moderator's", () => {
+  const changes = stored.slice(2);
+  given(...stored, ...suspendedAtHome)
+    .when(store)
+    .isAcceptedWith(...changes);
+  given(...stored, ...suspendedAtHome, ...changes)
+    .when(applyRules)
+    .isAcceptedWith({ type: 'AccountRestored' }, { type: 'DomainMeasureApplied', measure: 'none' });
+  given(...stored, { type: 'AccountSuspended' }, suspendedAtHome[0], ...changes)
+    .when(applyRules)
+    .isAcceptedWithNothingToRecord();
+});
+
 test('does not bring back a deleted account', () =>
   given(...stored, { type: 'AccountDeleted' })
     .when(store)

@@ -5,6 +5,7 @@ import { type UserError, userErrorFragment } from '../../model/operations.genera
 export type ChangePrivacyInput = {
   readonly commandId?: string | null;
   readonly hidesReadMarks?: boolean | null;
+  readonly indexable?: boolean | null;
   readonly localOnly?: boolean | null;
   readonly notSuggested?: boolean | null;
   readonly strangersApart?: boolean | null;

@@ -172,9 +172,17 @@ export class IndexedHydrationCache implements HydrationCache {
     return this.#posts.get(id);
   }
 
+  /** What a visitor may see depends on the profile of a remote author, and a cached post has the profile of the time when it was read. */
+  postToCheck(viewerId: UserId | null, id: PostId): MaybePromise<CachedPost | null> {
+    if (viewerId !== null) return this.uncheckedPost(id);
+    return when(this.uncheckedPost(id), (post) =>
+      post?.row.remote ? when(this.withCounts(post.row), (row) => row && { ...post, row }) : post,
+    );
+  }
+
   post(viewerId: UserId | null, id: PostId): MaybePromise<PostRow | null> {
     const { relations } = this.#index;
-    return when(this.uncheckedPost(id), (post) =>
+    return when(this.postToCheck(viewerId, id), (post) =>
       post && canViewPost(relations.viewer(viewerId), post, relations.stateOf(post.row.author.id)) ? this.withCounts(post.row) : null,
     );
   }

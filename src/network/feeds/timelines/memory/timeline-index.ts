@@ -89,6 +89,8 @@ export class TimelineIndex {
       this.entries.removeRepost(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {
       this.#authors.change(this.relations.numberOf(user), profileChanges(event));
+    } else if (event.type === 'RemoteActorChanged') {
+      if (event.actor) this.#authors.change(this.relations.numberOf(user), { remote: event.actor.shown });
     } else if (event.type === 'PostCreated' && event.history) {
       this.authorsWithHistory.add(user);
     } else this.relations.apply(event, user);

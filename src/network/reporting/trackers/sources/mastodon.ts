@@ -48,7 +48,10 @@ function applyFrame(frame: Frame | undefined, batch: BatchBuilder, { host, now }
   if (typeof error === 'string') throw new (isPermanentFailure(status) ? StreamRefused : Error)(`${host}: ${error}`);
   if (event === 'delete') batch.delete(`${host}/${String(payload)}`);
   if (frame !== undefined && event !== 'update' && event !== 'status.update') return undefined;
-  const message = typeof payload === 'string' ? parseStatus(parseRecord(payload), host, now) : undefined;
+  const post = typeof payload === 'string' ? parseRecord(payload) : undefined;
+  // The author has not agreed to text search.
+  if (isRecord(post?.['account']) && post['account']['indexable'] === false) return undefined;
+  const message = parseStatus(post, host, now);
   if (message === undefined) {
     batch.dropped += 1;
     return undefined;
