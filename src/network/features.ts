@@ -34,6 +34,7 @@ export { privateNotesFeature } from './graph/private-notes/feature.ts';
 export { relationshipsFeature } from './graph/relationships/feature.ts';
 
 export { editsFeature } from './content/edits/feature.ts';
+export { groupPostsFeature } from './content/group-posts/feature.ts';
 export { linkPreviewsFeature } from './content/link-previews/feature.ts';
 export { pinsFeature } from './content/pins/feature.ts';
 export { pollsFeature } from './content/polls/feature.ts';
@@ -73,6 +74,7 @@ export { remoteActorsFeature } from './federation/actors/feature.ts';
 export { budgetsFeature } from './federation/budgets/feature.ts';
 export { domainsFeature } from './federation/domains/feature.ts';
 export { remoteExpiryFeature } from './federation/expiry/feature.ts';
+export { backfillFeature } from './federation/fetches/feature.ts';
 export { ledgerFeature } from './federation/ledger/feature.ts';
 export { remoteMediaFeature } from './federation/media/feature.ts';
 export { movesFeature } from './federation/moves/feature.ts';

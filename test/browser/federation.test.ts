@@ -84,6 +84,33 @@ describe.skipIf((await findBrowser()) === undefined)('federation on a phone (ski
     expect(await window.evaluate('window.isSamePage')).toBe(true);
   });
 
+  test('a remote profile and a remote thread say that more is coming, and then show it', async () => {
+    const gil = peer.user('gil', { outbox: `${peer.origin}/outbox` });
+    const [older, root] = [
+      gil.note('Older post', { published: '2020-01-01T00:00:00Z' }),
+      gil.note('Known post', { replies: `${peer.origin}/replies` }),
+    ];
+    const lists = { '/outbox': [gil.activity('Create', older)], '/replies': [gil.note('Fetched reply', { inReplyTo: root['id'] })] };
+    const window = await open(await join(), `/search?q=${encodeURIComponent(root['id'])}`);
+    await window.getByText('Known post').waitFor();
+    for (const [path, link, notice, text] of [
+      ['/outbox', `.post a[href$="${gil.handle}"]`, 'Loading posts', 'Older post'],
+      ['/replies', '.post-time', 'Loading replies', 'Fetched reply'],
+    ] as const) {
+      let release!: () => void;
+      const isNoticed = new Promise<void>((resolve) => (release = resolve));
+      const body = JSON.stringify({ id: peer.origin + path, type: 'OrderedCollection', orderedItems: lists[path] });
+      peer.intercept = ({ url }, response) =>
+        url === path && Boolean(isNoticed.then(() => response.writeHead(200, { 'content-type': 'application/activity+json' }).end(body)));
+      await window.locator(link).first().click();
+      await inspect(window, `backfill${path.replace('/', '-')}`, `.backfill:has-text("${notice}")`);
+      release();
+      await window.getByText(text).waitFor();
+      await window.locator('.backfill').waitFor({ state: 'detached' });
+    }
+    peer.intercept = undefined;
+  });
+
   test('a user looks up a long URL, and reloads the page of an author with a long address', async () => {
     const author = peer.user('鳥'.repeat(100), { id: `${peer.origin}/users/long`, name: 'Bird' });
     const { id } = author.note('A long way', { id: `${peer.origin}/${encodeURI('鳥'.repeat(50))}` });

@@ -44,6 +44,7 @@ const ownRoutes: Readonly<Record<string, Serve>> = {
     orderedItems: [],
   }),
   '/objects/:id/replies': (services, { id }, reader) => getReplies(services, id!, reader),
+  '/objects/:id/replies/:page': (services, { id, page }, reader) => getReplies(services, id!, reader, page),
   async '/objects/:id/activity'(services, { id }, reader) {
     const served = await getObject(services, id!, reader);
     return typeof served === 'object' ? wrap('Create', served) : served;

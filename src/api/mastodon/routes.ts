@@ -23,7 +23,8 @@ const reportedRateLimit = { requests: 300, ms: 300_000 };
 /** Any origin is allowed, because authentication never uses cookies. */
 const commonHeaders = {
   'access-control-allow-origin': '*',
-  'access-control-expose-headers': 'Link, Retry-After, X-RateLimit-Limit, X-RateLimit-Remaining, X-RateLimit-Reset, X-Request-Id',
+  'access-control-expose-headers':
+    'Link, Mastodon-Async-Refresh, Retry-After, X-RateLimit-Limit, X-RateLimit-Remaining, X-RateLimit-Reset, X-Request-Id',
   'cache-control': 'private, no-store',
   'x-ratelimit-limit': reportedRateLimit.requests,
   'x-ratelimit-remaining': reportedRateLimit.requests - 1,

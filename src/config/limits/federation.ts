@@ -80,8 +80,30 @@ export const federationLimits = {
   listImportKeptMs: 14 * 24 * 3_600_000,
   /** Earlier posts of a thread that are fetched for one reply. */
   remoteAncestorsMax: 20,
-  /** Replies to a remote post, or recent posts of a remote user, that are fetched. */
+  /** Posts of a remote user that are fetched at a time, and posts of a thread that are checked for deletions when it is opened. */
   remoteBackfillMax: 20,
+  /** Replies that are fetched when a member opens a remote thread. */
+  backfillRepliesMax: 500,
+  /** Posts of a remote profile that a member can reach by scrolling. */
+  backfillProfilePostsMax: 1_000,
+  /** Posts and pages that one backfill requests. */
+  backfillRequestsMax: 2_000,
+  /** Posts that one backfill requests at the same time. */
+  backfillRequestsAtOnceMax: 4,
+  /** Time before a remote thread or profile is fetched again when a member opens it. */
+  backfillIntervalMs: 300_000,
+  /** What each request for a thread adds to that time. */
+  backfillIntervalPerRequestMs: 2_000,
+  /** Backfills that a member starts per minute, for each gateway process. Further threads and profiles show what is here already. */
+  backfillsPerMinuteMax: 60,
+  /** Time after which the profile of a remote user is fetched again when a repost of theirs arrives. */
+  remoteProfileRefreshMs: 24 * 3_600_000,
+  /** Unknown accounts that are fetched for the mentions of one remote post. */
+  remoteStrangersPerPostMax: 10,
+  /** Such accounts per minute for the posts of one server, for each gateway process. */
+  remoteStrangersPerMinuteMax: 300,
+  /** Time for which a remote post waits for those accounts. */
+  remoteStrangersWaitMs: 4_000,
   /** Lookups on other servers per user and minute, for each gateway process. */
   lookupsPerMinuteMax: 60,
 } as const;

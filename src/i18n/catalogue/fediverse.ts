@@ -33,6 +33,22 @@ export const fediverseTexts = {
     ja: '他のサーバーの投稿です。返信や件数の一部が表示されないことがあります。',
     ar: 'هذا المنشور من خادم آخر. قد تكون ردوده وأعداده غير مكتملة هنا.',
   },
+  'fediverse.fetchingReplies': {
+    en: 'Loading replies from other servers…',
+    de: 'Antworten werden von anderen Servern geladen …',
+    es: 'Cargando respuestas de otros servidores…',
+    fr: 'Chargement des réponses depuis d’autres serveurs…',
+    ja: '他のサーバーから返信を読み込んでいます…',
+    ar: 'جارٍ تحميل الردود من الخوادم الأخرى…',
+  },
+  'fediverse.fetchingPosts': {
+    en: 'Loading posts from the other server…',
+    de: 'Beiträge werden vom anderen Server geladen …',
+    es: 'Cargando publicaciones del otro servidor…',
+    fr: 'Chargement des publications depuis l’autre serveur…',
+    ja: '相手のサーバーから投稿を読み込んでいます…',
+    ar: 'جارٍ تحميل المنشورات من الخادم الآخر…',
+  },
   'fediverse.partialList': {
     en: 'This list includes only people on this site.',
     de: 'Diese Liste enthält nur Personen auf dieser Website.',

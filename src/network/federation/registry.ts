@@ -6,6 +6,10 @@ import { answerPublisher } from './relationships/followers.ts';
 import { leaveFediverseTask, leaveWhenLocalOnly } from './relationships/local-only.ts';
 import type { Task } from './tasks/task.ts';
 import { fetchProfileTask, fetchRepliesTask } from './fetches/backfill.ts';
+import { backfillTask } from './fetches/backfill/task.ts';
+import { restorePostTask } from './fetches/restore.ts';
+import { groupReplyPublisher } from './groups/reply-publisher.ts';
+import { forwardPublisher } from './replies/forward-publisher.ts';
 import { completeNoteTask, syncPostTask } from './fetches/tasks.ts';
 import { catchUpAccountTask, catchUpWhenRestored } from './inbox/restored-accounts.ts';
 import { relationPublisher } from './ledger/publisher.ts';
@@ -28,6 +32,8 @@ export const publishers: readonly Publisher<unknown>[] = [
   profilePublisher,
   movePublisher,
   postPublisher,
+  groupReplyPublisher,
+  forwardPublisher,
   repostPublisher,
   answerPublisher,
   relationPublisher,
@@ -55,6 +61,8 @@ export const tasks: readonly Task<unknown>[] = [
   completeNoteTask,
   syncPostTask,
   listImportTask,
+  backfillTask,
+  restorePostTask,
   fetchRepliesTask,
   fetchProfileTask,
   fetchRepostTask,

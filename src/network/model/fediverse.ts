@@ -14,8 +14,18 @@ export interface Fediverse {
   resolve(context: Context, text: string): Promise<Resolved>;
   /** Returns a remote account, and asks its server only if it is unknown. It gives up after a few seconds. */
   findAccount(context: Context, handle: Handle): Promise<UserRow | undefined>;
-  /** Starts to fetch the replies to a remote post in the background, if a member is reading it. */
-  fetchReplies(context: Context, post: PostRow): Promise<void>;
+  /** Starts to fetch the replies below a remote post, if a member is reading it. It never throws, so that reading does not depend on it. */
+  backfillThread(context: Context, post: PostRow): Promise<Backfill | null>;
+  /** The same for a remote profile and its latest posts. `wantsOlder` continues with older posts once those are here. */
+  backfillProfile(context: Context, user: UserRow, wantsOlder: boolean): Promise<Backfill | null>;
+}
+
+/** The fetching of a remote thread or profile, which happens in the background. */
+export interface Backfill {
+  readonly id: string;
+  readonly running: boolean;
+  /** The posts that it has added so far. */
+  readonly found: number;
 }
 
 export interface Resolved {

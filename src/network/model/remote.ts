@@ -30,11 +30,15 @@ export interface RemoteProfile extends RemoteOrigin {
   readonly hiddenFromVisitors?: 'unlisted' | 'all';
   /** The current `name@host` of an account that has been renamed. Its handle never changes. */
   readonly address?: string;
+  /** A community or a forum category, which reposts what its members write. */
+  readonly group?: true;
 }
 
 export interface RemoteContent extends RemoteOrigin {
   /** The time of this version by its server's clock, if it is an edit. Edits can arrive in any order. */
   readonly updatedAt?: number;
+  /** The URI of the group to which its author says that it was posted. */
+  readonly audience?: string;
 }
 
 export function isRemoteOrigin(value: unknown): value is RemoteOrigin {

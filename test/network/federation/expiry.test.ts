@@ -8,7 +8,7 @@ import { contextFor } from '../../../src/network/federation/server/services.ts';
 import { erase } from '../../../src/operations/erase/run.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { exists } from '../../../src/platform/disk/exists.ts';
-import { arrivesAtHome, homePosts, readPost } from '../../support/federation/reads.ts';
+import { arrivesAtHome, readPost } from '../../support/federation/reads.ts';
 import { mentioning, startScriptedPeer, type Json, type ScriptedPeer, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
 import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { findMarkers, markerFor } from '../../support/find-markers.ts';
@@ -88,7 +88,8 @@ test('fetches an expired post again without showing it as new, unless staff remo
   await system.caughtUp();
   const { id: postId, authorId } = (await findObject(system.services, note['id']))!;
   await expect.poll(() => readPost(ada, postId, 'text')).toEqual({ text: 'Returned' });
-  expect((await homePosts(ada)).filter(({ id }) => ids.has(id))).toEqual([]);
+  const { publicTimeline } = await ada.ask('{ publicTimeline(scope: REMOTE) { edges { node { id } } } }');
+  expect(JSON.stringify(publicTimeline)).not.toContain(postId);
 
   await sendCommand(contextFor(system.services, authorId), { type: 'DeletePost', postId, authorId, byOperator: true }, null);
   await expire();

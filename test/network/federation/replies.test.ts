@@ -22,7 +22,9 @@ test('a post lists its local and remote replies, except those that are restricte
   await ben.act('deletePost', `id: "${(await reply(ben)).id}"`);
   await system.caughtUp();
   const { replies } = await read(uriOf(root));
-  expect(await read(replies)).toMatchObject({ id: replies, orderedItems: [remote['id'], uriOf(local)] });
+  expect(replies).toMatchObject({ type: 'Collection', first: { type: 'CollectionPage' } });
+  expect(await read(replies.id)).toMatchObject(replies);
+  expect(await read(replies.first.next)).toMatchObject({ id: replies.first.next, items: [uriOf(local), remote['id']] });
 });
 
 test('a post that is restricted or kept local lists no replies', async () => {

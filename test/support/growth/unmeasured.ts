@@ -50,5 +50,6 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ),
   ...because('It is the same query as Query.unreadStanding.', 'StandingChange.unread'),
   ...because('It reads no table.', 'Cluster.shardCount', ...v1('accounts/familiar_followers', 'notifications/requests/merged')),
+  ...because('It reads one item by its key.', '/api/v1_alpha/async_refreshes/:id'),
   ...because('It reads one item by its key.', ...v1('statuses/:id/source', 'media/:id', 'notifications/:id', 'markers', 'preferences')),
 ]);

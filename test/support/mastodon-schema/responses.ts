@@ -43,6 +43,7 @@ const table: readonly (readonly [Type, ...routes: string[]])[] = [
     'GET v1/{statuses,favourites,bookmarks,trends/statuses,statuses/:id/quotes,accounts/:id/statuses}',
   ],
   [{ ancestors: [status], descendants: [status] }, 'GET v1/statuses/:id/context'],
+  [{ async_refresh: { id: string, status: string, result_count: integer } }, 'GET v1_alpha/async_refreshes/:id'],
   [{ id: string, text: string, spoiler_text: string }, 'GET v1/statuses/:id/source'],
   [[entities.statusEdit], 'GET v1/statuses/:id/history'],
   [entities.scheduledStatus, '{GET,PUT} v1/scheduled_statuses/:id'],

@@ -8,7 +8,7 @@ import { lazy } from '../../ui/lazy.tsx';
 import { Menu } from '../../ui/menu.tsx';
 import { storeUser, cachedUser } from '../model/users.ts';
 import { storePost } from '../model/posts.ts';
-import { getTimeline } from '../feeds/timelines/timeline.ts';
+import { getTimeline, readingOffset } from '../feeds/timelines/timeline.ts';
 import type { Profile as ProfileData } from '../model/fragments.generated.ts';
 import { isViewer, viewer } from '../model/viewer.ts';
 import { UserAvatar, ProfileHeader } from '../components/user-avatar.tsx';
@@ -42,6 +42,7 @@ const SuspendedProfile = lazy(async () => (await import('../graph/blocks/suspend
 const RemoteNote = lazy(async () => (await import('../components/remote-note.tsx')).RemoteNote, { hideSpinner: true });
 const ProfileAddress = lazy(async () => (await import('../federation/relationships/address.tsx')).ProfileAddress, { hideSpinner: true });
 const UnknownProfile = lazy(async () => (await import('../federation/actors/unknown-profile.tsx')).UnknownProfile);
+const ProfileBackfill = lazy(async () => (await import('../federation/backfill/profile.tsx')).ProfileBackfill);
 const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { hideSpinner: true });
 
 export function Profile({ handle }: { readonly handle: string }) {
@@ -84,6 +85,13 @@ function useProfile(handle: string): ApiError | null {
     return () => controller.abort();
   }, [handle, key]);
   return error;
+}
+
+/** New pins would push down what the viewer is reading, so they appear only near the top of the page. */
+async function reloadProfile(handle: string): Promise<void> {
+  const { user } = await execute(profileQuery, { handle });
+  for (const post of user?.pins ?? []) storePost(post);
+  if (user) storeUser(scrollY < readingOffset ? user : { ...user, pinnedPosts: cachedUser(handle).peek()?.pinnedPosts ?? [] });
 }
 
 const monthFormat = new Intl.DateTimeFormat(locale, { month: 'long', year: 'numeric' });
@@ -204,6 +212,9 @@ function ProfilePosts({ handle }: { readonly handle: string }) {
   const empty = (
     <Empty title={hasNoPosts ? t('common.empty') : t('profile.noPosts')} text={isViewer(handle) ? t('profile.emptyOwn') : visitorHint} />
   );
+  const posts = (
+    <TimelineView key={String(hasReplies)} label={t('profile.timeline', { handle })} timeline={timeline} empty={empty} showsMuted />
+  );
   return (
     <>
       <div class="tabs" role="group" aria-label={t('profile.tabs')}>
@@ -215,7 +226,17 @@ function ProfilePosts({ handle }: { readonly handle: string }) {
         </button>
       </div>
       {!hasReplies && user?.pinnedPosts?.map(({ id }) => <PostRow key={id} id={id} isPinned showsMuted />)}
-      <TimelineView key={String(hasReplies)} label={t('profile.timeline', { handle })} timeline={timeline} empty={empty} showsMuted />
+      {user?.remote && viewer.value ? (
+        <ProfileBackfill
+          key={`${handle} ${hasReplies} ${key}`}
+          {...{ handle, hasReplies, timeline }}
+          onRefreshed={() => reloadProfile(handle)}
+        >
+          {posts}
+        </ProfileBackfill>
+      ) : (
+        posts
+      )}
     </>
   );
 }

@@ -15,7 +15,8 @@ export interface Paged<E> {
   readonly state: ReadonlySignal<PagedState>;
   /** The log position of the first page, from which a subscription can resume. */
   readonly startPosition: () => string | undefined;
-  more(): Promise<void>;
+  /** `pastEnd` asks again although the list has ended. */
+  more(pastEnd?: boolean): Promise<void>;
   /** Reloads the first page. The old pages remain visible until it arrives. */
   reload(atLeast?: string): Promise<void>;
 }
@@ -79,8 +80,8 @@ export function createPagedBy<Page extends Connection, Variables extends PageVar
     pages,
     state,
     startPosition: () => firstPosition,
-    async more() {
-      if (state.peek() !== 'loading' && state.peek() !== 'end') await load(cursor);
+    async more(pastEnd = false) {
+      if (state.peek() !== 'loading' && (pastEnd || state.peek() !== 'end')) await load(cursor);
     },
     async reload(atLeast) {
       generation++;

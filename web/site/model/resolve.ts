@@ -10,7 +10,9 @@ export type Resolved = ResolveQuery['resolve'];
 
 /** Whether the text is an address or a URL that the viewer can look up on its server. */
 export function canResolve(text: string): boolean {
-  return site.federates && viewer.value !== null && (normalizeAddress(text) !== undefined || /^https?:\/\/\S+$/i.test(text));
+  return (
+    site.federates && viewer.value !== null && (normalizeAddress(text.replace(/^!/, '')) !== undefined || /^https?:\/\/\S+$/i.test(text))
+  );
 }
 
 /** Never call this while the user is typing, because a partial address names a different server. */

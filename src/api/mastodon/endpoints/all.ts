@@ -1,6 +1,7 @@
 import type { Route } from '../route.ts';
 import { accountRoutes } from './accounts.ts';
 import { announcementRoutes } from './announcements.ts';
+import { asyncRefreshRoutes } from './async-refreshes.ts';
 import { withMessageFallback, conversationRoutes } from './conversations.ts';
 import { directoryRoutes } from './directory.ts';
 import { filterRoutes } from './filters.ts';
@@ -34,6 +35,7 @@ const withEmptyFallback = (route: Route): Route =>
 export const endpoints: readonly Route[] = [
   ...accountRoutes,
   ...announcementRoutes,
+  ...asyncRefreshRoutes,
   ...conversationRoutes,
   ...directoryRoutes,
   ...filterRoutes,

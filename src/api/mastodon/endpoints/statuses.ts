@@ -14,6 +14,7 @@ import { redactStatus } from '../redaction.ts';
 import { publicRoute, route, type Call } from '../route.ts';
 import { orNotFound, notFound } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
+import { setAsyncRefreshHeader } from './async-refreshes.ts';
 import { parseIds } from './accounts.ts';
 import { respondWithStatuses } from './timelines.ts';
 import { listPostVersions } from '../../../network/content/edits/service/read.ts';
@@ -54,6 +55,7 @@ async function findStatus(numericId: string, context: Context): Promise<object |
 async function thread(call: Call) {
   const { context } = call;
   const post = await requirePost(call);
+  setAsyncRefreshHeader(call, await context.services.fediverse?.backfillThread(context, post));
   const [ancestorsMax, descendantsMax] = context.viewerId ? threadMax.loggedIn : threadMax.loggedOut;
   const parts = await Promise.all([listAncestors(context, post, ancestorsMax), listDescendants(context, post, { first: descendantsMax })]);
   const [ancestors, descendants] = await Promise.all(parts.map((rows) => Promise.all(rows.map((row) => toThreadStatus(row, context)))));

@@ -10,6 +10,9 @@ import { invalid } from '../transport/errors.ts';
 import { listPinnedPosts } from '../../../network/content/pins/service.ts';
 import { listBookmarkedPosts, listLikedPosts } from '../../../network/content/reactions/service.ts';
 import { isInScope, type TimelineScope } from '../../../network/feeds/timelines/scope.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { findHomeBackfill } from '../../../network/federation/fetches/backfill/queries.ts';
+import { setAsyncRefreshHeader } from './async-refreshes.ts';
 
 /** Mastodon's limit for each of `any`, `all` and `none`. */
 const extraTagsMax = 4;
@@ -29,7 +32,11 @@ export async function respondWithStatuses(call: Call, all: Reader<PostRow>, isTi
   return respondWithPage(call, { read, size: 20, isTimeline, serialize: (row) => toStatus(row, call.context) });
 }
 
-function home(call: Call) {
+async function home(call: Call) {
+  const { context, params } = call;
+  const isFirstPage = !['max_id', 'min_id', 'since_id'].some((name) => params.has(name));
+  if (isFirstPage && context.services.fediverse)
+    setAsyncRefreshHeader(call, await findHomeBackfill(context.services.database, viewerOf(context)));
   const read = fromConnection('home', (page) => getHomeTimeline(call.context, page));
   return respondWithStatuses(call, read);
 }
@@ -62,8 +69,18 @@ async function profile(call: Call) {
   }
   const isOwnOnly = params.flag('exclude_reblogs') || params.flag('only_media') || tags.length > 0;
   const replies = params.flag('exclude_replies') ? 'to-self' : true;
-  const read = fromConnection(`user/${user.id}`, (page) => getUserTimeline(context, user.id, { ...page, replies, reposts: !isOwnOnly }));
-  return respondWithStatuses(call, filterReader(read, isWanted));
+  const backfill = (wantsOlder: boolean) => context.services.fediverse?.backfillProfile(context, user, wantsOlder);
+  const latest = await backfill(false);
+  let isAtEnd = false;
+  const read = fromConnection(`user/${user.id}`, async (page) => {
+    const posts = await getUserTimeline(context, user.id, { ...page, replies, reposts: !isOwnOnly });
+    isAtEnd = !page.before && !posts.pageInfo.hasNextPage;
+    return posts;
+  });
+  const statuses = await respondWithStatuses(call, filterReader(read, isWanted));
+  // The next posts are fetched as soon as the app has the last ones, because most apps take an empty page for the end.
+  setAsyncRefreshHeader(call, isAtEnd && !latest?.running ? await backfill(true) : latest);
+  return statuses;
 }
 
 function reactedPosts(kind: 'likes' | 'bookmarks', call: Call) {

@@ -16,6 +16,7 @@ import { when, type MaybePromise } from '../../../platform/maybe-promise.ts';
 import { lineToHtml, textToHtml } from '../../../network/model/text-html.ts';
 import { joinedAt, type UserRow } from '../../../network/model/user-row.ts';
 import { addressOfHandle } from '../../../text/addresses.ts';
+import { shownUserCounts } from '../../../network/federation/remote-content/counts.ts';
 import { toEmojis } from './emoji.ts';
 
 export type Account = ReturnType<typeof serialize>;
@@ -48,8 +49,19 @@ const cache = new LRUCache<UserId, CachedAccount>({
 /** Requests share the result, so do not modify it. */
 export async function toAccount(user: UserRow, context: Context): Promise<Account & { readonly moved?: Account }> {
   const target = user.movedTo && (await context.loaders.users.load(user.movedTo));
-  if (!target) return toCachedAccount(user, context);
-  return { ...(await toCachedAccount(user, context)), moved: await toCachedAccount(target, context) };
+  if (!target) return toCountedAccount(user, context);
+  return { ...(await toCountedAccount(user, context)), moved: await toCountedAccount(target, context) };
+}
+
+/** The counts that another server states change without an event, so they are not cached. */
+function toCountedAccount(user: UserRow, context: Context): MaybePromise<Account> {
+  if (!user.remote) return toCachedAccount(user, context);
+  return Promise.all([toCachedAccount(user, context), shownUserCounts(context, user)]).then(([account, counts]) => ({
+    ...account,
+    followers_count: counts.followerCount,
+    following_count: counts.followingCount,
+    statuses_count: counts.postCount,
+  }));
 }
 
 function toCachedAccount(user: UserRow, context: Context): MaybePromise<Account> {
@@ -115,7 +127,7 @@ function serialize(user: UserRow, summary: AccountSummary, role: Role | null, co
     statuses_count: user.postCount,
     locked: remote?.locked ?? summary.locked,
     bot: user.bot ?? false,
-    group: false,
+    group: remote?.group ?? false,
     noindex: remote !== undefined,
     hide_collections: false,
     discoverable: !remote && summary.discoverable,

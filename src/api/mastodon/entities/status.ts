@@ -20,6 +20,7 @@ import { canQuote, quotePolicyOf } from '../../../network/content/quotes/policy.
 import { toQuoteApproval } from '../quote-policy.ts';
 import { writtenAt, type PostRow } from '../../../network/model/post-row.ts';
 import { renderQuoteLink, textToHtml } from '../../../network/model/text-html.ts';
+import { shownPostCounts } from '../../../network/federation/remote-content/counts.ts';
 import { toEmojis } from './emoji.ts';
 
 /** Serializes a visible post, or the repost in its `entry`. Returns null if the reposter is inactive. Queries are batched across a page. */
@@ -37,7 +38,7 @@ export function statusTextOf(post: Pick<PostRow, 'text' | 'data' | 'media'>): st
 export async function toPostStatus(post: PostRow, context: Context, isQuoted = false) {
   const { viewerId, clientInfo } = context;
   const { hasHandles, html, tags } = renderText(statusTextOf(post), context);
-  const [account, summary, parent, mentioned, filters, poll, quoted] = await Promise.all([
+  const [account, summary, parent, mentioned, filters, poll, quoted, counts] = await Promise.all([
     toAccount(post.author, context),
     getPostSummary(context, post),
     post.inReplyTo && getPostPositions(context, post.inReplyTo),
@@ -45,6 +46,7 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     matchingFilters(post, context),
     post.poll ? toPoll(post, context) : null,
     post.quotedId ? toQuote(post, context, isQuoted) : null,
+    shownPostCounts(context, post),
   ]);
   const isQuotable = post.quotePolicy ? await canQuote(context, post) : !post.followersOnly;
   const viewerState = viewerId && summary;
@@ -65,9 +67,9 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     language: toMastodonLanguage(post.language),
     uri: post.remote?.uri ?? localUri(post, context),
     url: post.remote?.url ?? `${account.url}/${id}`,
-    replies_count: post.replyCount,
-    reblogs_count: post.repostCount,
-    favourites_count: post.likeCount,
+    replies_count: counts.replyCount,
+    reblogs_count: counts.repostCount,
+    favourites_count: counts.likeCount,
     quotes_count: summary.quotes,
     card: toCard(post, context),
     poll,

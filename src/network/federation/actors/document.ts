@@ -48,6 +48,7 @@ export function readActor(document: Document, now: number): ActorDocument | unde
         ...(emojis.length > 0 && { emojis }),
         ...(movedTo && { movedTo }),
         ...readChoices(document),
+        ...(hasType(document, 'Group') && { group: true }),
       },
       inbox,
       sharedInbox: own(documentOf(document['endpoints'])?.['sharedInbox'] ?? document['sharedInbox']),

@@ -1,5 +1,5 @@
 import type { UserRow } from '../../model/user-row.ts';
-import { findActor } from './queries.ts';
+import { findOrFetchActors } from './strangers.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';
 import { findFederatedUserByUri } from '../server/local-users.ts';
 import type { FederatingServices } from '../server/services.ts';
@@ -10,9 +10,11 @@ export async function findLocalAddressees(services: FederatingServices, { addres
   return (await Promise.all(addressees.map((uri) => findFederatedUserByUri(services, uri)))).filter((user) => user !== undefined);
 }
 
-/** Mentions of remote users who are unknown here stay plain text. */
+/** A mention of a remote user who cannot be fetched stays plain text. The post's group is fetched too, because replies are sent to it. */
 export async function findMentions(services: FederatingServices, note: Note): Promise<string[]> {
-  const remote = note.addressees.filter((uri) => !isLocalUri(services.federation.origin, uri));
-  const found = await Promise.all([findLocalAddressees(services, note), ...remote.map((uri) => findActor(services.database, uri))]);
-  return [...new Set(found.flat().flatMap((user) => user?.handle ?? []))];
+  const { addressees, authorUri, details } = note;
+  const named = new Set([...addressees, ...(details.remote.audience ? [details.remote.audience] : [])]);
+  const remote = [...named].filter((uri) => !isLocalUri(services.federation.origin, uri));
+  const [local, actors] = await Promise.all([findLocalAddressees(services, note), findOrFetchActors(services, remote, authorUri)]);
+  return [...new Set([...local, ...actors.filter(({ uri }) => addressees.includes(uri))].map(({ handle }) => handle))];
 }

@@ -12,10 +12,12 @@ import type { UserRow } from '../../model/user-row.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import { findObjectUri } from '../objects/queries.ts';
 import type { Document } from '../protocol/document.ts';
-import { objectUri, repliesUri } from '../protocol/local-uris.ts';
+import { objectUri } from '../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
 import { writeContent } from './content.ts';
 import { quotePolicyOf } from '../../content/quotes/policy.ts';
+import { writeGroupAudience } from './group-audience.ts';
+import { writeReplies } from './replies.ts';
 import { writeQuote } from './quote.ts';
 import { uriOfUser } from '../server/local-users.ts';
 import { writeQuotePolicy, type Audience } from '../vocabulary/audience.ts';
@@ -44,7 +46,7 @@ export async function writePost(services: FederatingServices, post: PostRow): Pr
     published: toIsoTime(writtenAt(post)),
     updated: post.edited && toIsoTime(post.edited.at),
     inReplyTo,
-    ...(audience !== 'followers' && { replies: repliesUri(origin, post.id) }),
+    ...(audience !== 'followers' && { replies: writeReplies(origin, post.id), ...(await writeGroupAudience(services, post, note)) }),
     ...(post.language && { contentMap: { [post.language]: content } }),
     ...(post.poll && tally && toQuestion(post.poll, tally)),
   };

@@ -13,6 +13,8 @@ import { actorUri } from '../protocol/local-uris.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { ignoreFetchFailure, isTemporary } from '../tasks/task.ts';
 import { isPost, readAuthor, readNote, type Note } from '../vocabulary/note.ts';
+import { savePostCounts } from '../remote-content/save-counts.ts';
+import { withKnownAudience } from './unaddressed.ts';
 
 /** The posts that one task or search may still fetch. It also ends cycles. */
 export interface Budget extends FetchOptions {
@@ -37,7 +39,8 @@ export async function fetchPost(services: FederatingServices, uri: string, budge
 }
 
 /** Stores a post that came from its own server. */
-export async function storeFetched(services: FederatingServices, document: Document, budget: Budget): Promise<PostId | undefined> {
+export async function storeFetched(services: FederatingServices, served: Document, budget: Budget): Promise<PostId | undefined> {
+  const document = isPost(served) ? await withKnownAudience(services, served) : served;
   const authorUri = isPost(document) ? readAuthor(document) : undefined;
   const author = authorUri === undefined ? undefined : await resolveActor(services, authorUri);
   // A redirect must not attribute the post to someone else.
@@ -46,7 +49,9 @@ export async function storeFetched(services: FederatingServices, document: Docum
   if (note === undefined || note.audience === 'direct') return undefined;
   await fetchReferences(services, note, budget);
   await storeNote(services, author, note, (await isExpected(services, note, author)) ? 'delivered' : 'fetched');
-  return (await findObject(services, note.details.remote.uri))?.id;
+  const stored = await findObject(services, note.details.remote.uri);
+  if (stored?.authorId === author.userId) await savePostCounts(services.database, stored, document);
+  return stored?.id;
 }
 
 /** Ancestors are stored before their replies, so that each reply joins the right thread and meets its reply controls. */

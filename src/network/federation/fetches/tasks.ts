@@ -1,4 +1,5 @@
 import { findActor, findActorById } from '../actors/queries.ts';
+import { recordRetraction } from '../ledger/queries.ts';
 import { findObject } from '../objects/queries.ts';
 import { deleteObject, storeNote } from '../posts/store.ts';
 import { hostOf } from '../protocol/document.ts';
@@ -33,10 +34,11 @@ export const syncPostTask: Task<string> = {
     try {
       await storeFetched(services, await services.federation.client.fetchDocument(uri, budget), budget);
     } catch (error) {
-      // Mastodon responds with 404 for a deleted post, but so it does for a restricted one.
+      // Mastodon responds with 404 for a deleted post, but so it does for a restricted one. Status 403 means a suspended author.
       const isDeleted = error instanceof FetchFailed && (error.kind === 'gone' || (error.kind === 'missing' && !post?.followersOnly));
       const author = post && isDeleted && (await findActorById(services.database, post.author.id));
       if (!author) throw error;
+      await recordRetraction(services.database, { actorUri: author.uri, uri }, 'fetch');
       await deleteObject(services, author, uri);
     }
   },

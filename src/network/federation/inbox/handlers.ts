@@ -8,6 +8,8 @@ import { announce, handleAnnounce, like } from '../reactions/incoming.ts';
 import { handleFlag } from '../reports/incoming.ts';
 import { handleActorUpdate } from '../updates/actors.ts';
 import { handlePinChange } from '../updates/pins.ts';
+import { handleUndoDelete } from '../fetches/restore.ts';
+import { handleBan, handleGroupAnnounce } from '../groups/handlers.ts';
 import { block } from '../relationships/blocks.ts';
 import { handleFollowAnswer } from '../relationships/following.ts';
 import { handleMove } from '../moves/incoming.ts';
@@ -23,8 +25,11 @@ export const activityHandlers: readonly (readonly [type: string, handler: Activi
   ['Reject', handleQuoteAnswer],
   ['Accept', handleFollowAnswer],
   ['Reject', handleFollowAnswer],
+  ['Block', handleBan],
   ['Block', reversibleHandler(block)],
   ['Move', handleMove],
+  ['Undo', handleBan],
+  ['Undo', handleUndoDelete],
   ['Undo', undoHandler(reversibles)],
   // A vote is addressed like a direct message, so it is tried first.
   ['Create', handleVote],
@@ -38,6 +43,7 @@ export const activityHandlers: readonly (readonly [type: string, handler: Activi
   ['Delete', handleDelete],
   ['Like', reversibleHandler(like)],
   ['EmojiReact', reversibleHandler(like)],
+  ['Announce', handleGroupAnnounce],
   ['Announce', handleAnnounce],
   ['Add', handlePinChange],
   ['Remove', handlePinChange],

@@ -1,4 +1,3 @@
-import { LRUCache } from 'lru-cache';
 import { limits } from '../../../config/limits.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
@@ -9,40 +8,42 @@ import { hostOfHandle, normalizeAddress } from '../../../text/addresses.ts';
 import type { Context } from '../../model/context.ts';
 import type { Fediverse, Resolved } from '../../model/fediverse.ts';
 import { findPost } from '../../model/lookups.ts';
-import type { PostId } from '../../model/post-id.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import type { RemoteActor } from '../actors/actor.ts';
 import { resolveAddress } from '../actors/resolve.ts';
 import { storeActor } from '../actors/store.ts';
-import { fetchProfile, fetchRepliesTask } from '../fetches/backfill.ts';
+import { fetchProfile } from '../fetches/backfill.ts';
 import { createBudget, storeFetched } from '../fetches/fetch-post.ts';
 import { findObject } from '../objects/queries.ts';
 import { hostOf, isUri, uriOf } from '../protocol/document.ts';
 import { MinuteCounter } from '../server/minute-counter.ts';
 import { isFederating, type FederatingServices } from '../server/services.ts';
-import { enqueueTasks, ignoreFetchFailure, isTemporary } from '../tasks/task.ts';
+import { ignoreFetchFailure, isTemporary } from '../tasks/task.ts';
 import { isActor } from '../actors/document.ts';
+import { createBackfills } from './backfills.ts';
+import { parseGroupAddress, resolveGroupAddress } from './groups.ts';
 
 /** How long a post or a message waits for an unknown address. The lookup itself continues. */
 const accountWaitMs = 5_000;
-const repliesFreshMs = 300_000;
 
 /** Looks things up on other servers for local users. */
-export function createLookups(services: FederatingServices): Pick<Fediverse, 'resolve' | 'findAccount' | 'fetchReplies'> {
+export function createLookups(services: FederatingServices): Omit<Fediverse, 'isActive'> {
   const { clock } = services;
   const lookups = new MinuteCounter(clock, limits.lookupsPerMinuteMax);
-  const repliesFetchedAt = new LRUCache<PostId, number>({ max: 10_000 });
   const admit = (context: Context): boolean => lookups.add(viewerOf(context)) <= limits.lookupsPerMinuteMax;
 
   return {
+    ...createBackfills(services),
+
     async resolve(context, text) {
-      const wanted = normalizeAddress(text) ?? uriOf(text.trim());
+      const group = parseGroupAddress(text);
+      const wanted = group ?? normalizeAddress(text) ?? uriOf(text.trim());
       if (wanted === undefined || !isFederating(services)) return {};
       const host = isUri(wanted) ? hostOf(wanted) : hostOfHandle(wanted)!;
       if (host === hostOf(services.federation.origin)) return {};
       if (!services.federation.domains.allows(host)) throw badUserInput(serverMessage('error.domainBlocked', { host }));
       if (!admit(context)) throw apiError('RATE_LIMITED', undefined, { retryAfterMs: 60_000 });
-      return lookUp(services, context, wanted).catch((error: unknown) => {
+      return lookUp(services, context, wanted, group !== undefined).catch((error: unknown) => {
         if (isTemporary(error)) throw badUserInput(serverMessage('error.serverUnreachable', { host }));
         return ignoreFetchFailure(error) ?? {};
       });
@@ -56,23 +57,15 @@ export function createLookups(services: FederatingServices): Pick<Fediverse, 're
       const actor = (await settlesWithin(accountWaitMs, resolving, clock)) ? await resolving : undefined;
       return actor && loadAccount(context, actor);
     },
-
-    async fetchReplies(context, { id, remote, followersOnly }) {
-      const isFresh = clock.monotonicMs() - (repliesFetchedAt.get(id) ?? -Infinity) < repliesFreshMs;
-      if (!remote || followersOnly || isFresh || context.viewerId === null || !isFederating(services) || !admit(context)) return;
-      repliesFetchedAt.set(id, clock.monotonicMs());
-      // Reading a thread must not fail because of this.
-      await enqueueTasks(services, fetchRepliesTask, [{ input: remote.uri, host: hostOf(remote.uri) }]).catch(() => undefined);
-    },
   };
 }
 
-async function lookUp(services: FederatingServices, context: Context, wanted: string): Promise<Resolved> {
+async function lookUp(services: FederatingServices, context: Context, wanted: string, isGroup: boolean): Promise<Resolved> {
   async function toUser(actor: RemoteActor): Promise<Resolved> {
     await fetchProfile(services, actor);
     return { user: await loadAccount(context, actor) };
   }
-  if (!isUri(wanted)) return toUser(await resolveAddress(services, wanted));
+  if (!isUri(wanted)) return toUser(await (isGroup ? resolveGroupAddress : resolveAddress)(services, wanted));
   const known = await findObject(services, wanted);
   if (known) return { post: await findPost(known.id, context) };
   const document = await services.federation.client.fetchDocument(wanted);

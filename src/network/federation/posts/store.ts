@@ -43,11 +43,11 @@ export async function deleteObject(services: FederatingServices, author: RemoteA
   await waitForLogTail(services);
   for (const { id, authorId, isMessage } of await findRemoteObjects(services.database, uri)) {
     if (authorId !== author.userId) continue;
+    // A post ends as if it had expired, so that its server can restore it. A message of a suspended author needs the operator's authority.
     const command = isMessage
-      ? ({ type: 'DeleteMessage', messageId: parseMessageId(id)! } as const)
-      : ({ type: 'DeletePost', postId: id, authorId } as const);
-    // Otherwise the end of a suspension would bring it back.
-    await sendCommand(remoteContext(services, author), { ...command, ...(author.isSuspended && { byOperator: true }) }, null);
+      ? ({ type: 'DeleteMessage', messageId: parseMessageId(id)!, ...(author.isSuspended && { byOperator: true as const }) } as const)
+      : ({ type: 'ExpirePost', postId: id } as const);
+    await sendCommand(remoteContext(services, author), command, null);
   }
 }
 

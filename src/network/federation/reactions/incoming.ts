@@ -11,6 +11,8 @@ import type { FederatingServices } from '../server/services.ts';
 import { readAudience } from '../vocabulary/audience.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { findActorById } from '../actors/queries.ts';
+import { refreshIfStale } from '../fetches/backfill.ts';
+import { discountRepost } from '../remote-content/save-counts.ts';
 import { createBudget, fetchPost } from '../fetches/fetch-post.ts';
 import { handleForwarded } from '../fetches/forwarded.ts';
 import { hasLocalFollower } from '../posts/relevance.ts';
@@ -61,14 +63,22 @@ export const handleAnnounce: ActivityHandler = async (incoming) => {
     if (isFollowed) await handleForwarded(services, documentOf(activity['object']) ?? {});
   } else if (isFollowed || isLocalUri(services.federation.origin, postUri)) {
     const target = await findObjectId(services, postUri);
-    if (target) await perform(services, announce, { actor: await incoming.ensureActor(), target, ...identify(incoming) });
-    else if (isFollowed)
+    if (target) {
+      await perform(services, announce, { actor: await incoming.ensureActor(), target, ...identify(incoming) });
+      if (!isLocalUri(services.federation.origin, postUri)) await refreshAuthor(services, postUri);
+    } else if (isFollowed)
       await enqueueTasks(services, fetchRepostTask, [
         { input: { ...identify(incoming), userId: known.userId, postUri }, host: hostOf(postUri), userId: known.userId },
       ]);
   }
   return true;
 };
+
+async function refreshAuthor(services: FederatingServices, postUri: string): Promise<void> {
+  const post = await findObject(services, postUri);
+  const author = post && (await findActorById(services.database, post.authorId));
+  if (author) await refreshIfStale(services, author);
+}
 
 /** Groups, such as Lemmy's communities, announce their members' whole activities. Only a new thread counts as a repost. */
 function readAnnounced({ object }: Document): string | undefined {
@@ -82,6 +92,9 @@ export const fetchRepostTask: Task<Pick<Performed, 'uri' | 'published'> & { read
   async run(services, { userId, postUri, ...activity }) {
     const actor = await findActorById(services.database, userId);
     const target = actor && (await fetchPost(services, postUri, createBudget(true)));
-    if (target) await perform(services, announce, { ...activity, actor, target });
+    if (!target) return;
+    await perform(services, announce, { ...activity, actor, target });
+    await discountRepost(services.database, target);
+    await refreshAuthor(services, postUri);
   },
 };

@@ -76,6 +76,7 @@ function readOrigin(document: Document, uri: string, now: number): RemoteContent
     url: readPageUrl(document, uri),
     publishedAt: Math.min(publishedAt, now),
     ...(updatedAt !== undefined && { updatedAt }),
+    ...(uriOf(document['audience']) && { audience: uriOf(document['audience'])! }),
     ...(emojis.length > 0 && { emojis }),
   };
 }

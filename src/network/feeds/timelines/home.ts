@@ -34,11 +34,13 @@ export function homeCtes(viewer: string, owners = viewerAndFollowees(viewer), re
 }
 
 /**
- * Imported history never appears, and the viewer's other posts always do. Someone else's reply appears only if it addresses its own author
+ * History has no entry (but see fetched-posts.ts), and the viewer's other posts always do. Someone else's reply appears only if it addresses its own author
  * or a reply target.
  */
-const postShows = (viewer: string): string => `
-  not posts.history and (posts.author_id = ${viewer} or (
+const postShows = (viewer: string): string => `not posts.history and ${isWantedInHome(viewer)}`;
+
+export const isWantedInHome = (viewer: string): string => `
+  (posts.author_id = ${viewer} or (
     (posts.parent_author_id is null or posts.parent_author_id = posts.author_id or posts.parent_author_id in (select id from reply_targets))
     and ${passesMutesAndBlocks(viewer)}))`;
 

@@ -70,6 +70,12 @@ export class TimelinePages implements Hydration {
     return found?.[0] ?? toConnection(await readModel.homeTimeline(viewer, range, own), log.id, (row) => postEdge('home', row));
   }
 
+  /** No fetched post of the viewer's followees has a later date than this. Undefined if they have none. */
+  async newestFetched(viewer: UserId): Promise<number | undefined> {
+    const index = await this.#currentIndex();
+    return index ? index.newestFetched(viewer) : Infinity;
+  }
+
   async list(viewer: UserId, id: ListId, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
     const current = await this.#currentCache();

@@ -6,6 +6,7 @@ import { postColumns, postRow, type PostColumns, type PostRow } from '../../mode
 import { live } from '../../model/live-schema.ts';
 import { isMeantFor, canViewPost, isListedFor } from '../../visibility/sql.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
+import { selectGroupPosts } from '../../content/group-posts/queries.ts';
 import { readPagesWithHistory } from './history-pages.ts';
 import { publicEntriesSql, type TimelineScope } from './scope.ts';
 
@@ -91,16 +92,20 @@ export function readUserTimelines(
     listCount: users.length,
     regular: (part) => readPages(db, logId, profile(filter), entryRows, part, users, [viewer]),
     async history({ variant, within, orderBy, limit, values }) {
-      const found = await db.query<PostColumns>({
-        name: `user-history ${filter.replies} ${variant}`,
+      const found = await db.query<PostColumns & { owner_id: UserId }>({
+        name: `user-history ${filter.replies} ${filter.reposts} ${variant}`,
         text: `
-          select ${postColumns}, post.created_at, post.place from (select distinct unnest($3::uuid[]) as id) owner cross join lateral (
-            select * from ${live}.posts where history and ${isOnProfile(filter.replies)} and ${within} order by ${orderBy} limit ${limit}
+          select ${postColumns}, post.created_at, post.place, owner.id as owner_id
+          from (select distinct unnest($3::uuid[]) as id) owner cross join lateral (
+            (select * from ${live}.posts where history and ${isOnProfile(filter.replies)} and ${within} order by ${orderBy} limit ${limit})
+            union all
+            (select * from (${selectGroupPosts('owner.id', within)}) posts
+              where author_id <> owner.id and ${filter.reposts} and ${canViewPost('$4::uuid')} order by ${orderBy} limit ${limit})
           ) post join ${live}.users on users.id = post.author_id
           where not ${isBlocked('$4::uuid', 'owner.id')} order by ${orderBy}`,
         values: [...values, plainArray(users), viewer],
       });
-      return users.map((user) => found.filter(({ user_id }) => user_id === user).map((columns) => postRow(logId, columns)));
+      return users.map((user) => found.filter(({ owner_id }) => owner_id === user).map((columns) => postRow(logId, columns)));
     },
   });
 }

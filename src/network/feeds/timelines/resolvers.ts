@@ -20,7 +20,10 @@ export const resolvers = {
   },
 
   User: {
-    posts: ({ id }, args, context, info) => getUserTimeline(context, id, args, { counts: selectsCounts(info) }),
+    async posts(user, args, context, info) {
+      if (user.remote && !args.after && !args.before) await context.services.fediverse?.backfillProfile(context, user, false);
+      return getUserTimeline(context, user.id, args, { counts: selectsCounts(info) });
+    },
   },
 
   Subscription: {

@@ -17,6 +17,7 @@ import type { PostStream } from './subscriptions/live-feed.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
+import { withFetchedPosts } from './fetched-posts.ts';
 import type { TimelineScope } from './scope.ts';
 
 export interface CountsOption {
@@ -51,7 +52,9 @@ export async function getHomeTimeline(
   const range = pageRange(input, 'home', services.logId);
   await waitForAtLeast(context, ['network'], input.atLeast);
   const page = await withoutMutedWords(context, 'home', range, (part) =>
-    services.timelinePages.home(viewerId, input.own ?? true, part, counts && loaders),
+    withFetchedPosts(context, viewerId, part, (regular) =>
+      services.timelinePages.home(viewerId, input.own ?? true, regular, counts && loaders),
+    ),
   );
   // A deleted user may still have a session. Checking can cost a statement, so it is only done for empty pages.
   const mayBeDeleted = page.edges.length === 0 && !(await loaders.cache?.user(viewerId));

@@ -770,6 +770,11 @@ export interface ObjectTypes {
     readonly reason: string;
     readonly refusedAt?: number | null;
   };
+  Backfill: {
+    readonly found: number;
+    readonly id: string;
+    readonly running: boolean;
+  };
   BeginProviderPayload: {
     readonly ticket?: string | null;
     readonly url?: string | null;
@@ -1491,6 +1496,7 @@ export interface ObjectTypes {
   Post: {
     readonly ancestors: ReadonlyArray<Source<'Post'>>;
     readonly author: Source<'User'>;
+    readonly backfill?: Source<'Backfill'> | null;
     readonly contentWarning?: string | null;
     readonly createdAt: number;
     readonly data?: object | string | number | boolean | null;
@@ -1617,6 +1623,7 @@ export interface ObjectTypes {
     readonly appRequest: Source<'AppRequest'>;
     readonly applicationCount: number;
     readonly applications: ReadonlyArray<Source<'Application'>>;
+    readonly backfill?: Source<'Backfill'> | null;
     readonly blockedUsers: Source<'UserConnection'>;
     readonly bookmarkedPosts: Source<'PostConnection'>;
     readonly cluster: Source<'Cluster'>;
@@ -1632,6 +1639,7 @@ export interface ObjectTypes {
     readonly followedTags: ReadonlyArray<string>;
     readonly followsTag: boolean;
     readonly hashtagTimeline: Source<'PostConnection'>;
+    readonly homeBackfill?: Source<'Backfill'> | null;
     readonly homeTimeline: Source<'PostConnection'>;
     readonly identityProvider?: string | null;
     readonly invitationValid: boolean;
@@ -1997,6 +2005,7 @@ export interface ObjectTypes {
   };
   User: {
     readonly avatar?: Source<'Media'> | null;
+    readonly backfill?: Source<'Backfill'> | null;
     readonly bio: string;
     readonly bot: boolean;
     readonly createdAt: number;
@@ -2581,6 +2590,9 @@ export interface FieldArguments {
     readonly first: number | null;
     readonly after?: string | null;
   };
+  'Query.backfill': {
+    readonly id: string;
+  };
   'Query.blockedUsers': {
     readonly first?: number | null;
     readonly after?: string | null;
@@ -2867,6 +2879,9 @@ export interface FieldArguments {
     readonly after?: string | null;
     readonly last?: number | null;
     readonly before?: string | null;
+  };
+  'User.backfill': {
+    readonly older: boolean | null;
   };
   'User.followers': {
     readonly first?: number | null;

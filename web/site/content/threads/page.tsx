@@ -19,7 +19,10 @@ import { Placeholder, LineRow, lineMenuItems } from './lines.tsx';
 import { loadParticipation, participationOf } from './participation.ts';
 import { ThreadBar } from './thread-bar.tsx';
 import { Empty } from '../../components/empty.tsx';
+import { lazy } from '../../../ui/lazy.tsx';
 import './page.css';
+
+const ThreadBackfill = lazy(async () => (await import('../backfill/thread.tsx')).ThreadBackfill, { hideSpinner: true });
 
 /** Shows a post with its ancestors above and its replies below. */
 export function Thread({ path }: { readonly path: string }) {
@@ -78,6 +81,7 @@ export function Thread({ path }: { readonly path: string }) {
           </button>
         )}
       </div>
+      {post?.remote && viewer.value && <ThreadBackfill key={id} id={id} />}
       <div class="thread-end" />
     </>
   );

@@ -1,5 +1,6 @@
 import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import { subscribe } from '../../../base/live.ts';
+import { site } from '../../../base/site.ts';
 import { buildRows, type Entry, type Member, type Row } from './rows.ts';
 import { cachedView } from '../../navigation/view-cache.ts';
 import { refreshPost, storePost, cachedPost } from '../../model/posts.ts';
@@ -32,7 +33,9 @@ export interface Timeline {
   /** New posts that are held back so that the page does not shift, newest first. */
   readonly waiting: ReadonlySignal<readonly Entry[]>;
   readonly state: ReadonlySignal<PagedState>;
-  more(): Promise<void>;
+  more(pastEnd?: boolean): Promise<void>;
+  /** Loads the first page again. */
+  refresh(): Promise<void>;
   /** Moves the waiting posts to the top of the timeline. */
   showWaiting(): void;
   /** Subscribes to new posts, and returns a function that unsubscribes. */
@@ -105,8 +108,20 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
       if (shown.peek().has(id)) void refreshPost(id).then((isFound) => isFound || (cachedPost(id).value = null));
     } else {
       staleSince = change.position;
-      if (scrollY < readingOffset) void refresh();
+      markStale(change.position);
+      if (site.federates)
+        import('../../content/backfill/wait.ts')
+          .then(({ untilHomeIsFilled }) => untilHomeIsFilled())
+          .then(
+            () => markStale(change.position),
+            () => undefined,
+          );
     }
+  }
+
+  function markStale(position: string): void {
+    staleSince ??= position;
+    if (scrollY < readingOffset) void refresh();
   }
 
   function subscribeToChanges(): () => void {
@@ -129,7 +144,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
     const seen = new Set(shown.value);
     return arrived.value.filter(({ postId }) => !seen.has(postId) && seen.add(postId) && cachedPost(postId).value !== null);
   });
-  return { pages: rows, waiting, state, more, showWaiting, subscribe: subscribeToChanges };
+  return { pages: rows, waiting, state, more, refresh, showWaiting, subscribe: subscribeToChanges };
 }
 
 function storeGroupedEntry({ cursor, repostedBy, node: { id } }: GroupedPage['edges'][number], { grouped }: GroupedPage): Entry {

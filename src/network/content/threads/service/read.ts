@@ -49,7 +49,7 @@ export async function listDescendants(
   if (!first || first < 1 || first > postsMax) throw badUserInput(`"first" must be from 1 to ${postsMax}, not ${first}.`);
   if (skip && skip < 0) throw badUserInput(`"skip" must be 0 or more, not ${skip}.`);
   const { services, loaders, viewerId } = context;
-  if (post.remote) await services.fediverse?.fetchReplies(context, post);
+  if (post.remote) await services.fediverse?.backfillThread(context, post);
   // Most posts have no replies.
   if ((await loaders.cache?.withCounts(post))?.replyCount === 0) return [];
   return readDescendants(services.database, services.logId, viewerId, post.id, skip ?? 0, first);
@@ -67,7 +67,7 @@ export async function listDescendantLines(
 ): Promise<ThreadLine[]> {
   if (first < 1 || first > linesMax) throw badUserInput(`"first" must be from 1 to ${linesMax}, not ${first}.`);
   const { id, remote } = post;
-  if (remote) await context.services.fediverse?.fetchReplies(context, post);
+  if (remote) await context.services.fediverse?.backfillThread(context, post);
   const cursor = typeof after === 'string' ? parsePostId(after) : null;
   const range = { viewer: context.viewerId, post: id, count: first };
   const ids = cursor === undefined ? undefined : await readDescendantIds(context.services.database, range, cursor);

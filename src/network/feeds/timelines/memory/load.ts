@@ -29,10 +29,17 @@ export async function loadTimelineIndex(
   const checkpoint = await findCheckpoint(db, live);
   const index = new TimelineIndex(positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
   await loadRelations(db, index, rowsOf);
-  for await (const rows of fetchBatches<{ author_id: UserId }>(db, `select distinct author_id from ${rowsOf('posts')} where history`))
-    for (const row of rows) index.authorsWithHistory.add(row.author_id);
+  await loadHistoryAuthors(db, index, rowsOf);
   await loadEntries(db, log.id, index, index.memoryLimit(bytesMax, postsBytesMax), rowsOf);
   return index;
+}
+
+async function loadHistoryAuthors(db: Queryable, index: TimelineIndex, rowsOf: TableSource): Promise<void> {
+  const text = `select author_id as id, (max(created_at) filter (where remote is not null))::float8 as newest from ${rowsOf('posts')}
+      where history group by author_id
+    union all select id, ${Number.MAX_SAFE_INTEGER} from ${live}.users where host is not null and remote_profile like '%"group":true%'`;
+  for await (const rows of fetchBatches<{ id: UserId; newest: number | null }>(db, text))
+    for (const { id, newest } of rows) index.addHistory(id, newest ?? undefined);
 }
 
 async function loadRelations(db: Queryable, { relations }: TimelineIndex, rowsOf: TableSource): Promise<void> {

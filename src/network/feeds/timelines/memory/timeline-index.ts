@@ -26,6 +26,8 @@ export class TimelineIndex {
   readonly publicEntries = new EntryLists(this.#store);
   /** Imported history is not kept in memory, so PostgreSQL serves the later pages of these users' profiles. */
   readonly authorsWithHistory = new Set<UserId>();
+  /** The date of each remote user's newest fetched post, by user number. It is unknown, and therefore infinite, for a group. */
+  readonly #newestFetched = new Map<number, number>();
   /** The generation of the tables that it was loaded from. A replay starts a new one. */
   readonly generation: string | undefined;
   /** The last event applied, or null before the first. */
@@ -91,9 +93,24 @@ export class TimelineIndex {
       this.#authors.change(this.relations.numberOf(user), profileChanges(event));
     } else if (event.type === 'RemoteActorChanged') {
       if (event.actor) this.#authors.change(this.relations.numberOf(user), { remote: event.actor.shown });
+      if (event.actor?.shown.group) this.addHistory(user, Infinity);
     } else if (event.type === 'PostCreated' && event.history) {
-      this.authorsWithHistory.add(user);
+      this.addHistory(user, event.history.publishedAt);
     } else this.relations.apply(event, user);
+  }
+
+  /** `fetchedUpTo` is undefined for imported history. */
+  addHistory(user: UserId, fetchedUpTo: number | undefined): void {
+    this.authorsWithHistory.add(user);
+    if (fetchedUpTo === undefined) return;
+    const number = this.relations.numberOf(user);
+    this.#newestFetched.set(number, Math.max(fetchedUpTo, this.#newestFetched.get(number) ?? 0));
+  }
+
+  newestFetched(viewer: UserId): number | undefined {
+    let newest = -1;
+    for (const followee of this.relations.followees(viewer)) newest = Math.max(newest, this.#newestFetched.get(followee) ?? -1);
+    return newest < 0 ? undefined : newest;
   }
 
   /** An entry that was read from the read model may already be a later version. */

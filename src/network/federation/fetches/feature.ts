@@ -1,0 +1,45 @@
+import type { Feature } from '../../model/feature.ts';
+import { leaseWait } from '../../model/state-table.ts';
+
+export const backfillFeature: Feature = {
+  resolvers: () => import('./resolvers.ts'),
+  state: {
+    migrations: [
+      {
+        name: 'federation backfills',
+        schema: 'starling',
+        sql: `
+create table if not exists starling.federation_backfills (
+  kind text not null,
+  -- The post or the user.
+  subject uuid not null,
+  -- Clients ask for the state by this id, which cannot be guessed.
+  id uuid not null unique default gen_random_uuid(),
+  user_id uuid not null,
+  -- Only the task that names the current round may change the row.
+  round integer not null default 0,
+  plan json not null,
+  found integer not null default 0,
+  -- Null once it has finished.
+  running_until timestamptz,
+  fresh_until timestamptz not null,
+  expires_at timestamptz not null,
+  primary key (kind, subject));
+create index if not exists federation_backfills_running on starling.federation_backfills (running_until) where running_until is not null;`,
+      },
+    ],
+    tables: [
+      {
+        name: 'starling.federation_backfills',
+        description: 'the progress of fetching remote threads and profiles',
+        notInLogBecause: 'the data is short-lived',
+        backup: 'none',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: { timestamp: 'expires_at' },
+        timers: { running_until: leaseWait, fresh_until: { waitMsMax: 2 * 24 * 3_600_000 } },
+        onErasure: 'rewrite',
+      },
+    ],
+  },
+  export: { noneBecause: 'it stores nothing about local users' },
+};
