@@ -46,7 +46,7 @@ export interface StarlingSettings {
   readonly federationBudget?: number | undefined;
   /** How long to keep posts and profiles from other servers that no local user has interacted with (default: 90). */
   readonly remoteContentDays?: number | undefined;
-  /** Disk space for cached images from other servers (default: 1024). */
+  /** Disk space for cached media from other servers (default: 1024). */
   readonly remoteMediaCache?: number | undefined;
   /** The features that may contact public hosts that users choose: push, previews, federation, or none. It does not affect pushServices, previewOrigins and federationOrigins (default: all three; with --demo, only push). */
   readonly internetAccess?: string | readonly string[] | undefined;

@@ -28,7 +28,7 @@ const stores = [
   ],
   [
     '[Media store](../running/media.md)',
-    'Uploaded images, video and audio, and a cache of remote images',
+    'Uploaded images, video and audio, and a cache of remote media',
     '`media/`, or `STARLING_MEDIA`',
     '`STARLING_MEDIA`',
     'The uploads, unless you pass `--without-media`',

@@ -157,7 +157,7 @@ export const settings = {
     environment: 'STARLING_REMOTE_MEDIA_CACHE',
     flag: 'remote-media-cache',
     placeholder: 'MB',
-    description: 'disk space for cached images from other servers (default: 1024)',
+    description: 'disk space for cached media from other servers (default: 1024)',
   },
   internetAccess: {
     environment: 'STARLING_INTERNET_ACCESS',

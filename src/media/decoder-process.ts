@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { lowerPriority } from '../platform/disk/process-priority.ts';
 import type { Job, Outcome } from './decoder.ts';
-import { encode } from './encode.ts';
+import { drawBlurhash, encode } from './encode.ts';
 import { MediaError } from './image.ts';
 
 // The child process started by `decoder.ts`. It sends one result for each job.
@@ -21,8 +21,9 @@ process.on('message', (job: Job) => {
     .then((outcome) => process.send!(outcome));
 });
 
-async function runJob({ path, folder, crop }: Job): Promise<Outcome> {
-  const { original, small, ...metadata } = await encode(path, crop);
+async function runJob({ path, folder, crop, pixelsPerByteMax, placeholder }: Job): Promise<Outcome> {
+  if (placeholder) await writeFile(path, await drawBlurhash(placeholder.blurhash, placeholder), { mode: 0o600 });
+  const { original, small, ...metadata } = await encode(path, crop, pixelsPerByteMax);
   const files = { original: await write(join(folder, 'original'), original), small: await write(join(folder, 'small'), small) };
   return { encoded: { ...metadata, files } };
 }

@@ -18,6 +18,10 @@ export interface Job {
   readonly folder: string;
   /** Produces a still image of exactly this size. */
   readonly crop?: Size | undefined;
+  /** Replaces `limits.mediaPixelsPerByteMax`. */
+  readonly pixelsPerByteMax?: number;
+  /** First draws this blurhash into `path`. */
+  readonly placeholder?: Size & { readonly blurhash: string };
 }
 export type Outcome =
   | { readonly encoded: Encoded }

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { encode as blurhashOf } from 'blurhash';
+import { decode as pixelsOfBlurhash, encode as blurhashOf } from 'blurhash';
 import sharp, { type Metadata, type Sharp, type WebpOptions } from 'sharp';
 import { limits } from '../config/limits.ts';
 import { serverMessage } from '../i18n/server-message.ts';
@@ -30,19 +30,31 @@ sharp.concurrency(1);
  * Re-encodes an image from its pixels: auto-rotated, in sRGB and without metadata. `crop` produces a still image of exactly that size.
  * @throws {MediaError}
  */
-export async function encode(path: string, crop: Size | undefined): Promise<EncodedFiles> {
+export async function encode(
+  path: string,
+  crop: Size | undefined,
+  pixelsPerByteMax: number = limits.mediaPixelsPerByteMax,
+): Promise<EncodedFiles> {
   const file = await readFile(path);
-  return reencode(file, crop).catch((error: unknown) => {
+  return reencode(file, crop, file.length * pixelsPerByteMax).catch((error: unknown) => {
     throw error instanceof MediaError ? error : unreadableFileError(file);
   });
 }
 
-async function reencode(file: Buffer, crop: Size | undefined): Promise<EncodedFiles> {
+/** Returns a JPEG of at most the size of a preview. */
+export function drawBlurhash(blurhash: string, size: Size): Promise<Buffer> {
+  return sharp(pixelsOfBlurhash(blurhash, 32, 32), { raw: { width: 32, height: 32, channels: 4 } })
+    .resize({ ...scaled(size, smallSide / Math.max(size.width, size.height)), fit: 'fill' })
+    .jpeg()
+    .toBuffer();
+}
+
+async function reencode(file: Buffer, crop: Size | undefined, extraPixelsMax: number): Promise<EncodedFiles> {
   const header = await sharp(file, { limitInputPixels: false, failOn: 'error' }).metadata();
   const apng = crop === undefined && header.format === 'png' ? parseApng(file, limits.mediaFramesMax) : undefined;
   const frames = crop || header.format === 'heif' ? 1 : (apng?.frames.length ?? header.pages ?? 1);
   const animated = frames > 1;
-  checkHeader(header, frames, file.length);
+  checkHeader(header, frames, extraPixelsMax);
   const { width, height } = crop ?? sizeWithinLimits(animated ? header : header.autoOrient);
 
   // Warnings are ignored, because valid photos from some phones trigger them. Animations cannot be auto-rotated.
@@ -87,14 +99,14 @@ function timingOf({ plays, frames }: Apng): WebpOptions {
 }
 
 /** Guards against decompression bombs: a file of a few kilobytes can decode to gigabytes. */
-function checkHeader({ format, compression, width, height, isProgressive }: Metadata, frames: number, bytes: number): void {
+function checkHeader({ format, compression, width, height, isProgressive }: Metadata, frames: number, extraPixelsMax: number): void {
   // libvips can read a HEIC header, but not the pixels.
   if (format === 'heif' && compression !== 'av1') throw new MediaError('media-type-unsupported');
   const pixelsMax = isProgressive ? limits.mediaProgressivePixelsMax : limits.mediaPixelsMax;
   if (width * height > (format === 'heif' ? limits.mediaAvifPixelsMax : pixelsMax)) throw new MediaError('media-too-large');
   if (frames > 1 && (frames > limits.mediaFramesMax || frames * width * height > limits.mediaFramePixelsMax))
     throw new MediaError('media-too-long');
-  if (width * height > limits.mediaPixelsKept + bytes * limits.mediaPixelsPerByteMax)
+  if (width * height > limits.mediaPixelsKept + extraPixelsMax)
     throw new MediaError('media-too-large', serverMessage('error.imageNearlyBlank'));
 }
 

@@ -1,5 +1,6 @@
 import { limits } from '../config/limits.ts';
 import { serverMessage, toServerMessage, type ServerMessage } from '../i18n/server-message.ts';
+import type { PlayableExtension } from './clips/playable.ts';
 import type { Digest } from './digest.ts';
 
 export interface Size {
@@ -10,9 +11,19 @@ export interface Size {
 /** What a clip, which is a video or audio file, has in addition to an image's metadata. */
 export interface Playback {
   readonly type: 'video' | 'audio';
+  /** 0 for a remote clip whose server does not state it. */
   readonly durationMs: number;
-  /** Absent for audio. */
+  /** Absent for audio and for remote clips. */
   readonly frameRate?: number;
+}
+
+/** What the download of a remote file has shown. */
+export interface Measurements extends Partial<Size> {
+  readonly durationMs?: number;
+  /** It is a video without an audio track. */
+  readonly isSilent?: boolean;
+  /** It is a clip that is too large, or not in a playable format. */
+  readonly isUnplayable?: boolean;
 }
 
 /** Metadata of a re-encoded image or clip. The dimensions are those of the `original` variant. */
@@ -28,7 +39,7 @@ export const variants = ['original', 'small'] as const;
 export type Variant = (typeof variants)[number];
 
 /** The end of a download URL. Some players need an extension. */
-export type FileName = Variant | 'original.mp4' | 'original.m4a';
+export type FileName = Variant | `original.${PlayableExtension}`;
 
 /** The HTTP status and message for each upload or download error. */
 export const mediaErrors = {

@@ -1,11 +1,13 @@
 import { hash } from 'node:crypto';
-import { mkdir, readdir, rm, stat, utimes } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { StoreAddress } from '../config/addresses/media-store.ts';
 import type { Clock } from '../platform/clock.ts';
 import { freeBytes } from '../platform/disk/disk-space.ts';
+import { parseRecord } from '../platform/json.ts';
 import { Semaphore } from '../platform/semaphore.ts';
+import type { Measurements } from './image.ts';
 import { fileStoreAt, storedPath, toStoreError } from './store/file-store.ts';
 import type { MediaKey, MediaStore } from './store/media-store.ts';
 
@@ -33,11 +35,13 @@ export function remoteCacheFolder(address: StoreAddress, namespace: string): str
 }
 
 /**
- * A least-recently-used cache of images from other servers. The folder is its only state, so gateways can share it, and it can be deleted at
+ * A least-recently-used cache of files from other servers. The folder is its only state, so gateways can share it, and it can be deleted at
  * any time. The methods throw `MediaStoreUnavailable`.
  */
 export class RemoteMediaCache {
   readonly store: MediaStore;
+  /** A larger file would displace nearly everything else. */
+  readonly fileBytesMax: number;
   readonly #folder: string;
   readonly #bytesMax: number;
   readonly #clock: Clock;
@@ -46,14 +50,19 @@ export class RemoteMediaCache {
 
   constructor(folder: string, bytesMax: number, clock: Clock) {
     this.store = fileStoreAt(folder);
+    this.fileBytesMax = bytesMax / 2;
     this.#folder = folder;
     this.#bytesMax = bytesMax;
     this.#clock = clock;
   }
 
   /** Returns whether the file is cached, and marks it as used. */
-  async touch(key: MediaKey): Promise<boolean> {
-    const [path, now] = [storedPath(this.#folder, key), this.#clock.now()];
+  touch(key: MediaKey): Promise<boolean> {
+    return this.#touch(storedPath(this.#folder, key));
+  }
+
+  async #touch(path: string): Promise<boolean> {
+    const now = this.#clock.now();
     const found = await stat(path).catch(ignoreMissing);
     // Many file systems do not maintain access times themselves.
     if (found && now - found.atimeMs > accessResolutionMs) await utimes(path, now / 1_000, found.mtime).catch(ignoreMissing);
@@ -63,11 +72,35 @@ export class RemoteMediaCache {
   /** Moves the file at `path` into the cache. */
   add(key: MediaKey, path: string, bytes: number): Promise<void> {
     return this.#writing.run(async () => {
-      await mkdir(this.#folder, { mode: 0o700, recursive: true }).catch(ignoreMissing);
-      this.#bytesUntilTrim -= sizeOnDisk(bytes);
-      if (this.#bytesUntilTrim < 0) await this.#trim(sizeOnDisk(bytes), 0);
+      await this.#makeRoom(bytes);
       await this.store.put(key, path);
     });
+  }
+
+  /** Each download has a small file with its measurements, which is evicted like any other. The result is empty if it is missing. */
+  async readMeasurements(name: string): Promise<Measurements> {
+    const path = this.#measurementsPath(name);
+    return ((await this.#touch(path)) && parseRecord((await readFile(path, 'utf8').catch(ignoreMissing)) ?? '')) || {};
+  }
+
+  /** Keeps the earlier measurements that these do not replace. */
+  addMeasurements(name: string, measured: Measurements): Promise<void> {
+    return this.#writing.run(async () => {
+      const [path, merged] = [this.#measurementsPath(name), { ...(await this.readMeasurements(name)), ...measured }];
+      await this.#makeRoom(blockBytes);
+      await mkdir(dirname(path), { mode: 0o700, recursive: true }).catch(ignoreMissing);
+      await writeFile(path, JSON.stringify(merged), { mode: 0o600 }).catch(ignoreMissing);
+    });
+  }
+
+  #measurementsPath(name: string): string {
+    return `${storedPath(this.#folder, `${name}.original`)}.json`;
+  }
+
+  async #makeRoom(bytes: number): Promise<void> {
+    await mkdir(this.#folder, { mode: 0o700, recursive: true }).catch(ignoreMissing);
+    this.#bytesUntilTrim -= sizeOnDisk(bytes);
+    if (this.#bytesUntilTrim < 0) await this.#trim(sizeOnDisk(bytes), 0);
   }
 
   /** Enforces the size limit, and removes all files that were stored before the given time. */

@@ -134,6 +134,7 @@ async function start(
   const linkPreviews = startLinkPreviews(
     { ...ports, outbound, images },
     { internet: internetFor('previews'), privateOrigins: config.previewOrigins },
+    { internet: internetFor('previews'), privateOrigins: config.federationOrigins },
   );
   stack.push('link previews', () => linkPreviews.close());
   const eventFeed = openEventFeed(ports);

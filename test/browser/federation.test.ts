@@ -1,5 +1,8 @@
+import sharp from 'sharp';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
+import { ffmpeg, ffmpegMissing, generateClip, pattern } from '../support/clips.ts';
+import { hostClip } from '../support/federation/clips.ts';
 import { mentioning, startScriptedPeer, type Json } from '../support/federation/scripted-peer.ts';
 import { freeOrigins } from '../support/federation/system.ts';
 import { sample } from '../support/images.ts';
@@ -43,7 +46,7 @@ const clippedHandles = (window: Window) =>
   }).map((handle) => handle.textContent)`);
 
 describe.skipIf((await findBrowser()) === undefined)('federation on a phone (skipped without Chromium)', () => {
-  const { site, join } = useModeratedSite({ federation: 'true', federationOrigins: peer.origin, publicUrl: origin, port });
+  const { site, join } = useModeratedSite({ federation: 'true', federationOrigins: peer.origin, publicUrl: origin, port, ffmpeg });
   let windows: Windows;
   beforeAll(async () => void (windows = await openWindows()));
   afterEach(() => windows.vacate());
@@ -168,6 +171,33 @@ describe.skipIf((await findBrowser()) === undefined)('federation on a phone (ski
       await check(name, ready);
       expect(await window.locator('main :is(script, [onerror], [href^=javascript])').count()).toBe(0);
     }
+    expect([...window.origins]).toEqual([origin]);
+  });
+
+  test.skipIf(ffmpegMissing)('a remote picture keeps its shape, a video plays on request, and a broken one becomes a link', async () => {
+    const [ann, gus] = [await join(), peer.user('gus')];
+    const clip = hostClip(peer, 'video.mp4', await generateClip('mp4', `${pattern('320x180')} -pix_fmt yuv420p`));
+    const picture = image('wide');
+    peer.documents.set(picture['url'], await sharp(sample('location.jpg')).resize(800, 450).toBuffer());
+    const videos = [clip.url, `${peer.origin}/gone.mp4`].map((url) => ({
+      type: 'Video',
+      mediaType: 'video/mp4',
+      url,
+      summary: 'A test card',
+    }));
+    const note = gus.note('Watch', { ...mentioning(uriOf(ann)), attachment: [picture, ...videos], sensitive: true });
+    await gus.send(starling, 'Create', note);
+    const window = await open(ann, `/search?q=${encodeURIComponent(note['id'])}`);
+    await click(window, 'Show video');
+    const { width, height } = (await window.locator('.gallery .loaded').boundingBox())!;
+    expect(width / height).toBeCloseTo(800 / 450, 1);
+    const poster = await fetch((await window.locator('video').first().getAttribute('poster'))!);
+    expect((await sharp(await poster.arrayBuffer()).stats()).channels[0]!.stdev, 'the poster is a frame').toBeGreaterThan(20);
+    expect(clip.ranges).not.toContain('all');
+    await window.getByRole('button', { name: 'Play video' }).first().click();
+    await eventually(() => window.evaluate(`document.querySelector('video').currentTime > 0`), 'the video plays');
+    await click(window, /^Play video/);
+    expect(await window.getByRole('link', { name: 'Open the file on its own server' }).getAttribute('href')).toBe(videos[1]!.url);
     expect([...window.origins]).toEqual([origin]);
   });
 

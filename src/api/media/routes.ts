@@ -4,6 +4,7 @@ import { createNetworkContext } from '../context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { viewerOf } from '../../gateway/context.ts';
 import { httpStatusOf, serverMessageOf } from '../../gateway/errors.ts';
+import { playableExtensions } from '../../media/clips/playable.ts';
 import { MediaError } from '../../media/image.ts';
 import { receiveForm } from '../../media/receive.ts';
 import { createFileServer } from '../../media/serve.ts';
@@ -28,6 +29,7 @@ import { formatMedia } from '../rest/media.ts';
 type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];
 
 const retryAfterMsDefault = 5_000;
+const clipFileNames = new Set([...playableExtensions.video, ...playableExtensions.audio].map((extension) => `original.${extension}`));
 
 /** `POST /media` uploads a file, and `/media/ID` reports on it or deletes it. `GET /media/ID/original` and `GET /media/ID/small` serve it. */
 export function mediaRoutes(services: NetworkServices, clientInfoOf: ClientInfoOf): FastifyPluginAsync {
@@ -107,7 +109,7 @@ function addDownload(app: FastifyInstance, services: NetworkServices): void {
     method: ['GET', 'HEAD'],
     url: '/media/:id/:variant',
     async handler({ params: { id, variant }, query, raw }, reply) {
-      const key = `${id}.${variant.replace(/^original\.(?:mp4|m4a)$/, 'original')}`;
+      const key = `${id}.${clipFileNames.has(variant) ? 'original' : variant}`;
       if (!isMediaKey(key)) throw new MediaError('media-not-found');
       const caching = await authorize(id, query.signature);
       if (caching === undefined) throw new MediaError('media-not-found');

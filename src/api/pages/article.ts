@@ -1,3 +1,4 @@
+import { allWithMeasurements } from '../../network/instance/media/measured.ts';
 import { translatorOf } from '../../i18n/catalogue.ts';
 import type { Language } from '../../i18n/text.ts';
 import { attachmentsOf, displayTextOf, postUrl } from '../../network/content/posts/presentation.ts';
@@ -24,7 +25,7 @@ async function renderArticle(context: Context, language: Language, post: PostRow
     entry?.repostedBy && context.loaders.shownUser(entry.repostedBy),
   ]);
   const createdAt = new Date(writtenAt(post));
-  const media = attachmentsOf(post);
+  const media = await allWithMeasurements(context, attachmentsOf(post));
   const words = [displayTextOf(post, t), ...(post.poll?.options ?? [])].join('\n○ ');
   const quoted = quote?.post && postUrl(context, quote.post);
   const text = [

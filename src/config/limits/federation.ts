@@ -52,6 +52,22 @@ export const federationLimits = {
   remoteMediaWaitingMax: 512,
   /** Time to download a remote image. */
   remoteMediaTimeoutMs: 20_000,
+  /** Pixels per byte of a remote image, beyond those of a stored image. Anyone can cause its decoding, so this is lower than for uploads. */
+  remotePixelsPerByteMax: 200,
+  /** Size of a remote video or audio file. It can take up at most half of the cache. By default, Mastodon allows 99 MiB and GoToSocial 40 MiB. */
+  remoteClipBytesMax: 128 * 1024 * 1024,
+  /** Remote video and audio files that one gateway process downloads at the same time. One server can use a quarter of them. */
+  remoteClipDownloadsMax: 8,
+  /** Time to download a remote video or audio file. */
+  remoteClipTimeoutMs: 300_000,
+  /** Part of a remote video that is downloaded for its poster. A second part is downloaded if the video's index is at its end. */
+  remoteClipPartBytes: 512 * 1024,
+  /** Time for ffmpeg to decode the first frame of a remote video. */
+  remoteFrameMs: 10_000,
+  /** Remote posts per minute that get a link preview. One server can use a quarter of them. */
+  remotePreviewsPerMinuteMax: 120,
+  /** Random delay before the link in a remote post is fetched. Every server that received the post fetches the same page. */
+  remotePreviewDelayMsMax: 60_000,
   /** Mentions in a remote post. */
   remoteMentionsMax: 50,
   /** Options in a remote poll. A larger poll is shown as a link. */

@@ -129,6 +129,14 @@ export const clipTexts = {
     ja: '音声を再生',
     ar: 'تشغيل الصوت',
   },
+  'clips.openOriginal': {
+    en: 'Open the file on its own server',
+    de: 'Datei auf ihrem eigenen Server öffnen',
+    es: 'Abrir el archivo en su servidor de origen',
+    fr: 'Ouvrir le fichier sur son serveur d’origine',
+    ja: '元のサーバーでファイルを開く',
+    ar: 'فتح الملف على خادمه الأصلي',
+  },
   'clips.loadFailed': {
     en: 'Playback failed. Try again, or reload the page.',
     de: 'Die Wiedergabe ist fehlgeschlagen. Versuche es erneut oder lade die Seite neu.',

@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import { access, mkdir, open, opendir, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncPath } from '../../platform/disk/sync-path.ts';
+import { playableSignatureBytes, playableTypeOf } from '../clips/playable.ts';
 import { checkKey, isMediaKey, MediaStoreUnavailable, type MediaKey, type MediaStore, type StoredFile } from './media-store.ts';
 
 /**
@@ -78,11 +79,8 @@ export function fileStoreAt(folder: string): MediaStore {
 export async function detectFileType(path: string): Promise<StoredFile['type']> {
   const file = await open(path);
   try {
-    const { buffer } = await file.read(Buffer.alloc(12), 0, 12, 0);
-    const start = buffer.toString('latin1');
-    if (start.startsWith('RIFF')) return 'image/webp';
-    if (start.startsWith('ftyp', 4)) return start.endsWith('M4A ') ? 'audio/mp4' : 'video/mp4';
-    return 'image/jpeg';
+    const { buffer } = await file.read(Buffer.alloc(playableSignatureBytes), 0, playableSignatureBytes, 0);
+    return playableTypeOf(buffer) ?? (buffer.toString('latin1', 0, 4) === 'RIFF' ? 'image/webp' : 'image/jpeg');
   } finally {
     await file.close();
   }

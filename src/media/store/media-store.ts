@@ -32,8 +32,20 @@ export interface MediaStore {
 /** An image id and a variant. */
 export type MediaKey = `${string}.${'original' | 'small'}`;
 
-/** The content types of stored files. */
-export const fileExtensions = { 'image/jpeg': 'jpg', 'image/webp': 'webp', 'video/mp4': 'mp4', 'audio/mp4': 'm4a' } as const;
+/** The content types of stored files. Uploads have one of the first four. */
+export const fileExtensions = {
+  'image/jpeg': 'jpg',
+  'image/webp': 'webp',
+  'video/mp4': 'mp4',
+  'audio/mp4': 'm4a',
+  'video/webm': 'webm',
+  'video/ogg': 'ogv',
+  'audio/ogg': 'ogg',
+  'audio/flac': 'flac',
+  'audio/wav': 'wav',
+  'audio/aac': 'aac',
+  'audio/mpeg': 'mp3',
+} as const;
 
 /** Larger files are always streamed. */
 export const bufferedFileBytesMax = 8 * 2 ** 20;

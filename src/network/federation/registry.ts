@@ -23,6 +23,8 @@ import { syncRedirectTask, watchRedirect } from './moves/redirects.ts';
 import { transferTask } from './moves/transfer.ts';
 import { sendTotalsAfterVote, sendTotalsTask, votePublisher } from './polls/outgoing.ts';
 import { quotePublisher, refreshRevokedQuote } from './quotes/publisher.ts';
+import { requestRemotePreview } from './previews/request.ts';
+import { previewTask } from './previews/task.ts';
 import { reportPublisher } from './reports/publisher.ts';
 import { checkInboxTask } from './outbox/missing-inbox.ts';
 import { recheckActorTask } from './updates/actors.ts';
@@ -51,6 +53,7 @@ export const reactions: readonly Reaction[] = [
   watchPendingFollow,
   sendTotalsAfterVote,
   refreshRevokedQuote,
+  requestRemotePreview,
 ];
 
 export const tasks: readonly Task<unknown>[] = [
@@ -73,4 +76,5 @@ export const tasks: readonly Task<unknown>[] = [
   sendTotalsTask,
   checkInboxTask,
   catchUpAccountTask,
+  previewTask,
 ];

@@ -15,7 +15,7 @@ export interface Image extends Caption {
   readonly animated: boolean;
   readonly blurhash: string;
   readonly playback?: Playback;
-  /** The URL of an image on another server. It has no files here, and is served by the media proxy. */
+  /** The URL of a file on another server, which the media proxy serves. For a clip, read it with `splitSource`. */
   readonly source?: string;
 }
 

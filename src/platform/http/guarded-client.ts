@@ -49,6 +49,8 @@ export interface GetOptions extends GuardedOptions {
   readonly contentType?: RegExp;
   /** Called for every response, including redirects. */
   readonly onHeaders?: (url: URL, headers: IncomingHttpHeaders) => void;
+  /** Receives the body of a successful response, and `body` stays empty for any status. If it rejects, the response is incomplete. */
+  readonly onChunk?: (chunk: Buffer) => Promise<void>;
 }
 
 export interface GuardedResponse extends Body {
@@ -151,14 +153,15 @@ export function createGuardedClient(clock: Clock, { internet, privateOrigins }: 
 async function read(
   url: URL,
   response: IncomingMessage,
-  { bytesMax, contentType }: Pick<GetOptions, 'bytesMax' | 'contentType'>,
+  { bytesMax, contentType, onChunk }: Pick<GetOptions, 'bytesMax' | 'contentType' | 'onChunk'>,
 ): Promise<GuardedResponse> {
   const { statusCode: status = 0, headers } = response;
   if (status < 300 && contentType?.test(headers['content-type'] ?? '') === false) {
     response.destroy();
     throw new RequestRefused('the response has an unsupported content type');
   }
-  return { url, status, headers, ...(await readBody(response, bytesMax)) };
+  const body = onChunk && status >= 300 ? readBody(response, 0) : readBody(response, bytesMax, onChunk);
+  return { url, status, headers, ...(await body) };
 }
 
 function resolveRedirect(location: string, base: URL): URL {

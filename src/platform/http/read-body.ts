@@ -17,12 +17,13 @@ const decompressors = new Map<string, () => Transform>([
 export const acceptedEncodings = [...decompressors.keys()].join(', ');
 
 /** `bytesMax` applies both before and after decompression. This never rejects, because the status alone may decide an outcome. */
-export async function readBody(response: IncomingMessage, bytesMax: number): Promise<Body> {
+export async function readBody(response: IncomingMessage, bytesMax: number, onChunk?: (chunk: Buffer) => Promise<void>): Promise<Body> {
   const chunks: Buffer[] = [];
   let [bytes, isComplete] = [0, false];
   try {
     for await (const chunk of decompress(response, bytesMax) as AsyncIterable<Buffer>) {
-      chunks.push(chunk);
+      if (onChunk) await onChunk(chunk);
+      else chunks.push(chunk);
       bytes += chunk.length;
       if (bytes > bytesMax) break;
     }
@@ -31,7 +32,7 @@ export async function readBody(response: IncomingMessage, bytesMax: number): Pro
     // The caller decides whether the beginning is of any use.
   }
   response.destroy();
-  return { body: Buffer.concat(chunks, Math.min(bytes, bytesMax)), isComplete };
+  return { body: Buffer.concat(chunks, onChunk ? 0 : Math.min(bytes, bytesMax)), isComplete };
 }
 
 function decompress(response: IncomingMessage, bytesMax: number): Readable {

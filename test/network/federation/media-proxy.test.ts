@@ -2,11 +2,17 @@ import type { ServerResponse } from 'node:http';
 import sharp from 'sharp';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
+import type { Logged } from '../../../src/network/federation/outbox/publisher.ts';
+import { requestRemotePreview } from '../../../src/network/federation/previews/request.ts';
 import { findObject } from '../../../src/network/federation/objects/queries.ts';
+import { linkPreviewsSetting } from '../../../src/network/content/link-previews/setting.ts';
+import { membersOnlySetting } from '../../../src/network/instance/members-only/setting.ts';
+import { fakeMp4, hostClip } from '../../support/federation/clips.ts';
+import { startLinkedSite, type LinkedSite } from '../../support/linked-site.ts';
 import { readPost } from '../../support/federation/reads.ts';
 import { mentioning, startScriptedPeer, type Json, type ScriptedPeer, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
 import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
-import { sample } from '../../support/images.ts';
+import { formOf, sample, upload } from '../../support/images.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { domainRulesSetting } from '../../../src/network/federation/domains/rules.ts';
@@ -15,11 +21,13 @@ let system: FederatedSystem;
 let peer: ScriptedPeer, other: ScriptedPeer;
 let ada: UserClient, bob: ScriptedUser;
 let adaUri: string;
+let news: LinkedSite, intranet: LinkedSite;
 let fileCount = 0;
 
 beforeAll(async () => {
   [peer, other] = await Promise.all([startScriptedPeer(), startScriptedPeer()]);
-  system = await startFederatedSystem([peer.origin, other.origin]);
+  [news, intranet] = await Promise.all([startLinkedSite(), startLinkedSite()]);
+  system = await startFederatedSystem([peer.origin, other.origin, news.origin], { previewOrigins: intranet.origin });
   [ada] = await signUp(system.origin, 'ada');
   adaUri = `${system.origin}/users/ada`;
   bob = peer.user('bob');
@@ -27,6 +35,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await system.stop();
   for (const each of [peer, other]) each.stop();
+  await Promise.all([news.close(), intranet.close()]);
 });
 
 function hostImage(host = peer, content: Buffer | number = sample('location.jpg')) {
@@ -39,8 +48,12 @@ async function receive(properties: Json, author = bob) {
   const note = author.note('Look', { ...mentioning(adaUri), ...properties });
   await author.send(system, 'Create', note);
   const { id } = (await findObject(system.services, note['id']))!;
-  const post = await readPost(ada, id, 'media { url previewUrl } remote { emojis { url } } author { avatar { url } header { url } }');
-  return { note, post, urls: post['media'].map(({ url }: Json) => url) as string[] };
+  const post = await readPost(
+    ada,
+    id,
+    'url media { url previewUrl playback { url } } remote { emojis { url } } author { avatar { url } header { url } }',
+  );
+  return { id, note, post, urls: post['media'].map(({ url }: Json) => url) as string[] };
 }
 
 const bytesOf = async (url: string) => Buffer.from(await (await fetch(url)).arrayBuffer());
@@ -128,6 +141,131 @@ test('serves the images of other servers while one does not respond', async () =
   await waiting;
 });
 
+/** The post as apps get it. */
+async function statusOf({ url }: Json): Promise<Json> {
+  return (await fetch(`${system.origin}/api/v1/statuses/${url.split('/').at(-1)}`)).json() as Promise<Json>;
+}
+
+const blank = (width: number, height: number) =>
+  sharp({ create: { width, height, channels: 3, background: 'red' } })
+    .png()
+    .toBuffer();
+
+test('tells no size until it knows the real one', async () => {
+  const { id, post, urls } = await receive({ attachment: hostImage(peer, await blank(80, 45)) });
+  const read = async () => (await readPost(ada, id, 'media { width height sizeKnown }'))['media'][0];
+  expect(await read()).toMatchObject({ sizeKnown: false });
+  expect((await statusOf(post))['media_attachments'][0].meta.original).toBeUndefined();
+  await statusesOf(urls);
+  await eventually(async () => (await read()).sizeKnown, 'the size is known');
+  expect(await read()).toMatchObject({ width: 80, height: 45 });
+  expect((await statusOf(post))['media_attachments'][0].meta.original).toMatchObject({ width: 80, height: 45 });
+});
+
+test('does not decode a small file with very many pixels', async () => {
+  const bomb = await sharp(Buffer.alloc(5_000 * 5_000), { raw: { width: 5_000, height: 5_000, channels: 1 } })
+    .toColourspace('b-w')
+    .png()
+    .toBuffer();
+  expect(await statusesOf((await receive({ attachment: hostImage(peer, bomb) })).urls)).toEqual([404]);
+});
+
+test('downloads only parts of a video for its poster, and all of it once to serve ranges of it as media', async () => {
+  const content = fakeMp4({ hasSound: false, bytes: 4 * limits.remoteClipPartBytes });
+  const { url, ranges } = hostClip(peer, 'gif.mp4', content);
+  const { post, urls } = await receive({ attachment: { type: 'Video', mediaType: 'video/mp4', url, summary: 'A wave' } });
+  expect(await sharp(await bytesOf(urls[0]!)).metadata()).toMatchObject({ format: 'webp', width: 640, height: 360 });
+  expect(ranges).toEqual([expect.stringMatching(/^0-/), expect.stringMatching(/^\d{7}-/)]);
+  const [attachment] = (await statusOf(post))['media_attachments'];
+  expect(attachment).toMatchObject({
+    type: 'gifv',
+    description: 'A wave',
+    remote_url: url,
+    meta: { original: { width: 800, duration: 3 } },
+  });
+
+  const response = await fetch(attachment.url, { headers: { range: 'bytes=4-7' } });
+  expect([response.status, await response.text()]).toEqual([206, 'ftyp']);
+  expect(Object.fromEntries(response.headers)).toMatchObject({
+    'content-type': 'video/mp4',
+    'x-content-type-options': 'nosniff',
+    'content-security-policy': expect.stringMatching(/^default-src 'none'.*sandbox/),
+  });
+  expect((await bytesOf(onSecondGateway(attachment.url))).equals(content)).toBe(true);
+  expect(ranges.slice(2)).toEqual(['all']);
+});
+
+test("plays Mastodon's audio with its cover, under the access rules of images", async () => {
+  const { url, ranges } = hostClip(peer, 'song.mp3', Buffer.from('ID3 and so on'));
+  const attachment = { type: 'Document', mediaType: 'audio/mpeg', url, duration: 'PT61.5S', icon: hostImage(peer, await blank(30, 20)) };
+  const { id, post, urls } = await receive({ attachment, to: [bob.followers] });
+  expect(await sharp(await bytesOf(urls[0]!)).metadata()).toMatchObject({ width: 30, height: 20 });
+  expect(ranges).toEqual([]);
+  const { media } = await readPost(ada, id, 'media { remoteUrl playback { type seconds } }');
+  expect(media).toEqual([{ remoteUrl: url, playback: { type: 'AUDIO', seconds: 61.5 } }]);
+  const played: string = post['media'][0].playback.url;
+  expect(played).toContain('/original.mp3?');
+  expect((await fetch(played, { method: 'HEAD' })).headers.get('content-type')).toBe('audio/mpeg');
+  expect(await statusesOf([unsigned(played)])).toEqual([404]);
+});
+
+test('gives a link for a video that is too large, is no video, or has a format that browsers cannot play', async () => {
+  const clips = [
+    hostClip(peer, 'huge.mp4', fakeMp4(), limits.remoteClipBytesMax + 1),
+    hostClip(peer, 'page.mp4', Buffer.from('<script>alert(1)</script>')),
+  ];
+  const wmv = { mediaType: 'video/x-ms-wmv', url: `${peer.origin}/old.wmv` };
+  const { post } = await receive({ attachment: [...clips.map(({ url }) => ({ mediaType: 'video/mp4', url })), wmv] });
+  expect(await statusesOf(post['media'].map(({ playback }: Json) => playback.url))).toEqual([404, 404]);
+  expect(await statusOf(post)).toMatchObject({
+    content: expect.stringContaining(wmv.url),
+    media_attachments: clips.map(({ url }) => ({ type: 'unknown', remote_url: url })),
+  });
+});
+
+test('downloads nothing for a server that has used up its budget', async () => {
+  const { database } = system.services;
+  const image = hostImage();
+  const { urls } = await receive({ attachment: image });
+  await database.query({ text: `update starling.federation_budgets set used = size where kind = 'MEDIA'` });
+  onTestFinished(async () => void (await database.query({ text: 'delete from starling.federation_budgets' })));
+  expect([await statusesOf(urls), image.downloads()]).toEqual([[503], 0]);
+});
+
+test('previews a link after a delay, but no mention, hashtag, direct message or page on the private network', async () => {
+  const { database, systemStreams, federation } = system.services;
+  const link = (url: string, attributes = '') => `<a ${attributes} href="${url}">Name</a> `;
+  async function runTasks(): Promise<void> {
+    await system.settled();
+    await database.query({ text: 'update starling.federation_tasks set due_at = now() where attempts = 0' });
+    federation.wakeUps.dispatchEvent(new Event('tasks'));
+    await system.settled();
+    await system.caughtUp();
+  }
+  await receive({ content: link(`${news.origin}/while-off`) });
+  await runTasks();
+  await linkPreviewsSetting.change(systemStreams, () => [{ type: 'LinkPreviewsSet', enabled: true }]);
+  await bob.send(system, 'Create', bob.note(link(`${news.origin}/direct`), { ...mentioning(adaUri), to: [adaUri] }));
+  const content = link(`${news.origin}/ann`, 'class="mention"') + link(`${news.origin}/tag`, 'rel="tag"') + link(`${news.origin}/story`);
+  const posts = [await receive({ content }), await receive({ content }), await receive({ content: link(`${intranet.origin}/secret`) })];
+  await runTasks();
+  const [first, second, third] = await Promise.all(
+    posts.map(async ({ id }) => (await readPost(ada, id, 'linkPreview { title image { url } }'))['linkPreview']),
+  );
+  expect([first.title, second.title, third]).toEqual(['story', 'story', null]);
+  expect([news.requests, intranet.requests]).toEqual([['/story'], []]);
+  await bob.send(system, 'Delete', posts[0]!.note['id']);
+  await system.caughtUp();
+  expect(await statusesOf([first.image.url, second.image.url])).toEqual([404, 200]);
+
+  const flood = Array.from({ length: limits.remotePreviewsPerMinuteMax }, () => ({
+    event: { type: 'PostCreated', text: `${news.origin}/a`, details: { remote: { uri: 'https://flood.example/1' } } },
+  }));
+  const queued = flood.map((logged) => requestRemotePreview(logged as unknown as Logged, system.services)).filter(Boolean);
+  await Promise.all(queued);
+  expect(queued.length).toBeLessThanOrEqual(limits.remotePreviewsPerMinuteMax / 2);
+});
+
 test("rejects a domain's media, whether it has the author or the file", async () => {
   const [byAuthor, byFile] = [
     await receive({ attachment: hostImage() }, other.user('dan')),
@@ -138,4 +276,19 @@ test("rejects a domain's media, whether it has the author or the file", async ()
   const rule = { domain: other.host, severity: 'limit', rejectMedia: true, rejectReports: false, comment: '' } as const;
   await domainRulesSetting.change(system.services.systemStreams, () => [{ type: 'DomainRuleSet', ...rule }]);
   expect(await statusesOf(urls)).toEqual([404, 404]);
+});
+
+test('a permanent URL stops working while the site is members-only', async () => {
+  const { images, systemStreams } = system.services;
+  const { id } = await upload(system.origin, ada.token!, formOf(sample('location.jpg')));
+  const urls = [images.signatures.signPermanently(id), images.signatures.sign(id)].map(
+    (signature) => `${system.origin}/media/${id}/original?signature=${signature}`,
+  );
+  const setMembersOnly = (enabled: boolean) =>
+    membersOnlySetting.change(systemStreams, () => [{ type: enabled ? 'MembersOnlyEnabled' : 'MembersOnlyDisabled' }]);
+  expect(await statusesOf(urls)).toEqual([200, 200]);
+  await setMembersOnly(true);
+  onTestFinished(async () => void (await setMembersOnly(false)));
+  await eventually(() => system.services.membersOnly.isOn, 'the site is members-only');
+  expect(await statusesOf(urls)).toEqual([404, 200]);
 });

@@ -69,15 +69,17 @@ export const relationshipFragment = "fragment Relationship on User{handle locked
 export type Media = {
   readonly url: string;
   readonly previewUrl: string;
+  readonly remoteUrl: string | null;
   readonly width: number;
   readonly height: number;
   readonly animated: boolean;
+  readonly loops: boolean;
   readonly description: string | null;
   readonly focus: { readonly x: number; readonly y: number } | null;
   readonly blurhash: string;
   readonly playback: { readonly type: PlaybackType; readonly url: string; readonly seconds: number } | null;
 };
-export const mediaFragment = "fragment Media on Media{url previewUrl width height animated description focus{x y}blurhash playback{type url seconds}}";
+export const mediaFragment = "fragment Media on Media{url previewUrl remoteUrl width height animated loops description focus{x y}blurhash playback{type url seconds}}";
 
 export type PostContent = {
   readonly id: string;

@@ -1,8 +1,9 @@
+import { all } from '../../../platform/maybe-promise.ts';
 import { limits } from '../../../config/limits.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
-import { toAttachment } from '../entities/attachment.ts';
+import { toAttachments } from '../entities/attachment.ts';
 import { toDirectStatus } from '../entities/direct.ts';
 import { formatTime } from '../entities/time.ts';
 import { findMessageByNumericId } from '../messages.ts';
@@ -83,14 +84,16 @@ async function history(call: Call) {
   const unchanged = { account, emojis, ...(poll && { poll }) };
   if (!post.edited) return [{ ...unchanged, content, spoiler_text, sensitive, created_at, media_attachments }];
   const mentioned = post.mentions && (await listMentionedUsers(context, post));
-  return (await listPostVersions(context, post, { first: limits.pageSizeMax })).toReversed().map((version) => ({
+  const versions = (await listPostVersions(context, post, { first: limits.pageSizeMax })).toReversed();
+  const attachments = await all(versions.map(({ media }) => toAttachments(media, context)));
+  return versions.map((version, index) => ({
     ...unchanged,
     content: textToHtml(statusTextOf(version), context.clientInfo.publicUrl, mentioned),
     spoiler_text: version.contentWarning ?? '',
     sensitive: version.sensitive,
     ...(poll && { poll: { ...poll, options: version.pollOptions.map((title, at) => ({ ...poll.options[at], title })) } }),
     created_at: formatTime(version.createdAt),
-    media_attachments: version.media.map((image) => toAttachment(image, context)),
+    media_attachments: attachments[index],
   }));
 }
 

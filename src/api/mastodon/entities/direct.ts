@@ -9,7 +9,7 @@ import { packedPositionToNumericId } from '../ids.ts';
 import { awaitNonNull } from '../pagination.ts';
 import { orNotFound } from '../transport/errors.ts';
 import { toAccount, toUnavailableAccount } from './account.ts';
-import { toAttachment } from './attachment.ts';
+import { toAttachments } from './attachment.ts';
 import { toMentions } from './status.ts';
 import { formatTime, formatTimeOrNull } from './time.ts';
 import { toQuoteApproval } from '../quote-policy.ts';
@@ -53,7 +53,10 @@ export async function toDirectStatus(message: MessageRow, context: Context, conv
     quote: null,
     quote_approval: toQuoteApproval('nobody', false),
     application: null,
-    media_attachments: message.media.map((image) => toAttachment({ ...image, signed: true }, context)),
+    media_attachments: await toAttachments(
+      message.media.map((image) => ({ ...image, signed: true })),
+      context,
+    ),
     emojis: toEmojis(message.remote, context),
     mentions,
     tags: [],

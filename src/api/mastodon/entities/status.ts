@@ -5,7 +5,7 @@ import { matchingFilters } from '../../../network/graph/filters/service/matches.
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { toMastodonLanguage } from '../languages.ts';
 import { toAccount } from './account.ts';
-import { toAttachment } from './attachment.ts';
+import { toAttachments } from './attachment.ts';
 import { toFilterResult } from './filter.ts';
 import { toCard } from './card.ts';
 import { toPoll } from './poll.ts';
@@ -38,7 +38,7 @@ export function statusTextOf(post: Pick<PostRow, 'text' | 'data' | 'media'>): st
 export async function toPostStatus(post: PostRow, context: Context, isQuoted = false) {
   const { viewerId, clientInfo } = context;
   const { hasHandles, html, tags } = renderText(statusTextOf(post), context);
-  const [account, summary, parent, mentioned, filters, poll, quoted, counts] = await Promise.all([
+  const [account, summary, parent, mentioned, filters, poll, quoted, counts, attachments, card] = await Promise.all([
     toAccount(post.author, context),
     getPostSummary(context, post),
     post.inReplyTo && getPostPositions(context, post.inReplyTo),
@@ -47,6 +47,8 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     post.poll ? toPoll(post, context) : null,
     post.quotedId ? toQuote(post, context, isQuoted) : null,
     shownPostCounts(context, post),
+    toAttachments(attachmentsOf(post), context),
+    toCard(post, context),
   ]);
   const isQuotable = post.quotePolicy ? await canQuote(context, post) : !post.followersOnly;
   const viewerState = viewerId && summary;
@@ -71,12 +73,12 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     reblogs_count: counts.repostCount,
     favourites_count: counts.likeCount,
     quotes_count: summary.quotes,
-    card: toCard(post, context),
+    card,
     poll,
     quote: quoted?.quote ?? null,
     quote_approval: toQuoteApproval(quotePolicyOf(post), isQuotable),
     application: null,
-    media_attachments: attachmentsOf(post).map((image) => toAttachment(image, context)),
+    media_attachments: attachments,
     emojis: toEmojis(post.remote, context),
     mentions,
     tags,

@@ -5,10 +5,10 @@ import { deletePost } from '../../../network/content/posts/service/delete.ts';
 import { getPost } from '../../../network/content/posts/service/read.ts';
 import { getHomeTimeline, getUserTimeline } from '../../../network/feeds/timelines/service.ts';
 import { waitForAtLeast } from '../../../network/model/read-your-writes.ts';
-import { defineEndpoint, toPage, type Endpoint } from '../endpoint.ts';
+import { defineEndpoint, type Endpoint } from '../endpoint.ts';
 import { fromUserError, malformed, unwrap } from '../errors.ts';
 import { mediaExample } from '../media.ts';
-import { formatTweet, tweetExample } from '../tweets.ts';
+import { formatTweet, toTweetPage, tweetExample } from '../tweets.ts';
 import { requireSelf, requireUser } from '../users.ts';
 import { readReplyRule, replyRuleInput } from './threads.ts';
 
@@ -23,7 +23,7 @@ export const postEndpoints: readonly Endpoint[] = [
     async run(context, { path, page }) {
       const { id } = await requireUser(context, path.user_id);
       const posts = await getUserTimeline(context, id, { ...page, reposts: false }, { counts: false });
-      return toPage(posts, (post) => formatTweet(context, post));
+      return toTweetPage(context, posts);
     },
   }),
   defineEndpoint({
@@ -94,7 +94,7 @@ export const postEndpoints: readonly Endpoint[] = [
     async run(context, { path, page }) {
       await requireSelf(context, path.user_id);
       const posts = await getHomeTimeline(context, { ...page, own: false }, { counts: false });
-      return toPage(posts, (post) => formatTweet(context, post));
+      return toTweetPage(context, posts);
     },
   }),
 ];

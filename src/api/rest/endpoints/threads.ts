@@ -74,5 +74,5 @@ function changeHidden(method: 'POST' | 'DELETE', change: typeof hideReply, descr
 async function formatLine(context: Context, line: ThreadLine): Promise<object> {
   const { id, parentId, deleted, hidden } = line;
   const post = await getLinePost(context, line);
-  return { tweet_id: id, ...(post && { answer: formatTweet(context, post) }), in_reply_to: parentId, deleted, hidden };
+  return { tweet_id: id, ...(post && { answer: await formatTweet(context, post) }), in_reply_to: parentId, deleted, hidden };
 }

@@ -9,20 +9,28 @@ import type { PreviewJob } from './queue.ts';
 /** A preview without its URL, since links that differ only in their fragment share it. */
 export type PagePreview = Omit<LinkPreview, 'url'>;
 
-const hashOf = ({ origin, pathname, search }: URL): Buffer => hash('sha256', origin + pathname + search, 'buffer');
+/** Remote posts have cache entries of their own, because a member's link may lead to a page on the private network. */
+type Scope = '' | 'remote ';
+
+const hashOf = ({ origin, pathname, search }: URL, scope: Scope): Buffer => hash('sha256', scope + origin + pathname + search, 'buffer');
 
 /** Returns null if the page is known to have no preview, and undefined if it is not cached. */
-export async function findCachedPage(db: Queryable, url: URL): Promise<PagePreview | null | undefined> {
+export async function findCachedPage(db: Queryable, url: URL, scope: Scope = ''): Promise<PagePreview | null | undefined> {
   const [row] = await db.query<{ page: PagePreview | null }>({
     name: 'cached-preview',
     text: 'select page from starling.preview_fetches where url_hash = $1 and cached_until > now() order by fetched_at desc limit 1',
-    values: [hashOf(url)],
+    values: [hashOf(url, scope)],
   });
   return row?.page;
 }
 
 /** Returns the id of the fetch, or undefined if the user or the host has reached its limit. Concurrent calls can exceed a limit slightly. */
-export async function beginFetch(db: Queryable, { userId, host }: PreviewJob, url: URL): Promise<string | undefined> {
+export async function beginFetch(
+  db: Queryable,
+  { userId, host }: Pick<PreviewJob, 'userId' | 'host'>,
+  url: URL,
+  scope: Scope = '',
+): Promise<string | undefined> {
   const count = (condition: string, period: string): string =>
     `(select count(*) from starling.preview_fetches where ${condition} and fetched_at > now() - interval '1 ${period}')`;
   const [row] = await db.query<{ id: string }>({
@@ -31,7 +39,7 @@ export async function beginFetch(db: Queryable, { userId, host }: PreviewJob, ur
       select $1, $2, $3, now() + interval '${limits.previewCachedMs} ms'
       where ${count('user_id = $2', 'hour')} < ${limits.previewFetchesPerUserMax} and ${count('host = $3', 'minute')} < ${limits.previewFetchesPerHostMax}
       returning id`,
-    values: [hashOf(url), userId, host],
+    values: [hashOf(url, scope), userId, scope + host],
   });
   return row?.id;
 }

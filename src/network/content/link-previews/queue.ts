@@ -50,7 +50,10 @@ export async function hasJobs(db: Queryable): Promise<boolean> {
 }
 
 /** Returns undefined if the post no longer needs this job. A later edit has a job of its own. */
-export async function findWaitingPost(db: Queryable, { postId, place }: PreviewJob): Promise<WaitingPost | undefined> {
+export async function findWaitingPost(
+  db: Queryable,
+  { postId, place }: Pick<PreviewJob, 'postId' | 'place'>,
+): Promise<WaitingPost | undefined> {
   const [post] = await db.query<WaitingPost>({
     name: 'post-without-preview',
     text: `select text, coalesce(edit_count, 0) as version, closed as "followersOnly" from ${live}.posts

@@ -14,12 +14,14 @@ import type { PageFetcher } from './page/fetcher.ts';
 import { enqueue, hasJobs, previewQueue, type PreviewJob } from './queue.ts';
 import { areLinkPreviewsEnabled } from './setting.ts';
 
-// Only the use cases that publish and edit a post queue a job. Nothing follows the log, so imports, replays, restores and direct messages
+// Only the use cases that publish and edit a local post queue a job. Nothing follows the log, so imports, replays, restores and direct messages
 // cannot cause a request. The job is stored before the author gets a response, and any gateway can run it.
 
 export interface LinkPreviews {
   /** Queues a job for the viewer's post if previews are on. Never rejects, because the post is already published. */
   request(context: Context, post: LinkedPost): Promise<void>;
+  /** Fetches a page that a remote post links to, without its image. It cannot reach `--preview-origins`. */
+  fetchForRemotePost: PageFetcher['fetch'];
   close(): Promise<void>;
 }
 
@@ -37,10 +39,11 @@ interface Ports extends Omit<AttemptPorts, 'fetcher'> {
 /** Posting must keep working while PostgreSQL is unavailable. */
 const enqueueWaitMs = 1_000;
 
-export function startLinkPreviews(ports: Ports, destinations: Destinations): LinkPreviews {
+export function startLinkPreviews(ports: Ports, destinations: Destinations, remoteDestinations: Destinations): LinkPreviews {
   const { log, database, clock, logger } = ports;
   const logRateLimited = createLogLimiter(clock);
   let fetcher: PageFetcher | undefined;
+  let remoteFetcher: PageFetcher | undefined;
 
   const worker = startDeliveryWorker<PreviewJob>(ports, {
     queue: createDeliveryQueue(database, previewQueue),
@@ -69,9 +72,15 @@ export function startLinkPreviews(ports: Ports, destinations: Destinations): Lin
       );
       await settlesWithin(enqueueWaitMs, adding, clock);
     },
+    async fetchForRemotePost(url, siteUrl, signal) {
+      const { createPageFetcher } = await import('./page/fetcher.ts');
+      remoteFetcher ??= createPageFetcher(clock, remoteDestinations, { skipsImages: true });
+      return remoteFetcher.fetch(url, siteUrl, signal);
+    },
     async close() {
       await worker.stop();
       fetcher?.close();
+      remoteFetcher?.close();
     },
   };
 }

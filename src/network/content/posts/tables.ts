@@ -168,7 +168,9 @@ export const imageUses = readModelTable({
     PostScheduled: ({ scheduleId, details }, { user }) =>
       details?.media?.map(({ id }) => ({ id, ended: null, owner: user, shown_by: scheduleId, purpose: 'scheduled', open: false })) ?? [],
     LinkPreviewAttached: ({ postId, preview: { image }, followersOnly }, { user }) =>
-      image ? { id: image.id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: !followersOnly } : [],
+      image && !isRemoteImage(image)
+        ? { id: image.id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: !followersOnly }
+        : [],
     ProfileChanged: (event, { user }) =>
       profileImageKinds.flatMap((purpose) =>
         event[purpose] && !isRemoteImage(event[purpose])

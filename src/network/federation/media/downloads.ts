@@ -9,16 +9,19 @@ import { FetchFailed } from '../protocol/fetch-failed.ts';
 const serverShare = 1 / 4;
 const retryAfterMs = { 'media-unavailable': 30_000, 'media-not-found': 600_000 } as const;
 
-/** Anyone can cause a download, so requests for one image share it, failures are remembered, and the queue is bounded. */
+/** Anyone can cause a download, so requests for one file share it, failures are remembered, and the queue is bounded. */
 export class Downloads {
   readonly #clock: Clock;
   readonly #pending = new Map<string, Promise<void>>();
-  readonly #all = new Semaphore(limits.remoteMediaDownloadsMax);
+  readonly #atOnceMax: number;
+  readonly #all: Semaphore;
   readonly #byServer = new Map<string, Semaphore>();
   readonly #failures = new LRUCache<string, { readonly code: keyof typeof retryAfterMs; readonly at: number }>({ max: 10_000 });
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, atOnceMax: number) {
     this.#clock = clock;
+    this.#atOnceMax = atOnceMax;
+    this.#all = new Semaphore(atOnceMax);
   }
 
   /** @throws {MediaError} */
@@ -26,7 +29,7 @@ export class Downloads {
     const [shared, failure] = [this.#pending.get(name), this.#failures.get(name)];
     if (shared) return shared;
     if (failure && this.#clock.monotonicMs() - failure.at < retryAfterMs[failure.code]) throw new MediaError(failure.code);
-    const queue = this.#byServer.get(server) ?? new Semaphore(limits.remoteMediaDownloadsMax * serverShare);
+    const queue = this.#byServer.get(server) ?? new Semaphore(this.#atOnceMax * serverShare);
     if (this.#pending.size >= limits.remoteMediaWaitingMax || queue.size >= limits.remoteMediaWaitingMax * serverShare)
       throw new MediaError('media-unavailable');
 

@@ -1,3 +1,4 @@
+import type { Playback } from '../../../media/image.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { isPublicOrUnlisted } from '../../content/posts/details.ts';
 import type { PostContent } from '../../content/posts/events.ts';
@@ -8,6 +9,11 @@ import { readModelTable } from '../../model/table.ts';
 
 export type RemoteImagePurpose = 'attachment' | 'avatar' | 'emoji' | 'header';
 
+/** What the proxy needs to draw a poster. */
+export interface RemoteClip extends Pick<Image, 'width' | 'height' | 'blurhash'> {
+  readonly type: Playback['type'];
+}
+
 interface Use {
   readonly owner: string;
   readonly shown_by: string;
@@ -15,7 +21,10 @@ interface Use {
 }
 
 const toRows = (use: Use, purpose: RemoteImagePurpose, images: readonly (Image | null | undefined)[] = []) =>
-  images.flatMap((image) => (image?.source ? { ...use, purpose, id: image.id, source: image.source } : []));
+  images.flatMap((image) => (image?.source ? { ...use, purpose, id: image.id, source: image.source, clip: toClip(image) } : []));
+
+const toClip = ({ playback, width, height, blurhash }: Image): string | null =>
+  playback ? JSON.stringify({ type: playback.type, width, height, blurhash } satisfies RemoteClip) : null;
 
 /** Emoji belong to a server rather than to a post, so their URLs are never signed. */
 const toEmojiRows = (use: Use, remote: RemoteOrigin | undefined) =>
@@ -37,7 +46,7 @@ const toPostRows = ({ postId, details }: PostContent, { user }: EventContext) =>
 
 const profileUse = (user: string): Use => ({ owner: user, shown_by: user, is_public: true });
 
-/** The images that remote content currently shows. The media proxy requests no other URLs. */
+/** The files that remote content currently shows. The media proxy requests no other URLs. */
 export const remoteImages = readModelTable({
   name: 'remote_images',
   columns: {
@@ -49,12 +58,16 @@ export const remoteImages = readModelTable({
     purpose: 'text not null',
     is_public: 'boolean not null',
     source: 'text not null',
+    // `RemoteClip` as JSON, or null for an image.
+    clip: 'text',
   },
   key: ['shown_by', 'purpose', 'id'],
   indexes: { remote_images_by_id: '(id)', remote_images_by_owner: '(owner)' },
   addedBy: {
     PostCreated: toPostRows,
     PostEdited: toPostRows,
+    LinkPreviewAttached: ({ postId, preview, followersOnly }, { user }) =>
+      toRows({ owner: user, shown_by: postId, is_public: !followersOnly }, 'attachment', [preview.image]),
     MessageSent: ({ messageId, media, remote }, { user }) =>
       remote ? toContentRows({ owner: user, shown_by: messageId, is_public: false }, media, remote) : [],
     RemoteActorChanged: ({ actor }, { user }) => toEmojiRows(profileUse(user), actor?.shown),

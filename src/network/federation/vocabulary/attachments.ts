@@ -1,14 +1,16 @@
 import { limits } from '../../../config/limits.ts';
 import type { Image } from '../../model/image.ts';
 import { documentsOf, hasType, type Document } from '../protocol/document.ts';
+import { readClip } from './clips.ts';
 import { readFileUrl, readImage } from './images.ts';
 import { isShortPost } from './note-text.ts';
 
-/** Video, audio and other files become links. */
+/** Files that can be neither shown nor played become links. */
 export function readAttachments(document: Document, uri: string): { media: Image[]; links: string[] } {
   const [media, links] = [new Map<string, Image>(), [] as string[]];
   for (const attachment of documentsOf(document['attachment']).slice(0, limits.remoteAttachmentsMax)) {
-    const [image, url] = [isPreviewedLink(attachment, document) ? undefined : readImage(attachment, uri), readFileUrl(attachment)];
+    const url = readFileUrl(attachment);
+    const image = isPreviewedLink(attachment, document) ? undefined : (readClip(attachment, uri) ?? readImage(attachment, uri));
     if (image) media.set(image.id, image);
     else if (url) links.push(url);
   }

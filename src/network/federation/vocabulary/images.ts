@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { limits } from '../../../config/limits.ts';
 import { isFocus, remoteImageIdPrefix, type Image } from '../../model/image.ts';
+import { assumedSize } from '../../model/remote-file.ts';
 import type { CustomEmoji } from '../../model/remote.ts';
 import { documentOf, documentsOf, hasType, listOf, stringOf, uriOf, type Document } from '../protocol/document.ts';
 import { cleanText } from './text.ts';
@@ -8,7 +9,6 @@ import { cleanText } from './text.ts';
 /** A plain gray. An empty blurhash would mark the image as erased. */
 const neutralBlurhash = '00JRdV';
 const sideMax = 30_000;
-const assumedSide = 640;
 
 /**
  * Reads an attachment, an icon or a header image, unless it is another kind of file. Nothing is downloaded.
@@ -17,13 +17,17 @@ const assumedSide = 640;
 export function readImage(value: unknown, shownBy: string): Image | undefined {
   const document = findWidest(documentsOf(value)) ?? { type: 'Image', url: value };
   const source = readFileUrl(document);
-  if (source === undefined || !isImageDocument(document, source)) return undefined;
+  return source !== undefined && isImageDocument(document, source) ? describeFile(document, source, shownBy) : undefined;
+}
+
+/** Reads what images, videos and audio files have in common. */
+export function describeFile(document: Document, source: string, shownBy: string): Image {
   const { width, height, blurhash } = document;
   const description = cleanText(document['summary'] || document['name'], limits.mediaDescriptionGraphemesMax);
   const [x, y] = listOf(document['focalPoint']) as [number, number];
   return {
     id: remoteImageIdPrefix + hash('sha256', `${shownBy} ${source}`).slice(0, 32 - remoteImageIdPrefix.length),
-    ...(isSide(width) && isSide(height) ? { width, height } : { width: assumedSide, height: assumedSide }),
+    ...(isSide(width) && isSide(height) ? { width, height } : assumedSize),
     animated: document['mediaType'] === 'image/gif',
     blurhash: isBlurhash(blurhash) ? blurhash : neutralBlurhash,
     ...(description && { description }),
@@ -39,8 +43,10 @@ const widthOf = ({ width }: Document): number => (isSide(width) ? width : 0);
 
 export const readFileUrl = (attachment: Document): string | undefined => uriOf(attachment['url'] ?? attachment['href']);
 
+export const mediaTypeOf = (file: Document): string => stringOf(file['mediaType'] ?? documentOf(file['url'])?.['mediaType']) ?? '';
+
 function isImageDocument(document: Document, source: string): boolean {
-  const mediaType = stringOf(document['mediaType'] ?? documentOf(document['url'])?.['mediaType']) ?? '';
+  const mediaType = mediaTypeOf(document);
   if (mediaType.startsWith('image/')) return !mediaType.includes('svg');
   return hasType(document, 'Image') || /\.(?:avif|gif|jpe?g|png|webp)$/i.test(source);
 }

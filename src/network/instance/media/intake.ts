@@ -141,6 +141,7 @@ export function createIntake(ports: IntakePorts, storage: () => Storage, setting
     transcodes,
     quota,
     acceptsClips: transcoder.isAvailable,
+    findFfmpeg: transcoder.findInstallation,
 
     /** Resolves once the files are stored. */
     upload: (owner: UserId, source: UploadSource): Promise<Image> => receive(owner, source, (received) => encodeAndStore(received, source)),

@@ -1,13 +1,15 @@
-import type { Variant } from '../../../media/image.ts';
+import type { Measurements, Variant } from '../../../media/image.ts';
 import type { MediaKey, MediaStore } from '../../../media/store/media-store.ts';
 import type { Access } from './uploads.ts';
 
-/** The images of remote posts, messages and profiles. */
+/** The files of remote posts, messages and profiles. */
 export interface RemoteMedia {
   readonly store: MediaStore;
   accessTo(imageId: string): Promise<Access>;
+  /** What an earlier download has shown, if the cache still has it. This downloads nothing, and never rejects. */
+  measurementsOf(imageId: string): Promise<Measurements>;
   /**
-   * Downloads the image unless it is cached, and returns its key in `store`. The caller must check access first.
+   * Downloads the file unless it is cached, and returns its key in `store`. The caller must check access first.
    * @throws {MediaError}
    * @throws {MediaStoreUnavailable}
    */

@@ -1,6 +1,8 @@
+import { when } from '../../../platform/maybe-promise.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { imageUrl, type Attachment } from './urls.ts';
-import { formatPlayback } from './clips/playback.ts';
+import { withMeasurements } from './measured.ts';
+import { formatPlayback, remoteUrlOf } from './clips/playback.ts';
 import { getStorageUse } from './service/storage-use.ts';
 import { getUploadLimits } from './service/upload-limits.ts';
 
@@ -19,6 +21,12 @@ export const resolvers = {
   Media: {
     url: (image, _, context) => imageUrl(context, image, 'original'),
     previewUrl: (image, _, context) => imageUrl(context, image, 'small'),
-    playback: (image, _, context) => formatPlayback(image, (name) => imageUrl(context, image, name)),
+    remoteUrl: remoteUrlOf,
+    width: (image, _, context) => when(withMeasurements(context, image), ({ width }) => width),
+    height: (image, _, context) => when(withMeasurements(context, image), ({ height }) => height),
+    sizeKnown: (image, _, context) => when(withMeasurements(context, image), ({ isSizeUnknown }) => !isSizeUnknown),
+    loops: (image, _, context) => when(withMeasurements(context, image), ({ loops = false }) => loops),
+    playback: (image, _, context) =>
+      when(withMeasurements(context, image), (measured) => formatPlayback(measured, (name) => imageUrl(context, image, name))),
   },
 } satisfies Resolvers;

@@ -6,6 +6,12 @@ import { withPoster } from './clips/playback.ts';
 export interface Attachment extends Image {
   /** The image is not public, so its URLs need a signature. */
   readonly signed?: true | undefined;
+  // `withMeasurements` sets the others, for remote files.
+  /** `width` and `height` are only assumed. */
+  readonly isSizeUnknown?: true;
+  /** It is a short video without sound, which is how Mastodon sends a GIF. */
+  readonly loops?: true;
+  readonly isUnplayable?: true;
 }
 
 export function imageUrl({ services, clientInfo }: Context, image: Attachment, name: FileName): string {

@@ -1151,8 +1151,11 @@ export interface ObjectTypes {
     readonly focus?: Source<'Focus'> | null;
     readonly height: number;
     readonly id: string;
+    readonly loops: boolean;
     readonly playback?: Source<'Playback'> | null;
     readonly previewUrl: string;
+    readonly remoteUrl?: string | null;
+    readonly sizeKnown: boolean;
     readonly url: string;
     readonly width: number;
   };

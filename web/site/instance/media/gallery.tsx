@@ -57,6 +57,8 @@ export function Gallery(props: GalleryProps) {
 /** Reserves the space of the images before they load. Only remote posts have more than four. */
 function ImageGrid({ media, isHidden, onShow, isFullSize }: GalleryProps) {
   const gallery = useRef<HTMLDivElement>(null);
+  // Some servers state no size, so the loaded image has the last word.
+  const [loadedRatio, setLoadedRatio] = useState<number>();
   const { width, height } = media[0]!;
   const isSingle = media.length === 1;
   const open = (index: number) => (event: MouseEvent) => {
@@ -80,7 +82,10 @@ function ImageGrid({ media, isHidden, onShow, isFullSize }: GalleryProps) {
       tabIndex={-1}
       style={
         isSingle
-          ? { '--aspect-ratio': String(Math.min(aspectRatioMax, Math.max(aspectRatioMin, width / height))), '--width': `${width}px` }
+          ? {
+              '--aspect-ratio': String(Math.min(aspectRatioMax, Math.max(aspectRatioMin, loadedRatio ?? width / height))),
+              '--width': `${width}px`,
+            }
           : {}
       }
     >
@@ -91,7 +96,7 @@ function ImageGrid({ media, isHidden, onShow, isFullSize }: GalleryProps) {
           style={image.focus ? { '--focus': `${50 + 50 * image.focus.x}% ${50 - 50 * image.focus.y}%` } : {}}
         >
           <Blur hash={image.blurhash} />
-          {!isHidden && <Tile image={image} isFullSize={isFullSize && isSingle} onOpen={open(index)} />}
+          {!isHidden && <Tile image={image} isFullSize={isFullSize && isSingle} onOpen={open(index)} onLoad={setLoadedRatio} />}
         </div>
       ))}
       {isHidden && (
@@ -107,9 +112,10 @@ interface TileProps {
   readonly image: Media;
   readonly isFullSize: boolean;
   readonly onOpen: (event: MouseEvent) => void;
+  readonly onLoad: (aspectRatio: number) => void;
 }
 
-function Tile({ image: { url, previewUrl, width, height, animated, description }, isFullSize, onOpen }: TileProps) {
+function Tile({ image: { url, previewUrl, width, height, animated, description }, isFullSize, onOpen, onLoad }: TileProps) {
   const [isPlaying, setPlaying] = useState(() => !matchMedia('(prefers-reduced-motion: reduce)').matches);
   const [state, setState] = useState<'loading' | 'loaded' | 'failed'>('loading');
   // The preview of a long screenshot or a panorama is too thin to fill a tile.
@@ -129,7 +135,10 @@ function Tile({ image: { url, previewUrl, width, height, animated, description }
             draggable={false}
             src={source}
             alt={description || t('media.undescribed')}
-            onLoad={() => setState('loaded')}
+            onLoad={({ currentTarget }) => {
+              setState('loaded');
+              onLoad(currentTarget.naturalWidth / currentTarget.naturalHeight);
+            }}
             onError={() => setState('failed')}
           />
         )}

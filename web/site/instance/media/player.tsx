@@ -12,11 +12,12 @@ interface PlayerProps {
 }
 
 /** Shows a poster until it is clicked, and then the browser's own controls. Nothing plays or downloads by itself. */
-export function Player({ clip: { playback, previewUrl, description }, isHidden, onShow }: PlayerProps) {
+export function Player({ clip: { playback, previewUrl, remoteUrl, loops, description }, isHidden, onShow }: PlayerProps) {
   const { type, url, seconds } = playback!;
   const box = useRef<HTMLDivElement>(null);
   const [state, setState] = useState<'idle' | 'started' | 'failed'>('idle');
   const isVideo = type === 'VIDEO';
+  const label = loops ? 'GIF' : seconds > 0 ? formatDuration(seconds) : '';
   const show = () => {
     // Move focus, because the button is about to disappear.
     box.current!.focus({ preventScroll: true });
@@ -49,23 +50,28 @@ export function Player({ clip: { playback, previewUrl, description }, isHidden, 
       ) : (
         <>
           {!isVideo && <img src={previewUrl} alt="" loading="lazy" />}
-          {isVideo ? <video {...shared} poster={previewUrl} playsInline /> : <audio {...shared} />}
+          {isVideo ? <video {...shared} poster={previewUrl} loop={loops} playsInline /> : <audio {...shared} />}
           {state !== 'started' && (
             <button
               class="gallery-cover"
               type="button"
-              aria-label={`${isVideo ? t('clips.playVideo') : t('clips.playAudio')} ${formatDuration(seconds)}`}
+              aria-label={`${isVideo ? t('clips.playVideo') : t('clips.playAudio')} ${label}`.trim()}
               onClick={play}
             >
               <span class="image-overlay player-start" dir="ltr">
                 <Icon name="play" />
-                {formatDuration(seconds)}
+                {label}
               </span>
             </button>
           )}
           {state === 'failed' && (
             <p class="player-error" role="alert">
-              {t('clips.loadFailed')}
+              {t('clips.loadFailed')}{' '}
+              {remoteUrl && (
+                <a href={remoteUrl} target="_blank" rel="noopener noreferrer nofollow ugc">
+                  {t('clips.openOriginal')}
+                </a>
+              )}
             </p>
           )}
           {description && (

@@ -34,7 +34,7 @@ const oembedRequest = { accept: 'application/json', bytesMax: limits.previewOemb
 /** Images are often served with a wrong content type, so the encoder decides what they are. */
 const imageRequest = { accept: 'image/webp, image/jpeg, image/png, image/gif', bytesMax: limits.previewImageBytesMax };
 
-export function createPageFetcher(clock: Clock, destinations: Destinations): PageFetcher {
+export function createPageFetcher(clock: Clock, destinations: Destinations, { skipsImages = false } = {}): PageFetcher {
   const client = createGuardedClient(clock, destinations);
 
   async function fetchPage(url: URL, siteUrl: string, signal: AbortSignal): Promise<FetchedPage> {
@@ -46,6 +46,7 @@ export function createPageFetcher(clock: Clock, destinations: Destinations): Pag
     const page = await fetchMetadata(startVisit(client, clock, options), url, limits.previewPageBytesMax);
     if (!page.ok) return page;
     const { metadata } = page;
+    if (skipsImages) return { ok: true, metadata, imageFile: undefined };
     const image = metadata.imageUrl && (await startVisit(client, clock, options)(metadata.imageUrl, imageRequest).catch(() => undefined));
     return { ok: true, metadata, imageFile: image?.status === 200 && image.isComplete ? image.body : undefined };
   }

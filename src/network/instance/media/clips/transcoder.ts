@@ -115,7 +115,7 @@ export function createTranscoder(ports: TranscoderPorts, decoder: Decoder, ffmpe
     };
   }
 
-  return { admit, isAvailable: (): Promise<boolean> => findInstallation().then(Boolean, () => false) };
+  return { admit, findInstallation, isAvailable: (): Promise<boolean> => findInstallation().then(Boolean, () => false) };
 }
 
 const overloaded = () => new MediaError('media-unavailable', serverMessage('error.clipsOverloaded'));

@@ -1,0 +1,43 @@
+import { hash, randomInt } from 'node:crypto';
+import { limits } from '../../../config/limits.ts';
+import { areLinkPreviewsEnabled } from '../../content/link-previews/setting.ts';
+import { budgetDomainOf } from '../budgets/domain.ts';
+import type { Reaction } from '../outbox/publisher.ts';
+import { hostOf } from '../protocol/document.ts';
+import { MinuteCounter } from '../server/minute-counter.ts';
+import type { FederatingServices, Federation } from '../server/services.ts';
+import { enqueueTasks } from '../tasks/task.ts';
+import { findRemoteLink, previewTask } from './task.ts';
+
+/** Previews share this many of the task worker's lanes, so that slow pages cannot hold up other tasks. */
+const lanes = 8;
+const serverShare = 1 / 4;
+
+const counters = new WeakMap<Federation, { readonly all: MinuteCounter; readonly byServer: MinuteCounter }>();
+
+/** Queues a preview for a remote post with a link. Any other post, and one beyond the limits, costs no query. */
+export const requestRemotePreview: Reaction = ({ event, user, place, time }, services) => {
+  if ((event.type !== 'PostCreated' && event.type !== 'PostEdited') || event.details?.remote === undefined) return undefined;
+  // Nodes of release 0.3.0 would take the image for an upload.
+  if (!findRemoteLink(event, services.federation.origin) || !services.cluster.understands(6)) return undefined;
+  const server = budgetDomainOf(hostOf(event.details.remote.uri));
+  if (!admit(services, server)) return undefined;
+  const request = {
+    input: { userId: user, postId: event.postId, place: String(place), time },
+    host: `link previews ${hash('sha256', server, 'buffer')[0]! % lanes}`,
+    userId: user,
+    delayMs: randomInt(limits.remotePreviewDelayMsMax),
+  };
+  return areLinkPreviewsEnabled(services.systemStreams.log).then((isOn) => enqueueTasks(services, previewTask, isOn ? [request] : []));
+};
+
+function admit({ federation, clock }: FederatingServices, server: string): boolean {
+  const max = limits.remotePreviewsPerMinuteMax;
+  if (!counters.has(federation))
+    counters.set(federation, { all: new MinuteCounter(clock, max), byServer: new MinuteCounter(clock, max * serverShare) });
+  const { all, byServer } = counters.get(federation)!;
+  if (all.isExhausted('') || byServer.isExhausted(server)) return false;
+  all.add('');
+  byServer.add(server);
+  return true;
+}
