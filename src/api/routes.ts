@@ -18,6 +18,7 @@ import { eventStreamRoutes } from './mastodon/streaming/event-stream.ts';
 import { mastodonRoutes } from './mastodon/routes.ts';
 import { mediaRoutes } from './media/routes.ts';
 import type { FederatingServices } from '../network/federation/server/services.ts';
+import { addPausedInbox } from './activitypub/paused-inbox.ts';
 
 /** All routes other than the GraphQL endpoint. `site` is the folder of the built web client. */
 export function networkRoutes(services: NetworkServices, site?: string, mediaUrl?: string): Routes {
@@ -39,7 +40,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     if (services.federation) {
       const { addActivityPubRoutes } = await import('./activitypub/routes.ts');
       await addActivityPubRoutes(app, services as FederatingServices, gateway);
-    }
+    } else addPausedInbox(app, services, gateway);
     if (!services.backendOnly) {
       const extraRoutes = [
         ...oauthRoutes,

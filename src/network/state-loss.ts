@@ -56,8 +56,8 @@ export async function stateLossWarnings(db: Queryable): Promise<string[]> {
   const when = origin ? `on ${origin.day}` : 'while Starling was running';
   return [
     `the tables outside the event log were lost: the database was found empty ${when}. Content and settings are rebuilt from the log, ` +
-      "but users have to log in again, and read markers, applications for an account, queued email and trackers' messages are gone " +
-      `(see docs/reference/data.md). If the previous database still exists, use it instead. This warning ends ${warningDays} days after ${origin ? 'that date' : 'the next start'}`,
+      "but users have to log in again, and read markers, applications for an account, queued email and trackers' messages are gone, " +
+      `as are posts and direct messages that were waiting for other servers (see docs/reference/data.md). If the previous database still exists, use it instead. This warning ends ${warningDays} days after ${origin ? 'that date' : 'the next start'}`,
   ];
 }
 

@@ -46,6 +46,7 @@ export async function startFederation(local: NetworkServices, ports: Ports, conf
     wakeUps: new EventTarget(),
     authenticator: new Authenticator(client, ports.clock),
     budgets: new Budgets(local, config.federationBudgetMb),
+    followerSyncs: new MinuteCounter(ports.clock, limits.followerSyncsPerMinuteMax),
     newAccounts: new MinuteCounter(ports.clock, limits.remoteAccountsPerMinuteMax),
   };
   const services = Object.assign(local, { federation });

@@ -32,6 +32,7 @@ import { domainRulesStream } from '../../src/network/federation/domains/events.t
 import { serverIdentityStream } from '../../src/network/federation/server/events.ts';
 import { systemStreamsOf } from '../../src/operations/jobs/system-streams.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
+import { deliveryProgressStream } from '../../src/network/federation/outbox/events.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -51,6 +52,7 @@ const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
   [outboundStream, { type: 'OutboundAllowed' }],
   [rewindsStream, { type: 'SiteRewound', cause: 'restore' }],
   [rewindsStream, { type: 'SiteResumed' }],
+  [deliveryProgressStream, { type: 'RetractionsDelivered', until: 2, behind: [['down.example', 1]] }],
   [linkPreviewsStream, { type: 'LinkPreviewsSet', enabled: false }],
 ];
 

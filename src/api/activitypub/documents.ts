@@ -13,18 +13,31 @@ import {
   type Served,
 } from '../../network/federation/documents/service.ts';
 import { ActivityRefused } from '../../network/federation/actors/incoming.ts';
-import { activityMediaType } from '../../network/federation/protocol/document.ts';
+import { activityMediaType, hostOf } from '../../network/federation/protocol/document.ts';
 import { serverActorUri } from '../../network/federation/protocol/local-uris.ts';
 import type { FederatingServices } from '../../network/federation/server/services.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
-import { sendRefusal, toPeerRequest, toRefusal } from './peer-request.ts';
+import { sendRefusal, toPeerRequest, toRefusal, type Refusal } from './peer-request.ts';
 import { getQuoteAuthorization } from '../../network/federation/documents/quote.ts';
 import { getReplies } from '../../network/federation/documents/replies.ts';
+import type { PeerRequest } from '../../network/federation/inbox/authenticator.ts';
+import { getFollowersOn } from '../../network/federation/agreement/follower-list.ts';
+import { noteFetchedPosts } from '../../network/federation/inbox/fetching-servers.ts';
 
 type Params = Readonly<Record<string, string>>;
-type Serve = (services: FederatingServices, params: Params, reader: UserId | null) => MaybePromise<Served>;
+type Serve = (services: FederatingServices, params: Params, reader: UserId | null, request: PeerRequest) => MaybePromise<Served>;
 
 const serveActor: Serve = (services, { handle }) => getActor(services, handle!);
+
+const serveFollowers: Serve = async (services, { handle, page = '1' }, _, request) => {
+  const inbox = await services.federation.authenticator.identifyServer(services, request);
+  return getFollowersOn(services, handle!, hostOf(inbox), Number(page));
+};
+
+const refusals: Readonly<Record<'suspended' | 'held', Refusal>> = {
+  suspended: { status: 403, message: 'The account is suspended.' },
+  held: { status: 503, message: 'This post is available once your server has accepted the end of a follow of its author.' },
+};
 
 /** These routes exist without federation, and serve browsers. The `Accept` header selects the document instead. */
 const sharedRoutes: Readonly<Record<string, Serve>> = {
@@ -37,6 +50,8 @@ const sharedRoutes: Readonly<Record<string, Serve>> = {
 const ownRoutes: Readonly<Record<string, Serve>> = {
   '/quote-authorizations/:id': (services, { id }) => getQuoteAuthorization(services, id!),
   '/actor': writeServerActor,
+  '/users/:handle/followers_synchronization': serveFollowers,
+  '/users/:handle/followers_synchronization/:page': serveFollowers,
   '/actor/outbox': ({ federation }) => ({
     id: `${serverActorUri(federation.origin)}/outbox`,
     type: 'OrderedCollection',
@@ -70,8 +85,10 @@ export function addDocumentRoutes(
       if (services.membersOnly.isOn) throw new ActivityRefused(403, 'This site is members-only, and does not federate.');
       const peerRequest = toPeerRequest(services, request, clientInfoOf(request.raw));
       const reader = await services.federation.authenticator.identifyReader(services, peerRequest);
-      const served = await serve(services, request.params as Params, reader);
+      const served = await serve(services, request.params as Params, reader, peerRequest);
       if (served === undefined) return await sendRefusal(reply, { status: 404, message: 'Not found.' });
+      if (served === 'suspended' || served === 'held') return await sendRefusal(reply, refusals[served]);
+      if (served !== 'gone') await noteFetchedPosts(services, peerRequest, served);
       const document = served === 'gone' ? { id: services.federation.origin + request.url, type: 'Tombstone' } : served;
       return await reply
         .code(served === 'gone' ? 410 : 200)
@@ -89,6 +106,8 @@ export function addDocumentRoutes(
   app.addHook('onRoute', (route) => {
     const [serve, servePage] = [sharedRoutes[route.url], route.handler];
     if (serve === undefined) return;
+    // Some servers probe a link before they fetch it.
+    if (route.exposeHeadRoute === false) route.method = ['GET', 'HEAD'];
     route.handler = function (request, reply) {
       return wantsDocument(request) ? respond(serve, request, reply) : servePage.call(this, request, reply);
     };

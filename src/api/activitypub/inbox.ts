@@ -8,6 +8,7 @@ import { ActivityRefused } from '../../network/federation/actors/incoming.ts';
 import { receiveActivity } from '../../network/federation/inbox/receive.ts';
 import type { FederatingServices } from '../../network/federation/server/services.ts';
 import { sendRefusal, toPeerRequest, toRefusal, type Refusal } from './peer-request.ts';
+import { pausedMessage, inboxPaths } from './paused-inbox.ts';
 
 const bytesMax = limits.federationDocumentBytesMax;
 
@@ -22,7 +23,7 @@ export function inboxRoutes(services: FederatingServices, { admit, clientInfoOf 
   const subnetOf = ({ raw }: FastifyRequest): string => clientSubnet(clientInfoOf(raw).address);
 
   async function refuseEarly(request: FastifyRequest): Promise<void> {
-    if (services.membersOnly.isOn) throw new ActivityRefused(403, 'This site is members-only, and does not federate.');
+    if (services.membersOnly.isOn) throw new ActivityRefused(503, pausedMessage);
     authenticator.requireAllowance(subnetOf(request));
   }
 
@@ -40,7 +41,7 @@ export function inboxRoutes(services: FederatingServices, { admit, clientInfoOf 
       return sendRefusal(reply, refusal);
     });
 
-    for (const path of ['/inbox', '/actor/inbox', '/users/:handle/inbox']) {
+    for (const path of inboxPaths) {
       app.post<{ Body: Buffer | undefined }>(path, { onRequest: [refuseEarly, admit] }, async (request, reply) => {
         const { raw, body = Buffer.alloc(0) } = request;
         const outcome = await receiveActivity(services, { ...toPeerRequest(services, request, clientInfoOf(raw)), body });

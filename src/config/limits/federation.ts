@@ -74,6 +74,14 @@ export const federationLimits = {
   remotePollOptionsMax: 30,
   /** Time for which a delivery is retried. A server that fails for this long gets no more posts until it contacts this one. */
   federationRetryMs: 7 * 24 * 3_600_000,
+  /** Time for which a deletion or another retraction waits for a server. The end of a follow waits without a limit. */
+  federationRetractionMs: 365 * 24 * 3_600_000,
+  /** Servers that are remembered for one user only because they fetched a post. */
+  federationReachMax: 10_000,
+  /** Fetches of followers, and corrections of follows, that one server can cause in a minute. */
+  followerSyncsPerMinuteMax: 120,
+  /** The latest posts of a remote account that are checked after this site may have missed deletions. */
+  remoteRecheckPostsMax: 100,
   /** Servers to which one node delivers at the same time. An eighth of them can be failing ones. */
   federationHostsAtOnceMax: 256,
   /** Concurrent deliveries to one server. */

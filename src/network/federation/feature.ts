@@ -1,5 +1,5 @@
 import type { Feature } from '../model/feature.ts';
-import { forgetLostCommits } from './outbox/checkpoint.ts';
+import { forgetLostCommits, noteLostQueue } from './outbox/checkpoint.ts';
 
 /** The background work that needs every kind of activity, and therefore comes after all other folders of federation. */
 export const federationFeature: Feature = {
@@ -7,7 +7,7 @@ export const federationFeature: Feature = {
     {
       name: 'activities for other servers',
       checkpoints: 'starling.federation_checkpoints',
-      afterLostCheckpoint: 'start-at-end',
+      afterLostCheckpoint: noteLostQueue,
       afterLostCommits: forgetLostCommits,
       steps: () => import('./jobs.ts'),
     },

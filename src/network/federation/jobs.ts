@@ -6,6 +6,8 @@ import { measureBacklog } from './peers/monitoring.ts';
 import { publishers, reactions, tasks } from './registry.ts';
 import { federationJobs, type FederatingJobServices } from './server/services.ts';
 import { startTaskWorker } from './tasks/worker.ts';
+import { recordProgress } from './outbox/progress.ts';
+import { scheduleRechecks } from './agreement/recheck.ts';
 
 export const steps: CreateSteps<Collected> = async (services) => {
   await noteFederationOn(services);
@@ -15,6 +17,21 @@ export const steps: CreateSteps<Collected> = async (services) => {
 export const jobs = federationJobs((services) => [
   { name: 'federation metrics', sends: false, start: () => measureBacklog(services) },
   { name: 'delivery of activities', sends: true, start: () => new OutboxSender(services, publishers).start() },
+  {
+    name: 'summary of the outbox',
+    sends: false,
+    intervalMs: 600_000,
+    failure: 'could not record the progress of deliveries; retrying',
+    run: () => recordProgress(services),
+  },
+  {
+    name: 'comparison with other servers',
+    sends: true,
+    intervalMs: 60_000,
+    firstMs: 10_000,
+    failure: 'could not schedule the comparison with other servers; retrying',
+    run: () => scheduleRechecks(services),
+  },
   {
     name: 'federation tasks',
     sends: true,

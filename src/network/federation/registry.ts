@@ -29,6 +29,9 @@ import { reportPublisher } from './reports/publisher.ts';
 import { checkInboxTask } from './outbox/missing-inbox.ts';
 import { recheckActorTask } from './updates/actors.ts';
 import { fetchPinTask, recheckPinsTask } from './updates/pins.ts';
+import { deletedFollowerPublisher } from './relationships/deleted-followers.ts';
+import { recheckWhenRestored, recheckAccountTask, checkFollowersTask } from './agreement/recheck.ts';
+import { endFollowsWhenSuspended, endFollowsTask } from './outbox/suspended-followers.ts';
 
 export const publishers: readonly Publisher<unknown>[] = [
   profilePublisher,
@@ -38,6 +41,7 @@ export const publishers: readonly Publisher<unknown>[] = [
   forwardPublisher,
   repostPublisher,
   answerPublisher,
+  deletedFollowerPublisher,
   relationPublisher,
   messagePublisher,
   votePublisher,
@@ -47,6 +51,8 @@ export const publishers: readonly Publisher<unknown>[] = [
 
 export const reactions: readonly Reaction[] = [
   catchUpWhenRestored,
+  recheckWhenRestored,
+  endFollowsWhenSuspended,
   leaveWhenLocalOnly,
   transferAfterMove,
   watchRedirect,
@@ -77,4 +83,7 @@ export const tasks: readonly Task<unknown>[] = [
   checkInboxTask,
   catchUpAccountTask,
   previewTask,
+  endFollowsTask,
+  recheckAccountTask,
+  checkFollowersTask,
 ];

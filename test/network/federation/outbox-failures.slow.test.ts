@@ -1,11 +1,16 @@
 import type { ServerResponse } from 'node:http';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { summarize } from '../../support/federation/deliveries.ts';
-import { startScriptedPeer, type ScriptedPeer } from '../../support/federation/scripted-peer.ts';
+import { startScriptedPeer, type ScriptedPeer, type Json } from '../../support/federation/scripted-peer.ts';
 import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { makeDue } from '../../../src/network/federation/peers/queries.ts';
+import { contextFor } from '../../../src/network/federation/server/services.ts';
+import { userIdOf } from '../../../src/events/ids.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
+import { findMessage } from '../../../src/network/messaging/direct-messages/queries/messages.ts';
+import { listUndelivered } from '../../../src/network/federation/outbox/undelivered.ts';
 
 let system: FederatedSystem;
 let healthy: ScriptedPeer, flaky: ScriptedPeer;
@@ -71,18 +76,65 @@ test('a server that never responds delays no other', async () => {
   await deliveredTo(flaky).toEqual(['Create Second']);
 });
 
-test("a throttled activity waits for Retry-After, and holds up only its own sender's later ones", async () => {
+test('a throttled activity waits for Retry-After, and holds up no later one', async () => {
   failWith(429, { 'retry-after': '3600' });
   await ada.post('Throttled');
   await forgetDeliveries();
   await ada.post('Later');
-  await ben.post('Unrelated');
+  await deliveredTo(flaky).toEqual(['Create Later']);
   await system.settled();
-  await deliveredTo(flaky).toEqual(['Create Unrelated']);
 
   await sql("update starling.federation_deliveries set retry_at = now() where host = $1 and retry_at > now() + interval '50 minutes'");
   await sql("update starling.federation_peers set due_at = due_at - interval '1 hour' where host = $1");
-  await deliveredTo(flaky).toEqual(['Create Unrelated', 'Create Throttled', 'Create Later']);
+  await deliveredTo(flaky).toEqual(['Create Later', 'Create Throttled']);
+});
+
+test('an activity that a server cannot process holds up only the edit of the same post', async () => {
+  flaky.refuse = ({ object }) => (object.content?.includes('Odd') ? 500 : undefined);
+  const { id } = await ada.post('Odd');
+  await ada.act('editPost', `id: "${id}", text: "Odd, edited"`);
+  await ada.post('Unrelated');
+  await deliveredTo(flaky).toEqual(['Create Unrelated']);
+  await system.settled();
+  flaky.refuse = undefined;
+  await makeDue(system.services.database, flaky.host);
+  await deliveredTo(flaky).toEqual(['Create Unrelated', 'Create Odd, edited', 'Update Odd, edited']);
+});
+
+test.for([403, 404, 500])('a deletion is sent again after status %i, however often it was refused', async (status) => {
+  const { id } = await ada.post('Regretted');
+  await forgetDeliveries();
+  failWith(status);
+  await ada.act('deletePost', `id: "${id}"`);
+  await system.settled();
+  await sql('update starling.federation_deliveries set attempts = 50 where host = $1');
+  await makeDue(system.services.database, flaky.host);
+  await forgetDeliveries();
+  await makeDue(system.services.database, flaky.host);
+  await deliveredTo(flaky).toEqual(['Delete']);
+});
+
+test('only its sender sees that a direct message is waiting or was refused', async () => {
+  const send = (text: string) => ada.act('sendMessage', `to: ["cy@${flaky.host}"], text: "${text}"`);
+  const states = async () =>
+    (
+      await ada.ask(
+        `{ conversation(with: ["cy@${flaky.host}"]) { messages(first: 5) { edges { node { undelivered { host retrying } } } } } }`,
+      )
+    ).conversation.messages.edges.map(({ node }: Json) => node.undelivered);
+  flaky.refuse = ({ object }) => (object.content.includes('Refused') ? 403 : object.content.includes('Delayed') ? 500 : undefined);
+  for (const text of ['Refused', 'Delayed', 'Delivered']) expect(await send(text)).toBeUndefined();
+  await system.settled();
+  expect(await states()).toEqual([[], [{ host: flaky.host, retrying: true }], [{ host: flaky.host, retrying: false }]]);
+  const [refused] = await sql('select message_id as id from starling.federation_undelivered where host = $1');
+  const asRecipient = contextFor(system.services, userIdOf(`cy@${flaky.host}` as Handle, system.services.namespace));
+  const message = await findMessage(system.services, asRecipient.viewerId!, (refused as Json)['id']);
+  expect(await listUndelivered(asRecipient, message!)).toEqual([]);
+
+  flaky.refuse = undefined;
+  await makeDue(system.services.database, flaky.host);
+  await system.settled();
+  expect(await states()).toEqual([[], [], [{ host: flaky.host, retrying: false }]]);
 });
 
 test('an activity that a server rejects is not repeated, and holds up nothing', async () => {
@@ -113,16 +165,22 @@ test.for([
   },
 );
 
-test('nothing is queued for a server that has failed for a week, until it makes contact', async () => {
+test('a server that has failed for a week gets only the deletions of what it may have, until it makes contact', async () => {
+  const older = await ada.post('Older');
+  await forgetDeliveries();
   failWith(503, { 'retry-after': '3600' });
   await ada.post('Last attempt');
   await forgetDeliveries();
   await sql("update starling.federation_peers set failing_since = failing_since - interval '8 days' where host = $1");
-  await ada.post('Missed');
+  const missed = await ada.post('Missed');
+  await ada.act('deletePost', `id: "${missed.id}"`);
+  await system.settled();
+  await sql("update starling.federation_peers set failing_since = now() - interval '7 days' where host = $1");
+  await ada.act('deletePost', `id: "${older.id}"`);
   await system.settled();
   // A gateway checks once a minute whether a sender was failing, and the second one has not heard from this server yet.
   await flaky.user('cy').send({ origin: system.origin, url: system.urls[1] }, 'Follow', `${system.origin}/users/ada`);
-  await deliveredTo(flaky).toEqual(['Create Last attempt', 'Accept']);
+  await deliveredTo(flaky).toEqual(['Create Last attempt', 'Delete', 'Accept']);
   await ada.post('Welcome back');
   await deliveredTo(flaky).toContain('Create Welcome back');
 });

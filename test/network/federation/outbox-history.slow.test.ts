@@ -13,6 +13,7 @@ import { gql } from '../../support/graphql-client.ts';
 import { createTempDir } from '../../support/temp-dir.ts';
 import { signUp, userClient, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
+import { progressSetting, recordProgress, readProgress } from '../../../src/network/federation/outbox/progress.ts';
 
 // One site goes through everything that rereads or rewrites its history. The tests share it and must run in order.
 
@@ -65,6 +66,7 @@ const readOutbox = async (): Promise<string> => (await bob.get(`${origin}/users/
 
 test('turning federation on sends and lists nothing from the past', async () => {
   await ada.post('Before federation');
+  expect(await bob.deliver(system, bob.activity('Follow', `${origin}/users/ada`))).toBe(404);
   await restart();
   await ada.post('Before the follow');
   await bob.send(system, 'Follow', `${origin}/users/ada`);
@@ -111,6 +113,8 @@ test.for([
   await ada.post('Among ourselves');
   await ada.act('deletePost', `id: "${id}"`);
   expect(peer.received).toEqual([]);
+  // Mastodon would never repeat its activity after a status of 4xx.
+  expect(await bob.deliver(system, bob.activity('Block', `${origin}/users/ada`))).toBe(503);
   await resume();
   expect(await takeDeliveries()).toEqual(['Delete']);
 });
@@ -151,25 +155,75 @@ test('after an older log is restored, new posts are sent, and the deletions that
   expect(await takeDeliveries()).toEqual(['Delete', 'Delete']);
 });
 
-test('a site that has lost its database sends nothing again, and still reaches its followers', async () => {
+/** Lets the site record that nothing is waiting, as it does once a day. */
+async function recordSummary(): Promise<void> {
+  await takeDeliveries();
+  const { clock } = system.services;
+  const recordedAt = (await progressSetting.read(system.services.log)).value?.recordedAt;
+  await recordProgress({ ...system.services, clock: { ...clock, now: () => (recordedAt ?? clock.now()) + 25 * 3_600_000 } });
+  await system.settled();
+}
+
+test('a site that has lost its database sends the retractions that were waiting, and nothing else', async () => {
+  const [[eve], dan, fay] = [await signUp(origin, 'eve'), peer.user('dan'), peer.user('fay')];
+  await dan.send(system, 'Follow', `${origin}/users/eve`);
+  await dan.send(system, 'Follow', `${origin}/users/ada`);
+  await ada.act('follow', `handle: "${fay.handle}"`);
+  await system.settled();
+  const follow = peer.received.find(({ type }) => type === 'Follow')!;
+  await fay.send(system, 'Accept', follow);
+  const { id } = await ada.post('Regretted');
+  await recordSummary();
+
+  // A block that has ended must not be repeated, because it would end the follows that have begun since.
+  const gus = peer.user('gus');
+  await ada.ask(`{ resolve(text: "${gus.handle}") { user { id } } }`);
+  for (const mutation of ['block', 'unblock']) expect(await ada.act(mutation, `handle: "${gus.handle}"`)).toBeUndefined();
+  await system.settled();
+  peer.intercept = (_, response) => Boolean(response.writeHead(503).end());
+  await ada.post('Waiting');
+  await ada.act('deletePost', `id: "${id}"`);
+  await ada.act('block', `handle: "${dan.handle}"`);
+  await eve.act('deleteAccount', 'password: "correct horse battery"');
+  await system.settled();
   await system.stop();
+  [peer.intercept, peer.received.length] = [undefined, 0];
   await startWithEmptyDatabase();
-  expect(await takeDeliveries()).toEqual([]);
+  await system.settled();
+  expect(peer.received.map(({ type, object }) => `${type} ${object.type ?? object}`).toSorted()).toEqual([
+    `Block ${dan.uri}`,
+    `Delete Tombstone`,
+    `Delete ${origin}/users/eve`,
+    'Reject Follow',
+    'Undo Block',
+  ]);
+
+  await takeDeliveries();
+  await ada.act('unfollow', `handle: "${fay.handle}"`);
+  await system.settled();
+  // GoToSocial ignores an Undo that names another id.
+  expect(peer.received).toMatchObject([{ type: 'Undo', object: { id: follow['id'] } }]);
 });
 
-test('a restored backup keeps its key, and does not repeat what the original delivered after the backup', async () => {
+test('a restored backup keeps its key, and repeats only the retractions that were waiting, however old', async () => {
   const [file, { publicKeyPem }] = [join(folder.path, 'backup'), system.services.federation];
+  const { id } = await ada.post('Regretted');
+  await takeDeliveries();
+  peer.refuse = ({ type }) => (type === 'Delete' ? 500 : undefined);
+  await ada.act('deletePost', `id: "${id}"`);
+  await recordSummary();
+  expect((await readProgress(system.services)).behind).toEqual([[peer.host, expect.any(Number)]]);
   peer.intercept = (_, response) => Boolean(response.writeHead(503).end());
   await ada.post('Waiting');
   await system.settled();
   await system.runJob({ job: 'backup', arguments: { file } }, quiet);
-  peer.intercept = undefined;
-  expect(await takeDeliveries()).toEqual(['Create Waiting']);
   await system.stop();
+  peer.intercept = peer.refuse = undefined;
 
   data = join(folder.path, 'restored');
   expect(await runCommandLine(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
   await startWithEmptyDatabase();
+  await system.settled();
   expect(system.services.federation.publicKeyPem).toBe(publicKeyPem);
-  expect(await takeDeliveries()).toEqual([]);
+  expect(await takeDeliveries()).toEqual(['Delete']);
 });

@@ -45,6 +45,8 @@ export async function startScriptedPeer() {
     requests: [] as string[],
     /** Returns true if it has taken over the request. */
     intercept: undefined as ((request: IncomingMessage, response: ServerResponse) => boolean) | undefined,
+    /** Returns the status with which its inboxes refuse an activity. */
+    refuse: undefined as ((activity: Json, request: IncomingMessage) => number | undefined) | undefined,
     user,
     stop: (): void => server.close().closeAllConnections(),
   };
@@ -53,8 +55,10 @@ export async function startScriptedPeer() {
     peer.requests.push(`${request.method} ${request.url}`);
     if (peer.intercept?.(request, response)) return undefined;
     if (request.method === 'POST') {
-      peer.received.push(JSON.parse(await readText(request)));
-      return response.writeHead(202).end();
+      const activity: Json = JSON.parse(await readText(request));
+      const refusal = peer.refuse?.(activity, request);
+      if (refusal === undefined) peer.received.push(activity);
+      return response.writeHead(refusal ?? 202).end();
     }
     const found = peer.documents.get(origin + request.url) ?? 404;
     if (typeof found === 'number') return response.writeHead(found).end();
@@ -81,8 +85,8 @@ export async function startScriptedPeer() {
       links: [{ rel: 'self', type: 'application/activity+json', href: uri }],
     });
 
-    const sign = (url: string, body?: Buffer) =>
-      signatureHeaders('cavage', { keyId, privateKey: keys.privateKey }, { url: new URL(url), body, now: Date.now() });
+    const sign = (url: string, body?: Buffer, more?: Record<string, string>) =>
+      signatureHeaders('cavage', { keyId, privateKey: keys.privateKey }, { url: new URL(url), body, more, now: Date.now() });
     const activity = (type: string, object: unknown, more: Json = {}): Json => ({
       id: `${origin}/activities/${++count}`,
       type,
@@ -92,12 +96,12 @@ export async function startScriptedPeer() {
     });
 
     /** Posts to a server's shared inbox, and returns the status. */
-    async function deliver(to: Receiver, sent: Json | string): Promise<number> {
+    async function deliver(to: Receiver, sent: Json | string, signedHeaders?: Record<string, string>): Promise<number> {
       const [inbox, body] = [`${to.origin}/inbox`, Buffer.from(typeof sent === 'string' ? sent : JSON.stringify(sent))];
       const response = await fetch(`${to.url ?? to.origin}/inbox`, {
         method: 'POST',
         body,
-        headers: { ...sign(inbox, body), 'content-type': 'application/activity+json' },
+        headers: { ...sign(inbox, body, signedHeaders), 'content-type': 'application/activity+json' },
       });
       await response.arrayBuffer();
       return response.status;

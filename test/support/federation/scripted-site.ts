@@ -7,7 +7,7 @@ import { startFederatedSystem } from './system.ts';
 export async function useScriptedSite() {
   const [peer, other] = await Promise.all([startScriptedPeer(), startScriptedPeer()]);
   const system = await startFederatedSystem([peer.origin, other.origin]);
-  afterEach(() => void (peer.intercept = other.intercept = undefined));
+  afterEach(() => void (peer.intercept = other.intercept = peer.refuse = other.refuse = undefined));
   afterAll(async () => {
     await system.stop();
     for (const each of [peer, other]) each.stop();

@@ -8,6 +8,9 @@ import { activityMediaType } from '../../../network/federation/protocol/document
 import { actorUri, serverActorUri } from '../../../network/federation/protocol/local-uris.ts';
 import { isFederating } from '../../../network/federation/server/services.ts';
 import { isLocalOnly } from '../../../network/identity/privacy/reach.ts';
+import { findSuspendedUser } from '../../../network/federation/server/local-users.ts';
+import { isDeletedAccount } from '../../../network/moderation/administration/queries.ts';
+import type { Handle } from '../../../platform/handle.ts';
 
 /** Server and account discovery: NodeInfo, host-meta and WebFinger. */
 export const wellKnownRoutes = [
@@ -46,7 +49,12 @@ export const wellKnownRoutes = [
       reply.type('application/jrd+json; charset=utf-8').send({ subject: `acct:${name}@${new URL(root).host}`, aliases, links });
     if (federates && requested === serverActorName) return send(requested, [serverActorUri(root)], [actorLink(serverActorUri(root))]);
 
-    const { id, handle } = orNotFound(await getUser(context, { handle: requested }));
+    const user =
+      (await getUser(context, { handle: requested })) ?? (federates ? await findSuspendedUser(context.services, requested) : undefined);
+    // Mastodon removes an account only after this status.
+    if (!user && federates && (await isDeletedAccount(context.services.database, requested as Handle)))
+      return reply.code(410).send({ error: 'This account was deleted.' });
+    const { id, handle } = orNotFound(user);
     const [page, actor] = [`${root}/@${handle}`, actorUri(root, handle)];
     const actorLinks =
       federates && !(await isLocalOnly(context.services, id))

@@ -8,7 +8,7 @@ import { contextFor, type FederatingServices, type Federation } from '../server/
 import { writeAttachment } from './attachments.ts';
 import { findAliases } from '../moves/queries.ts';
 
-function writeEndpoints({ origin, publicKeyPem }: Federation, id: string): Document {
+export function writeEndpoints({ origin, publicKeyPem }: Federation, id: string): Document {
   return {
     id,
     inbox: `${id}/inbox`,

@@ -1,12 +1,11 @@
-import type { EventType } from '../../../events/event-types.ts';
-import { viewerOf } from '../../../gateway/context.ts';
-import type { Publisher } from '../outbox/publisher.ts';
+import type { EventType, DomainEvent } from '../../../events/event-types.ts';
 import { publicCollection } from '../protocol/document.ts';
-import { writeActor } from './actor.ts';
+import { profileTopic, type Publisher } from '../outbox/publisher.ts';
+import { getActor } from './service.ts';
+import { parseActorUri } from '../protocol/local-uris.ts';
 
 const profileEvents: ReadonlySet<EventType> = new Set([
   'ProfileChanged',
-  'AccountLocked',
   'AccountUnlocked',
   'AliasAdded',
   'AliasRemoved',
@@ -14,15 +13,22 @@ const profileEvents: ReadonlySet<EventType> = new Set([
   'AccountMoveCanceled',
 ]);
 
+/** Other servers must learn of these however long they were out of reach. */
+function isRestricting(event: DomainEvent): boolean {
+  if (event.type === 'PrivacyChosen') return ['notSuggested', 'indexable'].includes(event.choice);
+  return event.type === 'AccountSuspended' || event.type === 'AccountRestored' || event.type === 'AccountLocked';
+}
+
 export const profilePublisher: Publisher<'Update' | 'Delete'> = {
   name: 'profile',
   collect({ event, user }) {
-    if (event.type === 'AccountDeleted') return { sender: user, job: 'Delete', broadcast: 'everyone', isRetraction: true };
-    return profileEvents.has(event.type) ? { sender: user, job: 'Update', broadcast: 'everyone' } : undefined;
+    const common = { sender: user, topic: profileTopic, broadcast: 'everyone' } as const;
+    if (event.type === 'AccountDeleted') return { ...common, job: 'Delete', isRetraction: true };
+    if (isRestricting(event)) return { ...common, job: 'Update', isRetraction: true };
+    return profileEvents.has(event.type) ? { ...common, job: 'Update' } : undefined;
   },
-  async write(type, { services, context, actor }) {
-    if (type === 'Delete') return { activity: { type, to: [publicCollection], object: actor } };
-    const user = await context.loaders.users.load(viewerOf(context));
-    return user ? { activity: { type, to: [publicCollection], object: await writeActor(services, user) } } : undefined;
+  async write(type, { services, actor }) {
+    const object = type === 'Delete' ? actor : await getActor(services, parseActorUri(services.federation.origin, actor)!);
+    return object === undefined || object === 'gone' ? undefined : { activity: { type, to: [publicCollection], object } };
   },
 };

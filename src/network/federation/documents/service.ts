@@ -9,10 +9,8 @@ import { parsePostId, type PostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { isDeletedAccount } from '../../moderation/administration/queries.ts';
-import { recordReach } from '../outbox/enqueue.ts';
-import type { Document } from '../protocol/document.ts';
 import { actorUri } from '../protocol/local-uris.ts';
-import { findFederatedUser } from '../server/local-users.ts';
+import { findFederatedUser, findSuspendedUser } from '../server/local-users.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
 import { writeActor } from './actor.ts';
 import { wrap } from './content.ts';
@@ -20,16 +18,21 @@ import { writePost } from './post.ts';
 import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import { writeMessage } from './message.ts';
 import { findPostIdAt } from '../../content/posts/position-queries.ts';
+import { writeSuspendedActor } from './suspended-actor.ts';
+import { findActorById } from '../actors/queries.ts';
+import { watchFormerFollowers } from '../outbox/audience.ts';
+import { hostOf, type Document } from '../protocol/document.ts';
 
-/** What other servers can fetch. `gone` means status 410, and undefined means 404. */
-export type Served = Document | 'gone' | undefined;
+/** What other servers can fetch. `gone` means status 410, `suspended` 403, `held` 503 and undefined 404. */
+export type Served = Document | 'gone' | 'suspended' | 'held' | undefined;
 
 const outboxSize = 20;
 
-export async function getActor(services: FederatingServices, name: string): Promise<Served> {
+export async function getActor(services: FederatingServices, name: string): Promise<Document | 'gone' | undefined> {
   const [user, handle] = [await findFederatedUser(services, name), parseHandle(name)];
   if (user) return writeActor(services, user);
-  return handle && (await isDeletedAccount(services.database, handle)) ? 'gone' : undefined;
+  if (handle === undefined) return undefined;
+  return (await isDeletedAccount(services.database, handle)) ? 'gone' : writeSuspendedActor(services, handle);
 }
 
 export const collectionNames = ['outbox', 'featured', 'followers', 'following'] as const;
@@ -42,7 +45,7 @@ export async function getCollection(
   reader: UserId | null,
 ): Promise<Served> {
   const user = await findFederatedUser(services, name);
-  if (user === undefined) return undefined;
+  if (user === undefined) return (await findSuspendedUser(services, name)) && 'suspended';
   const head = { id: `${actorUri(services.federation.origin, user.handle)}/${collection}`, type: 'OrderedCollection' };
   if (collection === 'followers') return { ...head, totalItems: user.followerCount };
   if (collection === 'following') return { ...head, totalItems: user.followingCount };
@@ -68,11 +71,14 @@ export async function getObject(services: FederatingServices, id: string, reader
   const post = await findPost(postId, contextFor(services, reader));
   if (post === undefined) {
     const message = reader && (await writeMessage(services, reader, parseMessageId(id)!));
-    return message ?? ((await wasDeletedPost(services.database, postId)) ? 'gone' : undefined);
+    return message ?? explainMissingPost(services.database, postId);
   }
   if (post.remote || (await isLocalOnly(services, post.author.id))) return undefined;
-  if (reader) await recordReach(services.database, post.author.id, reader);
-  return writePost(services, post);
+  const note = await writePost(services, post);
+  const server = reader && post.followersOnly && (await findActorById(services.database, reader));
+  if (!server) return note;
+  const countsFormerFollower = await watchFormerFollowers(services, post.author.id);
+  return (await countsFormerFollower(services.database, hostOf(server.uri))) ? 'held' : note;
 }
 
 export async function getPostByNumber(services: FederatingServices, number: string, reader: UserId | null): Promise<Served> {
@@ -80,10 +86,12 @@ export async function getPostByNumber(services: FederatingServices, number: stri
   const id = position && (await findPostIdAt(services.database, position));
   const served = id ? await getObject(services, id, reader) : undefined;
   // Numbers can be guessed, so they must not reveal that there was a post.
-  return served === 'gone' ? undefined : served;
+  return typeof served === 'string' ? undefined : served;
 }
 
-async function wasDeletedPost(db: Queryable, id: PostId): Promise<boolean> {
-  const text = `select from ${live}.entries where post_id = $1 and not reposted and ended is not null`;
-  return (await db.query({ text, values: [id] })).length > 0;
+/** Mastodon deletes its copy of a post after status 404, so a suspension must look different. */
+async function explainMissingPost(db: Queryable, id: PostId): Promise<Served> {
+  const text = `select case when ended is not null or state <> 'suspended' then 'gone' when state is not null then 'suspended' end as served
+    from ${live}.entries left join ${live}.absences on user_id = owner_id where post_id = $1 and not reposted`;
+  return (await db.query<{ served: 'gone' | 'suspended' | null }>({ text, values: [id] }))[0]?.served ?? undefined;
 }

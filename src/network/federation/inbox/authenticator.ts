@@ -17,6 +17,7 @@ import { MinuteCounter } from '../server/minute-counter.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { resumeHost } from '../outbox/queue.ts';
 import { chargeProfile } from '../budgets/content.ts';
+import { readActor } from '../actors/document.ts';
 
 declare module '../server/services.ts' {
   interface Federation {
@@ -90,9 +91,20 @@ export class Authenticator {
     }
     const host = hostOf(signature.keyId);
     if (!federation.domains.allows(host)) throw new ActivityRefused(403, `This server does not federate with ${host}.`);
-    // GoToSocial's key ids are paths below the actor.
-    const known = await findActor(database, withoutFragment(signature.keyId).replace(/\/(?:main-key|publickey)$/, ''));
+    const known = await findActor(database, likelyOwnerOf(signature.keyId));
     return known && !known.isSuspended && this.#matches(signature, known.keys) ? known.userId : null;
+  }
+
+  /**
+   * Returns an inbox of the server that signed a GET. It may fetch the key, so it must not be used for a request for an actor.
+   * @throws {ActivityRefused}
+   */
+  async identifyServer(services: FederatingServices, request: PeerRequest): Promise<string> {
+    const { keyId } = parseSignature(request, services.clock.now());
+    const sender = await this.authenticate(services, request, likelyOwnerOf(keyId));
+    const actor = sender.known ?? readActor(sender.document, services.clock.now())?.actor;
+    if (actor === undefined) throw new ActivityRefused(401, "The key's owner is not an actor with an inbox on its own server.");
+    return actor.sharedInbox ?? actor.inbox;
   }
 
   async #findSender({ database, clock }: FederatingServices, signature: Signature, likelyUri: string): Promise<Sender | undefined> {
@@ -128,6 +140,9 @@ export class Authenticator {
     });
   }
 }
+
+/** GoToSocial's key ids are paths below the actor. */
+const likelyOwnerOf = (keyId: string): string => withoutFragment(keyId).replace(/\/(?:main-key|publickey)$/, '');
 
 function parseSignature(request: SignedRequest, now: number): Signature {
   try {

@@ -12,6 +12,7 @@ import { ActivityRefused, type Incoming } from '../actors/incoming.ts';
 import { handleForwarded } from '../fetches/forwarded.ts';
 import { chargeProfile } from '../budgets/content.ts';
 import { chargeActivity, isAlwaysWanted } from './admit.ts';
+import { checkFollowerDigest } from '../agreement/followers.ts';
 
 /**
  * Verifies an activity and applies it. `accepted` means that it is authentic, and durably stored if it concerns this server.
@@ -59,6 +60,7 @@ export async function receiveActivity(
   if (!haveSameOrigin(uriOf(activity['id']) ?? actorUri, actorUri))
     throw new ActivityRefused(403, "The activity's id belongs to another server.");
 
+  await checkFollowerDigest(services, request, sender.known);
   const commandId = hash('sha256', body, 'base64url').slice(0, 22) as CommandId;
   const incoming: Incoming = { services: charged, activity, actorUri, commandId, ...describeSender(services, sender) };
   for (const [type, handle] of activityHandlers) if (hasType(activity, type) && (await handle(incoming))) break;

@@ -6,8 +6,12 @@ import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { findActorById } from '../actors/queries.ts';
 import { findObjectUri } from '../objects/queries.ts';
-import type { Outgoing, Publisher } from '../outbox/publisher.ts';
-import { expireAll, findActivityUri, recordActivity, retractAll } from './queries.ts';
+import { expireAll, findActivityUri, replaceActivity } from './queries.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
+import { uriOfUser } from '../server/local-users.ts';
+import { activityUri } from '../protocol/local-uris.ts';
+import { activityKey, type Outgoing, type Publisher } from '../outbox/publisher.ts';
+import type { DomainEvent } from '../../../events/event-types.ts';
 
 interface RelationJob {
   readonly type: 'Follow' | 'Block' | 'Like';
@@ -19,13 +23,14 @@ interface RelationJob {
 }
 
 export function relationChange(sender: UserId, recipient: UserId, job: RelationJob): Outgoing<RelationJob> {
-  return { sender, job, to: [recipient], isRetraction: !job.isOn || job.type === 'Block' };
+  return { sender, job, topic: `${job.type} ${job.target}`, to: [recipient], isRetraction: !job.isOn || job.type === 'Block' };
 }
 
 /** Sends follows, blocks and likes, and their Undo, to the one user whom they concern. The ledger keeps the id that an Undo must name. */
 export const relationPublisher: Publisher<RelationJob> = {
   name: 'relation',
-  collect({ event, user }, { database }) {
+  collect({ event, user }, services) {
+    const { database } = services;
     const change = (type: RelationJob['type'], recipient: UserId, isOn: boolean, target: string = recipient) =>
       relationChange(user, recipient, { type, target, isOn });
     switch (event.type) {
@@ -33,11 +38,11 @@ export const relationPublisher: Publisher<RelationJob> = {
       case 'UserUnfollowed':
         return change('Follow', event.followeeId, event.type === 'UserFollowed');
       case 'UserBlocked':
-        // Some servers ignore Block, and would keep the follow.
-        return [
+        // Some servers ignore Block, and would keep our follow. Others end theirs only for a Block.
+        return hasSentFollow(services, event.blockedId, user).then((endsFollow) => [
           relationChange(user, event.blockedId, { type: 'Follow', target: event.blockedId, isOn: false, ifSent: true }),
-          change('Block', event.blockedId, true),
-        ];
+          { ...change('Block', event.blockedId, true), endsFollow },
+        ]);
       case 'UserUnblocked':
         return change('Block', event.blockedId, false);
       case 'PostLiked':
@@ -61,20 +66,54 @@ export const relationPublisher: Publisher<RelationJob> = {
     const common = { published: toIsoTime(time), ...(type !== 'Like' && { to: [object] }) };
     const earlier = await findActivityUri(database, subject);
     const isPrivateBlock = type === 'Block' && (await isLocalOnly(services, subject.userId));
+    const { isEstablished, isWanted } = await readRelation(context, type, target);
     if (!isOn) {
-      if (earlier === undefined && (ifSent || isPrivateBlock)) return undefined;
+      if (isEstablished || (earlier === undefined && (ifSent || isPrivateBlock))) return undefined;
       await expireAll(database, subject);
-      return { activity: { ...common, type: 'Undo', object: { id: earlier, type, actor, object } } };
+      // GoToSocial refuses an Undo whose object has no id.
+      return { activity: { ...common, type: 'Undo', object: { id: earlier ?? `${id}/object`, type, actor, object } } };
     }
-    if (isPrivateBlock || (type === 'Follow' && !(await wantsToFollow(context, target as UserId)))) return undefined;
-    if (earlier !== undefined && earlier !== id) await retractAll(database, subject, id);
-    await recordActivity(database, { actorUri: actor, uri: id }, subject);
-    return { activity: { ...common, type, object } };
+    if (isPrivateBlock || !isWanted) return undefined;
+    await replaceActivity(database, { actorUri: actor, uri: id }, subject);
+    // A server may refuse everything that is addressed to someone who blocks the sender.
+    const isMutual = type === 'Block' && (await context.loaders.relations.load(target as UserId)).blockedBy;
+    return { activity: { ...common, type, object }, ...(isMutual && { ifRefused: 'give-up' as const }) };
+  },
+  // GoToSocial matches an Undo only by the id of its activity, which can be derived again.
+  async remember({ event, user, place, time }, services) {
+    const [recipient, job] = startedRelation(event) ?? [];
+    if (!recipient || !job || !(await findActorById(services.database, recipient))) return;
+    const sender = await contextFor(services, null).loaders.users.load(user);
+    if (sender === null || sender.remote) return;
+    const actorUri = uriOfUser(services.federation.origin, sender);
+    const uri = activityUri(actorUri, activityKey({ sender: user, publisher: 'relation', job: JSON.stringify(job), place, time }));
+    await replaceActivity(services.database, { actorUri, uri }, { userId: user, kind: job.type, target: job.target });
   },
 };
 
-/** A repeated Follow may be queued behind the Undo of a user who has just given up. */
-async function wantsToFollow({ loaders }: Context, followee: UserId): Promise<boolean> {
-  const { follows, requested } = await loaders.relations.load(followee);
-  return follows || requested;
+/** Likes are left out, because there are many and their Undo matters little. */
+function startedRelation(event: DomainEvent): [recipient: UserId, job: RelationJob] | undefined {
+  if (event.type === 'UserFollowed') return [event.followeeId, { type: 'Follow', target: event.followeeId, isOn: true }];
+  return event.type === 'UserBlocked' ? [event.blockedId, { type: 'Block', target: event.blockedId, isOn: true }] : undefined;
+}
+
+/** A job may be older than the relation's current state. A pending follow is wanted, but not established. */
+async function readRelation(
+  context: Context,
+  type: RelationJob['type'],
+  target: string,
+): Promise<{ isEstablished: boolean; isWanted: boolean }> {
+  if (type === 'Like') {
+    const text = `select from ${live}.likes where user_id = $1 and post_id = $2 union all select from ${live}.message_likes where user_id = $1 and message_id = $2`;
+    const likes = (await context.services.database.query({ name: 'has-like', text, values: [context.viewerId, target] })).length > 0;
+    return { isEstablished: likes, isWanted: likes };
+  }
+  const { follows, requested, blocks } = await context.loaders.relations.load(target as UserId);
+  return type === 'Block' ? { isEstablished: blocks, isWanted: blocks } : { isEstablished: follows, isWanted: follows || requested };
+}
+
+/** Whether a remote user has sent a Follow that they have not undone. */
+async function hasSentFollow({ database }: FederatingServices, follower: UserId, followee: UserId): Promise<boolean> {
+  const [user] = await database.query<{ handle: string }>({ text: `select handle from ${live}.users where id = $1`, values: [followee] });
+  return user !== undefined && (await findActivityUri(database, { userId: follower, kind: 'Follow', target: user.handle })) !== undefined;
 }

@@ -44,6 +44,13 @@ export async function recordActivity(db: Queryable, activity: ActivityRef, subje
   return !row!.is_applied;
 }
 
+/** Records a local user's activity, which takes the place of any earlier one about its subject. */
+export async function replaceActivity(db: Queryable, activity: ActivityRef, subject: Subject): Promise<void> {
+  const earlier = await findActivityUri(db, subject);
+  if (earlier !== undefined && earlier !== activity.uri) await retractAll(db, subject, activity.uri);
+  await recordActivity(db, activity, subject);
+}
+
 export async function markApplied(db: Queryable, activity: ActivityRef): Promise<void> {
   await db.query({
     name: 'apply-activity',
@@ -135,4 +142,18 @@ export function listRestrictions(db: Queryable, userId: UserId, kind: string): P
 export async function findActivityUri(db: Queryable, subject: Subject): Promise<string | undefined> {
   const text = `select uri from ${ledger} where ${ofSubject} and undone_by is null order by received_at desc limit 1`;
   return (await db.query<{ uri: string }>({ name: 'find-activity', text, values: valuesOf(subject) }))[0]?.uri;
+}
+
+/** Stands in for a lost entry of a remote user. Its key is no activity's, and it leaves alone what has arrived since the loss. */
+export async function rememberRelation(db: Queryable, { actorUri, uri }: ActivityRef, subject: Subject, isOn: boolean): Promise<void> {
+  const key = keyOf({ actorUri, uri: `lost ${subject.kind} ${subject.target}` });
+  await db.query(
+    isOn
+      ? {
+          text: `insert into ${ledger} (user_id, kind, target, actor, activity, uri, is_applied, received_at)
+            select $1::uuid, $2::text, $3::text, $4, $5, $6, true, 'epoch' where not exists (select from ${ledger} where ${ofSubject})`,
+          values: [...valuesOf(subject), ...key, uri],
+        }
+      : { text: `delete from ${ledger} where actor = $1 and activity = $2`, values: key },
+  );
 }

@@ -17,13 +17,20 @@ export const messagePublisher: Publisher<MessageJob> = {
   name: 'message',
   collect({ event, user: sender, time }, { database }) {
     if (event.type === 'MessageSent' && !event.change && isWrittenHere(event.messageId, time))
-      return findRecipients(database, event.messageId).then((to) => ({ sender, job: { type: 'Create', messageId: event.messageId }, to }));
+      return findRecipients(database, event.messageId).then((to) => ({
+        sender,
+        job: { type: 'Create', messageId: event.messageId },
+        topic: event.messageId,
+        messageId: event.messageId,
+        to,
+      }));
     if (event.type !== 'MessageDeleted') return undefined;
     const text = `select user_id from ${live}.sent_messages sent join ${live}.conversations on conversations.id = sent.conversation
       where sent.id = $1 and (sent.people is null or user_id::text = any(sent.people))`;
     return database.query<{ user_id: UserId }>({ text, values: [event.messageId] }).then((rows) => ({
       sender,
       job: { type: 'Delete', messageId: event.messageId },
+      topic: event.messageId,
       to: rows.map((row) => row.user_id),
       isRetraction: true,
     }));

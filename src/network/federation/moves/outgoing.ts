@@ -1,13 +1,14 @@
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { findActorById } from '../actors/queries.ts';
-import type { Publisher, Reaction } from '../outbox/publisher.ts';
 import { startTransfers } from './transfer.ts';
+import { profileTopic, type Publisher, type Reaction } from '../outbox/publisher.ts';
 
 /** Servers without a follower get the Move too, so that they can carry over blocks and mutes. */
 export const movePublisher: Publisher<UserId> = {
   name: 'move',
-  collect: ({ event, user }) => (event.type === 'AccountMoved' ? { sender: user, job: event.targetId, broadcast: 'everyone' } : undefined),
+  collect: ({ event, user }) =>
+    event.type === 'AccountMoved' ? { sender: user, job: event.targetId, topic: profileTopic, broadcast: 'everyone' } : undefined,
   async write(targetId, { context, actor }) {
     const [user, target] = await Promise.all([viewerOf(context), targetId].map((id) => context.loaders.users.load(id)));
     if (user?.movedTo !== targetId || !target?.remote) return undefined;

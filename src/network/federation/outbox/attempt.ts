@@ -7,9 +7,12 @@ import type { FederatingServices } from '../server/services.ts';
 import { cleanLine } from '../vocabulary/text.ts';
 import type { Pending, LeasedHost, Turn } from './queue.ts';
 import type { Prepared } from './writer.ts';
+import type { Delivery } from '../protocol/client.ts';
 
 export type Outcome =
   | { readonly type: 'delivered' | 'skipped' }
+  /** A followers-only post waits for the end of a follow. */
+  | { readonly type: 'held'; readonly status?: undefined; readonly retryAfterMs?: undefined }
   /** `rejected` is final, `retry` concerns this activity, and `unavailable` the whole host. */
   | {
       readonly type: 'rejected' | 'retry' | 'unavailable';
@@ -19,49 +22,61 @@ export type Outcome =
     };
 
 const [second, minute, hour] = [1_000, 60_000, 3_600_000];
-const delaysMs = [2 * second, 5 * second, 15 * second, minute, 5 * minute, 30 * minute, 2 * hour, 6 * hour, 12 * hour, 24 * hour];
-/** An activity that a working server cannot process must not hold up its sender's later ones for more than a few hours. */
+const day = 24 * hour;
+const delaysMs = [2 * second, 5 * second, 15 * second, minute, 5 * minute, 30 * minute, 2 * hour, 6 * hour, 12 * hour];
+/** After this many attempts, status 503 from a working server counts as a refusal. */
 const attemptsMax = 8;
+/** Only retractions live to be refused this often, usually by a server that blocks this one. They are then tried once a week. */
+const dailyAttemptsMax = 16;
 
 export function retryDelayMs(failures: number, retryAfterMs = 0): number {
-  return Math.min(Math.max(delaysMs[failures] ?? Infinity, retryAfterMs), delaysMs.at(-1)!);
+  return Math.min(Math.max(delaysMs[failures] ?? day, retryAfterMs), day);
+}
+
+export function activityDelayMs({ attempts, endsFollow }: Pending, retryAfterMs?: number): number {
+  return attempts < dailyAttemptsMax || endsFollow ? retryDelayMs(attempts, retryAfterMs) : 7 * day;
 }
 
 export async function attemptDelivery(
   { federation, clock }: FederatingServices,
-  { inbox, attempts }: Pending,
-  prepared: Prepared,
+  pending: Pending,
+  prepared: Prepared & Pick<Delivery, 'more'>,
   signal: AbortSignal,
 ): Promise<Outcome> {
-  const send = (scheme: SignatureScheme): Promise<GuardedResponse> => federation.client.deliver({ ...prepared, inbox, scheme, signal });
+  const send = (scheme: SignatureScheme): Promise<GuardedResponse> =>
+    federation.client.deliver({ ...prepared, inbox: pending.inbox, scheme, signal });
   try {
     const first = await send('cavage');
     // The order matters: some servers acknowledge RFC 9421 and discard the activity later.
     if (first.status < 300 || ([400, 401].includes(first.status) && (await send('rfc9421')).status < 300)) return { type: 'delivered' };
     const retryAfterMs = parseRetryAfter(first.headers['retry-after'], clock.now());
-    return { type: classify(first.status, attempts + 1), reason: describe(first), status: first.status, retryAfterMs };
+    return { type: classify(first.status, pending, prepared), reason: describe(first), status: first.status, retryAfterMs };
   } catch (error) {
     if (!(error instanceof FetchFailed)) throw error;
-    return { type: error.kind === 'refused' ? 'rejected' : 'unavailable', reason: error.message };
+    // The rules that forbid a request can change.
+    const ifForbidden = pending.isRetraction ? 'retry' : 'rejected';
+    return { type: error.kind === 'refused' ? ifForbidden : 'unavailable', reason: error.message };
   }
 }
 
 /**
  * Status 503 can also concern a single activity. That is likely if the host has just accepted another, or was up when this one last failed. Such
- * an activity is given up only while the host accepts others, so that an outage loses nothing.
+ * an activity is given up only while the host accepts others, so that an outage loses nothing, and never if it is a retraction.
  */
-export function narrowFailure(outcome: Outcome, { attempts }: Pending, host: LeasedHost, turn: Turn): Outcome {
+export function narrowFailure(outcome: Outcome, { attempts, isRetraction }: Pending, host: LeasedHost, turn: Turn): Outcome {
   if (outcome.type !== 'unavailable' || outcome.status === undefined) return outcome;
-  if (attempts >= attemptsMax && host.isWorking) return { ...outcome, type: 'rejected' };
+  if (attempts >= attemptsMax && host.isWorking && !isRetraction) return { ...outcome, type: 'rejected' };
   return attempts > 0 || (host.failures > 0 && turn.hasDelivered) ? { ...outcome, type: 'retry' } : outcome;
 }
 
-function classify(status: number, attempts: number): 'rejected' | 'retry' | 'unavailable' {
+function classify(status: number, { attempts, isRetraction }: Pending, { ifRefused }: Prepared): 'rejected' | 'retry' | 'unavailable' {
   if (status > 501 || status === 408) return 'unavailable';
-  // A server responds with 401 while it cannot fetch our key, and some proxies with 404 while the server restarts.
-  return status === 429 || ([401, 500].includes(status) && attempts < attemptsMax) || (status === 404 && attempts < 5)
-    ? 'retry'
-    : 'rejected';
+  // A server responds with 401 while it cannot fetch our key.
+  if ([401, 429, 500].includes(status)) return 'retry';
+  if (status === 410 || ifRefused === 'give-up') return 'rejected';
+  // Status 403 lasts while the server blocks this one, and 404 while it does not federate, or while it restarts behind some proxies.
+  const mayChange = isRetraction ? status === 403 || status === 404 : status === 404 && attempts < 4;
+  return mayChange || ifRefused === 'insist' ? 'retry' : 'rejected';
 }
 
 function describe({ status, headers, body }: GuardedResponse): string {

@@ -1,35 +1,62 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import { streamOwner, type UserId } from '../../../events/ids.ts';
 import { packEventPosition } from '../../../events/position.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
 import { membersOnlySetting } from '../../instance/members-only/setting.ts';
 import type { FederatingJobServices } from '../server/services.ts';
-import { noteCollected, readQuietUntil } from './checkpoint.ts';
+import { noteCollected, readQuietUntil, readResending, type Resending } from './checkpoint.ts';
 import { insertDeliveries, type Queued } from './enqueue.ts';
 import type { Logged, Publisher, Reaction } from './publisher.ts';
 import type { ConsumerSteps } from '../../model/jobs/log-consumer.ts';
+import { readProgress, type Progress } from './progress.ts';
+import { contactsOf, restoreReach, forgetReach, type Contact } from './reach.ts';
 
 export interface Collected {
   readonly queued: readonly Queued[];
   readonly deletedAccounts: readonly UserId[];
+  /** These two are set only for commits that are read again. */
+  readonly contacts?: readonly Contact[];
+  readonly progress?: Progress;
 }
 
-/** Queues the deliveries that follow from each event. */
+/** Queues the deliveries that follow from each event. After the queue was lost, it reads the log again, and repeats only retractions. */
 export function collectorSteps(
   services: FederatingJobServices,
   publishers: readonly Publisher<unknown>[],
   reactions: readonly Reaction[],
 ): ConsumerSteps<Collected> {
-  async function findOutgoing(events: readonly Logged[]): Promise<Queued[]> {
+  async function findOutgoing(logged: Logged): Promise<Queued[]> {
     const queued: Queued[] = [];
-    for (const logged of events) {
-      for (const react of reactions) await react(logged, services);
-      for (const publisher of publishers) {
-        const outgoing = [(await publisher.collect(logged, services)) ?? []].flat();
-        for (const each of outgoing) queued.push({ ...each, publisher: publisher.name, place: logged.place, time: logged.time });
-      }
+    for (const publisher of publishers) {
+      const outgoing = [(await publisher.collect(logged, services)) ?? []].flat();
+      for (const each of outgoing) queued.push({ ...each, publisher: publisher.name, place: logged.place, time: logged.time });
     }
     return queued;
+  }
+
+  async function collectNew(events: readonly Logged[]): Promise<Queued[]> {
+    const outgoing: Queued[] = [];
+    for (const logged of events) {
+      for (const react of reactions) await react(logged, services);
+      outgoing.push(...(await findOutgoing(logged)));
+    }
+    const firstSent = outgoing.length > 0 ? packEventPosition((await readQuietUntil(services)) + 1, 0) : 0;
+    return outgoing.flatMap((each) => {
+      if (outlastsInterruptions(each) || each.place >= firstSent) return each;
+      return each.messageId ? { ...each, isExpired: true } : [];
+    });
+  }
+
+  async function collectAgain(events: readonly Logged[], { lacksLedger }: Resending): Promise<Omit<Collected, 'deletedAccounts'>> {
+    const [progress, outgoing] = [await readProgress(services), new Array<Queued>()];
+    const earliest = progress.behind[0]?.[1] ?? progress.until;
+    for (const logged of events) {
+      if (lacksLedger) for (const publisher of publishers) await publisher.remember?.(logged, services);
+      // The tasks that they had queued were lost too.
+      if (logged.time >= progress.until) for (const react of reactions) await react(logged, services);
+      if (logged.time >= earliest) outgoing.push(...(await findOutgoing(logged)));
+    }
+    const queued = outgoing.filter(outlastsInterruptions).map((each) => ({ ...each, isRepeated: true }));
+    return { queued, progress, contacts: events.flatMap((logged) => contactsOf(logged, services.namespace)) };
   }
 
   return {
@@ -37,28 +64,30 @@ export function collectorSteps(
     commitsMax: 100,
     after: ['network'],
     // The gateway's copy of the setting may be older than the commits of this round.
-    resume: async () => ((await membersOnlySetting.read(services.log)).value ? 'paused' : 'at-checkpoint'),
+    resume: async () =>
+      (await membersOnlySetting.read(services.log)).value ? 'paused' : packEventPosition(services.federation.firstCommit, 0),
     async collect(commits) {
-      const events = commits.flatMap(toLogged);
-      const outgoing = await findOutgoing(events);
-      const firstSent = outgoing.length > 0 ? packEventPosition((await readQuietUntil(services)) + 1, 0) : 0;
+      const resending = await readResending(services);
+      const old = commits.filter(({ commit }) => commit <= resending.until).flatMap(toLogged);
+      const fresh = commits.filter(({ commit }) => commit > resending.until).flatMap(toLogged);
+      const again = old.length > 0 ? await collectAgain(old, resending) : { queued: [] };
       return {
-        queued: outgoing.filter(({ place, isRetraction, isAwaited }) => isRetraction || isAwaited || place >= firstSent),
-        deletedAccounts: events.flatMap(({ event, user }) => (event.type === 'AccountDeleted' ? user : [])),
+        ...again,
+        queued: [...again.queued, ...(await collectNew(fresh))],
+        deletedAccounts: [...old, ...fresh].flatMap(({ event, user }) => (event.type === 'AccountDeleted' ? user : [])),
       };
     },
-    async save(db, { queued, deletedAccounts }) {
+    async save(db, { queued, deletedAccounts, contacts = [], progress }) {
       await noteCollected(db);
-      await insertDeliveries(db, queued);
-      if (deletedAccounts.length > 0)
-        await db.query({
-          text: 'delete from starling.federation_reach where user_id = any($1::uuid[])',
-          values: [plainArray(deletedAccounts)],
-        });
+      await restoreReach(db, contacts);
+      await insertDeliveries(db, queued, progress);
+      await forgetReach(db, deletedAccounts);
     },
     onSaved: ({ queued }) => queued.length > 0 && services.federation.wakeUps.dispatchEvent(new Event('deliveries')),
   };
 }
+
+const outlastsInterruptions = ({ isRetraction, isAwaited }: Queued): boolean => Boolean(isRetraction || isAwaited);
 
 /** Leaves out imports, which other servers would show as new. */
 function toLogged({ stream, commit, time, events, metadata }: RecordedCommit): Logged[] {

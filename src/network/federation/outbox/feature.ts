@@ -1,32 +1,38 @@
 import type { Feature } from '../../model/feature.ts';
-import { outboxTables } from './tables.ts';
+import { outboxTables, retractionColumns } from './tables.ts';
 import { keepRows } from '../../model/recovery.ts';
 import { retryWait, leaseWait } from '../../model/state-table.ts';
+import { outboxEvents } from './events.ts';
+import { progressSetting } from './progress.ts';
+import { limits } from '../../../config/limits.ts';
+import { live } from '../../model/live-schema.ts';
 
 const queue = {
-  notInLogBecause: 'a restored system must not send anything again',
+  notInLogBecause: 'a restored system must send only retractions again, which it finds in the log',
   backup: 'none',
   onAccountDeletion: 'keep',
   onErasure: 'rewrite',
 } as const;
 
-export const federationOutboxFeature: Feature = {
+export const federationOutboxFeature: Feature<'federationOutbox'> = {
+  events: outboxEvents,
+  settings: [progressSetting],
   state: {
-    migrations: [outboxTables],
+    migrations: [outboxTables, retractionColumns],
     tables: [
       {
         ...queue,
         name: 'starling.federation_peers',
         description: 'health of other servers',
         expiry: { timestamp: 'expires_at' },
-        timers: { due_at: retryWait, paused_until: retryWait, leased_until: leaseWait },
+        timers: { due_at: { waitMsMax: limits.federationRetryMs }, paused_until: retryWait, leased_until: leaseWait },
       },
       {
         ...queue,
         name: 'starling.federation_deliveries',
         description: 'unsent activities',
         expiry: { timestamp: 'expires_at' },
-        timers: { retry_at: retryWait },
+        timers: { retry_at: { waitMsMax: limits.federationRetryMs } },
         dependsOnPositions: true,
       },
       {
@@ -41,7 +47,29 @@ export const federationOutboxFeature: Feature = {
         expiry: 'never',
         onErasure: 'rewrite',
       },
+      {
+        name: 'starling.federation_undelivered',
+        description: 'direct messages that another server has not accepted',
+        notInLogBecause: 'it changes with each attempt',
+        backup: 'all',
+        onRecovery: keepRows,
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: 'by-feature',
+        onErasure: {
+          rewriteAfter: (database) =>
+            database.query({
+              text: `delete from starling.federation_undelivered where not exists (select from ${live}.messages where id = message_id)`,
+            }),
+        },
+      },
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores only ids of the protocol' },
 };
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    federationOutbox: { events: typeof outboxEvents };
+  }
+}

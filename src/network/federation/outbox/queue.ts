@@ -2,10 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { printableReason } from '../../instance/health/describe.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { isInactive } from '../../visibility/accounts-sql.ts';
-import { canViewPost } from '../../visibility/sql.ts';
+import { isPeerFailing } from '../peers/queries.ts';
 
 // The outbox differs from the delivery queue of email and Web Push in that order matters. A node therefore leases a whole host, and sends each
 // sender's activities to it one after another. The lease is short and renewed, so another node takes over soon after a crash.
@@ -17,7 +14,9 @@ export interface Pending {
   readonly sender: UserId | null;
   readonly publisher: string;
   readonly job: string;
+  readonly topic: string;
   readonly isRetraction: boolean;
+  readonly endsFollow: boolean;
   readonly attempts: number;
   readonly place: number;
   readonly time: number;
@@ -28,6 +27,8 @@ export interface LeasedHost {
   readonly failures: number;
   /** It has accepted an activity in the last two hours, and has not been unavailable since. */
   readonly isWorking: boolean;
+  /** Its last response was an error. */
+  readonly hasRefused: boolean;
 }
 
 /** The outcome of one turn with a host. */
@@ -36,15 +37,19 @@ export interface Turn {
   error?: string;
   /** Set if the whole host is unavailable. */
   pauseMs?: number;
+  /** A domain rule excludes the host. */
+  isSuspended?: boolean;
 }
 
 export const leaseMs = 15_000;
+/** How long the health of a host is kept once nothing waits for it. */
+export const peerKeptMs = 30 * 24 * 3_600_000;
 const turnSize = 64;
 const [peers, deliveries] = ['starling.federation_peers', 'starling.federation_deliveries'];
 const leaseEnd = `now() + interval '${leaseMs} ms'`;
-/** While an activity waits for its retry, so do its sender's later ones. */
+/** While an activity waits for its retry, so do its sender's later ones on the same topic. */
 const isReady = `host = $1 and expires_at > now()
-  and coalesce(sender::text, '') not in (select coalesce(sender::text, '') from ${deliveries} where host = $1 and retry_at > now())`;
+  and concat(sender, topic) not in (select concat(sender, topic) from ${deliveries} where host = $1 and retry_at > now())`;
 
 export class OutboxQueue {
   readonly #database: Queryable;
@@ -63,7 +68,7 @@ export class OutboxQueue {
       order by coalesce(leased_until, due_at) limit ${max} for update skip locked)`;
     const text = `update ${peers} set lease = $1, leased_until = ${leaseEnd}, due_at = null
       where host = any(${due('failures = 0', '$2')} || ${due('failures > 0', '$3')})
-      returning host, failures, (failures = 0 and delivered_at > now() - interval '2 hours') is true as "isWorking"`;
+      returning host, failures, (failures = 0 and delivered_at > now() - interval '2 hours') is true as "isWorking", ${isPeerFailing} as "hasRefused"`;
     return this.#database.query({ name: 'lease-hosts', text, values: [this.#lease, healthyMax, failingMax, textArray(busy)] });
   }
 
@@ -74,16 +79,26 @@ export class OutboxQueue {
   }
 
   next(host: string): Promise<readonly Pending[]> {
-    const text = `select id, host, inbox, sender, publisher, job, is_retraction as "isRetraction", attempts, place::float8,
-        round(extract(epoch from created_at) * 1000)::float8 as time
+    const text = `select id, host, inbox, sender, publisher, job, topic, is_retraction as "isRetraction", ends_follow as "endsFollow", attempts,
+        place::float8, round(extract(epoch from created_at) * 1000)::float8 as time
       from ${deliveries} delivery where ${isReady} order by delivery.place, number limit ${turnSize}`;
     return this.#query('next-deliveries', text, host);
   }
 
   /** Returns false if another node has taken over the host. */
-  async remove({ id, host }: Pending): Promise<boolean> {
-    const text = `with removed as (delete from ${deliveries} where id = $1) select from ${peers} where host = $2 and lease = $3`;
-    return (await this.#query('remove-delivery', text, id, host, this.#lease)).length > 0;
+  async remove({ id, host, sender, endsFollow }: Pending, isDelivered: boolean): Promise<boolean> {
+    // This comes first, so that a crash cannot leave the posts that were held back waiting.
+    if (endsFollow)
+      await this.#query(
+        'release-held-posts',
+        `update ${deliveries} set retry_at = null, attempts = 0 where host = $1 and sender = $2 and retry_at is not null and not is_retraction`,
+        host,
+        sender,
+      );
+    const text = `with removed as (delete from ${deliveries} where id = $1),
+        confirmed as (delete from starling.federation_undelivered where $4 and delivery_id = $1)
+      select from ${peers} where host = $2 and lease = $3`;
+    return (await this.#query('remove-delivery', text, id, host, this.#lease, isDelivered)).length > 0;
   }
 
   async postpone({ id }: Pending, ms: number): Promise<void> {
@@ -95,33 +110,64 @@ export class OutboxQueue {
     );
   }
 
-  /** Whether a user of the host may see the post now. */
-  async hasReader(host: string, postId: PostId): Promise<boolean> {
-    const text = `select from ${live}.posts, lateral (
-        select follower as id from ${live}.follows join ${live}.remote_actors on user_id = follower where followee = author_id and server = $1
-        union all select parent_author_id
-        union all select users.id from ${live}.mentions join ${live}.users using (handle) where post_id = posts.id) candidate
-      join ${live}.remote_actors on user_id = candidate.id
-      where posts.id = $2 and server = $1 and not ${isInactive('candidate.id')} and ${canViewPost('candidate.id')} limit 1`;
-    return (await this.#query('has-remote-reader', text, host, postId)).length > 0;
+  /** Lets what the sender has queued for a host wait, without counting an attempt. */
+  async throttle({ host, sender }: Pending, ms: number): Promise<void> {
+    const text = `update ${deliveries} set retry_at = now() + $3::float8 * interval '1 ms'
+      where host = $1 and sender is not distinct from $2 and (retry_at > now()) is not true`;
+    await this.#query('throttle-deliveries', text, host, sender, ms);
   }
 
+  /** Ends the waits of the retractions that the host has refused: those that end a follow of `followee`, or all. */
+  async retryRetractions(host: string, followee: UserId | null): Promise<void> {
+    const text = `update ${deliveries} set retry_at = null
+      where host = $1 and retry_at is not null and is_retraction and ($2::uuid is null or (sender = $2 and ends_follow))`;
+    await this.#query('retry-retractions', text, host, followee);
+  }
+
+  /** Only retractions wait for the end of a suspension. */
+  async dropNewActivities(host: string): Promise<void> {
+    await this.#query('drop-new-activities', `delete from ${deliveries} where host = $1 and not is_retraction`, host);
+  }
+
+  async resumeUnsuspended(isAllowed: (host: string) => boolean): Promise<void> {
+    const suspended = await this.#query<{ host: string }>('suspended-hosts', `select host from ${peers} where suspended_at is not null`);
+    for (const { host } of suspended.filter((each) => isAllowed(each.host))) {
+      await this.retryRetractions(host, null);
+      await this.#query('resume-suspended-host', `update ${peers} set suspended_at = null, due_at = now() where host = $1`, host);
+    }
+  }
+
+  /** Limits a query that other parts of the outbox run for each delivery. */
+  readonly database: Queryable = { query: (statement) => this.#connections.run(() => this.#database.query(statement)) };
+
   /** A `due_at` that the collector has set during the turn is kept, so that no new delivery is overlooked. */
-  async release(host: string, { hasDelivered, error, pauseMs }: Turn): Promise<void> {
+  async release(host: string, { hasDelivered, error, pauseMs, isSuspended = false }: Turn): Promise<void> {
     const pause = "now() + $5::float8 * interval '1 ms'";
     const text = `update ${peers} set lease = null, leased_until = null, paused_until = ${pause},
-        due_at = greatest(${pause}, least(due_at, (select now() from ${deliveries} where ${isReady} limit 1),
-          (select min(retry_at) from ${deliveries} where host = $1 and retry_at > now()))),
+        due_at = case when $6 then due_at else greatest(${pause}, least(due_at, (select now() from ${deliveries} where ${isReady} limit 1),
+          (select min(retry_at) from ${deliveries} where host = $1 and retry_at > now()))) end,
+        suspended_at = case when $6 then coalesce(suspended_at, now()) end,
+        expires_at = case when due_at is not null or exists (select from ${deliveries} where host = $1) then expires_at
+          else now() + interval '${peerKeptMs} ms' end,
         failures = case when $3 then 0 else failures end + ($5 is not null)::int,
         failing_since = case when $3 then null when $5 is null then failing_since else coalesce(failing_since, now()) end,
         delivered_at = case when $3 then now() else delivered_at end,
         last_error = coalesce($4, last_error), last_error_at = case when $4 is null then last_error_at else now() end
       where host = $1 and lease = $2`;
-    await this.#query('release-host', text, host, this.#lease, hasDelivered, error ? printableReason(error) : null, pauseMs ?? null);
+    await this.#query(
+      'release-host',
+      text,
+      host,
+      this.#lease,
+      hasDelivered,
+      error ? printableReason(error) : null,
+      pauseMs ?? null,
+      isSuspended,
+    );
   }
 
   #query<Row extends object>(name: string, text: string, ...values: unknown[]): Promise<readonly Row[]> {
-    return this.#connections.run(() => this.#database.query<Row>({ name, text, values }));
+    return this.database.query<Row>({ name, text, values });
   }
 }
 

@@ -53,3 +53,32 @@ create table if not exists starling.federation_reach (
   inbox text not null,
   primary key (user_id, host));`,
 };
+
+export const retractionColumns: StateTableSql = {
+  name: 'lasting retractions',
+  schema: 'starling',
+  sql: `
+alter table starling.federation_checkpoints
+  -- The queue was lost, so the commits up to this one are read again for their retractions.
+  add column if not exists resend_until bigint not null default 0,
+  -- The ledger was lost too, and is filled from those commits.
+  add column if not exists lacks_ledger boolean not null default false,
+  -- When the site was last seen to federate. Null if it may have forgotten what other servers told it.
+  add column if not exists active_at timestamptz default now();
+
+alter table starling.federation_peers add column if not exists suspended_at timestamptz;
+
+alter table starling.federation_deliveries
+  add column if not exists topic text collate "C" not null default '',
+  add column if not exists ends_follow boolean not null default false;
+update starling.federation_deliveries set ends_follow = true, expires_at = 'infinity' where publisher = 'follow answer' and is_retraction;
+create index if not exists federation_deliveries_ending_follows on starling.federation_deliveries (host, sender) where ends_follow;
+
+-- A row outlives its delivery unless that succeeds.
+create table if not exists starling.federation_undelivered (
+  delivery_id uuid primary key,
+  message_id uuid not null,
+  user_id uuid not null,
+  host text collate "C" not null);
+create index if not exists federation_undelivered_by_message on starling.federation_undelivered (message_id);`,
+};

@@ -3,14 +3,16 @@ import { hasChosen } from '../../identity/privacy/table.ts';
 import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { shortHash } from '../actors/commands.ts';
 import { withContext } from '../vocabulary/context.ts';
 import { activityUri, actorUri, serverActorUri } from '../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
-import type { Publisher, Written } from './publisher.ts';
 import type { Pending } from './queue.ts';
+import { watchFormerFollowers } from './audience.ts';
+import { activityKey, type Publisher, type Written } from './publisher.ts';
 
-export interface Prepared extends Pick<Written, 'reveals'> {
+export interface Prepared extends Pick<Written, 'reveals' | 'ifRefused'> {
+  /** Set with `reveals`. */
+  readonly countsFormerFollower?: Awaited<ReturnType<typeof watchFormerFollowers>>;
   readonly body: Buffer;
   readonly signedBy: string;
 }
@@ -37,7 +39,7 @@ export function createWriter(
   }
 
   async function write(pending: Pending, key: string): Promise<Prepared | undefined> {
-    const { sender, job, place, time } = pending;
+    const { sender, job, place, time, isRetraction } = pending;
     const publisher = publishers.find(({ name }) => name === pending.publisher);
     if (publisher === undefined) throw new Error('a newer node has queued this activity');
     // A read model that is being rebuilt would make the content look deleted, or bring back what was.
@@ -45,15 +47,23 @@ export function createWriter(
     const actor = await findSenderUri(pending);
     if (actor === undefined) return undefined;
     const id = activityUri(actor, key);
-    const written = await publisher.write(JSON.parse(job), { services, context: contextFor(services, sender), actor, id, place, time });
+    const written = await publisher.write(JSON.parse(job), {
+      services,
+      context: contextFor(services, sender),
+      actor,
+      id,
+      place,
+      time,
+      isRetraction,
+    });
     if (written === undefined) return undefined;
     const { activity, ...rest } = written;
-    return { ...rest, signedBy: actor, body: Buffer.from(JSON.stringify(withContext({ id, actor, ...activity }))) };
+    const watching = rest.reveals && sender && { countsFormerFollower: await watchFormerFollowers(services, sender) };
+    return { ...rest, ...watching, signedBy: actor, body: Buffer.from(JSON.stringify(withContext({ id, actor, ...activity }))) };
   }
 
   return (pending) => {
-    const [{ sender, publisher, job, place, time }, now] = [pending, services.clock.monotonicMs()];
-    const key = shortHash(`${sender} ${publisher} ${job} ${place} ${time}`);
+    const [key, now] = [activityKey(pending), services.clock.monotonicMs()];
     let cached = cache.get(key);
     if (cached === undefined || now - cached.at > cachedMs) cache.set(key, (cached = { at: now, prepared: write(pending, key) }));
     return cached.prepared;

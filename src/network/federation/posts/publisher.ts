@@ -1,7 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { newlyMentioned } from '../../content/edits/events.ts';
 import { addresseesOf } from '../../feeds/timelines/subscriptions/delivery-event.ts';
-import type { PostId } from '../../model/post-id.ts';
 import { wrap } from '../documents/content.ts';
 import { writePost } from '../documents/post.ts';
 import { isWrittenHere, type Outgoing, type Publisher } from '../outbox/publisher.ts';
@@ -11,6 +10,8 @@ import { readAudience } from '../vocabulary/audience.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { readQuietUntil } from '../outbox/checkpoint.ts';
 import type { FederatingServices } from '../server/services.ts';
+import { idTimestamp, clockSkewMsMax, type PostId } from '../../model/post-id.ts';
+import { live } from '../../model/live-schema.ts';
 
 export interface PostJob {
   readonly type: 'Create' | 'Update' | 'Refresh' | 'Delete' | 'Add' | 'Remove';
@@ -20,29 +21,42 @@ export interface PostJob {
 export const postPublisher: Publisher<PostJob> = {
   name: 'post',
   collect({ event, user: sender, time }, { namespace }) {
+    const about = (type: PostJob['type'], postId: PostId) => ({ sender, job: { type, postId }, topic: postId });
     switch (event.type) {
       case 'PostCreated':
         if (event.history || !isWrittenHere(event.postId, time)) return undefined;
-        return { sender, job: { type: 'Create', postId: event.postId }, broadcast: 'followers', to: addresseesOf(event, namespace) };
+        return { ...about('Create', event.postId), broadcast: 'followers', to: addresseesOf(event, namespace) };
       case 'PostEdited':
         return event.history
           ? undefined
-          : { sender, job: { type: 'Update', postId: event.postId }, broadcast: 'everyone', to: newlyMentioned(event, namespace) };
+          : { ...about('Update', event.postId), broadcast: 'everyone', to: newlyMentioned(event, namespace) };
       case 'PollEnded':
       case 'QuotePolicyChanged':
         return postRefresh(sender, event.postId);
       case 'PostDeleted':
-        return { sender, job: { type: 'Delete', postId: event.postId }, broadcast: 'everyone', isRetraction: true };
+        return {
+          ...about('Delete', event.postId),
+          broadcast: 'everyone',
+          isRetraction: true,
+          objectCreatedAt: idTimestamp(event.postId) - clockSkewMsMax,
+        };
       case 'PostPinned':
       case 'PostUnpinned':
-        return { sender, job: { type: event.type === 'PostPinned' ? 'Add' : 'Remove', postId: event.postId }, broadcast: 'followers' };
+        return {
+          ...about(event.type === 'PostPinned' ? 'Add' : 'Remove', event.postId),
+          topic: `pin ${event.postId}`,
+          broadcast: 'followers',
+        };
       default:
         return undefined;
     }
   },
   async write({ type, postId }, { services, context, actor }) {
     const id = objectUri(services.federation.origin, postId);
-    if (type === 'Delete') return { activity: { type, to: [publicCollection], object: { id, type: 'Tombstone' } } };
+    if (type === 'Delete')
+      return (await wasAlwaysLocal(services, postId))
+        ? undefined
+        : { activity: { type, to: [publicCollection], object: { id, type: 'Tombstone' } } };
     const post = await context.loaders.posts.load(postId);
     if (post === null) return undefined;
     if (type === 'Add' || type === 'Remove') return { activity: { type, object: id, target: `${actor}/featured` } };
@@ -57,11 +71,18 @@ export const postPublisher: Publisher<PostJob> = {
 
 /** An Update that is no edit, such as new totals of a poll. */
 export function postRefresh(sender: UserId, postId: PostId): Outgoing<PostJob> {
-  return { sender, job: { type: 'Refresh', postId }, broadcast: 'everyone' };
+  return { sender, job: { type: 'Refresh', postId }, topic: postId, broadcast: 'everyone' };
 }
 
 /** Only its author's own edit sends such a post. */
 async function predatesFederation(services: FederatingServices, { id, createdAt, history, position }: PostRow): Promise<boolean> {
   const since = Math.max(services.federation.firstCommit, await readQuietUntil(services));
   return history !== undefined || !isWrittenHere(id, createdAt) || position.commit <= since;
+}
+
+/** Its author has kept their account local from before the post until now, so no server knows it. */
+async function wasAlwaysLocal({ database }: FederatingServices, postId: PostId): Promise<boolean> {
+  const text = `select from ${live}.entries join ${live}.privacy on user_id = owner_id
+    where post_id = $1 and not reposted and choice = 'localOnly' and privacy.place < entries.place`;
+  return (await database.query({ name: 'always-local-post', text, values: [postId] })).length > 0;
 }

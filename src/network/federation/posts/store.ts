@@ -11,7 +11,7 @@ import { findActor } from '../actors/queries.ts';
 import { isRetracted } from '../ledger/queries.ts';
 import { storeMessage } from '../messages/store.ts';
 import { findObject, findRemoteObjects, remoteObjectId } from '../objects/queries.ts';
-import { recordReach } from '../outbox/enqueue.ts';
+import { recordReach } from '../outbox/reach.ts';
 import { haveSameOrigin } from '../protocol/document.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';
 import { remoteContext, type FederatingServices } from '../server/services.ts';

@@ -42,6 +42,8 @@ export interface Delivery {
   /** The URI of a local actor. */
   readonly signedBy: string;
   readonly scheme: SignatureScheme;
+  /** Further headers, which are signed too. */
+  readonly more?: Record<string, string> | undefined;
   readonly signal: AbortSignal;
 }
 
@@ -142,13 +144,13 @@ export class FederationClient {
    * Posts an activity, and returns the response whatever its status.
    * @throws {FetchFailed}
    */
-  async deliver({ inbox, body, signedBy, scheme, signal }: Delivery): Promise<GuardedResponse> {
+  async deliver({ inbox, body, signedBy, scheme, more, signal }: Delivery): Promise<GuardedResponse> {
     const url = new URL(inbox);
     if (!this.allows(url)) throw new FetchFailed('refused', 'the URL is not allowed');
     const headers = () => ({
       'user-agent': this.#userAgent,
       'content-type': activityMediaType,
-      ...this.#sign(scheme, signedBy, url, body),
+      ...this.#sign(scheme, signedBy, url, body, more),
     });
     return this.#request(() =>
       this.#http.post(url, body, { headers, signal, bytesMax: deliveryResponseBytesMax, timeoutMs: limits.federationTimeoutMs }),
@@ -169,9 +171,9 @@ export class FederationClient {
     return this.get(uri, { contentType: documentType, headers });
   }
 
-  #sign(scheme: SignatureScheme, actor: string, url: URL, body?: Buffer): Record<string, string> {
+  #sign(scheme: SignatureScheme, actor: string, url: URL, body?: Buffer, more?: Record<string, string>): Record<string, string> {
     const { privateKey, clock } = this.#options;
-    return signatureHeaders(scheme, { keyId: keyUri(actor), privateKey }, { url, body, now: clock.now() });
+    return signatureHeaders(scheme, { keyId: keyUri(actor), privateKey }, { url, body, more, now: clock.now() });
   }
 
   async #request(send: () => Promise<GuardedResponse>): Promise<GuardedResponse> {

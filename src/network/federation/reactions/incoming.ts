@@ -6,7 +6,7 @@ import type { PostId } from '../../model/post-id.ts';
 import type { ActivityHandler } from '../actors/incoming.ts';
 import { identify, perform, type Reversible, type Performed } from '../ledger/reversible.ts';
 import { findObject } from '../objects/queries.ts';
-import { recordReach } from '../outbox/enqueue.ts';
+import { recordReach } from '../outbox/reach.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { readAudience } from '../vocabulary/audience.ts';
 import type { UserId } from '../../../events/ids.ts';

@@ -20,15 +20,23 @@ export const repostPublisher: Publisher<RepostJob> = {
   collect({ event, user }) {
     if (event.type !== 'PostReposted' && event.type !== 'RepostUndone') return undefined;
     const isUndo = event.type === 'RepostUndone';
-    return { sender: user, job: { postId: event.postId, isUndo }, broadcast: 'followers', to: [event.authorId], isRetraction: isUndo };
+    const { postId } = event;
+    return {
+      sender: user,
+      job: { postId, isUndo },
+      topic: `repost ${postId}`,
+      broadcast: 'followers',
+      to: [event.authorId],
+      isRetraction: isUndo,
+    };
   },
   async write({ postId, isUndo }, { services, context, actor, place, time }) {
     // An Undo must repeat the id of its Announce, so both derive it from the repost's position.
-    const [entry] = await services.database.query<{ place: string }>({
-      text: `select place from ${live}.entries where post_id = $1 and reposted and owner_id = $2 and $3 in (place, ended)`,
+    const [entry] = await services.database.query<{ place: string; ended: string | null }>({
+      text: `select place, ended from ${live}.entries where post_id = $1 and reposted and owner_id = $2 and $3 in (place, ended)`,
       values: [postId, context.viewerId, place],
     });
-    if (entry === undefined) return undefined;
+    if (entry === undefined || (!isUndo && entry.ended !== null)) return undefined;
     const announce = {
       id: activityUri(actor, shortHash(`${postId} ${entry.place}`)),
       type: 'Announce',

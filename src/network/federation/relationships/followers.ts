@@ -4,11 +4,11 @@ import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { findActorById } from '../actors/queries.ts';
 import type { ActivityHandler } from '../actors/incoming.ts';
-import { findActivityUri, isRetracted } from '../ledger/queries.ts';
+import { findActivityUri, isRetracted, rememberRelation } from '../ledger/queries.ts';
 import { identify, perform, type Reversible } from '../ledger/reversible.ts';
 import { enqueueActivities } from '../outbox/enqueue.ts';
 import type { Outgoing, Publisher } from '../outbox/publisher.ts';
-import { uriOf } from '../protocol/document.ts';
+import { uriOf, withoutFragment } from '../protocol/document.ts';
 import { parseActorUri } from '../protocol/local-uris.ts';
 import { findFederatedUserByUri } from '../server/local-users.ts';
 
@@ -41,16 +41,18 @@ interface AnswerJob {
 }
 
 function answer(followee: UserId, followerId: UserId, followUri?: string): Outgoing<AnswerJob> {
-  return { sender: followee, job: { followerId, followUri }, to: [followerId], isAwaited: true };
+  return { sender: followee, job: { followerId, followUri }, topic: `follower ${followerId}`, to: [followerId], isAwaited: true };
 }
+
+const endingFollow = { isRetraction: true, endsFollow: true };
 
 /** Sends Accept or Reject, according to the state of the follow at that moment. A pending request gets neither. */
 export const answerPublisher: Publisher<AnswerJob> = {
   name: 'follow answer',
   collect({ event, user, place }, { database }) {
     if (event.type === 'FollowerAccepted') return answer(user, event.followerId);
-    if (event.type === 'FollowerRemoved') return { ...answer(user, event.followerId), isRetraction: true };
-    if (event.type === 'UserBlocked') return { ...answer(user, event.blockedId), isRetraction: true };
+    if (event.type === 'FollowerRemoved') return { ...answer(user, event.followerId), ...endingFollow };
+    if (event.type === 'UserBlocked') return { ...answer(user, event.blockedId), ...endingFollow };
     if (event.type !== 'AccountUnlocked') return undefined;
     const text = `select follower from ${live}.follows join ${live}.remote_actors on user_id = follower
       where followee = $1 and follows.place between (select place from ${live}.locks where user_id = $1 and ended = $2) and $2`;
@@ -58,18 +60,37 @@ export const answerPublisher: Publisher<AnswerJob> = {
       .query<{ follower: UserId }>({ text, values: [user, place] })
       .then((rows) => rows.map(({ follower }) => answer(user, follower)));
   },
-  async write({ followerId, followUri }, { services: { database, federation }, context, actor }) {
-    const [follower, { followedBy, requestedBy, blocks }] = await Promise.all([
+  async write({ followerId, followUri }, { services: { database, federation }, context, actor, isRetraction }) {
+    const [follower, { followedBy, requestedBy, blocks, blockedBy }] = await Promise.all([
       findActorById(database, followerId),
       context.loaders.relations.load(followerId),
     ]);
-    const id =
-      followUri ??
-      (await findActivityUri(database, { userId: followerId, kind: follow.kind, target: parseActorUri(federation.origin, actor)! }));
+    const target = parseActorUri(federation.origin, actor)!;
+    const id = followUri ?? (await findActivityUri(database, { userId: followerId, kind: follow.kind, target }));
     if (follower === undefined || requestedBy || (blocks && id === undefined)) return undefined;
     // Servers match a Reject by who and whom, so the answer to a withdrawn Follow could end a newer one.
     if (followUri && (await isRetracted(database, { actorUri: follower.uri, uri: followUri }))) return undefined;
-    const object = { id, type: 'Follow', actor: follower.uri, object: actor };
-    return { activity: { type: followedBy && !follower.isSuspended ? 'Accept' : 'Reject', to: [follower.uri], object } };
+    if (isRetraction && followedBy) return undefined;
+    const object = { id: id ?? unknownFollowUri(follower.uri), type: 'Follow', actor: follower.uri, object: actor };
+    const activity = { type: followedBy && !follower.isSuspended ? 'Accept' : 'Reject', to: [follower.uri], object };
+    // Someone who has undone their Follow or blocked the sender no longer follows, whatever their server responds.
+    return { activity, ...(isRetraction && { ifRefused: id === undefined || blockedBy ? 'give-up' : 'insist' }) };
+  },
+  async remember({ event, user }, services) {
+    if (event.type !== 'UserFollowed' && event.type !== 'UserUnfollowed') return;
+    const follower = await findActorById(services.database, user);
+    const text = `select handle from ${live}.users where id = $1`;
+    const [followee] = follower ? await services.database.query<{ handle: string }>({ text, values: [event.followeeId] }) : [];
+    if (!follower || !followee) return;
+    const subject = { userId: user, kind: follow.kind, target: followee.handle };
+    await rememberRelation(
+      services.database,
+      { actorUri: follower.uri, uri: unknownFollowUri(follower.uri) },
+      subject,
+      event.type === 'UserFollowed',
+    );
   },
 };
+
+/** GoToSocial needs an id for the Follow, but matches it by who and whom. */
+export const unknownFollowUri = (followerUri: string): string => `${withoutFragment(followerUri)}#follow`;

@@ -4,12 +4,21 @@ import { loadOrWait } from '../../model/read-your-writes.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { actorUri, parseActorUri } from '../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from './services.ts';
+import type { NetworkServices } from '../../model/context.ts';
+import { findSuspended, type SuspendedAccount } from '../../graph/relationships/suspended.ts';
 
 /** Returns a local user whom other servers may know about. */
 export async function findFederatedUser(services: FederatingServices, name: string | undefined): Promise<UserRow | undefined> {
   const handle = parseHandle(name ?? '');
   const context = contextFor(services, null);
   const user = handle && (await loadOrWait(context, context.loaders.users, userIdOf(handle, services.namespace)));
+  return user && !(await isLocalOnly(services, user.id)) ? user : undefined;
+}
+
+/** Like `findFederatedUser`, for a user who is suspended. */
+export async function findSuspendedUser(services: NetworkServices, name: string): Promise<SuspendedAccount | undefined> {
+  const handle = parseHandle(name);
+  const user = handle && (await findSuspended(services.database, userIdOf(handle, services.namespace)));
   return user && !(await isLocalOnly(services, user.id)) ? user : undefined;
 }
 

@@ -1175,6 +1175,7 @@ export interface ObjectTypes {
     readonly sender: Source<'User'>;
     readonly sensitive: boolean;
     readonly text: string;
+    readonly undelivered: ReadonlyArray<Source<'UndeliveredMessage'>>;
     readonly viewerLikes: boolean;
   };
   MessageChange: {
@@ -1996,6 +1997,10 @@ export interface ObjectTypes {
     readonly accountCount: number;
     readonly history: ReadonlyArray<Source<'HashtagDay'>>;
     readonly tag: string;
+  };
+  UndeliveredMessage: {
+    readonly host: string;
+    readonly retrying: boolean;
   };
   UndoEmailChangePayload: {
     readonly resetToken?: string | null;

@@ -20,11 +20,17 @@ export async function findCheckpoint({ checkpoints }: LogConsumer, { log, databa
 }
 
 /** Does nothing if another gateway was faster. */
-export async function createCheckpoint(consumer: LogConsumer, { log, database }: CheckpointPorts): Promise<void> {
-  const start = consumer.afterLostCheckpoint === 'start-at-end' ? (await log.tail())?.position : undefined;
-  await database.query({
-    text: `insert into ${consumer.checkpoints} (log_id, place) values ($1, $2) on conflict do nothing`,
-    values: [log.id, positionParameter(start ?? startOfLog(log.id))],
+export async function createCheckpoint(
+  { checkpoints, afterLostCheckpoint }: LogConsumer,
+  { log, database }: CheckpointPorts,
+): Promise<void> {
+  const end = (await log.tail())?.position ?? startOfLog(log.id);
+  await database.transaction({}, async (db) => {
+    const created = await db.query({
+      text: `insert into ${checkpoints} (log_id, place) values ($1, $2) on conflict do nothing returning 1`,
+      values: [log.id, positionParameter(afterLostCheckpoint === 'start-at-end' ? end : startOfLog(log.id))],
+    });
+    if (created.length > 0 && typeof afterLostCheckpoint === 'function') await afterLostCheckpoint(db, end);
   });
 }
 

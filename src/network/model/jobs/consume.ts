@@ -63,7 +63,8 @@ async function consumeUntil<Rows>(
   if (resume === 'paused') return true;
   const skips = resume !== 'at-checkpoint' && resume > Number(positionParameter(checkpoint));
   const start = skips ? unpackPosition(log.id, String(resume)) : checkpoint;
-  if (comparePositions(start, end) >= 0) return true;
+  if (comparePositions(checkpoint, end) >= 0) return true;
+  if (comparePositions(start, end) >= 0) return moveCheckpoint(consumer, database, checkpoint, end);
 
   for await (const batch of log.subscribe(start.commit === 0 ? 'start' : start, signal)) {
     const remaining = batch.filter(({ commit }) => commit <= end.commit);

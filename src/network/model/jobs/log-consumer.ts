@@ -5,6 +5,7 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { ProjectionName } from '../../../projections/projection.ts';
 import type { StateTable } from '../state-table.ts';
 import type { JobServices } from './job.ts';
+import type { Position } from '../../../events/position.ts';
 
 /**
  * Turns each commit into rows of a state table, such as a queue, exactly once. Unlike a read model, it has a checkpoint that no replay
@@ -15,8 +16,11 @@ export interface LogConsumer {
   readonly name: string;
   /** The table for its checkpoint, which is created for it. */
   readonly checkpoints: `starling.${string}`;
-  /** Where to start without a checkpoint: the first time, and after a restore, a recovery or the loss of the database. */
-  readonly afterLostCheckpoint: 'start-at-end' | 'start-at-beginning';
+  /**
+   * Where to start without a checkpoint: the first time, and after a restore, a recovery or the loss of the database. With a function, it starts
+   * at the beginning. The function runs in the transaction that creates the checkpoint, to note where the repeated commits end.
+   */
+  readonly afterLostCheckpoint: 'start-at-end' | 'start-at-beginning' | ((db: Queryable, end: Position) => Promise<unknown>);
   /**
    * If the log has lost commits that were consumed, the checkpoint moves back to its end, and new commits reuse their positions. A function
    * runs in that transaction, to repair the rows whose packed position is `firstLost` or later.

@@ -35,6 +35,7 @@ export function parseCavage(request: SignedRequest): Signature {
     bases: signedHosts(request).flatMap((host) =>
       Array.from(paths, (path) => covered.map((name) => `${name}: ${valueOf(name, path, host)}`).join('\n')),
     ),
+    covered,
     createdAt: hasCreated ? Number(parameters.get('created')) * 1_000 : Date.parse(headers.date ?? ''),
     expiresAt: Number(parameters.get('expires') ?? Infinity) * 1_000,
     digestHeader: 'digest',

@@ -41,6 +41,7 @@ function parse(request: SignedRequest): Signature {
     keyId,
     bytes: Buffer.from(bytes),
     bases,
+    covered,
     createdAt: created * 1_000,
     expiresAt: typeof expires === 'number' ? expires * 1_000 : Infinity,
     digestHeader: 'content-digest',

@@ -16,6 +16,8 @@ export interface Signature {
   readonly bytes: Buffer;
   /** The texts that the sender may have signed. */
   readonly bases: readonly string[];
+  /** The names of the signed headers and other components. */
+  readonly covered: readonly unknown[];
   /** Milliseconds since the epoch. */
   readonly createdAt: number;
   readonly expiresAt: number;
