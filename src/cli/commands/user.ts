@@ -141,6 +141,9 @@ const suspend: CommandModule = {
     summary: 'Suspend an account: block its logins, and hide its profile, posts, likes and reposts until you restore it.',
     positionals: [{ name: 'HANDLE', description: 'the account to suspend' }],
     options: jsonOption,
+    notes: [
+      'If the site federates, other servers are told, but some go on showing the posts that they have. An account of another server stops following your members, also after you restore it.',
+    ],
   },
   run: (args, context) => changeAccountStatus(args, context, suspendJob, 'is suspended.'),
 };

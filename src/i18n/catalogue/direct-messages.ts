@@ -12,6 +12,22 @@ export const directMessagesTexts = {
     ar: 'قرأها {names}',
   },
   'messages.read': { en: 'Read', de: 'Gelesen', es: 'Leído', fr: 'Lu', ja: '既読', ar: 'قُرئت' },
+  'messages.notDelivered': {
+    en: 'Not delivered to {host}',
+    de: 'Nicht an {host} zugestellt',
+    es: 'No se entregó a {host}',
+    fr: 'Non distribué à {host}',
+    ja: '{host} に配信できませんでした',
+    ar: 'لم تُسلَّم إلى {host}',
+  },
+  'messages.notDeliveredYet': {
+    en: 'Not delivered to {host} yet. Retrying…',
+    de: 'Noch nicht an {host} zugestellt. Es wird weiter versucht …',
+    es: 'Aún no se entregó a {host}. Reintentando…',
+    fr: 'Pas encore distribué à {host}. Nouvelle tentative…',
+    ja: '{host} にまだ配信されていません。再試行しています…',
+    ar: 'لم تُسلَّم إلى {host} بعد. تجري إعادة المحاولة…',
+  },
   'messages.confirmDelete': {
     en: 'Delete this message for everyone?',
     de: 'Diese Nachricht für alle löschen?',

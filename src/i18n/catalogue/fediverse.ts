@@ -185,6 +185,22 @@ export const fediverseTexts = {
     ja: '他のサーバーのアカウントです。措置はこのサイトにのみ適用され、本人には通知されません。',
     ar: 'هذا الحساب على خادم آخر. يسري قرارك على هذا الموقع فقط، ولا يُبلَّغ صاحب الحساب.',
   },
+  'fediverse.suspendRemoteHint': {
+    en: 'The account also stops following your members. Lifting the suspension does not restore these follows.',
+    de: 'Das Konto folgt euren Mitgliedern dann nicht mehr. Das ändert sich auch nicht, wenn die Sperre endet.',
+    es: 'La cuenta también deja de seguir a tus miembros. Levantar la suspensión no restaura esos seguimientos.',
+    fr: 'Le compte cesse aussi de suivre vos membres. Lever la suspension ne rétablit pas ces abonnements.',
+    ja: 'このアカウントによるメンバーのフォローも解除されます。停止を解除してもフォローは戻りません。',
+    ar: 'يتوقف الحساب أيضًا عن متابعة أعضاء موقعك. رفع الإيقاف لا يعيد هذه المتابعات.',
+  },
+  'fediverse.suspendLocalHint': {
+    en: 'Other servers are told, but some go on showing its posts. Delete a post to remove it there too.',
+    de: 'Andere Server werden informiert, aber manche zeigen die Beiträge weiter. Lösche einen Beitrag, um ihn auch dort zu entfernen.',
+    es: 'Se avisa a los otros servidores, pero algunos siguen mostrando sus publicaciones. Elimina una publicación para quitarla también allí.',
+    fr: 'Les autres serveurs sont prévenus, mais certains affichent toujours ses publications. Supprimez une publication pour l’y retirer aussi.',
+    ja: '他のサーバーにも通知されますが、投稿を表示し続けるサーバーもあります。そこからも取り除くには投稿を削除してください。',
+    ar: 'تُبلَّغ الخوادم الأخرى، لكن بعضها يواصل عرض منشوراته. احذف المنشور لإزالته هناك أيضًا.',
+  },
   'fediverse.moderationReason': { en: 'Reason', de: 'Begründung', es: 'Motivo', fr: 'Motif', ja: '理由', ar: 'السبب' },
   'fediverse.title': {
     en: 'Fediverse',

@@ -26,6 +26,7 @@ import {
   type Conversation,
 } from './operations.generated.ts';
 import { NameWithHost } from '../../components/names.tsx';
+import { Undelivered, useDeliveryChecks } from './delivery.tsx';
 
 /** A gap of this length between messages gets a timestamp. */
 const timestampGapMs = 20 * 60_000;
@@ -38,6 +39,7 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
   const [toDelete, setToDelete] = useState<Message>();
   const messages = chat.messages.value;
   const lastOwn = messages.findLast(({ sender, change }) => !change && isViewer(sender.handle));
+  useDeliveryChecks(chat, details, lastOwn);
   const readers = details.readMarks.flatMap(({ user, upTo }) => (lastOwn && upTo >= lastOwn.number ? user : []));
   // The subscription event can arrive before the mutation's response.
   const hasArrived = ({ commandId, after, refusal }: Unsent) =>
@@ -90,6 +92,7 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
                 <span class="visually-hidden">{sender.name}</span>
               )}
               <Bubble message={message} isRequest={details.isRequest} onChange={chat.replace} onDelete={() => setToDelete(message)} />
+              <Undelivered message={message} />
               {message === lastOwn && readers.length > 0 && (
                 <p class="bubble-state">{isGroup(details) ? t('messages.readBy', { names: formatNames(readers) }) : t('messages.read')}</p>
               )}

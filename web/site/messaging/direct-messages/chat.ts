@@ -79,6 +79,12 @@ export function createChat(target: ConversationTarget) {
     if (deletedId) remove(deletedId);
   }
 
+  /** Updates the latest messages, and keeps the older ones that have been loaded. */
+  async function refresh(): Promise<void> {
+    const { conversation } = await execute(conversationQuery, { id: details.peek()?.id, after: null });
+    batch(() => conversation?.messages.edges.forEach(({ node }) => replace(node)));
+  }
+
   const reload = () => enqueue(() => load(null));
   return {
     target,
@@ -90,6 +96,7 @@ export function createChat(target: ConversationTarget) {
     remove,
     replace,
     reload,
+    refresh: () => enqueue(() => refresh().catch(() => undefined)),
     loadOlder: () => enqueue(() => (older.peek() === null ? undefined : load(older.peek()))),
     /** Loads the conversation and subscribes to changes. Returns a function that unsubscribes. */
     subscribe(): () => void {

@@ -43,8 +43,9 @@ export type Message = {
   readonly change: GroupChange | null;
   readonly media: ReadonlyArray<Media>;
   readonly remote: RemoteOrigin | null;
+  readonly undelivered: ReadonlyArray<{ readonly host: string; readonly retrying: boolean }>;
 };
-export const messageFragment = "fragment Message on Message{id number createdAt text contentWarning sensitive likeCount viewerLikes sender{handle name}change{...GroupChange}media{...Media}remote{...RemoteOrigin}}";
+export const messageFragment = "fragment Message on Message{id number createdAt text contentWarning sensitive likeCount viewerLikes sender{handle name}change{...GroupChange}media{...Media}remote{...RemoteOrigin}undelivered{host retrying}}";
 
 export type GroupChange = {
   readonly kind: GroupChangeKind;

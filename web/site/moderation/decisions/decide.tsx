@@ -12,6 +12,7 @@ import { MessageField } from '../evidence/text.tsx';
 import type { Case } from '../cases/operations.generated.ts';
 import { decideMutation, type Measure } from './operations.generated.ts';
 import { isRemoteHandle } from '../../../../src/text/addresses.ts';
+import { site } from '../../../base/site.ts';
 
 const verbs = {
   MESSAGE: 'decisions.sendMessage',
@@ -82,6 +83,9 @@ export function DecisionForm({
         {isRemote && <p class="mod-meta">{t('fediverse.moderationNote')}</p>}
         {!person.viewerMayChangeSuspension && <p class="mod-meta">{t('decisions.suspendedByOperator')}</p>}
         {measures.length > 0 && <ActionDetails measures={measures} rules={rules} />}
+        {measures.includes('SUSPEND') && (isRemote || site.federates) && (
+          <p class="mod-meta">{isRemote ? t('fediverse.suspendRemoteHint') : t('fediverse.suspendLocalHint')}</p>
+        )}
         {measures.length > 0 && isRemote && <MessageField label={t('fediverse.moderationReason')} />}
         {measures.length > 0 && !isRemote && <MessageField label={t('decisions.message')} hint={t('decisions.messageHint')} />}
         {person.lastDecision !== initialDecisionId && latestDecision && <RecordEntry entry={latestDecision} where="case" />}
