@@ -1,4 +1,4 @@
-import { hash, randomInt } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { limits } from '../../../config/limits.ts';
 import { areLinkPreviewsEnabled } from '../../content/link-previews/setting.ts';
 import { budgetDomainOf } from '../budgets/domain.ts';
@@ -24,12 +24,15 @@ export const requestRemotePreview: Reaction = ({ event, user, place, time }, ser
   if (!admit(services, server)) return undefined;
   const request = {
     input: { userId: user, postId: event.postId, place: String(place), time },
-    host: `link previews ${hash('sha256', server, 'buffer')[0]! % lanes}`,
+    host: `link previews ${numberFrom(server) % lanes}`,
     userId: user,
-    delayMs: randomInt(limits.remotePreviewDelayMsMax),
+    // Each site that has received the post waits for a different time.
+    delayMs: numberFrom(services.federation.origin + event.postId) % limits.remotePreviewDelayMsMax,
   };
   return areLinkPreviewsEnabled(services.systemStreams.log).then((isOn) => enqueueTasks(services, previewTask, isOn ? [request] : []));
 };
+
+const numberFrom = (text: string): number => hash('sha256', text, 'buffer').readUInt32BE();
 
 function admit({ federation, clock }: FederatingServices, server: string): boolean {
   const max = limits.remotePreviewsPerMinuteMax;
