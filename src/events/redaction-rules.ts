@@ -25,7 +25,7 @@ export interface Redaction<Event> {
   ends?(event: Event, stream: StreamName): ContentKeys;
   /** Every `personal` field needs a rule, unless there is a `keepBecause`. */
   readonly rules?: readonly RedactionRule<Event>[];
-  /** Why the personal fields without a rule are never erased. */
+  /** Why the personal fields without a rule, or with `outlivesStream`, are not erased with their stream. */
   readonly keepBecause?: string;
   /** Replaces the whole event with `EventErased` once its stream has ended. Use it if the ids are revealing, as those of a like are. */
   readonly placeholder?: true;
@@ -37,6 +37,8 @@ export type RedactionRule<Event> = Erasure<Event> & ((Lifetime<Event> & (EndsIts
 interface Lifetime<Event> {
   /** The fields are erased once any of these keys, or the event's stream, has ended. The first key identifies the content. */
   until(event: Event): ContentKeys;
+  /** Only the keys erase the fields. The end of the event's stream does not. */
+  readonly outlivesStream?: true;
 }
 
 interface EndsItself {

@@ -8,6 +8,7 @@ import { dashboardTexts } from './catalogue/dashboard.ts';
 import { decisionsTexts } from './catalogue/decisions.ts';
 import { directMessagesTexts } from './catalogue/direct-messages.ts';
 import { directoryTexts } from './catalogue/directory.ts';
+import { domainBlocksTexts } from './catalogue/domain-blocks.ts';
 import { groupsTexts } from './catalogue/groups.ts';
 import { editsTexts } from './catalogue/edits.ts';
 import { emailTexts } from './catalogue/email.ts';
@@ -77,6 +78,7 @@ export const catalogue = {
   ...followsTexts,
   ...linkPreviewsTexts,
   ...importTexts,
+  ...domainBlocksTexts,
   ...listImportTexts,
   ...listsTexts,
   ...loginTexts,

@@ -25,6 +25,7 @@ export { rolesFeature } from './identity/roles/feature.ts';
 export { setupFeature } from './identity/setup/feature.ts';
 
 export { blocksFeature } from './graph/blocks/feature.ts';
+export { domainBlocksFeature } from './graph/domain-blocks/feature.ts';
 export { filtersFeature } from './graph/filters/feature.ts';
 export { followOptionsFeature } from './graph/follow-options/feature.ts';
 export { followRequestsFeature } from './graph/follow-requests/feature.ts';
@@ -81,6 +82,8 @@ export { movesFeature } from './federation/moves/feature.ts';
 export { remoteObjectsFeature } from './federation/objects/feature.ts';
 export { federationOutboxFeature } from './federation/outbox/feature.ts';
 export { peersFeature } from './federation/peers/feature.ts';
+export { blockedFollowsFeature } from './federation/blocked-follows/feature.ts';
+export { purgesFeature } from './federation/purges/feature.ts';
 export { remoteContentFeature } from './federation/remote-content/feature.ts';
 export { listImportFeature } from './federation/list-import/feature.ts';
 export { federationTasksFeature } from './federation/tasks/feature.ts';

@@ -6,6 +6,7 @@ import { startFederatedSystem, type FederatedSystem } from '../support/federatio
 import { quietJob } from '../support/moderated-site.ts';
 import { signUp, type UserClient } from '../support/user-client.ts';
 import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
+import { inspect } from '../support/inspect-screen.ts';
 
 describe.skipIf((await findBrowser()) === undefined)("the operator's federation page (skipped without Chromium)", () => {
   let system: FederatedSystem;
@@ -45,6 +46,27 @@ describe.skipIf((await findBrowser()) === undefined)("the operator's federation 
     await window.getByText('Delivery failing').waitFor({ state: 'detached' });
   });
 
+  test('links the pages to their ActivityPub documents and to the sites in a profile', async () => {
+    await root.act('updateProfile', 'fields: [{ name: "Blog", value: "https://blog.example/" }]');
+    const { id, url } = await root.post('Linked');
+    await system.caughtUp();
+    const profile = await (await fetch(`${system.origin}/@root`)).text();
+    expect(profile).toContain('<link rel="me" href="https://blog.example/" />');
+    expect(profile).toContain(`<link rel="alternate" type="application/activity+json" href="${system.origin}/users/root" />`);
+    expect((await fetch(url, { method: 'HEAD' })).headers.get('link')).toContain(`<${system.origin}/objects/${id}>; rel="alternate"`);
+  });
+
+  test('shows a budget that is used up, and what a purge would delete', async () => {
+    await system.services.federation.budgets.charge(peer.host, 'REPORTS', 1_000);
+    await click('Purge content');
+    await window.getByText('Follows in both directions1').waitFor();
+    await inspect(window, 'purge-dialog', 'dialog');
+    await click('Close');
+    await window.reload();
+    await window.getByText('Daily budget for reports used up').waitFor();
+    await inspect(window, 'budget-used-up', '.federation-facts');
+  });
+
   test('shows the affected follows before it suspends a server', async () => {
     await click('Block or allow');
     await window.getByLabel('Reason').fill('Spam');
@@ -69,5 +91,28 @@ describe.skipIf((await findBrowser()) === undefined)("the operator's federation 
     const [download] = await Promise.all([window.waitForEvent('download'), click('Export block list')]);
     expect((await readFile(await download.path(), 'utf8')).trim().split('\n').slice(2)).toEqual(rows.toSorted());
     expect(window.complaints).toEqual([]);
+  });
+
+  test('lets a member block a domain on a profile, import a list and unblock a domain', async () => {
+    await root.act('changeDomainRules', `remove: ["${peer.host}"]`);
+    const handle = `bob@${peer.host}`;
+    await expect.poll(async () => (await root.ask(`{ user(handle: "${handle}") { handle } }`)).user).not.toBeNull();
+    await window.goto(`${system.origin}/@${handle}`);
+    await window.getByRole('button', { name: /^More/ }).first().click();
+    await window.getByRole('menuitem', { name: `Block ${peer.host}` }).click();
+    await window.getByText('Your followers there are removed').waitFor();
+    await inspect(window, 'domain-block-dialog', 'dialog');
+    await click('Block');
+    await window.getByRole('dialog').waitFor({ state: 'detached' });
+
+    await window.goto(`${system.origin}/settings/privacy`);
+    const file = { name: 'blocked_domains.csv', mimeType: 'text/csv', buffer: Buffer.from('one.example\ntwo.example\n') };
+    await window.locator('input[accept=".csv,.txt"]').setInputFiles(file);
+    await window.getByRole('dialog').getByRole('button', { name: 'Block', exact: true }).click();
+    await click('Unblock one.example');
+    await click('Unblock');
+    await expect.poll(() => window.locator('.blocked-domain bdi').allTextContents()).toEqual(['two.example', peer.host]);
+    await window.locator('.blocked-domain').last().scrollIntoViewIfNeeded();
+    await inspect(window, 'blocked-domains', '.blocked-domain');
   });
 });

@@ -5,6 +5,9 @@ import { noInternet } from '../../src/platform/http/internet.ts';
 import { NonPublicAddress } from '../../src/platform/http/public-agents.ts';
 import { generateKeys, startScriptedPeer } from '../support/federation/scripted-peer.ts';
 import { createManualClock } from '../support/manual-clock.ts';
+import { lookUpAddress } from '../../src/network/federation/actors/webfinger.ts';
+import { fetchDocumentOfPage } from '../../src/network/federation/protocol/alternate.ts';
+import { readKeys } from '../../src/network/federation/protocol/keys.ts';
 
 // Every URL leads to one of these servers, so that even a broken guard sends nothing elsewhere.
 const [peer, intranet, own] = await Promise.all([startScriptedPeer(), startScriptedPeer(), startScriptedPeer()]);
@@ -61,4 +64,46 @@ test('gives up on a server that does not respond', async () => {
     return true;
   };
   await expect(client.fetchDocument(id)).rejects.toMatchObject({ kind: 'unavailable' });
+});
+
+function serve(path: string, headers: Record<string, string>, body: string): void {
+  peer.intercept = (request, response) => request.url === path && Boolean(response.writeHead(200, headers).end(body));
+}
+
+test('finds an address whose domain delegates through host-meta', async () => {
+  const { uri, handle } = peer.user('delegated');
+  const usual = `${peer.origin}/.well-known/webfinger?resource=acct:${handle}`;
+  peer.documents.set(`${peer.origin}/finger?a=1&resource=acct:${handle}`, peer.documents.get(usual)!);
+  peer.documents.delete(usual);
+  await expect(lookUpAddress(client, handle)).rejects.toMatchObject({ kind: 'missing' });
+  serve('/.well-known/host-meta', {}, `<XRD><Link rel="lrdd" template="${peer.origin}/finger?a=1&amp;resource={uri}"/></XRD>`);
+  expect((await lookUpAddress(client, handle)).uri).toBe(uri);
+});
+
+const alternate = '</other>; rel="next", </named>; type="application/activity+json"; rel="alternate"';
+
+test.for<[string, Record<string, string>, string]>([
+  [
+    'its HTML',
+    { 'content-type': 'text/html' },
+    '<link rel=alternate href=/feed type=text/xml><LINK href="/named" rel="alternate" type="application/activity+json">',
+  ],
+  ['its header', { 'content-type': 'text/html', link: alternate }, ''],
+  [
+    'the header of a collection',
+    { 'content-type': 'application/activity+json', link: alternate },
+    JSON.stringify({ id, type: 'OrderedCollection' }),
+  ],
+])('finds the object that a page names in %s', async ([, headers, body]) => {
+  const note = peer.user('author').note('Found', { id: `${peer.origin}/named` });
+  serve('/document', headers, body);
+  expect(await fetchDocumentOfPage(client, id)).toEqual(note);
+});
+
+test('fetches a key that an actor names by its URI, and accepts it only if the actor owns it', async () => {
+  const keyId = `${peer.origin}/keys/1`;
+  const [{ uri }, pem] = [peer.user('keyed', { publicKey: keyId }), 'PEM'];
+  peer.documents.set(keyId, { id: keyId, owner: uri, publicKeyPem: pem });
+  expect(readKeys(await client.fetchDocument(uri))).toEqual([{ id: keyId, pem }]);
+  expect(readKeys(await client.fetchDocument(peer.user('thief', { publicKey: keyId }).uri))).toEqual([]);
 });

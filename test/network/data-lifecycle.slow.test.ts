@@ -154,6 +154,9 @@ async function addRemoteData({ node }: WholeSystem): Promise<void> {
   await execute('ExpirePost', { postId });
   await execute('MakeReport', { reportId: newId(), userId, reason: 'Spam', forward: true }, idOf(friend));
   for (const flag of [{ isSuspended: true }, {}] as const) await execute('StoreRemoteActor', { ...storeRemoteActor('bob'), ...flag });
+  const reportId = newId();
+  await execute('MakeReport', { reportId, userId: idOf(friend), reason: 'said_in_a_report' });
+  await execute('PurgeReport', { reportId, isOpen: true });
   await execute('ApplyDomainMeasure', { measure: 'limit', byOperator: true });
 
   const [time, domain] = [clock.now(), 'spam.example'];
@@ -199,6 +202,7 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   await execute('AcceptNotificationSender', { senderId: other });
   const term = { seconds: 3_600, until: later };
   for (const type of ['MuteWord', 'UnmuteWord', 'MuteWord'] as const) await execute(type, { word: secret });
+  for (const type of ['BlockDomain', 'UnblockDomain', 'BlockDomain'] as const) await execute(type, { domain: 'spam.example' });
   for (const type of ['FollowTag', 'UnfollowTag', 'FollowTag'] as const) await execute(type, { tag: secret });
   for (const type of ['AddAlias', 'RemoveAlias', 'AddAlias'] as const) await execute(type, { aliasId: other, handle: secret, uri: secret });
   for (const targetId of [other, null]) await execute('MoveAccount', { targetId });

@@ -12,6 +12,7 @@ import { avatarPreview, toPreviewImage } from './images.ts';
 import type { PageContent } from './site-page.ts';
 import { isolatedName, formatUserName, truncateForPreview } from './text.ts';
 import { remotePage } from './remote.ts';
+import { findAlternate } from './alternate.ts';
 
 const repliesMax = 100;
 
@@ -36,6 +37,7 @@ export async function postPage(context: Context, language: Language, url: string
     ),
     image: shown ? { ...toPreviewImage(context, shown), isLarge: true } : avatarPreview(context, post.author),
     url: postUrl(context, post),
+    alternate: await findAlternate(context, post.author.handle, post.id),
     kind: 'article',
     unlisted: visibilityOf(post) === 'UNLISTED',
     body: html`<h1>${isolatedName(post.author)}</h1>

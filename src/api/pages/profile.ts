@@ -11,6 +11,8 @@ import { renderAvatar, avatarPreview, renderImage } from './images.ts';
 import type { PageContent } from './site-page.ts';
 import { isolatedName, formatUserName, truncateForPreview, isolateMentions } from './text.ts';
 import { remotePage } from './remote.ts';
+import { textParts } from '../../text/text-parts.ts';
+import { findAlternate } from './alternate.ts';
 
 const pageSize = 20;
 
@@ -37,6 +39,8 @@ export async function profilePage(context: Context, language: Language, handle: 
     title: formatUserName(user),
     description: truncateForPreview(bio) || counts,
     url: profileUrl(context.clientInfo.publicUrl, user),
+    alternate: await findAlternate(context, user.handle),
+    ownUrls: (user.fields ?? []).flatMap(({ value }) => textParts(value).flatMap((part) => (part.type === 'link' ? part.href : []))),
     kind: 'profile',
     image: avatarPreview(context, user),
     body: html`${header && renderImage(context, header, 'original', '')}

@@ -158,6 +158,7 @@ export async function addSiteRoutes(
         title: site.name,
       }));
     }
+    if (content?.alternate) void reply.header('link', `<${content.alternate}>; rel="alternate"; type="application/activity+json"`);
     return send(request, reply, content === null ? 404 : 200, (site) => content ?? notFoundPage(site));
   }
 

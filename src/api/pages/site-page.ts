@@ -10,6 +10,10 @@ export interface PageContent {
   readonly description?: string;
   /** The canonical URL. */
   readonly url?: string;
+  /** The URI of the same content in ActivityPub. */
+  readonly alternate?: string | undefined;
+  /** The links of a profile. With `rel="me"`, those sites can verify their links to it. */
+  readonly ownUrls?: readonly string[];
   readonly kind?: 'profile' | 'article';
   /** For link previews. Defaults to the site's image. */
   readonly image?: PreviewImage | undefined;
@@ -70,7 +74,11 @@ function renderFooter({ name, language }: About): Html {
   return html`<footer><a href="./about">${t('about.title', { site: name })}</a> · <a href="./privacy">${t('privacy.title')}</a></footer>`;
 }
 
-function renderHead({ title, description, url, kind, unlisted }: PageContent, image: PreviewImage, site: About): Html {
+function renderHead(
+  { title, description, url, alternate, ownUrls = [], kind, unlisted }: PageContent,
+  image: PreviewImage,
+  site: About,
+): Html {
   const properties: [string, Content][] = [
     ['og:site_name', site.name],
     ['og:title', title],
@@ -84,7 +92,8 @@ function renderHead({ title, description, url, kind, unlisted }: PageContent, im
   ];
   return html`<title>${title}</title>
     ${description && html`<meta name="description" content="${description}" />`} ${url && html`<link rel="canonical" href="${url}" />`}
-    ${unlisted && html`<meta name="robots" content="noindex" />`}
+    ${alternate && html`<link rel="alternate" type="application/activity+json" href="${alternate}" />`}
+    ${ownUrls.map((href) => html`<link rel="me" href="${href}" />`)} ${unlisted && html`<meta name="robots" content="noindex" />`}
     ${properties.map(([name, value]) => value && html`<meta property="${name}" content="${value}" />`)}
     <meta name="site-description" content="${site.description}" />
     <meta name="twitter:card" content="${image.isLarge ? 'summary_large_image' : 'summary'}" />

@@ -2,7 +2,13 @@ import type { Finding } from '../../operations/federation/finding.ts';
 import type { Peer } from '../../network/federation/peers/service.ts';
 import { limits } from '../../config/limits.ts';
 import { UsageError } from '../../config/usage-error.ts';
-import { checkFederationJob, listPeersJob, replaceServerKeyJob, retryDeliveriesJob } from '../../operations/federation/jobs.ts';
+import {
+  checkFederationJob,
+  listBudgetsJob,
+  listPeersJob,
+  replaceServerKeyJob,
+  retryDeliveriesJob,
+} from '../../operations/federation/jobs.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 import { counted } from '../../text/counted.ts';
 import { formatMinute } from '../../text/minute.ts';
@@ -16,6 +22,7 @@ import {
   type CommandModule,
 } from '../command.ts';
 import { domainRuleActions } from './domain-rules.ts';
+import { purgeActions } from './domain-purges.ts';
 
 const check: CommandModule = {
   spec: {
@@ -82,6 +89,25 @@ function describePeer({ host, accounts, backlog, failing, suspended, lastError, 
   ].join('\n');
 }
 
+const budgets: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'federation budgets',
+    summary: `List the ${limits.pageSizeMax} fullest daily budgets of other servers.`,
+    options: jsonOption,
+    notes: ['To change their size, start the site with --federation-budget.'],
+  },
+  async run(args, context) {
+    const found = (await context.doJob(listBudgetsJob, {}, await adminJobTarget(args))).budgets;
+    const lines = found.map(({ domain, kind, used, size, usedUp, resetsAt }) => {
+      const state = usedUp ? `USED UP until ${formatMinute(resetsAt)} UTC` : `${Math.floor((100 * used) / size)}% used`;
+      return `${domain}  ${kind.toLowerCase()}: ${state}`;
+    });
+    const dated = found.map((budget) => ({ ...budget, resetsAt: toDate(budget.resetsAt) }));
+    return printResult(args, context, { budgets: dated }, lines.join('\n') || 'No server has used its budgets in the last day.');
+  },
+};
+
 const retry: CommandModule = {
   spec: {
     ...systemSettings,
@@ -122,5 +148,5 @@ const replaceKey: CommandModule = {
 export const group: CommandGroup = {
   name: 'federation',
   summary: 'Check federation, and block or allow other servers.',
-  actions: { check, peers, retry, ...domainRuleActions, rekey: replaceKey },
+  actions: { check, peers, retry, budgets, ...domainRuleActions, ...purgeActions, rekey: replaceKey },
 };

@@ -94,6 +94,10 @@ export const federationLimits = {
   moveCooldownMs: 24 * 3_600_000,
   /** Domain rules. */
   domainRulesMax: 50_000,
+  /** Time for which a finished purge of a domain is listed. */
+  purgeShownMs: 7 * 24 * 3_600_000,
+  /** Domains that one user can block. */
+  blockedDomainsMax: 2_000,
   /** Length of a domain rule's comment. A longer one is shortened. */
   domainCommentLengthMax: 300,
   /** Accounts in a user's imported follow, block and mute lists at one time. */

@@ -32,6 +32,7 @@ import { fetchPinTask, recheckPinsTask } from './updates/pins.ts';
 import { deletedFollowerPublisher } from './relationships/deleted-followers.ts';
 import { recheckWhenRestored, recheckAccountTask, checkFollowersTask } from './agreement/recheck.ts';
 import { endFollowsWhenSuspended, endFollowsTask } from './outbox/suspended-followers.ts';
+import { endBlockedFollowsTask, endFollowsWhenDomainBlocked } from './blocked-follows/enforce.ts';
 
 export const publishers: readonly Publisher<unknown>[] = [
   profilePublisher,
@@ -54,6 +55,7 @@ export const reactions: readonly Reaction[] = [
   recheckWhenRestored,
   endFollowsWhenSuspended,
   leaveWhenLocalOnly,
+  endFollowsWhenDomainBlocked,
   transferAfterMove,
   watchRedirect,
   watchPendingFollow,
@@ -64,6 +66,7 @@ export const reactions: readonly Reaction[] = [
 
 export const tasks: readonly Task<unknown>[] = [
   leaveFediverseTask,
+  endBlockedFollowsTask,
   verifyMoveTask,
   syncRedirectTask,
   transferTask,

@@ -1,4 +1,5 @@
 import type { UserId } from '../../events/ids.ts';
+import { hostOfHandle } from '../../text/addresses.ts';
 
 // Account visibility in TypeScript. accounts-sql.ts has the same rules under the same names.
 
@@ -10,6 +11,7 @@ export interface Viewer {
   readonly blocked: ReadonlySet<UserId>;
   readonly blockedBy: ReadonlySet<UserId>;
   readonly muted: ReadonlySet<UserId>;
+  readonly blockedDomains?: ReadonlySet<string> | undefined;
 }
 
 /** `inactive` means suspended or deleted, and takes precedence over `limited`. */
@@ -22,6 +24,11 @@ export const anonymousViewer: Viewer = { viewerId: null, followees: nobody, bloc
 /** The account is invisible everywhere: it is inactive, or there is a block in either direction. */
 export function isBlocked(viewer: Viewer, other: UserId, state: AccountState): boolean {
   return state === 'inactive' || viewer.blocked.has(other) || viewer.blockedBy.has(other);
+}
+
+/** The account's posts, notifications and direct messages are hidden from the viewer. Its profile is not. */
+export function blocksDomainOf({ blockedDomains }: Viewer, { handle }: { readonly handle?: string }): boolean {
+  return blockedDomains !== undefined && blockedDomains.size > 0 && blockedDomains.has(hostOfHandle(handle ?? '') ?? '');
 }
 
 /** The account is left out of timelines, threads, search and notifications. Mutes have no effect elsewhere. */

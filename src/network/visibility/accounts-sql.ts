@@ -21,9 +21,17 @@ export function isBlocked(viewer: UserSql, other: UserSql): string {
     select from ${live}.blocks where (blocker, blocked) = (${viewer}, ${other}) or (blocker, blocked) = (${other}, ${viewer})))`;
 }
 
+/** Most viewers block no domain. If `viewer` is a parameter, the first condition is evaluated once per statement. */
+export function blocksDomainOf(viewer: string, other: UserSql, schema: string = live): string {
+  const blocksAny = `select from ${schema}.domain_blocks where domain_blocks.user_id = ${viewer}`;
+  return `(exists (${blocksAny} offset 0)
+    and exists (${blocksAny} and domain_blocks.domain = (select host from ${schema}.users hosted where hosted.id = ${other}) offset 0))`;
+}
+
 /** Needs no `hiddenFrom`, so it suits statements with many viewers. */
 export function isHidden(viewer: UserSql, other: UserSql): string {
-  return `(${isBlocked(viewer, other)} or exists (select from ${live}.mutes where (muter, muted) = (${viewer}, ${other}) offset 0))`;
+  return `(${isBlocked(viewer, other)} or ${blocksDomainOf(viewer, other)}
+    or exists (select from ${live}.mutes where (muter, muted) = (${viewer}, ${other}) offset 0))`;
 }
 
 export function doesFollow(viewer: UserSql, other: UserSql): string {

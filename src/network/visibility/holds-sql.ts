@@ -30,6 +30,9 @@ function hasHold(user: string, condition: string, now: string): string {
       where entry.user_id = ${user} and ${condition} and ${isContestable(now)}))`;
 }
 
+/** SQL condition on a `reports` row: it belongs to a decision that can still be appealed. */
+export const isHeldReport = `exists (select from ${live}.mod_record entry where ${isReportOfDecision} and ${isContestable(databaseNow)})`;
+
 /** SQL condition: the author's post or message is held. */
 export const isHeldPost = (author: string, post: string): string => hasHold(author, `hold.post_id = ${post}`, databaseNow);
 

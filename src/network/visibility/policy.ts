@@ -1,7 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
 import type { PostRow } from '../model/post-row.ts';
 import type { UserRow } from '../model/user-row.ts';
-import { isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from './accounts-policy.ts';
+import { blocksDomainOf, isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from './accounts-policy.ts';
 
 // Post visibility in TypeScript, for pages from memory, cached posts, subscriptions and reports. sql.ts has the same functions in the same order.
 // Change both together, and add a row to test/network/visibility/cases.ts.
@@ -10,7 +10,9 @@ import { isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from './a
 
 /** The part of a `ResolvedPost` that visibility depends on. */
 export interface PostAccess {
-  readonly row: Pick<PostRow, 'parentAuthorId' | 'followersOnly' | 'unlisted'> & { readonly author: Pick<UserRow, 'id' | 'remote'> };
+  readonly row: Pick<PostRow, 'parentAuthorId' | 'followersOnly' | 'unlisted'> & {
+    readonly author: Pick<UserRow, 'id' | 'remote'> & { readonly handle?: string };
+  };
   readonly mentionedIds: readonly UserId[];
 }
 
@@ -21,7 +23,7 @@ export function canViewPost(viewer: Viewer, post: PostAccess, authorState: Accou
 
 /** `canViewPost` for callers that have already excluded blocked and inactive authors. */
 export function isMeantFor(viewer: Viewer, post: PostAccess, authorState: AccountState): boolean {
-  return !isWithheld(viewer, post.row.author.id, authorState) && isInAudience(viewer, post);
+  return !isWithheld(viewer, post.row.author.id, authorState) && isInAudience(viewer, post) && !blocksDomainOf(viewer, post.row.author);
 }
 
 /** The posts of a limited account are withheld from everyone but its followers and itself. */
@@ -55,6 +57,7 @@ export function isInBaseAudience({ viewerId, followees }: Viewer, { row }: PostA
 
 /** The post is the viewer's own, or no mute or block concerns its author, the user it replies to or a user it mentions. */
 export function passesMutesAndBlocks(viewer: Viewer, { row, mentionedIds }: PostAccess): boolean {
+  if (blocksDomainOf(viewer, row.author)) return false;
   if (viewer.blocked.size + viewer.blockedBy.size + viewer.muted.size === 0 || row.author.id === viewer.viewerId) return true;
   if (isMutedOrBlocked(viewer, row.author.id)) return false;
   if (row.parentAuthorId !== null && isMutedOrBlocked(viewer, row.parentAuthorId)) return false;

@@ -1,5 +1,5 @@
 import { live } from '../model/live-schema.ts';
-import { isBlocked, isMutedOrBlocked, isInactive, isLimited, type UserSql } from './accounts-sql.ts';
+import { blocksDomainOf, isBlocked, isMutedOrBlocked, isInactive, isLimited, type UserSql } from './accounts-sql.ts';
 
 // Post visibility in SQL. policy.ts explains the rules, and has the same functions in the same order.
 //
@@ -11,7 +11,8 @@ export function canViewPost(viewer: UserSql, post = 'posts'): string {
 }
 
 export function isMeantFor(viewer: UserSql, post = 'posts'): string {
-  return `(not ${isWithheld(viewer, `${post}.author_id`)} and ${isInAudience(viewer, post)})`;
+  return `(not ${isWithheld(viewer, `${post}.author_id`)} and ${isInAudience(viewer, post)}
+    and not ${blocksDomainOf(viewer, `${post}.author_id`)})`;
 }
 
 export function isWithheld(viewer: string, author: UserSql): string {
@@ -39,10 +40,10 @@ export function isInBaseAudience(viewer: UserSql, post: string): string {
 
 export function passesMutesAndBlocks(viewer: string): string {
   // Most viewers hide nobody. The count is evaluated once per statement.
-  return `((select count(*) from preloaded_hidden) = 0 or posts.author_id = ${viewer} or not (
+  return `(not ${blocksDomainOf(viewer, 'posts.author_id')} and ((select count(*) from preloaded_hidden) = 0 or posts.author_id = ${viewer} or not (
     ${isMutedOrBlocked('posts.author_id')} or ${isMutedOrBlocked('posts.parent_author_id')}
     or exists (select from ${live}.mentions join ${live}.users on users.handle = mentions.handle
-      where mentions.post_id = posts.id and ${isMutedOrBlocked('users.id')})))`;
+      where mentions.post_id = posts.id and ${isMutedOrBlocked('users.id')}))))`;
 }
 
 export function passesFeedRules(viewer: string): string {

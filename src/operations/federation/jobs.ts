@@ -1,4 +1,4 @@
-import { optional, defineJob, textArg } from '../jobs/job.ts';
+import { booleanArg, optional, defineJob, textArg } from '../jobs/job.ts';
 import { listPeers, retryDeliveries } from '../../network/federation/peers/service.ts';
 import { createServerKey } from '../../network/federation/server/identity.ts';
 import { ensureSiteKey } from '../../platform/disk/site-key-file.ts';
@@ -10,6 +10,8 @@ import { checkFederation } from './check.ts';
 import { parseDomain } from '../../text/domain-rule.ts';
 import { systemStreamsOf } from '../jobs/system-streams.ts';
 import { serverKeySetting } from '../../network/federation/server/setting.ts';
+import { listServerBudgets } from '../../network/federation/budgets/service.ts';
+import { listPurges, purgeDomain } from '../../network/federation/purges/service.ts';
 
 export const checkFederationJob = defineJob('check-federation', { address: optional(textArg) }, async (node, input, { signal }) => {
   const address = normalizeAddress(input.address ?? '');
@@ -21,6 +23,20 @@ export const checkFederationJob = defineJob('check-federation', { address: optio
 
 export const listPeersJob = defineJob('list-peers', { search: optional(textArg) }, async (node, { search = '' }, context) => ({
   peers: await listPeers(asOperator(node, context), search),
+}));
+
+export const listBudgetsJob = defineJob('list-budgets', {}, async (node, _, context) => ({
+  budgets: await listServerBudgets(asOperator(node, context)),
+}));
+
+export const purgeDomainJob = defineJob('purge-domain', { domain: textArg, dryRun: booleanArg }, async (node, input, context) => {
+  const result = await purgeDomain(asOperator(node, context), input);
+  if (!result.ok) throw toJobError(result);
+  return { domain: result.domain, impact: result.impact, suspended: result.suspended };
+});
+
+export const listPurgesJob = defineJob('list-purges', {}, async (node, _, context) => ({
+  purges: await listPurges(asOperator(node, context)),
 }));
 
 export const retryDeliveriesJob = defineJob('retry-deliveries', { host: optional(textArg) }, async (node, { host }, context) => {

@@ -372,6 +372,13 @@ describe('writing', () => {
     expect([await bea.get('lists'), await bea.get('tags/owls')]).toMatchObject([[], { following: false }]);
   });
 
+  it('a domain is blocked and unblocked', async () => {
+    await bea.post('domain_blocks', { domain: 'Spam.example' });
+    expect(await bea.get('domain_blocks')).toEqual(['spam.example']);
+    await bea.delete('domain_blocks?domain=spam.example');
+    expect(await bea.get('domain_blocks')).toEqual([]);
+  });
+
   it('a status is scheduled, rescheduled and canceled', async () => {
     const [tomorrow, later] = [1, 2].map((days) => new Date(Date.now() + days * 86_400_000).toISOString());
     const scheduled = await bea.post('statuses', { status: 'soon', scheduled_at: tomorrow });

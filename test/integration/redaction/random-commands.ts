@@ -130,6 +130,8 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     ]),
   MuteWord: (turn) => ({ word: turn.pick([turn.marker(), turn.own('WordMuted')?.word.toUpperCase()]), ...muteTerm(turn) }),
   UnmuteWord: ({ own }) => ({ word: own('WordMuted')?.word.toLowerCase() }),
+  BlockDomain: ({ pick }) => ({ domain: pick(['remote.example', 'other.example']) }),
+  UnblockDomain: ({ own }) => own('DomainBlocked'),
   FollowTag: ({ pick, marker, own }) => ({ tag: pick([marker(), own('TagFollowed')?.tag]) }),
   UnfollowTag: ({ own }) => own('TagFollowed'),
   CreateFilter: newFilter,
@@ -161,6 +163,14 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   FailScheduledPost: ({ own, marker }) => ({ ...own('PostScheduled'), code: 'post-rejected', ruleMessage: marker() }),
   DeletePost: ownPost,
   ExpirePost: ownPost,
+  PurgeMessage: ({ own }) => own('MessageSent'),
+  PurgeReaction: ({ own }) => ({ ...own('PostLiked'), isRepost: false }),
+  PurgeProfile: newRemoteActor,
+  // A purge spares the reports of decisions.
+  PurgeReport({ own, all }) {
+    const report = own('ReportMade');
+    return all('ModerationDecided').some(({ owner }) => owner === report?.userId) ? undefined : { ...report, isOpen: true };
+  },
   PinPost: ownPost,
   UnpinPost: ({ own }) => own('PostPinned'),
   LikePost: anyPost,

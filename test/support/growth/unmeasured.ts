@@ -27,6 +27,7 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
     ...v1('trends', 'trends/tags', 'trends/statuses'),
   ),
   ...because('It reads only the newest rows of an index, and has no further pages.', 'Query.removedTrends'),
+  ...because('limits.blockedDomainsMax', ...v1('domain_blocks')),
   ...because('limits.followedTagsMax', ...v1('followed_tags')),
   ...because(
     'limits.notificationsScannedMax',

@@ -331,6 +331,14 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ThreadRejoined",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'ThreadRejoined', postId }),
   ],
+  DomainBlocked: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["DomainBlocked",1,"spam.example"]]]`,
+    recordedOf({ type: 'DomainBlocked', domain: 'spam.example' }),
+  ],
+  DomainUnblocked: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["DomainUnblocked",1,"spam.example"]]]`,
+    recordedOf({ type: 'DomainUnblocked', domain: 'spam.example' }),
+  ],
   TagFollowed: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["TagFollowed",1,"tides"]]]`,
     recordedOf({ type: 'TagFollowed', tag: 'tides' }),
@@ -563,6 +571,10 @@ const version1: Record<
     until: 9,
   }),
   ResetLinkGiven: written(`["ResetLinkGiven",1,"${otherId}"]`, { type: 'ResetLinkGiven', by: otherId }),
+  ReportPurged: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ReportPurged",1,"019a8c5e-2222-7222-8222-222222222222"]]]`,
+    recordedOf({ type: 'ReportPurged', reportId }),
+  ],
   ReportClosed: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ReportClosed",1,"019a8c5e-2222-7222-8222-222222222222"]]]`,
     recordedOf({ type: 'ReportClosed', reportId }),
@@ -941,6 +953,9 @@ describe('the codec', () => {
       PollVoted: ['choices'],
       PollEnded: [],
       PostBookmarked: [],
+      DomainBlocked: [],
+      DomainUnblocked: [],
+      ReportPurged: [],
       TagFollowed: ['tag'],
       TagUnfollowed: ['tag'],
       ListCreated: ['title'],

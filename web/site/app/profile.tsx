@@ -29,7 +29,7 @@ import { Empty } from '../components/empty.tsx';
 import { profileQuery } from './operations.generated.ts';
 import { userTimelineQuery } from '../feeds/timelines/operations.generated.ts';
 import { followOptionItems } from '../graph/follow-options/menu-items.ts';
-import { isRemoteHandle } from '../../../src/text/addresses.ts';
+import { hostOfHandle, isRemoteHandle } from '../../../src/text/addresses.ts';
 import { site } from '../../base/site.ts';
 import { DisplayName } from '../components/emoji-text.tsx';
 import './profile.css';
@@ -43,6 +43,7 @@ const RemoteNote = lazy(async () => (await import('../components/remote-note.tsx
 const ProfileAddress = lazy(async () => (await import('../federation/relationships/address.tsx')).ProfileAddress, { hideSpinner: true });
 const UnknownProfile = lazy(async () => (await import('../federation/actors/unknown-profile.tsx')).UnknownProfile);
 const ProfileBackfill = lazy(async () => (await import('../federation/backfill/profile.tsx')).ProfileBackfill);
+const DomainDialog = lazy(async () => (await import('../graph/domain-blocks/dialogs.tsx')).ProfileDomainDialog, { hideSpinner: true });
 const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { hideSpinner: true });
 
 export function Profile({ handle }: { readonly handle: string }) {
@@ -102,6 +103,8 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
   const { handle, name, bio, createdAt, followerCount, followingCount, postCount, followsViewer, viewerMutes } = profile;
   const [isEditing, setEditing] = useState(false);
   const [isListsDialogOpen, setListsDialogOpen] = useState(false);
+  const [isDomainDialogOpen, setDomainDialogOpen] = useState(false);
+  const domain = hostOfHandle(handle);
   const isOwn = isViewer(handle);
   const hasFollowButton = !profile.movedTo || profile.viewerFollows || profile.viewerRequested || profile.viewerBlocks;
   const followOptions = cachedUser(handle).value?.viewerFollowOptions;
@@ -121,6 +124,15 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
             items={() => [
               ...followOptionItems(handle),
               ...relationshipMenuItems(handle),
+              ...(domain
+                ? [
+                    {
+                      icon: 'block',
+                      text: profile.viewerBlocksDomain ? t('domainBlocks.unblock', { domain }) : t('domainBlocks.block', { domain }),
+                      run: () => setDomainDialogOpen(true),
+                    } as const,
+                  ]
+                : []),
               ...(profile.viewerFollows ? [{ icon: 'list', text: t('lists.addTo'), run: () => setListsDialogOpen(true) } as const] : []),
               ...moderatorItems(handle),
               { icon: 'flag', text: t('reports.report'), run: () => openReportDialog({ handle }, t('reports.user', { handle })) },
@@ -192,6 +204,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         </nav>
       )}
       {isListsDialogOpen && <ListsDialog handle={handle} onClose={() => setListsDialogOpen(false)} />}
+      {isDomainDialogOpen && <DomainDialog handle={handle} onClose={() => setDomainDialogOpen(false)} />}
       {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
     </section>
   );
@@ -206,6 +219,7 @@ function ProfilePosts({ handle }: { readonly handle: string }) {
     [handle, hasReplies, key],
   );
   if (user?.viewerBlocks) return <Empty title={t('profile.blocked', { handle })} text={t('profile.blockedHint')} />;
+  if (user?.viewerBlocksDomain) return <Empty title={t('profile.noVisiblePosts')} text={t('domainBlocks.hides')} />;
   // The count includes posts that the viewer cannot see, but not those that never reached this site.
   const hasNoPosts = user?.postCount === 0 && !user.remote;
   const visitorHint = hasNoPosts ? t('profile.empty', { handle }) : t('profile.noVisiblePosts');

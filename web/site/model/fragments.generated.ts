@@ -48,10 +48,11 @@ export type Profile = User & {
   readonly followerCount: number;
   readonly followingCount: number;
   readonly followsViewer: boolean;
+  readonly viewerBlocksDomain: boolean;
   readonly staffRole: Role | null;
   readonly pinnedPosts: ReadonlyArray<{ readonly id: string }>;
 };
-export const profileFragment = "fragment Profile on User{...User bio bot fields{name value}movedTo{handle}header{url description}createdAt postCount followerCount followingCount followsViewer staffRole pinnedPosts{id}}";
+export const profileFragment = "fragment Profile on User{...User bio bot fields{name value}movedTo{handle}header{url description}createdAt postCount followerCount followingCount followsViewer viewerBlocksDomain staffRole pinnedPosts{id}}";
 
 export type Relationship = {
   readonly handle: string;

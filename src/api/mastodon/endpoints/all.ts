@@ -4,6 +4,7 @@ import { announcementRoutes } from './announcements.ts';
 import { asyncRefreshRoutes } from './async-refreshes.ts';
 import { withMessageFallback, conversationRoutes } from './conversations.ts';
 import { directoryRoutes } from './directory.ts';
+import { domainBlockRoutes } from './domain-blocks.ts';
 import { filterRoutes } from './filters.ts';
 import { unsupportedRoutes } from './unsupported.ts';
 import { linkRoutes } from './links.ts';
@@ -27,7 +28,7 @@ import { timelineRoutes } from './timelines.ts';
 import { trendRoutes } from './trends.ts';
 
 /** Version 0.2.0 answered these with an empty list whatever the token, so no client may get an error from them now. */
-const formerlyEmpty = /^GET \/api\/v1\/(announcements|directory|notifications\/requests|scheduled_statuses|trends.*)$/;
+const formerlyEmpty = /^GET \/api\/v1\/(announcements|directory|domain_blocks|notifications\/requests|scheduled_statuses|trends.*)$/;
 
 const withEmptyFallback = (route: Route): Route =>
   formerlyEmpty.test(`${route.method} ${route.path}`) ? { ...route, isEmptyWithoutAccess: true } : route;
@@ -38,6 +39,7 @@ export const endpoints: readonly Route[] = [
   ...asyncRefreshRoutes,
   ...conversationRoutes,
   ...directoryRoutes,
+  ...domainBlockRoutes,
   ...filterRoutes,
   ...unsupportedRoutes,
   ...linkRoutes,

@@ -6,15 +6,17 @@ import { hasScope } from '../transport/access.ts';
 import { toAccount } from './account.ts';
 import { formatTimeOrNull } from './time.ts';
 import { getFollowOptions } from '../../../network/graph/follow-options/service.ts';
+import { hasBlockedDomain } from '../../../network/graph/domain-blocks/service.ts';
 
 export async function toRelationship(user: UserRow, context: Context) {
   // Writes also respond with a relationship, which must not reveal the note to a write-only token.
   const canReadNote = context.session !== null && hasScope(context.session, 'read:follows');
-  const [{ id }, relation, options, mutedUntil, note] = await Promise.all([
+  const [{ id }, relation, options, mutedUntil, blocksDomain, note] = await Promise.all([
     toAccount(user, context),
     context.loaders.relations.load(user.id),
     getFollowOptions(context, user.id),
     getMuteExpiry(context, user.id),
+    hasBlockedDomain(context, user),
     canReadNote ? getPrivateNote(context, user.id) : null,
   ]);
   return {
@@ -32,7 +34,7 @@ export async function toRelationship(user: UserRow, context: Context) {
     muting_expires_at: formatTimeOrNull(mutedUntil),
     requested: relation.requested,
     requested_by: relation.requestedBy,
-    domain_blocking: false,
+    domain_blocking: blocksDomain,
     endorsed: false,
     note: note ?? '',
   };

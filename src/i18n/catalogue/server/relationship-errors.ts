@@ -113,6 +113,14 @@ export const relationshipErrorTexts = {
     ja: '正規表現やワイルドカードは使えません。語句ごとにミュートしてください。',
     ar: 'التعابير النمطية وأحرف البدل غير مدعومة. اكتم كل كلمة أو عبارة على حدة.',
   },
+  'error.tooManyBlockedDomains': {
+    en: 'You can block at most {max} domains. Unblock one first.',
+    de: 'Du kannst höchstens {max} Domains blockieren. Entblocke zuerst eine.',
+    es: 'Puedes bloquear como máximo {max} dominios. Desbloquea uno primero.',
+    fr: 'Tu peux bloquer au plus {max} domaines. Débloques-en un d’abord.',
+    ja: 'ブロックできるドメインは{max}件までです。先にどれかのブロックを解除してください。',
+    ar: 'يمكنك حظر {max} نطاق على الأكثر. ألغِ حظر أحدها أولًا.',
+  },
   'error.tooManyFollowedTags': {
     en: 'You can follow at most {max} hashtags. Unfollow one first.',
     de: 'Du kannst höchstens {max} Hashtags folgen. Entfolge zuerst einem.',

@@ -10,6 +10,7 @@ import { changesAccount, otherUserOf } from '../../model/live/account-events.ts'
 import type { FeedEvent, LiveUpdates } from '../../model/live/watchers.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { findFollowersOnlyReplies, findThreadIds } from './queries.ts';
+import { changesDomainBlocks } from '../../graph/domain-blocks/events.ts';
 
 // A queued event holds only a post id. Its line is read for each viewer at send time, so it is never stale and duplicates are harmless.
 
@@ -80,7 +81,7 @@ export class ThreadWatchers {
     // A muted user must not notice the mute.
     if (event.type === 'UserBlocked' || event.type === 'UserUnblocked')
       return new Set([...this.#byThreadOrViewer.get(user), ...this.#byThreadOrViewer.get(event.blockedId)]);
-    return otherUserOf(event) === undefined ? new Set() : this.#byThreadOrViewer.get(user);
+    return otherUserOf(event) === undefined && !changesDomainBlocks(event) ? new Set() : this.#byThreadOrViewer.get(user);
   }
 }
 

@@ -13,7 +13,7 @@ import type { ActorDocument } from './document.ts';
 import type { HomeSuspensionState } from '../domains/commands.ts';
 import { isActorDetails, needsGeneration6, type RemoteActorChanged } from './events.ts';
 
-interface RemoteActorState extends HomeSuspensionState {
+export interface RemoteActorState extends HomeSuspensionState {
   remoteActor: (Pick<RemoteActorChanged, 'uriHash' | 'digest'> & { readonly sentAt?: number }) | null;
 }
 
@@ -62,7 +62,7 @@ const storeRemoteActor = defineCommand('StoreRemoteActor', {
 
 export type StoreRemoteActor = CommandOf<typeof storeRemoteActor>;
 
-function isProfile(value: unknown): value is ActorDocument['profile'] {
+export function isProfile(value: unknown): value is ActorDocument['profile'] {
   if (!isRecord(value)) return false;
   const { name, bio, avatar, header } = value;
   return (

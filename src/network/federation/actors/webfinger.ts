@@ -1,12 +1,30 @@
 import type { Handle } from '../../../platform/handle.ts';
 import { hostOfHandle, normalizeAddress } from '../../../text/addresses.ts';
 import type { FederationClient } from '../protocol/client.ts';
-import { documentsOf, stringOf, uriOf } from '../protocol/document.ts';
+import { documentsOf, stringOf, uriOf, type Document } from '../protocol/document.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
+import { hasRelation, readLinkTags } from '../protocol/links.ts';
 
 export function webFingerUrl(client: FederationClient, address: string): string {
-  const resource = encodeURIComponent(`acct:${address}`).replaceAll('%3A', ':').replace('%40', '@');
-  return `${client.originOf(hostOfHandle(address)!)}/.well-known/webfinger?resource=${resource}`;
+  return `${client.originOf(hostOfHandle(address)!)}/.well-known/webfinger?resource=${resourceOf(address)}`;
+}
+
+const resourceOf = (address: string): string => encodeURIComponent(`acct:${address}`).replaceAll('%3A', ':').replace('%40', '@');
+
+/** A static site cannot redirect WebFinger with its query, so it names another URL in `host-meta`. */
+async function fetchWebFinger(client: FederationClient, address: string): Promise<Document> {
+  const url = webFingerUrl(client, address);
+  try {
+    return await client.fetchJson(url);
+  } catch (error) {
+    if (!(error instanceof FetchFailed && error.kind === 'missing')) throw error;
+    const headers = () => ({ accept: 'application/xrd+xml, application/xml, text/xml' });
+    const hostMeta = await client.get(new URL('/.well-known/host-meta', url).href, { headers }).catch(() => undefined);
+    const link = readLinkTags(hostMeta?.body.toString() ?? '').find((each) => hasRelation(each, 'lrdd'));
+    const delegated = uriOf(link?.['template']?.replace('{uri}', () => resourceOf(address)));
+    if (delegated === undefined || delegated === url) throw error;
+    return client.fetchJson(delegated);
+  }
 }
 
 /**
@@ -14,7 +32,7 @@ export function webFingerUrl(client: FederationClient, address: string): string 
  * @throws {FetchFailed}
  */
 export async function lookUpAddress(client: FederationClient, address: string): Promise<{ uri: string; subject: string | undefined }> {
-  const response = await client.fetchJson(webFingerUrl(client, address));
+  const response = await fetchWebFinger(client, address);
   const link = documentsOf(response['links']).find(
     ({ rel, type }) => rel === 'self' && /^application\/(?:activity|ld)\+json/.test(stringOf(type) ?? ''),
   );

@@ -7,6 +7,7 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { findActorById } from '../actors/queries.ts';
 import { contextFor, federationJobs, type FederatingServices } from '../server/services.ts';
 import { scanOldPosts, scanProfiles, type Scanned } from './queries.ts';
+import { emptyProfile } from './empty-profile.ts';
 
 const dayMs = 24 * 3_600_000;
 
@@ -42,14 +43,10 @@ export async function expireRemoteContent(services: FederatingServices, cutoff: 
   await forEachDue(scanProfiles, (row) => expireProfile(services, row));
 }
 
-/** The account keeps its addresses, so that domain rules still apply to it. Without keys, its next activity causes the profile to be fetched. */
 async function expireProfile(services: FederatingServices, { userId }: Scanned): Promise<void> {
   const found = await findActorById(services.database, userId);
-  if (found === undefined) return;
-  const { handle, uri, inbox, sharedInbox, followersUri, featuredUri } = found;
-  const actor = { shown: { uri, url: uri, locked: false }, inbox, sharedInbox, followersUri, featuredUri, keys: [] };
-  const profile = { name: handle.slice(0, handle.indexOf('@')), bio: '', avatar: null, header: null, fields: [], bot: false };
-  await sendCommand(contextFor(services, userId), { type: 'StoreRemoteActor', handle, actor, profile }, null);
+  if (found)
+    await sendCommand(contextFor(services, userId), { type: 'StoreRemoteActor', handle: found.handle, ...emptyProfile(found) }, null);
 }
 
 /** One deleted or busy account must not end the run. */

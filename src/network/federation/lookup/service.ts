@@ -22,6 +22,7 @@ import { ignoreFetchFailure, isTemporary } from '../tasks/task.ts';
 import { isActor } from '../actors/document.ts';
 import { createBackfills } from './backfills.ts';
 import { parseGroupAddress, resolveGroupAddress } from './groups.ts';
+import { fetchDocumentOfPage } from '../protocol/alternate.ts';
 
 /** How long a post or a message waits for an unknown address. The lookup itself continues. */
 const accountWaitMs = 5_000;
@@ -68,7 +69,7 @@ async function lookUp(services: FederatingServices, context: Context, wanted: st
   if (!isUri(wanted)) return toUser(await (isGroup ? resolveGroupAddress : resolveAddress)(services, wanted));
   const known = await findObject(services, wanted);
   if (known) return { post: await findPost(known.id, context) };
-  const document = await services.federation.client.fetchDocument(wanted);
+  const document = await fetchDocumentOfPage(services.federation.client, wanted);
   if (isActor(document)) return toUser(await storeActor(services, document));
   const id = await storeFetched(services, document, createBudget(true));
   return { post: id && (await findPost(id, context)) };

@@ -17,6 +17,7 @@ import { activityMediaType, activityStreams, parseDocument, uriOf, withoutFragme
 import { FetchFailed, type FetchFailure } from './fetch-failed.ts';
 import { keyUri, serverActorUri } from './local-uris.ts';
 import { signatureHeaders, type SignatureScheme } from './signatures/sign.ts';
+import { findKeyReference } from './keys.ts';
 
 export interface ClientOptions extends Destinations {
   readonly clock: Clock;
@@ -89,6 +90,29 @@ export class FederationClient {
    * @throws {FetchFailed}
    */
   async fetchDocument(uri: string, options: FetchOptions = {}): Promise<Document & { readonly id: string }> {
+    const document = await this.#fetchOwnDocument(uri, options);
+    const keyId = findKeyReference(document);
+    if (keyId === undefined) return document;
+    try {
+      const key = await this.#fetchOwnDocument(keyId, options);
+      // Some servers respond with a stub of the actor that has the key.
+      return { ...document, publicKey: key['publicKeyPem'] === undefined ? key['publicKey'] : key };
+    } catch (error) {
+      if (error instanceof FetchFailed && error.kind !== 'unavailable') return document;
+      throw error;
+    }
+  }
+
+  /**
+   * Requests a URL as `fetchDocument` does, but accepts any response, such as a web page.
+   * @throws {FetchFailed}
+   */
+  fetchPage(url: string): Promise<GuardedResponse> {
+    const signedBy = serverActorUri(this.#options.origin);
+    return this.get(url, { headers: (each) => ({ accept: `${acceptedTypes}, text/html;q=0.1`, ...this.#sign('cavage', signedBy, each) }) });
+  }
+
+  async #fetchOwnDocument(uri: string, options: FetchOptions): Promise<Document & { readonly id: string }> {
     let wanted = uri;
     for (let attempt = 0; attempt < 2; attempt += 1) {
       const response = await this.#getSigned(wanted, options);

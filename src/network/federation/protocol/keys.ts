@@ -23,6 +23,13 @@ export function readKeys(actor: Document): PublicKey[] {
     });
 }
 
+/** The key that must be fetched because an actor names it only by its URI. */
+export function findKeyReference(actor: Document & { readonly id: string }): string | undefined {
+  if (actor['inbox'] === undefined || documentsOf(actor['publicKey']).some((key) => key['publicKeyPem'] !== undefined)) return undefined;
+  const id = uriOf(actor['publicKey']);
+  return id !== undefined && haveSameOrigin(id, actor.id) ? id : undefined;
+}
+
 /** Returns undefined for a malformed, weak or unsupported key. */
 export function importKey(pem: string): KeyObject | undefined {
   try {

@@ -1,5 +1,13 @@
 import type { List } from '../../../projections/pages.ts';
-import { doesFollow, hiddenFrom, isMutedOrBlocked, isInactive, isLimited, type UserSql } from '../../visibility/accounts-sql.ts';
+import {
+  blocksDomainOf,
+  doesFollow,
+  hiddenFrom,
+  isMutedOrBlocked,
+  isInactive,
+  isLimited,
+  type UserSql,
+} from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { isNotificationSuppressed } from '../../content/threads/rules.ts';
 import { hasMutedWord } from '../../graph/filters/queries.ts';
@@ -90,5 +98,11 @@ export const notificationList = (list: NotificationList, exceptGroups?: '$4'): L
   schema: live,
   with: `${hiddenFrom('$3')},`,
   entries: (condition) =>
-    notificationsSql(list, '$3', (other) => `(${isMutedOrBlocked(other)} or ${isInactive(other)})`, condition, exceptGroups),
+    notificationsSql(
+      list,
+      '$3',
+      (other) => `(${isMutedOrBlocked(other)} or ${isInactive(other)} or ${blocksDomainOf('$3', other)})`,
+      condition,
+      exceptGroups,
+    ),
 });

@@ -3,7 +3,7 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import type { PopularityCache } from './popular.ts';
 import { userInitialsSql, userWordsSql } from './tables.ts';
-import { isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
+import { blocksDomainOf, isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
 import { rankedResultsMax, toRankedResults, selectWithCheckpoint, type RankedResults } from './queries.ts';
 import { live } from '../../model/live-schema.ts';
@@ -40,6 +40,7 @@ const preferred = `array(
 /** `$6` is `UserSearch.isLookup`. */
 const isLookedUp = `$6 and exact and not ${isInactive('found.user_id')} and (
   exists (select from ${live}.blocks where (blocker, blocked) = ($2::uuid, found.user_id))
+  or ${blocksDomainOf('$2::uuid', 'found.user_id')}
   or exists (select from ${live}.mutes where (muter, muted) = ($2::uuid, found.user_id)))`;
 
 /** `$2` is the viewer, `$3` is the handle, and `$4` has the ids that are already known to match. */

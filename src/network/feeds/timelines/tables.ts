@@ -50,6 +50,7 @@ export const endedRelations = readModelTable({
     FollowerAccepted: ({ followerId }) => ({ user_id: followerId }),
     FollowerRemoved: ({ followerId }) => ({ user_id: followerId }),
     UserUnblocked: ({ blockedId }, { user }) => [{ user_id: user }, { user_id: blockedId }],
+    DomainUnblocked: (_, { user }) => ({ user_id: user }),
     FollowOptionChosen: ({ option }, { user }) => (option === 'hideReposts' ? { user_id: user } : []),
     TagUnfollowed: (_, { user }) => ({ user_id: user }),
     FilterSaved: (_, { user }) => ({ user_id: user }),

@@ -20,7 +20,8 @@ const changeLock = defineCommand('ChangeLock', {
 function followerCommand<const Type extends string>(type: Type, event: 'FollowerAccepted' | 'FollowerRemoved') {
   return defineCommand(type, {
     format: 6,
-    fields: { followerId: field.userId },
+    requiredFormat: ({ byOperator }) => (byOperator ? 8 : undefined),
+    fields: { followerId: field.userId, byOperator: field.flag },
     fingerprint: ['followerId'],
     conflictKey: ({ followerId }) => followerId,
     decide: ({ followerId }, { userId }: ActorState) =>

@@ -35,7 +35,8 @@ const followUser = defineCommand('FollowUser', {
 const unfollowUser = defineCommand('UnfollowUser', {
   rateLimit: 'unlimited',
   format: 3,
-  fields: { followeeId: field.userId },
+  requiredFormat: ({ byOperator }) => (byOperator ? 8 : undefined),
+  fields: { followeeId: field.userId, byOperator: field.flag },
   fingerprint: ['followeeId'],
   conflictKey: ({ followeeId }) => followeeId,
   decide({ followeeId }, state: FollowState & ActorState) {

@@ -9,6 +9,7 @@ import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { fail, toResult, type Failure } from '../../model/result.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../relationships/service.ts';
 import { checkFederates, checkReach } from '../../identity/privacy/reach.ts';
+import { isExcluded } from '../domain-blocks/queries.ts';
 
 /** Following a private account sends a follow request. */
 export async function followUser(context: Context, { handle, commandId }: OtherUserInput): Promise<RelationshipResult> {
@@ -51,7 +52,9 @@ async function hasBlockWith(otherId: UserId, context: Context): Promise<boolean>
   const viewerId = viewerOf(context);
   if (otherId === viewerId) return false;
   const { blocks, blockedBy } = await context.loaders.relations.load(otherId);
-  return blocks || blockedBy;
+  if (blocks || blockedBy) return true;
+  if (context.isRemoteViewer) return isExcluded(context.services.database, otherId, viewerId);
+  return Boolean((await context.loaders.users.load(otherId))?.remote) && isExcluded(context.services.database, viewerId, otherId);
 }
 
 /** The viewer's actor does not learn when the other user ends a follow, so it may still hold one. */

@@ -12,6 +12,7 @@ import { changesAccount, otherUserOf } from '../../model/live/account-events.ts'
 import type { FeedEvent } from '../../model/live/watchers.ts';
 import { parseConversationId, type ConversationId, type MessageId } from './events.ts';
 import { findReaders, findPartners } from './queries/recipients.ts';
+import { changesDomainBlocks } from '../../graph/domain-blocks/events.ts';
 
 // A subscription event holds only ids. The rest is read when it is sent, so a slow client receives nothing that was deleted or blocked meanwhile.
 // Messages come from the log. Gateways publish changes of markers and settings to each other. A lost one shows up with the next change.
@@ -85,7 +86,7 @@ export class MessageWatchers {
     const stale = new Set(partners);
     for (const { event, user, position } of events) {
       this.#position = position;
-      if (otherUserOf(event) !== undefined) stale.add(user);
+      if (otherUserOf(event) !== undefined || changesDomainBlocks(event)) stale.add(user);
       if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') stale.add(event.blockedId);
       if (!changesMessage(event)) continue;
       const found = readers.get(event.messageId);

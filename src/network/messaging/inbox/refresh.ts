@@ -7,7 +7,7 @@ import type { AfterBatchHook } from '../../../projections/tables/create-projecti
 import { inSchema } from '../../../projections/tables/table-sql.ts';
 import type { ByEvent, EventContext } from '../../../projections/tables/table.ts';
 import { loadSql, refreshSql } from './rows-sql.ts';
-import { accountChanges, relationChanges, settingChanges } from './tables.ts';
+import { accountChanges, domainChanges, relationChanges, settingChanges } from './tables.ts';
 
 type Cause = { readonly user_id: string; readonly subject: string };
 
@@ -50,6 +50,10 @@ const scopes: Readonly<Record<string, Scope>> = {
   accounts: {
     causes: { ...accountChanges, AccountDeleted: (_, { user }) => [{ user_id: user, subject: user }] },
     sql: refreshSql(membersByMessage('sender')),
+  },
+  domains: {
+    causes: domainChanges,
+    sql: refreshSql(`select user_id, id from schema.conversations where user_id in (select user_id from ${causes})`),
   },
   settings: { causes: settingChanges, sql: refreshSql(`select user_id, subject as id from ${causes}`) },
 };

@@ -1,4 +1,5 @@
-import { inbox } from './tables.ts';
+import { domainsSubject, inbox } from './tables.ts';
+import { blocksDomainOf } from '../../visibility/accounts-sql.ts';
 
 // Computes rows of `inbox` from the other tables. `mine` is a row of `conversations`, and `person` is one of its members.
 
@@ -11,6 +12,8 @@ interface Access {
   readonly written: string;
   /** A subquery for the `place` at which a message of the conversation was last deleted. */
   readonly removal: string;
+  /** A condition: the user blocks the person's domain. */
+  readonly blocksDomain: string;
 }
 
 /** Only one index has this order. With an equality condition, the planner may pick another, and scan all the rows of a popular user. */
@@ -32,6 +35,7 @@ export function refreshSql(keys: string): string {
         ${seekDelivery('<=', 'sender desc, user_id desc, conversation desc, place desc')} latest)`,
     removal: `(select removed as place from schema.sent_messages where conversation = mine.id and removed is not null
       order by removed desc limit 1)`,
+    blocksDomain: blocksDomainOf('mine.user_id', 'person.id', 'schema'),
   });
   return `${insert} on conflict (user_id, id) do update set (${values('').join()}) = (${values('excluded.').join()})
     where inbox is distinct from excluded`;
@@ -46,15 +50,17 @@ export const loadSql = insertSql({
     where (sender, user_id, conversation) = (person.id, mine.user_id, mine.id))`,
   removal: `(select * from (select conversation, max(removed) as place from schema.sent_messages group by 1) removals
     where conversation = mine.id)`,
+  blocksDomain: `(mine.user_id, person.id) in (select user_id, users.id from schema.domain_blocks join schema.users on host = domain)`,
 });
 
 /** One row for each past or present member of each conversation. `is_accepted` is the rule of `acceptsMessagesFrom`. */
-function selectMembers({ conversations, find, written }: Access): string {
+function selectMembers({ conversations, find, written, blocksDomain }: Access): string {
   const pair = 'mine.user_id, person.id';
   return `select mine.user_id, mine.id, person.id as sender, written.earliest, written.latest,
       person.id = mine.user_id as is_own, follow.place is not null as is_followed,
       written.latest is not null and (person.id = mine.user_id
-        or coalesce(absence.place, block.place, mute.place) is null and (limitation.place is null or follow.place is not null)) as is_accepted,
+        or coalesce(absence.place, block.place, mute.place) is null and (limitation.place is null or follow.place is not null)
+          and not ${blocksDomain}) as is_accepted,
       case when written.latest is not null then greatest(written.latest, follow.place, relation.place, account.place) end as changed
     from ${conversations} mine cross join unnest(mine.people::uuid[] || array(
       select distinct user_id from schema.group_members where conversation = mine.id and user_id <> all(mine.people::uuid[]))) person (id)
@@ -77,7 +83,7 @@ function insertSql(access: Access): string {
       case when not (is_request or muted) then last_received end,
       case when not (is_request or muted) then first_received end,
       case when is_listed and is_request then accepted_senders[1] end,
-      case when is_listed and not muted and mine.place = last_received then greatest(mine.changed, setting.place, removal.place) end
+      case when is_listed and not muted and mine.place = last_received then greatest(mine.changed, setting.place, domains.place, removal.place) end
     from (
       select user_id, id, max(changed) as changed, max(latest) filter (where is_own) as own,
         max(latest) filter (where is_accepted) as place, min(earliest) filter (where is_accepted) as first_place,
@@ -91,6 +97,7 @@ function insertSql(access: Access): string {
     left join lateral ${find('accepted_conversations', 'user_id, conversation', key)} acceptance on true
     left join lateral ${find('sent_messages', 'id', 'archive.message_id')} marker on true
     left join lateral ${find('inbox_changes', 'user_id, subject', key)} setting on true
+    left join lateral ${find('inbox_changes', 'user_id, subject', `mine.user_id, '${domainsSubject}'::uuid`)} domains on true
     left join lateral ${removal} removal on true
     cross join lateral (select mute.place is not null as muted, is_from_strangers and acceptance.place is null as is_request,
       ${isListed('mine.place', 'marker.place', 'mute.place is not null')} as is_listed) flags`;

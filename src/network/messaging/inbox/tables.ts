@@ -46,7 +46,10 @@ export const inbox = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-/** `subject` is another user, a conversation, or the user's own id for a change of the whole account. */
+/** The subject of every change to a user's blocked domains. */
+export const domainsSubject = '00000000-0000-0000-0000-000000000001' as UserId;
+
+/** `subject` is another user, a conversation, `domainsSubject`, or the user's own id for a change of the whole account. */
 export type Change = { readonly user_id: UserId; readonly subject: UserId | ConversationId };
 
 const change = (user: UserId, subject: Change['subject']): Change[] => [{ user_id: user, subject }];
@@ -85,7 +88,10 @@ export const settingChanges: ByEvent<Change[]> = {
   ConversationUnarchived: ofConversation,
 };
 
-const changes = { ...relationChanges, ...accountChanges, ...settingChanges };
+const ofDomains = (_: unknown, { user }: EventContext) => change(user, domainsSubject);
+export const domainChanges: ByEvent<Change[]> = { DomainBlocked: ofDomains, DomainUnblocked: ofDomains };
+
+const changes = { ...domainChanges, ...relationChanges, ...accountChanges, ...settingChanges };
 
 /**
  * The position of each subject's latest change, so that a replay computes the same `inbox.changed`. New follows and sent or deleted

@@ -117,6 +117,11 @@ export interface BeginProviderInput {
   readonly redirectUri?: string | null;
 }
 
+export interface BlockDomainInput {
+  readonly domain: string;
+  readonly commandId?: string | null;
+}
+
 export interface BlockInput {
   readonly handle: string;
   readonly commandId?: string | null;
@@ -473,6 +478,11 @@ export interface PublishAnnouncementInput {
   readonly commandId?: string | null;
 }
 
+export interface PurgeDomainInput {
+  readonly domain: string;
+  readonly dryRun?: boolean | null;
+}
+
 export interface RecoverAccountInput {
   readonly handle: string;
   readonly code: string;
@@ -780,6 +790,11 @@ export interface ObjectTypes {
     readonly url?: string | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  BlockDomainPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   BlockPayload: {
     readonly commandId?: string | null;
     readonly position?: Position | null;
@@ -894,6 +909,22 @@ export interface ObjectTypes {
     readonly allowList: boolean;
     readonly csv: string;
     readonly rules: ReadonlyArray<Source<'DomainRule'>>;
+  };
+  DomainPurge: {
+    readonly accounts: number;
+    readonly domain: string;
+    readonly finishedAt?: number | null;
+    readonly purgedAccounts: number;
+    readonly startedAt: number;
+  };
+  DomainPurgeImpact: {
+    readonly accounts: number;
+    readonly follows: number;
+    readonly hosts: ReadonlyArray<string>;
+    readonly messages: number;
+    readonly posts: number;
+    readonly reactions: number;
+    readonly reports: number;
   };
   DomainRule: {
     readonly comment: string;
@@ -1267,6 +1298,7 @@ export interface ObjectTypes {
     readonly beginProviderLogin: Source<'BeginProviderPayload'>;
     readonly beginProviderProof: Source<'BeginProviderPayload'>;
     readonly block: Source<'BlockPayload'>;
+    readonly blockDomain: Source<'BlockDomainPayload'>;
     readonly bookmark: Source<'BookmarkPayload'>;
     readonly cancelAccountMove: Source<'MovePayload'>;
     readonly cancelEmailChange: Source<'MailPayload'>;
@@ -1335,6 +1367,7 @@ export interface ObjectTypes {
     readonly proveByPassword: Source<'WaysInPayload'>;
     readonly proveByProvider: Source<'WaysInPayload'>;
     readonly publishAnnouncement: Source<'AnnouncementPayload'>;
+    readonly purgeDomain: Source<'PurgeDomainPayload'>;
     readonly recoverAccount: Source<'SessionPayload'>;
     readonly redeemSetupLink: Source<'SessionPayload'>;
     readonly refuseApplication: Source<'JoiningPayload'>;
@@ -1380,6 +1413,7 @@ export interface ObjectTypes {
     readonly subscribeWebPush: Source<'LogoutPayload'>;
     readonly unarchiveConversation: Source<'ConversationPayload'>;
     readonly unblock: Source<'BlockPayload'>;
+    readonly unblockDomain: Source<'BlockDomainPayload'>;
     readonly undoEmailChange: Source<'UndoEmailChangePayload'>;
     readonly undoRepost: Source<'RepostPayload'>;
     readonly unfollow: Source<'FollowPayload'>;
@@ -1618,6 +1652,11 @@ export interface ObjectTypes {
     readonly rebuilding: boolean;
     readonly stoppedBy?: string | null;
   };
+  PurgeDomainPayload: {
+    readonly impact?: Source<'DomainPurgeImpact'> | null;
+    readonly suspended?: boolean | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   Query: {
     readonly about: Source<'About'>;
     readonly accountAliases: ReadonlyArray<Source<'AccountAlias'>>;
@@ -1628,6 +1667,7 @@ export interface ObjectTypes {
     readonly applicationCount: number;
     readonly applications: ReadonlyArray<Source<'Application'>>;
     readonly backfill?: Source<'Backfill'> | null;
+    readonly blockedDomains: ReadonlyArray<string>;
     readonly blockedUsers: Source<'UserConnection'>;
     readonly bookmarkedPosts: Source<'PostConnection'>;
     readonly cluster: Source<'Cluster'>;
@@ -1636,6 +1676,7 @@ export interface ObjectTypes {
     readonly defaultQuotePolicy: QuotePolicy;
     readonly directory: Source<'UserConnection'>;
     readonly domainPolicy: Source<'DomainPolicy'>;
+    readonly domainPurges: ReadonlyArray<Source<'DomainPurge'>>;
     readonly email?: Source<'Email'> | null;
     readonly emailDigests: boolean;
     readonly filters: ReadonlyArray<Source<'Filter'>>;
@@ -2040,6 +2081,7 @@ export interface ObjectTypes {
     readonly staffRole?: Role | null;
     readonly url: string;
     readonly viewerBlocks: boolean;
+    readonly viewerBlocksDomain: boolean;
     readonly viewerFollowOptions?: Source<'FollowOptions'> | null;
     readonly viewerFollows: boolean;
     readonly viewerMutes: boolean;
@@ -2183,6 +2225,9 @@ export interface FieldArguments {
   };
   'Mutation.block': {
     readonly input: BlockInput;
+  };
+  'Mutation.blockDomain': {
+    readonly input: BlockDomainInput;
   };
   'Mutation.bookmark': {
     readonly input: BookmarkInput;
@@ -2369,6 +2414,9 @@ export interface FieldArguments {
   'Mutation.publishAnnouncement': {
     readonly input: PublishAnnouncementInput;
   };
+  'Mutation.purgeDomain': {
+    readonly input: PurgeDomainInput;
+  };
   'Mutation.recoverAccount': {
     readonly input: RecoverAccountInput;
   };
@@ -2502,6 +2550,9 @@ export interface FieldArguments {
   'Mutation.unblock': {
     readonly input: BlockInput;
   };
+  'Mutation.unblockDomain': {
+    readonly input: BlockDomainInput;
+  };
   'Mutation.undoEmailChange': {
     readonly input: AccountLinkInput;
   };
@@ -2600,6 +2651,9 @@ export interface FieldArguments {
   };
   'Query.backfill': {
     readonly id: string;
+  };
+  'Query.blockedDomains': {
+    readonly atLeast?: Position | null;
   };
   'Query.blockedUsers': {
     readonly first?: number | null;

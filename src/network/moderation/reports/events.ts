@@ -20,6 +20,8 @@ export type ReportMade = {
 /** Versions are numbered by edit, and the original post is 0. Both ends are included. */
 export type VersionRange = { readonly first: number; readonly last: number };
 
+const reportKey = ({ reportId }: { readonly reportId: ReportId }) => `report ${reportId}`;
+
 export const reportEvents = {
   /** Follows a `ReportMade` about the remote user `userId`, if the reporter wants their server to get a copy. */
   ReportForwarded: defineEvent('ReportForwarded', {
@@ -35,7 +37,12 @@ export const reportEvents = {
     personal: ['reason'],
     affects: [],
     ifUndone: { warn: 'report' },
-    redaction: { keepBecause: 'deleting an account must not remove reports' },
+    redaction: {
+      keepBecause: 'deleting an account must not remove reports',
+      rules: [
+        { fields: ['reason'], until: reportKey, outlivesStream: true, repair: { noneBecause: 'a report without a reason can be closed' } },
+      ],
+    },
     toFields: ({ reportId, userId, postId, reason, versions }) =>
       versions === undefined
         ? [reportId, userId, postId ?? null, reason]
@@ -57,6 +64,15 @@ export const reportEvents = {
     }),
     // Version 1 always referred to all versions up to the report.
     upcasters: { 1: (fields) => fields },
+  }),
+
+  /** An operator has purged the remote reporter's domain. If the report was open, `ReportClosed` follows in the same commit. */
+  ReportPurged: defineEvent('ReportPurged', {
+    generation: 6,
+    fields: { reportId: field.id(parseReportId) },
+    affects: ['cache'],
+    ifUndone: 'harmless',
+    redaction: { ends: reportKey },
   }),
 
   /** An operator closed the report. Closing it again has no effect. */

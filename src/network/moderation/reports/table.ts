@@ -45,6 +45,7 @@ export const reports = readModelTable({
       outcome: 'OPEN',
     }),
   },
+  removedBy: { ReportPurged: ({ reportId }) => ({ id: reportId }) },
   changedBy: {
     ReportClosed: ({ reportId }, { time, place }) => ({ id: reportId, closed_at: time, closed_place: place, outcome: 'CLOSED' }),
     ModerationDecided: ({ reportIds, measures }, { time, place }) =>

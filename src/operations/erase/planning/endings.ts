@@ -72,6 +72,7 @@ export class Endings {
 
   /** Whether a rule applies to the event at the packed position `place`, or to one of its items. */
   isDue(rule: RedactionRule<DomainEvent>, event: DomainEvent, stream: StreamName, place: number, item?: string): boolean {
+    if ('outlivesStream' in rule) return toList(rule.until(event)).some((key) => this.#keys.get(nameOf(key, stream)) > place);
     if (this.endOfStream(stream) !== undefined) return true;
     return toList(rule.until?.(event) ?? []).some((key) => {
       const end = this.endOf(key, stream);

@@ -17,6 +17,7 @@ import { ImportData } from '../../reporting/import/import.tsx';
 import { Appearance, Language, Shortcuts } from './appearance.tsx';
 import { QuotePolicySettings } from '../../content/quotes/policy.tsx';
 import { FederationSettings } from '../../federation/relationships/settings.tsx';
+import { BlockedDomains } from '../../graph/domain-blocks/settings.tsx';
 
 /** The pages below `/settings`. Each consists of `<section>` elements that the features provide. */
 export const settingsPages = [
@@ -55,6 +56,7 @@ function PrivacyPage() {
       <QuotePolicySettings />
       <FilterSettingsSection />
       <MutedAndBlocked />
+      <BlockedDomains />
     </>
   );
 }

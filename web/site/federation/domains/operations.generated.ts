@@ -20,6 +20,10 @@ export type DomainRuleInput = {
 
 export type DomainSeverity = 'ALLOW' | 'LIMIT' | 'NONE' | 'SUSPEND';
 
+export type PurgeDomainInput = { readonly domain: string; readonly dryRun?: boolean | null };
+
+export type ServerBudgetKind = 'CONTENT' | 'MEDIA' | 'REPORTS';
+
 export type DomainRule = {
   readonly domain: string;
   readonly severity: DomainSeverity;
@@ -42,13 +46,31 @@ export type Peer = {
 };
 export const peerFragment = "fragment Peer on Peer{host accounts backlog failing suspended lastError lastErrorAt deliveredAt nextAttemptAt}";
 
+export type ServerBudget = {
+  readonly domain: string;
+  readonly kind: ServerBudgetKind;
+  readonly usedUp: boolean;
+  readonly resetsAt: string;
+};
+export const serverBudgetFragment = "fragment ServerBudget on ServerBudget{domain kind usedUp resetsAt}";
+
+export type DomainPurge = {
+  readonly domain: string;
+  readonly accounts: number;
+  readonly purgedAccounts: number;
+  readonly finishedAt: string | null;
+};
+export const domainPurgeFragment = "fragment DomainPurge on DomainPurge{domain accounts purgedAccounts finishedAt}";
+
 export type FederationOverviewQuery = {
   readonly about: { readonly federates: boolean };
   readonly peers: ReadonlyArray<Peer>;
+  readonly serverBudgets: ReadonlyArray<ServerBudget>;
+  readonly domainPurges: ReadonlyArray<DomainPurge>;
   readonly domainPolicy: { readonly allowList: boolean; readonly rules: ReadonlyArray<DomainRule> };
 };
 export const federationOverviewQuery = (
-  "query($search:String!){about{federates}peers(search:$search){...Peer}domainPolicy{allowList rules(search:$search){...DomainRule}}}" + peerFragment + domainRuleFragment
+  "query($search:String!){about{federates}peers(search:$search){...Peer}serverBudgets{...ServerBudget}domainPurges{...DomainPurge}domainPolicy{allowList rules(search:$search){...DomainRule}}}" + peerFragment + serverBudgetFragment + domainPurgeFragment + domainRuleFragment
 ) as Operation<FederationOverviewQuery, { readonly search: string }>;
 
 export type FindDomainRulesQuery = { readonly domainPolicy: { readonly rules: ReadonlyArray<DomainRule> } };
@@ -80,3 +102,21 @@ export type RetryDeliveriesMutation = { readonly result: { readonly userErrors: 
 export const retryDeliveriesMutation = (
   "mutation($host:String!){result:retryDeliveries(host:$host){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RetryDeliveriesMutation, { readonly host: string }>;
+
+export type PurgeDomainMutation = {
+  readonly result: {
+    readonly suspended: boolean | null;
+    readonly impact: {
+      readonly accounts: number;
+      readonly posts: number;
+      readonly messages: number;
+      readonly reactions: number;
+      readonly follows: number;
+      readonly reports: number;
+    } | null;
+    readonly userErrors: ReadonlyArray<UserError>;
+  };
+};
+export const purgeDomainMutation = (
+  "mutation($input:PurgeDomainInput!){result:purgeDomain(input:$input){suspended impact{accounts posts messages reactions follows reports}userErrors{...UserError}}}" + userErrorFragment
+) as Operation<PurgeDomainMutation, { readonly input: PurgeDomainInput }>;

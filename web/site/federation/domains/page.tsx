@@ -4,6 +4,7 @@ import { federationOverviewQuery } from './operations.generated.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { PageHeader } from '../../components/page-header.tsx';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
+import { Notices } from './notices.tsx';
 import { PeerList } from './peers.tsx';
 import { RuleList } from './rules.tsx';
 import '../../moderation/evidence/moderation.css';
@@ -49,9 +50,10 @@ export function FederationPage() {
           />
         </label>
         <Query key={search} query={federationOverviewQuery} variables={{ search }} forbidden={t('peers.forbidden')}>
-          {({ about, peers, domainPolicy }, reload) => (
+          {({ about, peers, serverBudgets, domainPurges, domainPolicy }, reload) => (
             <>
               {!about.federates && <p class="mod-hint">{t('peers.off')}</p>}
+              {tab === 'peers' && <Notices budgets={serverBudgets} purges={domainPurges} />}
               {tab === 'peers' ? <PeerList peers={peers} reload={reload} /> : <RuleList {...domainPolicy} onChange={reload} />}
               {(tab === 'peers' ? peers : domainPolicy.rules).length >= shownMax && <p class="mod-meta">{t('peers.more')}</p>}
             </>

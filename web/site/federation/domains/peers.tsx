@@ -1,4 +1,4 @@
-import { t, locale } from '../../../base/texts.ts';
+import { t } from '../../../base/texts.ts';
 import { execute } from '../../../base/api.ts';
 import { findDomainRulesQuery, retryDeliveriesMutation, type DomainRule, type Peer } from './operations.generated.ts';
 import { useEffect, useState } from 'preact/hooks';
@@ -9,14 +9,15 @@ import type { Reload } from '../../components/query.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
 import { Fact } from './fact.tsx';
 import { RuleDialog, newRule } from './rule-dialog.tsx';
+import { usePurge } from './purge.tsx';
+import { shortTime } from './short-time.ts';
 
 const refreshMs = 5_000;
-const timeFormat = new Intl.DateTimeFormat(locale, { month: 'short', day: 'numeric', hour: 'numeric', minute: 'numeric' });
-const shortTime = (time: string): string => timeFormat.format(new Date(time));
 
 export function PeerList({ peers, reload }: { readonly peers: readonly Peer[]; readonly reload: Reload }) {
   // The dialog is not inside a card, because a refresh can reorder the cards.
   const [rule, edit] = useState<DomainRule>();
+  const purge = usePurge(reload);
   useEffect(() => {
     const timer = setInterval(() => document.hidden || void reload(), refreshMs);
     return () => clearInterval(timer);
@@ -47,10 +48,14 @@ export function PeerList({ peers, reload }: { readonly peers: readonly Peer[]; r
             <Form submit={t('peers.setRule')} kind="" onSubmit={() => openRule(peer.host)}>
               {null}
             </Form>
+            <Form submit={t('purges.purge')} kind="" onSubmit={() => purge.preview(peer.host)}>
+              {null}
+            </Form>
           </div>
         </article>
       ))}
       {peers.length === 0 && <Empty title={t('peers.none')} />}
+      {purge.dialog}
       {rule && <RuleDialog initial={rule} onChange={reload} onClose={() => edit(undefined)} />}
     </>
   );

@@ -15,7 +15,17 @@ const rowsPerFetch = 250;
 
 /** Returns the SQL source to load in place of a table. The newest public posts are always loaded from the whole table. */
 export type TableSource = (
-  table: 'absences' | 'blocks' | 'mutes' | 'limitations' | 'followed_tags' | 'follows' | 'follow_options' | 'posts' | 'reposts',
+  table:
+    | 'absences'
+    | 'blocks'
+    | 'domain_blocks'
+    | 'mutes'
+    | 'limitations'
+    | 'followed_tags'
+    | 'follows'
+    | 'follow_options'
+    | 'posts'
+    | 'reposts',
 ) => string;
 const allRows: TableSource = (table) => `${live}.${table}`;
 
@@ -54,6 +64,9 @@ async function loadRelations(db: Queryable, { relations }: TimelineIndex, rowsOf
     for (const row of rows) relations.limited.add(row.user_id);
   for await (const rows of fetchBatches<{ user_id: UserId; tag: string }>(db, `select user_id, tag from ${rowsOf('followed_tags')}`))
     for (const row of rows) relations.tags.add(row.user_id, row.tag);
+  type DomainBlock = { user_id: UserId; domain: string };
+  for await (const rows of fetchBatches<DomainBlock>(db, `select user_id, domain from ${rowsOf('domain_blocks')}`))
+    for (const row of rows) relations.blockedDomains.add(row.user_id, row.domain);
   type ChosenOption = { follower: UserId; followee: UserId; option: FollowOption };
   for await (const rows of fetchBatches<ChosenOption>(db, `select follower, followee, option from ${rowsOf('follow_options')}`))
     for (const row of rows) relations.addFollowOption(row.follower, row.followee, row.option);

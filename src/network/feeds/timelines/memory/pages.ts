@@ -76,13 +76,14 @@ export function publicPage(index: TimelineIndex, viewer: UserId | null, range: I
 }
 
 function homeView({ relations }: TimelineIndex, viewerId: UserId): TimelineView {
-  const { followees, blocked, blockedBy, muted } = relations.viewer(viewerId);
+  const { followees, blocked, blockedBy, muted, blockedDomains } = relations.viewer(viewerId);
   return {
     viewerId,
     followees,
     blocked,
     blockedBy,
     muted,
+    blockedDomains,
     hiddenReposters: relations.hiddenReposters.get(viewerId),
     owners: { has: (other) => other === viewerId || followees.has(other) },
   };

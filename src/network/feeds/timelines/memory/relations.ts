@@ -18,6 +18,7 @@ export class Relations {
   readonly blockedBy = new SetsByKey<UserId, UserId>();
   readonly muted = new SetsByKey<UserId, UserId>();
   readonly #mutedBy = new SetsByKey<UserId, UserId>();
+  readonly blockedDomains = new SetsByKey<UserId, string>();
   readonly tags = new SetsByKey<UserId, string>();
   readonly hiddenReposters = new SetsByKey<UserId, UserId>();
   /** The users about whose posts a follower has asked to be notified. It only saves queries, so nobody is ever removed. */
@@ -55,6 +56,7 @@ export class Relations {
       blockedBy: [...this.blockedBy.get(user)],
       muted: [...this.muted.get(user)],
       ...(this.hiddenReposters.get(user).size > 0 && { hiddenReposters: [...this.hiddenReposters.get(user)] }),
+      ...(this.blockedDomains.get(user).size > 0 && { blockedDomains: [...this.blockedDomains.get(user)] }),
       ...(this.tags.get(user).size > 0 && { tags: [...this.tags.get(user)] }),
     };
   }
@@ -68,6 +70,7 @@ export class Relations {
       blocked: this.blocked.get(viewerId),
       blockedBy: this.blockedBy.get(viewerId),
       muted: this.muted.get(viewerId),
+      blockedDomains: this.blockedDomains.get(viewerId),
     };
   }
 
@@ -92,6 +95,8 @@ export class Relations {
     else if (event.type === 'UserUnblocked') this.#unblock(user, event.blockedId);
     else if (event.type === 'UserMuted' && !this.#deleted.has(event.mutedId)) this.addMute(user, event.mutedId);
     else if (event.type === 'UserUnmuted') this.#unmute(user, event.mutedId);
+    else if (event.type === 'DomainBlocked') this.blockedDomains.add(user, event.domain);
+    else if (event.type === 'DomainUnblocked') this.blockedDomains.remove(user, event.domain);
     else if (event.type === 'TagFollowed') this.tags.add(user, toTagKey(event.tag));
     else if (event.type === 'TagUnfollowed') this.tags.remove(user, toTagKey(event.tag));
     else if (event.type === 'AccountSuspended') this.addInactive(user, 'suspended');

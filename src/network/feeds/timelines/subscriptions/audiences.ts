@@ -26,6 +26,7 @@ interface MutableView extends AudienceView {
   readonly followees: Set<UserId>;
   tags?: Set<string>;
   hiddenReposters?: Set<UserId>;
+  blockedDomains?: Set<string>;
   replyPolicy?: ReplyPolicy;
   readonly blocked: Set<UserId>;
   readonly blockedBy: Set<UserId>;
@@ -101,6 +102,7 @@ export class Audiences {
         blocked: new Set(blocked),
         blockedBy: new Set(blockedBy),
         muted: new Set(muted),
+        ...(view.blockedDomains && { blockedDomains: new Set(view.blockedDomains) }),
         ...(view.hiddenReposters && { hiddenReposters: new Set(view.hiddenReposters) }),
         // A home timeline's owners are its followees and the viewer, so one set serves as both.
         followees: isHome(timeline) ? owners : new Set(followees),
@@ -175,9 +177,11 @@ export class Audiences {
     if (audience.timeline.kind !== 'user') this.#removeOwner(audience, otherId);
   }
 
-  /** Applies a change to the viewer's followed hashtags or lists. */
+  /** Applies a change to the viewer's blocked domains, followed hashtags or lists. */
   #applyPreference(audience: MutableAudience, event: DomainEvent): void {
     const { timeline, view } = audience;
+    if (event.type === 'DomainBlocked') (view.blockedDomains ??= new Set()).add(event.domain);
+    if (event.type === 'DomainUnblocked') view.blockedDomains?.delete(event.domain);
     if (event.type === 'TagFollowed') this.#addTag(audience, toTagKey(event.tag));
     if (event.type === 'TagUnfollowed') this.#removeTag(audience, toTagKey(event.tag));
     if (timeline.kind !== 'list' || !('listId' in event) || event.listId !== timeline.listId) return;

@@ -15,6 +15,7 @@ import { otherUserOf, changesAccount } from '../../../model/live/account-events.
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 import { mayNotifyFollowers } from '../../notifications/new-posts.ts';
 import { mentionedHandles } from '../../../content/posts/details.ts';
+import { changesDomainBlocks } from '../../../graph/domain-blocks/events.ts';
 
 /** An event with the items that it may deliver. `ItemLoader` adds those that need a query. */
 export interface DeliveryEvent extends FeedEvent, Pick<EnrichedEvent, 'deleted'> {
@@ -66,6 +67,6 @@ export function addresseesOf({ text, inReplyTo, details, history }: PostCreated,
   ];
 }
 
-/** Whether the event changes muted words or followed hashtags. */
-export const changesPreferences = ({ type }: DomainEvent): boolean =>
-  filterEventTypes.includes(type) || followedTagEventTypes.includes(type);
+/** Whether the event changes muted words, followed hashtags or blocked domains. */
+export const changesPreferences = (event: DomainEvent): boolean =>
+  filterEventTypes.includes(event.type) || followedTagEventTypes.includes(event.type) || changesDomainBlocks(event);

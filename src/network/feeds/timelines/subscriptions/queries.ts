@@ -28,6 +28,8 @@ export interface CatchUp {
   readonly blocked: readonly UserId[];
   readonly blockedBy: readonly UserId[];
   readonly muted: readonly UserId[];
+  /** The domains that the viewer blocks, if there are any. */
+  readonly blockedDomains?: readonly string[];
   /** The users whose reposts the viewer hides, if there are any. */
   readonly hiddenReposters?: readonly UserId[];
   /** Keys of the followed hashtags, if there are any. */
@@ -76,6 +78,7 @@ const homeChanges: CatchUpQuery = {
       union all select from ${live}.follows where follower = $1 and place > $2
       union all select from ${live}.locks where ended > $2 and user_id in (select id from known)
       union all select from ${live}.blocks where (blocker = $1 or blocked = $1) and place > $2
+      union all select from ${live}.domain_blocks where user_id = $1 and place > $2
       union all select from ${live}.mutes where muter = $1 and place > $2
       union all select from ${live}.followed_tags
         where user_id = $1 and (place > $2 or (select max(ended) from ${live}.entries where not reposted) > $2)
@@ -206,6 +209,7 @@ interface ViewerRelations {
   readonly blocked: string | null;
   readonly blocked_by: string | null;
   readonly muted: string | null;
+  readonly blocked_domains: string | null;
   readonly hidden_reposters: string | null;
   readonly tags: string | null;
 }
@@ -232,6 +236,7 @@ export async function readCatchUp<More extends object>(
           ${ids('blocked', 'blocks where blocker')} as blocked,
           ${ids('blocker', 'blocks where blocked')} as blocked_by,
           ${ids('followee', "follow_options where option = 'hideReposts' and follower")} as hidden_reposters,
+          ${ids('domain', 'domain_blocks where user_id')} as blocked_domains,
           ${ids('tag', 'followed_tags where user_id')} as tags,
           ${ids('muted', 'mutes where muter')} as muted
           ${more}
@@ -250,6 +255,7 @@ export async function readCatchUp<More extends object>(
     blockedBy: splitIds(relations?.blocked_by),
     muted: splitIds(relations?.muted),
     ...(relations?.hidden_reposters ? { hiddenReposters: splitIds(relations.hidden_reposters) } : {}),
+    ...(relations?.blocked_domains ? { blockedDomains: relations.blocked_domains.split(',') } : {}),
     ...(relations?.tags ? { tags: relations.tags.split(',') } : {}),
     entries: found.filter(({ place }) => place !== null).map((columns) => resolvedPost(entryRows.toRow(logId, columns), columns)),
   };

@@ -34,6 +34,7 @@ export async function readSnapshot(
       ...createView(viewerId, owners, found),
       ...((timeline.kind === 'user' || timeline.kind === 'list') && { followees: new Set(found.followees) }),
       ...(found.hiddenReposters && { hiddenReposters: new Set(found.hiddenReposters) }),
+      ...(found.blockedDomains && { blockedDomains: new Set(found.blockedDomains) }),
       ...(found.tags && { tags: new Set(found.tags) }),
     };
     return { position, view, missed: sortByPosition([...posts, ...otherItems]) };

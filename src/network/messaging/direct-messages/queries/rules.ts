@@ -1,10 +1,11 @@
-import { doesFollow, isInactive, isLimited, type UserSql } from '../../../visibility/accounts-sql.ts';
+import { blocksDomainOf, doesFollow, isInactive, isLimited, type UserSql } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import { deliveryObstacles } from '../tables.ts';
 
 // The delivery rules, as SQL. `delivery` is a row of `deliveries`, and `mine` is a row of `conversations`.
 //
 // - Blocking someone hides their messages from you. They keep the messages you already sent, so that they can report them.
+// - Blocking a domain hides its accounts' messages from you.
 // - You do not *accept* messages from someone you have muted, or from a limited account that you do not follow. Those messages appear in their
 //   conversation, but do not put it in your list, count as unread or notify you.
 // - A conversation is a request until you accept it, or you or someone you follow have written in it. Requests are listed separately and do
@@ -13,7 +14,8 @@ import { deliveryObstacles } from '../tables.ts';
 // `inbox/rows-sql.ts` applies these rules to whole conversations when events are projected.
 
 export const canReadFrom = (user: UserSql, sender: UserSql): string =>
-  `not (${isInactive(sender)} or exists (select from ${live}.blocks where (blocker, blocked) = (${user}, ${sender})))`;
+  `not (${isInactive(sender)} or ${blocksDomainOf(user, sender)}
+    or exists (select from ${live}.blocks where (blocker, blocked) = (${user}, ${sender})))`;
 
 export const isReadable = canReadFrom('delivery.user_id', 'delivery.sender');
 
