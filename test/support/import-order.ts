@@ -20,7 +20,7 @@ const federationFolders = [
   ['domains', 'peers', 'media', 'actors', 'objects', 'expiry', 'remote-content'],
   ['tasks', 'outbox', 'ledger'],
   ['moves', 'documents', 'messages', 'posts', 'fetches', 'updates', 'polls', 'previews', 'quotes', 'reactions', 'relationships', 'reports'],
-  ['agreement', 'groups', 'replies', 'blocked-follows', 'purges', 'list-import', 'lookup', 'inbox', '*'],
+  ['agreement', 'groups', 'blocked-follows', 'purges', 'list-import', 'lookup', 'inbox', '*'],
 ].flat();
 
 /** A folder may import itself and the folders in earlier rows. A name that ends in `/*` means only the files directly in that folder. */

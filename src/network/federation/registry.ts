@@ -9,7 +9,7 @@ import { fetchProfileTask, fetchRepliesTask } from './fetches/backfill.ts';
 import { backfillTask } from './fetches/backfill/task.ts';
 import { restorePostTask } from './fetches/restore.ts';
 import { groupReplyPublisher } from './groups/reply-publisher.ts';
-import { forwardPublisher } from './replies/forward-publisher.ts';
+import { forwardPublisher } from './posts/forwarding.ts';
 import { completeNoteTask, syncPostTask } from './fetches/tasks.ts';
 import { catchUpAccountTask, catchUpWhenRestored } from './inbox/restored-accounts.ts';
 import { relationPublisher } from './ledger/publisher.ts';

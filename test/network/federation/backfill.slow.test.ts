@@ -125,6 +125,13 @@ describe('threads', () => {
       { id: reply['id'], type: 'Note', attributedTo: cy.uri, inReplyTo: uriOf(root) },
     ]);
 
+    await cy.send(system, 'Update', { ...reply, content: 'Edited', updated: new Date().toISOString() });
+    await settled();
+    await cy.send(system, 'Delete', reply['id']);
+    await settled();
+    const forwarded = peer.received.filter(({ actor }) => actor === cy.uri).slice(1);
+    expect(forwarded).toMatchObject(['Update', 'Delete'].map((type) => ({ type, id: expect.stringContaining(other.origin) })));
+
     const busy = await ben.post('Busy');
     await Promise.all(Array.from({ length: limits.pageSizeMax + 1 }, () => ben.post('More', { inReplyTo: busy.id })));
     await settled();
@@ -188,9 +195,9 @@ describe('profiles and counts', () => {
   });
 });
 
-test('a mentioned stranger is resolved, and a failing one does not lose the post', async () => {
+test('a mentioned stranger is resolved, and a silent server does not lose the post', async () => {
   const [third, failing] = [other.user('third'), other.user('failing')];
-  other.documents.set(failing.uri, 503);
+  other.intercept = ({ url }) => other.origin + url === failing.uri;
   const note = bob.note('Both of you', { to: bob.followers, ...mentioning(uriOf(ada), third.uri, failing.uri) });
   await bob.send(system, 'Create', note);
   await settled();

@@ -42,7 +42,7 @@ const SuspendedProfile = lazy(async () => (await import('../graph/blocks/suspend
 const RemoteNote = lazy(async () => (await import('../components/remote-note.tsx')).RemoteNote, { hideSpinner: true });
 const ProfileAddress = lazy(async () => (await import('../federation/relationships/address.tsx')).ProfileAddress, { hideSpinner: true });
 const UnknownProfile = lazy(async () => (await import('../federation/actors/unknown-profile.tsx')).UnknownProfile);
-const ProfileBackfill = lazy(async () => (await import('../federation/backfill/profile.tsx')).ProfileBackfill);
+const ProfileBackfill = lazy(async () => (await import('../federation/fetches/profile-backfill.tsx')).ProfileBackfill);
 const DomainDialog = lazy(async () => (await import('../graph/domain-blocks/dialogs.tsx')).ProfileDomainDialog, { hideSpinner: true });
 const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { hideSpinner: true });
 

@@ -10,8 +10,7 @@ import { invalid } from '../transport/errors.ts';
 import { listPinnedPosts } from '../../../network/content/pins/service.ts';
 import { listBookmarkedPosts, listLikedPosts } from '../../../network/content/reactions/service.ts';
 import { isInScope, type TimelineScope } from '../../../network/feeds/timelines/scope.ts';
-import { viewerOf } from '../../../gateway/context.ts';
-import { findHomeBackfill } from '../../../network/federation/fetches/backfill/queries.ts';
+import { getHomeBackfill } from '../../../network/federation/fetches/backfill/queries.ts';
 import { setAsyncRefreshHeader } from './async-refreshes.ts';
 
 /** Mastodon's limit for each of `any`, `all` and `none`. */
@@ -35,8 +34,7 @@ export async function respondWithStatuses(call: Call, all: Reader<PostRow>, isTi
 async function home(call: Call) {
   const { context, params } = call;
   const isFirstPage = !['max_id', 'min_id', 'since_id'].some((name) => params.has(name));
-  if (isFirstPage && context.services.fediverse)
-    setAsyncRefreshHeader(call, await findHomeBackfill(context.services.database, viewerOf(context)));
+  if (isFirstPage && context.services.fediverse) setAsyncRefreshHeader(call, await getHomeBackfill(context));
   const read = fromConnection('home', (page) => getHomeTimeline(call.context, page));
   return respondWithStatuses(call, read);
 }

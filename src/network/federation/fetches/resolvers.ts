@@ -1,11 +1,10 @@
-import { viewerOf } from '../../../gateway/context.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { findHomeBackfill, getBackfill } from './backfill/queries.ts';
+import { getBackfill, getHomeBackfill } from './backfill/queries.ts';
 
 export const resolvers = {
   Query: {
     backfill: (_, { id }, context) => getBackfill(context, id),
-    homeBackfill: (_, __, context) => findHomeBackfill(context.services.database, viewerOf(context)),
+    homeBackfill: (_, __, context) => getHomeBackfill(context),
   },
   Post: {
     backfill: (post, _, context) => context.services.fediverse?.backfillThread(context, post) ?? null,

@@ -20,6 +20,7 @@ import { withAddressDomain } from '../vocabulary/split-domain.ts';
 import { findLocalAddressees, findMentions } from '../actors/mentions.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { hasExpired } from '../expiry/queries.ts';
+import { forwardDeletion } from './forwarding.ts';
 import { updateRemotePoll } from './poll.ts';
 import { linkQuote, updateQuotePolicy } from './quote.ts';
 
@@ -43,6 +44,7 @@ export async function deleteObject(services: FederatingServices, author: RemoteA
   await waitForLogTail(services);
   for (const { id, authorId, isMessage } of await findRemoteObjects(services.database, uri)) {
     if (authorId !== author.userId) continue;
+    if (!isMessage) await forwardDeletion(services, id, uri, author.uri);
     // A post ends as if it had expired, so that its server can restore it. A message of a suspended author needs the operator's authority.
     const command = isMessage
       ? ({ type: 'DeleteMessage', messageId: parseMessageId(id)!, ...(author.isSuspended && { byOperator: true as const }) } as const)

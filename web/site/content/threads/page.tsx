@@ -22,7 +22,7 @@ import { Empty } from '../../components/empty.tsx';
 import { lazy } from '../../../ui/lazy.tsx';
 import './page.css';
 
-const ThreadBackfill = lazy(async () => (await import('../backfill/thread.tsx')).ThreadBackfill, { hideSpinner: true });
+const ThreadBackfill = lazy(async () => (await import('./backfill.tsx')).ThreadBackfill, { hideSpinner: true });
 
 /** Shows a post with its ancestors above and its replies below. */
 export function Thread({ path }: { readonly path: string }) {

@@ -110,7 +110,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
       staleSince = change.position;
       markStale(change.position);
       if (site.federates)
-        import('../../content/backfill/wait.ts')
+        import('../../components/backfill/wait.ts')
           .then(({ untilHomeIsFilled }) => untilHomeIsFilled())
           .then(
             () => markStale(change.position),

@@ -41,7 +41,8 @@ export async function getBackfill(context: Context, id: string): Promise<Backfil
   );
 }
 
-export async function findHomeBackfill(db: Queryable, viewer: UserId): Promise<Backfill | null> {
+export async function getHomeBackfill(context: Context): Promise<Backfill | null> {
+  const [db, viewer] = [context.services.database, viewerOf(context)];
   const text = `select ${shown} from ${table} where running_until > now() and kind = 'profile'
     and exists (select from ${live}.follows where follower = $1 and followee = subject) limit 1`;
   return (await db.query<Backfill>({ name: 'home-backfill', text, values: [viewer] }))[0] ?? null;

@@ -2,9 +2,9 @@ import { useEffect, useState } from 'preact/hooks';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { refreshPost } from '../../model/posts.ts';
-import { threadBackfillQuery } from './operations.generated.ts';
-import { BackfillStatus } from './status.tsx';
-import { untilFinished } from './wait.ts';
+import { threadBackfillQuery } from '../../components/backfill/operations.generated.ts';
+import { BackfillStatus } from '../../components/backfill/status.tsx';
+import { untilFinished } from '../../components/backfill/wait.ts';
 
 /** Says that replies are being fetched. The thread's subscription shows them as they arrive. */
 export function ThreadBackfill({ id }: { readonly id: string }) {

@@ -4,9 +4,9 @@ import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import type { Timeline } from '../../feeds/timelines/timeline.ts';
-import { latestPostIdsQuery, profileBackfillQuery } from '../../content/backfill/operations.generated.ts';
-import { BackfillStatus } from '../../content/backfill/status.tsx';
-import { untilFinished } from '../../content/backfill/wait.ts';
+import { latestPostIdsQuery, profileBackfillQuery } from '../../components/backfill/operations.generated.ts';
+import { BackfillStatus } from '../../components/backfill/status.tsx';
+import { untilFinished } from '../../components/backfill/wait.ts';
 
 interface ProfileBackfillProps {
   readonly handle: string;
