@@ -9,6 +9,7 @@ import { decisionsTexts } from './catalogue/decisions.ts';
 import { directMessagesTexts } from './catalogue/direct-messages.ts';
 import { directoryTexts } from './catalogue/directory.ts';
 import { domainBlocksTexts } from './catalogue/domain-blocks.ts';
+import { domainPurgesTexts } from './catalogue/domain-purges.ts';
 import { groupsTexts } from './catalogue/groups.ts';
 import { editsTexts } from './catalogue/edits.ts';
 import { emailTexts } from './catalogue/email.ts';
@@ -79,6 +80,7 @@ export const catalogue = {
   ...linkPreviewsTexts,
   ...importTexts,
   ...domainBlocksTexts,
+  ...domainPurgesTexts,
   ...listImportTexts,
   ...listsTexts,
   ...loginTexts,

@@ -75,7 +75,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'openid-client': ['src/network/identity/oidc/provider.ts'],
   'web-push': ['src/network/feeds/web-push/send.ts'],
   yauzl: ['src/import/folders'],
-  htmlparser2: ['src/network/content/link-previews', 'src/network/model'],
+  htmlparser2: ['src/network/content/link-previews', 'src/network/federation/protocol/links.ts', 'src/network/model'],
   'iconv-lite': ['src/network/content/link-previews/page/decode.ts'],
   'http-message-signatures': ['src/network/federation/protocol/signatures'],
   'structured-headers': ['src/network/federation/protocol/signatures'],

@@ -13,6 +13,7 @@ const exemptions = {
   'federation/expiry/queries.ts': 'finds posts to delete, and shows nothing to a viewer',
   'federation/fetches/backfill.ts': 'finds posts to fetch again from their own servers, and shows nothing to a viewer',
   'federation/objects/queries.ts': 'converts URIs to ids, which the use cases then check',
+  'federation/purges/queries.ts': 'finds posts to delete, and shows an operator only their number',
   'feeds/directory/queries.ts': 'sorts members by their last post that is not followers-only',
   'feeds/notifications/new-posts.ts': 'the recipient follows the author',
   'feeds/search/queries.ts': 'only public posts are indexed',
