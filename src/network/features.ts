@@ -40,6 +40,7 @@ export { linkPreviewsFeature } from './content/link-previews/feature.ts';
 export { pinsFeature } from './content/pins/feature.ts';
 export { pollsFeature } from './content/polls/feature.ts';
 export { postsFeature } from './content/posts/feature.ts';
+export { interactionPoliciesFeature } from './content/interaction-policies/feature.ts';
 export { quotesFeature } from './content/quotes/feature.ts';
 export { reactionsFeature } from './content/reactions/feature.ts';
 export { recordsFeature } from './content/records/feature.ts';

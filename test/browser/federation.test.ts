@@ -114,15 +114,20 @@ describe.skipIf((await findBrowser()) === undefined)('federation on a phone (ski
     peer.intercept = undefined;
   });
 
-  test('a user looks up a long URL, and reloads the page of an author with a long address', async () => {
+  test('a user looks up a long URL, and reloads the page of an author who has a long address and allows no replies', async () => {
     const author = peer.user('鳥'.repeat(100), { id: `${peer.origin}/users/long`, name: 'Bird' });
-    const { id } = author.note('A long way', { id: `${peer.origin}/${encodeURI('鳥'.repeat(50))}` });
+    const interactionPolicy = { canReply: { automaticApproval: author.uri }, canAnnounce: { automaticApproval: author.uri } };
+    const { id } = author.note('A long way', { interactionPolicy, id: `${peer.origin}/${encodeURI('鳥'.repeat(50))}` });
     const window = await open(await join(), '/search');
     await window.getByRole('searchbox').fill(id);
     await window.keyboard.press('Enter');
     await window.getByText('A long way').waitFor();
     expect((await window.goto(`${origin}/@${author.handle}`))!.status()).toBe(200);
     await window.getByText('A long way').waitFor();
+
+    await window.locator('.post-action.reply:disabled').waitFor();
+    await window.locator('.post-time').first().click();
+    await inspect(window, 'replies-limited', 'text=The author has limited who can reply');
   });
 
   test.for(['en', 'ar'])('in %s, remote markup stays text, the domain stays visible, and no other host is contacted', async (locale) => {
@@ -242,6 +247,9 @@ describe.skipIf((await findBrowser()) === undefined)('federation on a phone (ski
     await visitor.follow(`${origin}/privacy`);
     await visitor.getByText('This site is connected to other servers').waitFor();
     const window = await open(ann, '/settings/privacy');
+    await window.getByLabel('Include my public posts in search results').check();
+    await expect.poll(() => ann.ask('{ privacy { indexable } }')).toEqual({ privacy: { indexable: true } });
+    await inspect(window, 'indexable', 'text=Some servers ignore this choice');
     await click(window, 'Keep my account local');
     await inspect(window, 'keep-local', 'dialog form');
     await window.locator('dialog [type=submit]').click();

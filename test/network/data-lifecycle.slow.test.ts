@@ -151,6 +151,19 @@ async function addRemoteData({ node }: WholeSystem): Promise<void> {
   await execute('Vote', { ...post, choices: [0, 1], isLate: false, addsChoice: true });
   const [postId, remote] = [newId(), { uri: 'https://remote.example/said_remotely', url: 'https://remote.example/' }];
   await execute('CreatePost', { postId, text: 'said_remotely', details: { remote, mentions: [friend] }, closed: false });
+  const edit = { postId, text: 'said_remotely', asked: '', changesNothing: false, formerHandles: [friend], replacesPoll: true };
+  await execute('EditPost', { ...edit, number: 1, details: { remote, poll } });
+  await execute('EditPost', { ...edit, number: 2, details: { remote } });
+  await execute('SetInteractionPolicy', { postId, policy: { reply: { allowed: [], onRequest: ['everybody'] } } });
+  const [parent, quoting] = [{ postId, authorId: userId }, newId()];
+  await execute(
+    'CreatePost',
+    { postId: quoting, text: 'Look', inReplyTo: parent, details: { quote: parent }, holdsQuote: true },
+    idOf(friend),
+  );
+  await execute('ApproveQuote', { postId: quoting, authorId: idOf(friend), quotedId: postId });
+  await execute('ApproveInteraction', { interaction: 'reply', postId: quoting, userId: idOf(friend), uri: remote.url });
+  await execute('DetachReply', { postId: quoting });
   await execute('ExpirePost', { postId });
   await execute('MakeReport', { reportId: newId(), userId, reason: 'Spam', forward: true }, idOf(friend));
   for (const flag of [{ isSuspended: true }, {}] as const) await execute('StoreRemoteActor', { ...storeRemoteActor('bob'), ...flag });

@@ -19,7 +19,21 @@ const federationFolders = [
   ['protocol', 'server', 'vocabulary', 'budgets'],
   ['domains', 'peers', 'media', 'actors', 'objects', 'expiry', 'remote-content'],
   ['tasks', 'outbox', 'ledger'],
-  ['moves', 'documents', 'messages', 'posts', 'fetches', 'updates', 'polls', 'previews', 'quotes', 'reactions', 'relationships', 'reports'],
+  [
+    'moves',
+    'documents',
+    'messages',
+    'posts',
+    'fetches',
+    'updates',
+    'polls',
+    'previews',
+    'quotes',
+    'reactions',
+    'interactions',
+    'relationships',
+    'reports',
+  ],
   ['agreement', 'groups', 'blocked-follows', 'purges', 'list-import', 'lookup', 'inbox', '*'],
 ].flat();
 

@@ -9,7 +9,11 @@ import { readReleased, releasedSets } from '../released/sets.ts';
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
-const newFields: Readonly<Record<string, Command>> = {};
+const newFields: Readonly<Record<string, Command>> = {
+  'CreatePost.holdsQuote': { type: 'CreatePost', holdsQuote: true } as Command,
+  'ImportPost.holdsQuote': { type: 'ImportPost', holdsQuote: true } as Command,
+  'EditPost.replacesPoll': { type: 'EditPost', replacesPoll: true } as Command,
+};
 
 test('no event, command or table was added or changed under a released number', { timeout: 120_000 }, async () => {
   const released = JSON.parse(readReleased(`formats-${releasedSets.at(-1)!.name}.json`)) as Formats;

@@ -23,6 +23,7 @@ import { getReplies } from '../../network/federation/documents/replies.ts';
 import type { PeerRequest } from '../../network/federation/inbox/authenticator.ts';
 import { getFollowersOn } from '../../network/federation/agreement/follower-list.ts';
 import { noteFetchedPosts } from '../../network/federation/inbox/fetching-servers.ts';
+import { getReplyApproval } from '../../network/federation/documents/reply-policy.ts';
 
 type Params = Readonly<Record<string, string>>;
 type Serve = (services: FederatingServices, params: Params, reader: UserId | null, request: PeerRequest) => MaybePromise<Served>;
@@ -49,6 +50,7 @@ const sharedRoutes: Readonly<Record<string, Serve>> = {
 
 const ownRoutes: Readonly<Record<string, Serve>> = {
   '/quote-authorizations/:id': (services, { id }) => getQuoteAuthorization(services, id!),
+  '/reply-approvals/:id': (services, { id }) => getReplyApproval(services, id!),
   '/actor': writeServerActor,
   '/users/:handle/followers_synchronization': serveFollowers,
   '/users/:handle/followers_synchronization/:page': serveFollowers,

@@ -14,6 +14,8 @@ const statuses: Partial<Record<UserErrorCode, number>> = {
   blocked: 403,
   'cannot-follow-self': 403,
   'post-closed': 403,
+  'repost-not-allowed': 403,
+  'like-not-allowed': 403,
   'too-fast': 429,
 };
 

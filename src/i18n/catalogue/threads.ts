@@ -82,6 +82,14 @@ export const threadsTexts = {
     ja: '最初の投稿でメンションされた人だけが返信できます',
     ar: 'الرد متاح فقط للمشار إليهم في المنشور الأول',
   },
+  'threads.limitedByAuthor': {
+    en: 'The author has limited who can reply',
+    de: 'Die Antworten wurden eingeschränkt',
+    es: 'Las respuestas están limitadas',
+    fr: 'Les réponses sont limitées',
+    ja: '返信できる人が制限されています',
+    ar: 'قيّد صاحب المنشور من يمكنه الرد',
+  },
   'threads.closed': {
     en: 'Replies to this thread are turned off',
     de: 'Antworten sind in diesem Thread deaktiviert',

@@ -22,7 +22,7 @@ import { movePublisher, transferAfterMove } from './moves/outgoing.ts';
 import { syncRedirectTask, watchRedirect } from './moves/redirects.ts';
 import { transferTask } from './moves/transfer.ts';
 import { sendTotalsAfterVote, sendTotalsTask, votePublisher } from './polls/outgoing.ts';
-import { quotePublisher, refreshRevokedQuote } from './quotes/publisher.ts';
+import { quotePublisher } from './quotes/publisher.ts';
 import { requestRemotePreview } from './previews/request.ts';
 import { previewTask } from './previews/task.ts';
 import { reportPublisher } from './reports/publisher.ts';
@@ -33,14 +33,22 @@ import { deletedFollowerPublisher } from './relationships/deleted-followers.ts';
 import { recheckWhenRestored, recheckAccountTask, checkFollowersTask } from './agreement/recheck.ts';
 import { endFollowsWhenSuspended, endFollowsTask } from './outbox/suspended-followers.ts';
 import { endBlockedFollowsTask, endFollowsWhenDomainBlocked } from './blocked-follows/enforce.ts';
+import { recheckPostTask } from './fetches/recheck.ts';
+import { approvedPublisher, heldUntilApproved } from './interactions/approvals.ts';
+import { restrictionPublisher } from './interactions/restrictions.ts';
+import { recheckQuoteTask, verifyQuoteTask } from './posts/quote-approvals.ts';
+import { replyAnswerPublisher, verifyReplyTask } from './posts/reply-approvals.ts';
 
 export const publishers: readonly Publisher<unknown>[] = [
   profilePublisher,
   movePublisher,
-  postPublisher,
+  heldUntilApproved(postPublisher),
   groupReplyPublisher,
   forwardPublisher,
-  repostPublisher,
+  heldUntilApproved(repostPublisher),
+  approvedPublisher,
+  replyAnswerPublisher,
+  restrictionPublisher,
   answerPublisher,
   deletedFollowerPublisher,
   relationPublisher,
@@ -60,7 +68,6 @@ export const reactions: readonly Reaction[] = [
   watchRedirect,
   watchPendingFollow,
   sendTotalsAfterVote,
-  refreshRevokedQuote,
   requestRemotePreview,
 ];
 
@@ -79,6 +86,10 @@ export const tasks: readonly Task<unknown>[] = [
   fetchProfileTask,
   fetchRepostTask,
   recheckActorTask,
+  recheckPostTask,
+  verifyQuoteTask,
+  recheckQuoteTask,
+  verifyReplyTask,
   fetchPinTask,
   recheckPinsTask,
   repeatFollowTask,

@@ -196,6 +196,19 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     const post = pick(all('PostCreated').filter(({ details }) => details?.quote?.authorId === state.userId));
     return { ...post, quotedId: post?.details?.quote?.postId };
   },
+  HoldQuote: ownPost,
+  ApproveQuote({ all, pick, state }) {
+    const post = pick(all('PostCreated').filter(({ details }) => details?.quote?.authorId === state.userId));
+    return { postId: post?.postId, authorId: post?.owner, quotedId: post?.details?.quote?.postId };
+  },
+  SetInteractionPolicy: (turn) => ({ ...ownPost(turn), policy: { reply: { allowed: [], onRequest: ['followers'] } } }),
+  ApproveInteraction: (turn) => ({
+    ...anyPost(turn),
+    interaction: 'repost',
+    userId: turn.otherId,
+    uri: 'https://remote.example/approvals/1',
+  }),
+  DetachReply: ({ all, pick, state }) => pick(all('PostCreated').filter(({ inReplyTo }) => inReplyTo?.authorId === state.userId)),
   ChangeAnswerRule: (turn) => ({ ...ownPost(turn), rule: 'nobody' }),
   HideAnswer: anyPost,
   UnhideAnswer: ({ own }) => own('AnswerHidden'),

@@ -122,7 +122,7 @@ test('only threads, messages, moderation and decisions about followers still lin
   );
   const ownContent =
     /^(Post(Created|Edited|Deleted|Pinned|Unpinned|Scheduled)|ScheduledPost|QuotePolicy|PollEnded|LinkPreview|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
-  const affectsOthers = /^(User(Blocked|Unblocked)|Follower|QuoteRevoked)/;
+  const affectsOthers = /^(User(Blocked|Unblocked)|Follower|Quote(Revoked|Approved))/;
   const moderation = /^(Report|Moderation|Measures|Appeal|Note|Role|ResetLink|Admission)/;
   const unexpected = withIds
     .map(({ type }) => type)

@@ -3,12 +3,12 @@ import { findRemoteObjects } from '../../../src/network/federation/objects/queri
 import { remoteCacheMs } from '../../../src/network/federation/protocol/caches.ts';
 import { publicCollection } from '../../../src/network/federation/protocol/document.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
-import { homePosts, messageTexts, readPost, relatedHandles } from '../../support/federation/reads.ts';
+import { homePosts, messageTexts, readPost, relatedHandles, repliesTo } from '../../support/federation/reads.ts';
 import { mentioning, type Json, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../support/federation/scripted-site.ts';
 import { gql } from '../../support/graphql-client.ts';
 
-const { system, peer, ada, ben, follow, uriOf } = await useScriptedSite();
+const { system, peer, other, ada, ben, follow, uriOf } = await useScriptedSite();
 const { services } = system;
 
 async function followed(name: string, properties?: Json): Promise<ScriptedUser> {
@@ -54,7 +54,7 @@ describe('an account', () => {
     await send(sam, 'Update', sam.document);
     expect(await profileOf(sam)).toEqual({ name: 'Sam' });
     expect(await relatedHandles(ada, 'following')).toContain(sam.handle);
-    expect(await homePosts(ada)).toMatchObject([{ id }]);
+    expect((await homePosts(ada))[0]).toMatchObject({ id });
   });
 
   test('takes the newest Update, whatever the order and the cache', async () => {
@@ -139,4 +139,196 @@ test('an Update with a Tombstone deletes a message', async () => {
   const { note } = await publish(nod, 'Oops', { to: [uriOf(ada)], cc: [] });
   await send(nod, 'Update', { id: note['id'], type: 'Tombstone' });
   expect(await messageTexts(ada, nod.handle)).toEqual([]);
+});
+
+test('a fetch that returns a Tombstone deletes a post', async () => {
+  const tom = await followed('tom');
+  const { note, id } = await publish(tom, 'Soon gone');
+  peer.documents.set(note['id'], { id: note['id'], type: 'Tombstone' });
+  await send(tom, 'Update', note['id']);
+  expect(await readPost(ada, id)).toBeNull();
+});
+
+const quotableBy = (uri: string): Json => ({ interactionPolicy: { canQuote: { automaticApproval: [uri] } } });
+const lastReceived = (type: string, from = peer): Json => from.received.findLast((activity) => activity['type'] === type)!;
+
+describe('a quote', async () => {
+  const [tina, bob] = [await followed('tina'), await followed('bob')];
+  const stateOf = async (id: string): Promise<string> => (await readPost(ada, id, 'quote { state }'))['quote'].state;
+  function authorize(quoting: Json, more?: Json): Json {
+    const id = `${quoting['id']}/authorization`;
+    const properties = { attributedTo: tina.uri, interactingObject: quoting['id'], interactionTarget: quoting['quote'] };
+    peer.documents.set(id, { id, type: 'QuoteAuthorization', ...properties, ...more });
+    return { ...quoting, quoteAuthorization: id };
+  }
+
+  test('between remote users is shown exactly while its authorization is valid', async () => {
+    const quoted = await publish(tina, 'For followers to quote', quotableBy(tina.followers));
+    const { note, id } = await publish(bob, 'Look', { quote: quoted.note['id'] });
+    await send(bob, 'Update', authorize(note, { interactingObject: `${peer.origin}/another` }));
+    expect(await stateOf(id)).toBe('UNAVAILABLE');
+    const approved = authorize(note);
+    await send(bob, 'Update', approved);
+    expect(await stateOf(id)).toBe('SHOWN');
+
+    // The version without an authorization may just be late.
+    await send(bob, 'Update', note);
+    expect(await stateOf(id)).toBe('UNAVAILABLE');
+    await letCachesExpire();
+    expect(await stateOf(id)).toBe('SHOWN');
+
+    peer.documents.delete(approved['quoteAuthorization']);
+    await bob.deliver(system, tina.activity('Delete', approved['quoteAuthorization']));
+    await system.settled();
+    expect(await stateOf(id)).toBe('REVOKED');
+  });
+
+  test('needs no authorization, and asks for none, if the quoted post states no policy', async () => {
+    const quoted = await publish(tina, 'From Misskey');
+    expect(await stateOf((await publish(bob, 'Look', { quote: quoted.note['id'] })).id)).toBe('SHOWN');
+    await ada.post('Look', { quote: quoted.id });
+    await system.settled();
+    expect(lastReceived('QuoteRequest')).toBeUndefined();
+  });
+
+  test('for followers is requested without its content, and keeps only `quote` when it is revoked', async () => {
+    const quoted = await publish(tina, 'Quotable', quotableBy(publicCollection));
+    const post = await ada.post('Secret remark', { quote: quoted.id, visibility: 'FOLLOWERS' });
+    await system.settled();
+    const request = lastReceived('QuoteRequest');
+    expect(request['instrument']).toMatchObject({ id: uriOf(post), quote: quoted.note['id'] });
+    expect(JSON.stringify(request)).not.toContain('Secret');
+
+    await send(other.user('fan'), 'Follow', uriOf(ada));
+    await send(tina, 'Accept', request['id'], { result: `${peer.origin}/stamp` });
+    await send(tina, 'Delete', `${peer.origin}/stamp`);
+    const { object } = lastReceived('Update', other);
+    expect([object.quote, object.quoteAuthorization, object.quoteUrl]).toEqual([quoted.note['id'], undefined, undefined]);
+  });
+
+  test('in a direct message is approved', async () => {
+    const quoted = uriOf(await ada.post('Quote me'));
+    const instrument = bob.note('Did you write this?', { to: [uriOf(ada)], cc: [], quote: quoted });
+    await send(bob, 'QuoteRequest', quoted, { instrument });
+    const authorization = await (await bob.get(lastReceived('Accept')['result'])).json();
+    expect(authorization).toMatchObject({ interactingObject: instrument['id'], interactionTarget: quoted });
+  });
+});
+
+describe('an interaction policy', async () => {
+  const gus = await followed('gus');
+  const policyOf = (rule: Json): Json => ({ interactionPolicy: { canReply: rule, canAnnounce: rule, canLike: rule } });
+  const isCollapsed = async (id: string): Promise<boolean> => (await readPost(ben, id, 'line { hidden }'))['line'].hidden;
+
+  test('refuses what the author forbids, except the reply of someone whom the post mentions', async () => {
+    const { note, id } = await publish(gus, 'Just saying', { ...policyOf({ automaticApproval: [gus.uri] }), ...mentioning(uriOf(ben)) });
+    const forbidden = [ada, ben].map(async (user) => (await readPost(user, id, 'it: viewerForbiddenInteractions'))['it']);
+    expect(await Promise.all(forbidden)).toEqual([
+      ['LIKE', 'REPLY', 'REPOST'],
+      ['LIKE', 'REPOST'],
+    ]);
+    await expect(ada.post('But', { inReplyTo: id })).rejects.toThrow(/answers-closed/);
+    for (const type of ['repost', 'like']) expect(await ada.act(type, `id: "${id}"`)).toBe(`${type}-not-allowed`);
+    const stranger = other.user('stranger');
+    await send(stranger, 'Create', stranger.note('But', { inReplyTo: note['id'] }));
+    await ben.post('Indeed', { inReplyTo: id });
+    await system.settled();
+    expect(await repliesTo(ada, id)).toMatchObject([{ text: 'Indeed' }]);
+  });
+
+  test('holds back a reply and a repost until they are approved, and ends them if they are rejected', async () => {
+    await send(other.user('fan'), 'Follow', uriOf(ada));
+    const { note, id } = await publish(gus, 'Ask first', policyOf({ always: [gus.uri], approvalRequired: [publicCollection] }));
+    other.received.length = 0;
+    const [good, bad] = [await ada.post('Good', { inReplyTo: id }), await ada.post('Bad', { inReplyTo: id })];
+    await ada.act('repost', `id: "${id}"`);
+    await system.settled();
+    expect([other.received, await isCollapsed(good.id)]).toEqual([[], true]);
+
+    const [announce, approvedBy] = [lastReceived('Announce')['id'], `${peer.origin}/accepts/1`];
+    for (const object of [uriOf(good), announce]) await send(gus, 'Accept', object, { id: approvedBy, target: note['id'] });
+    expect(other.received).toMatchObject([
+      { type: 'Create', object: { id: uriOf(good), approvedBy } },
+      { id: announce, approvedBy },
+    ]);
+    await send(await followed('meddler'), 'Reject', uriOf(good));
+    for (const object of [uriOf(bad), announce]) await send(gus, 'Reject', object);
+    expect([await repliesTo(ben, id), await isCollapsed(good.id)]).toMatchObject([[{ id: good.id }], false]);
+    expect(await readPost(ada, id, 'replyCount viewerReposted')).toEqual({ replyCount: 1, viewerReposted: false });
+    expect(await readPost(ada, bad.id, 'isReply')).toEqual({ isReply: false });
+
+    const remote = other.user('remote').note('Me too', { inReplyTo: note['id'], approvedBy });
+    await send(other.user('remote'), 'Create', remote);
+    const remoteId = (await findRemoteObjects(services.database, remote['id']))[0]!.id;
+    expect(await isCollapsed(remoteId)).toBe(true);
+    peer.documents.set(approvedBy, { id: approvedBy, type: 'Accept', actor: gus.uri, object: remote['id'] });
+    await send(other.user('remote'), 'Update', remote);
+    expect(await isCollapsed(remoteId)).toBe(false);
+  });
+
+  test('of a local thread is published, and each remote reply is answered', async () => {
+    await send(gus, 'Follow', uriOf(ada));
+    const post = await ada.post('Friends only');
+    await ada.act('setWhoMayAnswer', `id: "${post.id}", whoMayAnswer: FOLLOWED`);
+    await system.settled();
+    expect(lastReceived('Update')['object'].interactionPolicy).toMatchObject({
+      canReply: { automaticApproval: [uriOf(ada), `${uriOf(ada)}/following`] },
+      canLike: { automaticApproval: [publicCollection] },
+      canAnnounce: { automaticApproval: [publicCollection] },
+    });
+    const { note } = await publish(gus, 'Hello', { inReplyTo: uriOf(post) });
+    expect(await (await gus.get(lastReceived('Accept')['id'])).json()).toMatchObject({
+      actor: uriOf(ada),
+      object: note['id'],
+      target: uriOf(post),
+    });
+    const refused = peer.user('outsider').note('Hello', { inReplyTo: uriOf(post) });
+    await send(peer.user('outsider'), 'Create', refused);
+    expect(lastReceived('Reject')).toMatchObject({ object: refused['id'] });
+  });
+});
+
+const options = [{ name: 'Tea' }, { name: 'Cake' }];
+
+describe('an edit', async () => {
+  const eve = await followed('eve');
+  const at = (second: number): Json => ({ updated: new Date(Date.UTC(2026, 0, 1, 0, 0, second)).toISOString() });
+  const textOf = async (id: string): Promise<string> => (await readPost(ada, id))['text'];
+
+  test('in the same second as another is fetched, and one that changes nothing is not recorded', async () => {
+    const { note, id } = await publish(eve, 'Draft');
+    await send(eve, 'Update', { ...note, ...at(0) });
+    expect(await readPost(ada, id, 'editedAt')).toEqual({ editedAt: null });
+    for (const content of ['First', 'Second']) await send(eve, 'Update', Object.assign(note, { content }, at(1)));
+    expect(await textOf(id)).toBe('Second');
+  });
+
+  test("that is forwarded is fetched again after the server's cache has expired", async () => {
+    const { note, id } = await publish(eve, 'Typo');
+    const edited = { ...note, content: 'Fixed', ...at(1) };
+    await (await followed('relay')).deliver(system, eve.activity('Update', edited));
+    await system.settled();
+    peer.documents.set(note['id'], edited);
+    await letCachesExpire();
+    expect(await textOf(id)).toBe('Fixed');
+  });
+
+  test('can add, end, reopen, change and remove a poll', async () => {
+    const { note, id } = await publish(eve, 'Which?');
+    const [past, future] = [-1, 1].map((days) => ({ type: 'Question', endTime: new Date(Date.now() + days * 86_400_000).toISOString() }));
+    async function pollAfter(second: number, changes?: Json): Promise<Json> {
+      await send(eve, 'Update', { ...note, ...changes, ...at(second) });
+      return (await readPost(ada, id, 'poll { multiple ended }'))['poll'];
+    }
+    expect(await pollAfter(1, { ...past, oneOf: options, closed: true })).toEqual({ multiple: false, ended: true });
+    expect(await pollAfter(2, { ...future, anyOf: options })).toEqual({ multiple: true, ended: false });
+    await ada.act('vote', `id: "${id}", choices: [0, 1]`);
+    expect(await pollAfter(3)).toBeNull();
+  });
+});
+
+test('a poll in a direct message keeps its options as text', async () => {
+  const eve = peer.user('pollster');
+  await publish(eve, 'Which?', { type: 'Question', oneOf: options, to: [uriOf(ben)], cc: [] });
+  expect(await messageTexts(ben, eve.handle)).toEqual([expect.stringContaining('• Tea\n• Cake')]);
 });

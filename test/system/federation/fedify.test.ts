@@ -172,7 +172,10 @@ test("fay's quotes follow ada's policy, and ada can revoke one", async () => {
 });
 
 test("ada's quote carries fay's authorization until fay deletes it", async () => {
-  const quoted = await create({ content: 'Quotable', to: vocab.PUBLIC_COLLECTION });
+  const interactionPolicy = new vocab.InteractionPolicy({
+    canQuote: new vocab.InteractionRule({ automaticApproval: vocab.PUBLIC_COLLECTION }),
+  });
+  const quoted = await create({ content: 'Quotable', to: vocab.PUBLIC_COLLECTION, interactionPolicy });
   const post = await ada.post('Well said', { quote: (await arrivesAtHome(ada, 'Quotable'))['id'] });
   const [request, result] = [await fedify.take(vocab.QuoteRequest, quoted.id.href), new URL('/stamps/1', fedify.uri)];
   await fedify.send(adaUri, new vocab.Accept({ ...fedify.own(), object: request.id, result }));
@@ -180,7 +183,8 @@ test("ada's quote carries fay's authorization until fay deletes it", async () =>
   expect([updated.quoteId, updated.quoteAuthorizationId]).toEqual([quoted.id, result]);
 
   await fedify.send(adaUri, new vocab.Delete({ ...fedify.own(), object: result }));
-  expect((await objectOf(fedify.take(vocab.Update, uriOfPost(post)))).quoteId).toBeNull();
+  const revoked = await objectOf(fedify.take(vocab.Update, uriOfPost(post)));
+  expect([revoked.quoteId, revoked.quoteAuthorizationId]).toEqual([quoted.id, null]);
 });
 
 test('a report is forwarded only on request, and in the name of the server', async () => {

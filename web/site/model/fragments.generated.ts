@@ -4,6 +4,8 @@ export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
 
 export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD';
 
+export type Interaction = 'LIKE' | 'REPLY' | 'REPOST';
+
 export type PlaybackType = 'AUDIO' | 'VIDEO';
 
 export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
@@ -89,6 +91,7 @@ export type PostContent = {
   readonly sensitive: boolean;
   readonly editedAt: string | null;
   readonly quotePolicy: QuotePolicy;
+  readonly viewerForbiddenInteractions: ReadonlyArray<Interaction>;
   readonly viewerFilters: ReadonlyArray<{
     readonly title: string;
     readonly action: FilterAction;
@@ -134,7 +137,7 @@ export type PostContent = {
     } | null;
   } | null;
 };
-export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt quotePolicy viewerFilters{title action contexts}language remote{...RemoteOrigin}media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt endless ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description}author{handle name}}}}";
+export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt quotePolicy viewerForbiddenInteractions viewerFilters{title action contexts}language remote{...RemoteOrigin}media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt endless ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description}author{handle name}}}}";
 
 export type Post = PostContent & {
   readonly id: string;

@@ -114,8 +114,8 @@ export const emptyContent = {
 
 /** A nested quote is `shallow`, and contains only the quoted post's id. */
 async function toQuote(post: PostRow, context: Context, shallow: boolean): Promise<{ readonly quote: object; readonly line?: string }> {
-  const { state, post: quoted } = (await getQuote(context, post))!;
-  if (!quoted) return { quote: { state: state === 'REVOKED' ? 'revoked' : 'deleted', quoted_status: null } };
+  const { state, post: quoted, isHeld } = (await getQuote(context, post))!;
+  if (!quoted) return { quote: { state: isHeld ? 'pending' : state === 'REVOKED' ? 'revoked' : 'deleted', quoted_status: null } };
   const shown = shallow
     ? { quoted_status_id: context.services.numericIds.format(quoted.position) }
     : { quoted_status: await toPostStatus(quoted, context, true) };

@@ -145,6 +145,22 @@ export const postErrorTexts = {
     ja: 'このスレッドは返信できる人が制限されています。',
     ar: 'قيّد صاحب هذه السلسلة من يمكنه الرد.',
   },
+  'error.repostNotAllowed': {
+    en: 'The author has limited who can repost this post.',
+    de: 'Es wurde eingeschränkt, wer diesen Beitrag teilen darf.',
+    es: 'Quien escribió esta publicación ha limitado quién puede compartirla.',
+    fr: 'La personne qui a écrit cette publication a limité qui peut la partager.',
+    ja: 'この投稿はリポストできる人が制限されています。',
+    ar: 'قيّد صاحب هذا المنشور من يمكنه إعادة نشره.',
+  },
+  'error.likeNotAllowed': {
+    en: 'The author has limited who can like this post.',
+    de: 'Es wurde eingeschränkt, wer diesen Beitrag mit „Gefällt mir“ markieren darf.',
+    es: 'Quien escribió esta publicación ha limitado quién puede indicar que le gusta.',
+    fr: 'La personne qui a écrit cette publication a limité qui peut l’aimer.',
+    ja: 'この投稿はいいねできる人が制限されています。',
+    ar: 'قيّد صاحب هذا المنشور من يمكنه الإعجاب به.',
+  },
   'error.cannotHideReply': {
     en: 'You can only hide replies under your own posts, and only unhide replies that you hid.',
     de: 'Du kannst nur Antworten unter deinen Beiträgen ausblenden und nur selbst ausgeblendete wieder einblenden.',

@@ -31,6 +31,7 @@ const rejections = [
 const editPost = defineCommand('EditPost', {
   rateLimit: { charges: postCharges },
   format: 6,
+  requiredFormat: ({ replacesPoll }) => replacesPoll && 8,
   fields: {
     postId: field.id(parsePostId),
     number: field.anyNumber,
@@ -42,6 +43,8 @@ const editPost = defineCommand('EditPost', {
     changesNothing: field.boolean.orElse(false),
     /** The poll has expired by the gateway's clock, even if `PollEnded` has not been recorded yet. */
     isPollOver: field.flag,
+    /** `details.poll` takes the place of a remote post's poll, even if either of them is absent. */
+    replacesPoll: field.flag,
     /** The text is unchanged, so the higher length limit for imported posts applies. */
     keepsText: field.flag,
     /** The edit adds, replaces or removes data, so the higher limit on edits applies. */
@@ -55,18 +58,34 @@ const editPost = defineCommand('EditPost', {
   fingerprint: ['postId', 'asked'],
   conflictKey: ({ postId }) => postId,
   decide(
-    { postId, number, text, details, formerHandles, changesNothing, isPollOver, keepsText, changesData, refused, history, preview },
+    {
+      postId,
+      number,
+      text,
+      details,
+      formerHandles,
+      changesNothing,
+      isPollOver,
+      replacesPoll,
+      keepsText,
+      changesData,
+      refused,
+      history,
+      preview,
+    },
     state: EditsState & PostsState & PollsState,
   ) {
     if (!state.posts?.has(postId)) return reject('post-not-found');
     if (number !== (state.editCounts?.[postId] ?? 0) + 1) return reject('edited-meanwhile');
     if (changesNothing) return accept();
-    if (details.poll && (isPollOver || !state.openPolls?.has(postId))) return reject('poll-ended');
+    if (details.poll && !replacesPoll && (isPollOver || !state.openPolls?.has(postId))) return reject('poll-ended');
     const rejection = history || keepsText || details.remote ? importedTextRejection(text) : postTextRejection(text);
     if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);
     if (number > (changesData || details.remote ? limits.dataEditsMax : limits.editsMax)) return reject('too-many-edits');
     if (refused) return reject('post-rejected');
     const edited: PostEdited = { type: 'PostEdited', postId, number, text, details, formerHandles, ...(history && { history }) };
+    if (replacesPoll)
+      return accept(details.poll ? { type: 'PollOpened', postId, endsAt: details.poll.endsAt } : { type: 'PollRemoved', postId }, edited);
     if (preview === undefined) return accept(edited);
     return accept(edited, { type: 'LinkPreviewAttached', postId, version: number, followersOnly: !isPublicOrUnlisted(details), preview });
   },

@@ -111,6 +111,9 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history }
 export const postChangeEventTypes: readonly EventType[] = [
   'PostEdited',
   'QuoteRevoked',
+  'QuoteHeld',
+  'QuoteApproved',
+  'InteractionPolicyChanged',
   'QuotePolicyChanged',
   'PollEnded',
   'LinkPreviewAttached',

@@ -48,6 +48,8 @@ const endPoll = defineCommand('EndPoll', {
 const handlers: EventHandlers<PollsState> = {
   PostCreated: changeIfPostHas('poll', (state, { postId }) => (state.openPolls ??= new IdSet()).add(postId)),
   PostDeleted: (state, { postId }) => state.openPolls?.delete(postId),
+  PollOpened: (state, { postId }) => (state.openPolls ??= new IdSet()).add(postId),
+  PollRemoved: (state, { postId }) => state.openPolls?.delete(postId),
   PollEnded: (state, { postId }) => state.openPolls?.delete(postId),
   VoteReplaced: (state, { postId }) => void ((state.addedChoices ??= {})[postId] = (state.addedChoices[postId] ?? 0) + 1),
   PollVoted: (state, { postId }) => (state.votedIn ??= new IdSet()).add(postId),

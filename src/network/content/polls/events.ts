@@ -29,6 +29,20 @@ export const pollEvents = {
     fits: ([postId, choices, ...rest]) => isId(postId) && Array.isArray(choices) && choices.every(Number.isInteger) && rest.length === 0,
     fromFields: ([postId, choices]) => ({ type: 'PollVoted', postId, ...(choices.length > 0 && { choices }) }),
   }),
+  /** Precedes the `PostEdited` by which a remote post gets a poll, or changes one that may have ended. */
+  PollOpened: defineEvent('PollOpened', {
+    generation: 6,
+    fields: { postId: field.id(parsePostId), endsAt: field.integer },
+    affects: [],
+    ifUndone: 'harmless',
+  }),
+  /** Precedes the `PostEdited` by which a remote post loses its poll. */
+  PollRemoved: defineEvent('PollRemoved', {
+    generation: 6,
+    fields: { postId: field.id(parsePostId) },
+    affects: ['cache', 'timelines'],
+    ifUndone: 'harmless',
+  }),
   /** Appended to the author's stream when the poll expires. */
   PollEnded: defineEvent('PollEnded', {
     generation: 4,

@@ -26,8 +26,11 @@ const polls = readModelTable({
       ends_at: endsAt,
       ended: endsAt <= time ? place : null,
     })),
+    PollOpened: ({ postId, endsAt }, { user }) => ({ post_id: postId, author_id: user, ends_at: endsAt, ended: null }),
   },
   changedBy: {
+    PollOpened: ({ postId }) => ({ post_id: postId, ended: null }),
+    PollRemoved: ({ postId }, { place }) => ({ post_id: postId, ended: place }),
     PollEnded: ({ postId }, { place }) => ({ post_id: postId, ended: place }),
     PostEdited: ({ postId, details }) => (details?.poll ? { post_id: postId, ends_at: details.poll.endsAt } : []),
   },

@@ -12,7 +12,7 @@ export const pollTotals = readModelTable({
   name: 'poll_totals',
   columns: { id: 'uuid not null', place: 'bigint not null', voter_count: 'count', ...optionColumnTypes },
   key: ['id'],
-  addedBy: { PostCreated: rowsIfPostHas(['poll'], ({ postId }) => ({ id: postId })) },
+  addedBy: { PostCreated: rowsIfPostHas(['poll'], ({ postId }) => ({ id: postId })), PollOpened: ({ postId }) => ({ id: postId }) },
   removedBy: { PostDeleted: ({ postId }) => ({ id: postId }) },
   onAccountDeletion: 'in-batches',
 });

@@ -24,7 +24,7 @@ export const pollVersions = readModelTable({
   },
   key: ['post_id', 'place'],
   addedBy: { PostCreated: rowsIfPostHas(['poll'], toVersionRow), PostEdited: toVersionRow },
-  unless: 'not exists (select from schema.polls where polls.post_id = new.post_id)',
+  unless: 'not exists (select from schema.polls where polls.post_id = new.post_id and polls.place <= new.place)',
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   onAccountDeletion: 'in-batches',
 });

@@ -57,6 +57,8 @@ export const postFields = {
   quotesNothing: field.flag,
   /** The product's rule did not accept the post, so only a retry is accepted. */
   refused: field.flag,
+  /** The quote is not shown until the quoted author's server has approved it. */
+  holdsQuote: field.flag,
 };
 
 export type CreatePost = Typed<'CreatePost', typeof postFields>;
@@ -65,6 +67,7 @@ export type CreatePost = Typed<'CreatePost', typeof postFields>;
 export const createPost = defineCommand('CreatePost', {
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
+  requiredFormat: ({ holdsQuote }) => holdsQuote && 8,
   fields: postFields,
   fingerprint({ text, inReplyTo, details, quotePolicy }) {
     const baseFields = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
@@ -93,6 +96,7 @@ export const createPost = defineCommand('CreatePost', {
 /** Creates a post from a personal archive: see `PostHistory`. */
 const importPost = defineCommand('ImportPost', {
   format: 7,
+  requiredFormat: ({ holdsQuote }) => holdsQuote && 8,
   fields: { ...postFields, history: field.matching(isPostHistory) },
   isValid: ({ history, inReplyTo }) => !(history.parentUnavailable && inReplyTo),
   fingerprint: ['postId'],
@@ -104,7 +108,17 @@ const importPost = defineCommand('ImportPost', {
 export type ImportPost = CommandOf<typeof importPost>;
 
 function decidePost(
-  { postId, text, inReplyTo, details: requestedDetails, closed, quotePolicy, quotesNothing, refused }: ValuesOf<typeof postFields>,
+  {
+    postId,
+    text,
+    inReplyTo,
+    details: requestedDetails,
+    closed,
+    quotePolicy,
+    quotesNothing,
+    refused,
+    holdsQuote,
+  }: ValuesOf<typeof postFields>,
   state: PostingState,
   history?: PostHistory,
 ): Decision<(typeof rejections)[number]> {
@@ -120,14 +134,17 @@ function decidePost(
   if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
   if (refused) return reject('post-rejected');
   const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
-  return accept({
-    type: 'PostCreated',
-    postId,
-    text,
-    ...(parent && { inReplyTo: parent }),
-    ...(details && { details }),
-    ...(history && { history }),
-  });
+  return accept(
+    {
+      type: 'PostCreated',
+      postId,
+      text,
+      ...(parent && { inReplyTo: parent }),
+      ...(details && { details }),
+      ...(history && { history }),
+    },
+    ...(holdsQuote ? [{ type: 'QuoteHeld', postId } as const] : []),
+  );
 }
 
 const deletePost = defineCommand('DeletePost', {

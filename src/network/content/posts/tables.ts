@@ -95,6 +95,8 @@ export const posts = readModelTable({
   changedBy: {
     // An erased preview stays attached if the system is recovered to a time before its removal.
     LinkPreviewAttached: ({ postId, preview }) => ({ id: postId, link_preview: isErasedPreview(preview) ? null : JSON.stringify(preview) }),
+    ReplyDetached: ({ postId }) => ({ id: postId, in_reply_to: null, parent_author_id: null }),
+    PollRemoved: ({ postId }) => ({ id: postId, poll: null }),
     QuotePolicyChanged: ({ postId, policy }) => ({ id: postId, quote_policy: policy === 'everybody' ? null : policy }),
     PostEdited: ({ postId, number, text, details, history }, { time }) => ({
       id: postId,

@@ -21,11 +21,30 @@ const revokeQuote = defineCommand('RevokeQuote', {
   },
 });
 
+const holdQuote = defineCommand('HoldQuote', {
+  format: 8,
+  fields: { postId: field.id(parsePostId) },
+  fingerprint: ['postId'],
+  conflictKey: ({ postId }) => postId,
+  decide: ({ postId }, { posts }: PostsState) => (posts?.has(postId) ? accept({ type: 'QuoteHeld', postId }) : accept()),
+});
+
+/** A revocation is final, even if the approval arrives later. */
+const approveQuote = defineCommand('ApproveQuote', {
+  rateLimit: 'unlimited',
+  format: 8,
+  fields: { postId: field.id(parsePostId), authorId: field.userId, quotedId: field.id(parsePostId) },
+  fingerprint: ['postId'],
+  conflictKey: ({ quotedId }) => quotedId,
+  decide: ({ postId, authorId, quotedId }, { posts, revokedQuotes }: QuotesState & PostsState) =>
+    posts?.has(quotedId) && !revokedQuotes?.has(postId) ? accept({ type: 'QuoteApproved', postId, authorId, quotedId }) : accept(),
+});
+
 const handlers: EventHandlers<QuotesState> = { QuoteRevoked: (state, { postId }) => (state.revokedQuotes ??= new IdSet()).add(postId) };
 
 export const quoteCommands = {
   initial: { revokedQuotes: undefined } as QuotesState,
   rejections: ['not-quoted'],
-  commands: [revokeQuote],
+  commands: [revokeQuote, holdQuote, approveQuote],
   handlers,
 } as const;

@@ -12,6 +12,20 @@ export const quoteEvents = {
     affects: ['cache', 'subscriptions'],
     ifUndone: { warn: 'reply or quote restriction' },
   }),
+  /** Appended to the stream of a remote user who quotes another. The quote is not shown until `QuoteApproved`. */
+  QuoteHeld: defineEvent('QuoteHeld', {
+    generation: 6,
+    fields: { postId: field.id(parsePostId) },
+    affects: ['cache', 'subscriptions'],
+    ifUndone: { warn: 'reply or quote restriction' },
+  }),
+  /** Appended to the quoted author's stream. `postId` is the quoting post, and `authorId` is its author. */
+  QuoteApproved: defineEvent('QuoteApproved', {
+    generation: 6,
+    fields: { postId: field.id(parsePostId), authorId: field.userId, quotedId: field.id(parsePostId) },
+    affects: ['cache', 'subscriptions'],
+    ifUndone: 'harmless',
+  }),
   QuotePolicyChanged: defineEvent('QuotePolicyChanged', {
     generation: 5,
     fields: { postId: field.id(parsePostId), policy: field.matching(isQuotePolicy) },

@@ -3,7 +3,7 @@ import { quoteCommands } from './commands.ts';
 import { quoteErrors } from './errors.ts';
 import { quoteEvents } from './events.ts';
 import { quotePublicEvents } from './public-events.ts';
-import { defaultQuotePolicies, quotes } from './table.ts';
+import { defaultQuotePolicies, heldQuotes, quotes } from './table.ts';
 import { quotePolicyCommands } from './policy-commands.ts';
 
 export const quotesFeature: Feature<'quotes'> = {
@@ -11,7 +11,7 @@ export const quotesFeature: Feature<'quotes'> = {
   publicEvents: quotePublicEvents,
   commands: [quoteCommands, quotePolicyCommands],
   errors: quoteErrors,
-  tables: [quotes, defaultQuotePolicies],
+  tables: [quotes, heldQuotes, defaultQuotePolicies],
   resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };

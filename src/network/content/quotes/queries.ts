@@ -77,3 +77,9 @@ export async function findDefaultQuotePolicy(db: Queryable, user: UserId): Promi
   });
   return found?.policy ?? 'everybody';
 }
+
+export const loadQuoteHold = createPostLoader<{ readonly isHeld: boolean }>(
+  'quote-holds',
+  `select exists (select from ${live}.held_quotes where post_id = wanted.id) as "isHeld"
+  from unnest($1::uuid[], array[$2::uuid]) with ordinality as wanted (id, viewer, number) order by wanted.number`,
+);

@@ -15,12 +15,22 @@ import type { PostRow } from '../../model/post-row.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import { findPostIdAt } from '../posts/position-queries.ts';
 import type { PostResult } from '../posts/result.ts';
-import { findOwnQuotedPost, findQuoteStates, listHiddenQuotes, loadQuoteCount, readQuotes, type QuoteState } from './queries.ts';
+import {
+  findOwnQuotedPost,
+  findQuoteStates,
+  listHiddenQuotes,
+  loadQuoteCount,
+  loadQuoteHold,
+  readQuotes,
+  type QuoteState,
+} from './queries.ts';
 
 export interface Quote {
   readonly state: QuoteState;
   /** Present if the state is SHOWN. */
   readonly post?: PostRow;
+  /** The quote is UNAVAILABLE because the quoted author has not approved it. */
+  readonly isHeld?: true;
 }
 
 /** Removes the viewer's post from the post `id` that quotes it, whether or not the viewer can see that post. */
@@ -59,8 +69,8 @@ export async function revokeHiddenQuotes(context: Context, { id }: { readonly id
 }
 
 /** Returns null, synchronously, if the post quotes nothing. */
-export function getQuote(context: Context, { id, quotedId }: PostRow): Promise<Quote> | null {
-  return quotedId ? loadQuote(context, id, quotedId) : null;
+export function getQuote(context: Context, post: PostRow): Promise<Quote> | null {
+  return post.quotedId ? loadQuote(context, post, post.quotedId) : null;
 }
 
 /** The posts that quote a post, newest first. */
@@ -77,12 +87,14 @@ export async function countQuotes(context: Context, { id }: PostRow): Promise<nu
   return (await loadQuoteCount(id, context)).count;
 }
 
-async function loadQuote({ loaders, services, viewerId }: Context, id: PostId, quotedId: PostId): Promise<Quote> {
+async function loadQuote(context: Context, { id, remote }: PostRow, quotedId: PostId): Promise<Quote> {
+  const { loaders, services, viewerId } = context;
   const states = loaders.once(
     'quote states',
     () => new DataLoader((posts: readonly PostId[]) => findQuoteStates(services.database, viewerId, posts)),
   );
   const [state, post] = await Promise.all([loaders.cache?.quoteState(viewerId, id) ?? states.load(id), loaders.shownPost(quotedId)]);
+  if (state === 'REVOKED' && remote && (await loadQuoteHold(id, context)).isHeld) return { state: 'UNAVAILABLE', isHeld: true };
   if (state !== 'SHOWN') return { state };
   return post && !post.followersOnly ? { state, post } : { state: 'UNAVAILABLE' };
 }

@@ -1,7 +1,9 @@
 import { readModelTable } from '../../model/table.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
 
-/** Quotes that have not been revoked, including quotes of deleted posts. */
+const matchPost = ({ postId }: { readonly postId: string }) => ({ post_id: postId });
+
+/** Quotes that are neither revoked nor held, including quotes of deleted posts. */
 export const quotes = readModelTable({
   name: 'quotes',
   columns: {
@@ -20,9 +22,26 @@ export const quotes = readModelTable({
       quoted_id: quote.postId,
       quoted_author_id: quote.authorId,
     })),
+    QuoteApproved: ({ postId, authorId, quotedId }, { user }) => ({
+      post_id: postId,
+      author_id: authorId,
+      quoted_id: quotedId,
+      quoted_author_id: user,
+    }),
   },
-  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), QuoteRevoked: ({ postId }) => ({ post_id: postId }) },
+  unless: 'not exists (select from schema.posts where posts.id = new.post_id)',
+  removedBy: { PostDeleted: matchPost, QuoteRevoked: matchPost, QuoteHeld: matchPost },
   countedIn: { 'posts.quote_count': 'quoted_id' },
+  onAccountDeletion: 'in-batches',
+});
+
+/** Quotes between remote users that lack a valid authorization. */
+export const heldQuotes = readModelTable({
+  name: 'held_quotes',
+  columns: { post_id: 'uuid not null', place: 'bigint not null' },
+  key: ['post_id'],
+  addedBy: { QuoteHeld: matchPost },
+  removedBy: { PostDeleted: matchPost, QuoteRevoked: matchPost, QuoteApproved: matchPost },
   onAccountDeletion: 'in-batches',
 });
 

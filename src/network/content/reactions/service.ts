@@ -20,6 +20,7 @@ import { readReactedPosts, findRepostPosition, findRepostTimes } from './queries
 import { positionParameter, type Position } from '../../../events/position.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { checkReach } from '../../identity/privacy/reach.ts';
+import { listForbiddenInteractions } from '../interaction-policies/service.ts';
 
 export function likePost(context: Context, input: PostActionInput): Promise<PostResult> {
   return react(context, 'LikePost', input);
@@ -86,6 +87,9 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   if (type === 'Repost' && post.followersOnly) return fail('post-closed', 'id');
   const unreachable = (type === 'Repost' || type === 'LikePost') && (await checkReach(context, post.author, 'id'));
   if (unreachable) return unreachable;
+  const interaction = type === 'Repost' ? 'repost' : type === 'LikePost' && 'like';
+  if (interaction && (await listForbiddenInteractions(context, post)).includes(interaction))
+    return fail(`${interaction}-not-allowed`, 'id');
   return toResult(await sendCommand(context, { type, postId: post.id, authorId: post.author.id }, commandId), 'id', { postId: post.id });
 }
 

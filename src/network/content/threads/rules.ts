@@ -1,6 +1,7 @@
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInAudience } from '../../visibility/sql.ts';
+import { replyAwaitsApproval } from '../interaction-policies/rules.ts';
 
 // Thread rules as SQL fragments. Each argument is a query parameter or a table-qualified column.
 
@@ -30,9 +31,13 @@ const violatesReplyRule = (post: string): string => `(
     select * from ${live}.answer_rules where thread_id = reply.thread_id and place < reply.place order by place desc limit 1) reply_rule
   where reply.post_id = ${post} and not exists (select from ${live}.history_dates dated where dated.place = reply.place))`;
 
-/** Whether the reply is collapsed for everyone. A reply that violates the reply controls is collapsed until someone unhides it. */
+/**
+ * Whether the reply is collapsed for everyone. A reply that violates the reply controls is collapsed until someone unhides it, and one that needs
+ * the approval of a remote author until it has that.
+ */
 export const isHiddenReply = (post: string): string =>
-  `coalesce((select bool_or(mark.hides) from ${live}.hidden_answers mark where mark.post_id = ${post}), ${violatesReplyRule(post)}, false)`;
+  `coalesce((select bool_or(mark.hides) from ${live}.hidden_answers mark where mark.post_id = ${post}), 
+    ${violatesReplyRule(post)} is true or ${replyAwaitsApproval(post)})`;
 
 /**
  * A condition on a row of `posts`. The thread's starter and the parent's author can hide a reply, unless it is their own or the starter's.

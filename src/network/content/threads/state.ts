@@ -3,6 +3,7 @@ import type { PostId } from '../../model/post-id.ts';
 import type { ReplyRule } from './events.ts';
 import { ruleAllows, starterOf, threadOf } from './rules.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
+import { forbiddenInteractions } from '../interaction-policies/rules.ts';
 
 /** The thread of a post, from the viewer's perspective. */
 export interface ThreadState {
@@ -16,7 +17,7 @@ export interface ThreadState {
 export const loadThreadState = createPostLoader<ThreadState>(
   'thread-standing',
   `select thread.id as "threadId", coalesce(reply_rule.rule, 'everybody') as rule,
-    $2::uuid is not null and (reply_rule.rule is null
+    $2::uuid is not null and 'reply' <> all(${forbiddenInteractions('wanted.id', '$2::uuid')}) and (reply_rule.rule is null
       or ${ruleAllows('$2', `exists (select from ${live}.follows where follower = reply_rule.starter and followee = $2)`)}) as "mayReply",
     coalesce(${starterOf('wanted.id')} = $2, false) as began,
     exists (select from ${live}.left_threads where user_id = $2 and thread_id = thread.id) as left

@@ -15,7 +15,7 @@ export const replies = readModelTable({
   addedBy: {
     PostCreated: rowsIfPostHas(['parent'], ({ postId }, _, parent) => ({ post_id: postId, parent_id: parent.postId })),
   },
-  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), ReplyDetached: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
   countedIn: { 'posts.reply_count': 'parent_id' },
   onAccountDeletion: 'in-batches',
@@ -60,6 +60,7 @@ const threadLinks = readModelTable({
         from linked, jsonb_to_recordset((select by_parent from answers) -> linked.post_id::text) as reply (post_id uuid, place bigint, closed boolean)
         where reply.place > linked.place)
     select * from linked`,
+  removedBy: { ReplyDetached: ({ postId }) => ({ post_id: postId }) },
   onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });
 

@@ -21,6 +21,9 @@ import { writeReplies } from './replies.ts';
 import { writeQuote } from './quote.ts';
 import { uriOfUser } from '../server/local-users.ts';
 import { writeQuotePolicy, type Audience } from '../vocabulary/audience.ts';
+import { findApprovalUri } from '../../content/interaction-policies/queries.ts';
+import { writeInteractionPolicy } from '../vocabulary/interaction-policy.ts';
+import { writeReplyRule } from './reply-policy.ts';
 
 /** Writes a local post. The result is the same for every reader, so the caller must check who may see it. Its `data` never leaves. */
 export async function writePost(services: FederatingServices, post: PostRow): Promise<Document> {
@@ -34,13 +37,20 @@ export async function writePost(services: FederatingServices, post: PostRow): Pr
   ]);
   const note = await writeContent(services, { ...post, text: displayTextOf(post, translatorOf(language)), audience, addressees });
   const [tally] = post.poll ? await findTallies(services.database, null, [post.id]) : [];
-  const quote = post.quotedId && (await writeQuote(services, post.id));
+  const quote = post.quotedId && (await writeQuote(services, post.id, post.quotedId));
+  const author = uriOfUser(origin, post.author);
+  const policy = {
+    reply: await writeReplyRule(services, post),
+    ...(audience === 'followers' && { repost: { automatic: [author], manual: [] } }),
+  };
+  const reply = { interaction: 'reply', postId: post.id, userId: post.author.id } as const;
   const content = note.content + (quote?.html ?? '');
   return {
     ...note,
     ...quote?.properties,
     content,
-    interactionPolicy: writeQuotePolicy(quotePolicyOf(post), uriOfUser(origin, post.author)),
+    interactionPolicy: { ...writeInteractionPolicy(policy), ...writeQuotePolicy(quotePolicyOf(post), author) },
+    approvedBy: post.inReplyTo ? await findApprovalUri(services.database, reply) : undefined,
     id: objectUri(origin, post.id),
     url: postUrl(context, post),
     published: toIsoTime(writtenAt(post)),
@@ -59,7 +69,7 @@ export async function audienceOf(services: FederatingServices, post: PostRow): P
 }
 
 /** The users who are replied to, mentioned or part of the thread, if they may see the post. */
-async function findAddressees({ services, loaders }: Context, { id }: PostRow): Promise<UserRow[]> {
+export async function findAddressees({ services, loaders }: Context, { id }: PostRow): Promise<UserRow[]> {
   const rows = await services.database.query<{ id: UserId }>({
     name: 'federated-addressees',
     text: `select addressee.id from ${live}.posts, lateral (

@@ -8,13 +8,15 @@ import type { PostRow } from '../../model/post-row.ts';
 import { renderQuoteLink } from '../../model/text-html.ts';
 import { findObjectUri } from '../objects/queries.ts';
 import type { Document } from '../protocol/document.ts';
-import { objectUri } from '../protocol/local-uris.ts';
+import { objectUri, parseObjectUri } from '../protocol/local-uris.ts';
 import { uriOfUser } from '../server/local-users.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
+import { findPost } from '../../model/lookups.ts';
+import { findAuthor } from '../../moderation/administration/queries.ts';
 
 // FEP-044f: Mastodon shows a quote only with an authorization from the quoted author's server. Ours exist for as long as the quote does.
 
-interface QuoteRow {
+export interface QuoteRow {
   readonly authorId: UserId;
   readonly quotedId: PostId;
   readonly quotedAuthorId: UserId;
@@ -41,10 +43,11 @@ async function findQuoted(services: FederatingServices, postId: PostId): Promise
 export async function writeQuote(
   services: FederatingServices,
   postId: PostId,
+  quotedId: PostId,
 ): Promise<{ properties: Document; html: string } | undefined> {
   const { origin } = services.federation;
   const quoted = await findQuoted(services, postId);
-  if (quoted === undefined) return undefined;
+  if (quoted === undefined) return writeWithoutAuthorization(services, quotedId);
   const { remote, id } = quoted.post;
   const uri = remote?.uri ?? objectUri(origin, id);
   const quoteAuthorization = remote ? (quoted.approvalUri ?? undefined) : authorizationUri(origin, postId);
@@ -54,16 +57,31 @@ export async function writeQuote(
   };
 }
 
+/** Mastodon ignores an Update that merely lacks the quote. It takes one that keeps `quote` without an authorization as a revocation. */
+async function writeWithoutAuthorization(services: FederatingServices, quotedId: PostId): ReturnType<typeof writeQuote> {
+  const author = await findAuthor(services.database, quotedId);
+  if (author === undefined || (await isLocalOnly(services, author.id))) return undefined;
+  return { properties: { quote: await findObjectUri(services, quotedId) }, html: '' };
+}
+
+/** A direct message keeps its quote only as a link, so the row of its approval names the local post that it quotes. */
+async function findQuotedByMessage(services: FederatingServices, id: PostId): Promise<PostRow | undefined> {
+  const text = `select uri, sender from starling.federation_quote_approvals join ${live}.messages on messages.id = post_id where post_id = $1`;
+  const [row] = await services.database.query<{ uri: string; sender: UserId }>({ text, values: [id] });
+  const post = row && (await findPost(parseObjectUri(services.federation.origin, row.uri) ?? '', contextFor(services, row.sender)));
+  return post && !(await isLocalOnly(services, post.author.id)) ? post : undefined;
+}
+
 export async function getQuoteAuthorization(services: FederatingServices, id: string): Promise<Document | undefined> {
   const { origin } = services.federation;
   const postId = parsePostId(id);
-  const quoted = postId && (await findQuoted(services, postId));
-  if (!quoted || quoted.post.remote) return undefined;
+  const quoted = postId && ((await findQuoted(services, postId))?.post ?? (await findQuotedByMessage(services, postId)));
+  if (!quoted || quoted.remote) return undefined;
   return {
     id: authorizationUri(origin, postId),
     type: 'QuoteAuthorization',
-    attributedTo: uriOfUser(origin, quoted.post.author),
+    attributedTo: uriOfUser(origin, quoted.author),
     interactingObject: await findObjectUri(services, postId),
-    interactionTarget: objectUri(origin, quoted.quotedId),
+    interactionTarget: objectUri(origin, quoted.id),
   };
 }

@@ -6,7 +6,7 @@ import { isInactive } from '../../visibility/accounts-sql.ts';
 import { resolveActor } from '../actors/resolve.ts';
 import { findObject } from '../objects/queries.ts';
 import { isExpected } from '../posts/relevance.ts';
-import { storeNote } from '../posts/store.ts';
+import { deleteIfTombstone, storeNote } from '../posts/store.ts';
 import type { FetchOptions } from '../protocol/client.ts';
 import type { Document } from '../protocol/document.ts';
 import { actorUri } from '../protocol/local-uris.ts';
@@ -40,6 +40,7 @@ export async function fetchPost(services: FederatingServices, uri: string, budge
 
 /** Stores a post that came from its own server. */
 export async function storeFetched(services: FederatingServices, served: Document, budget: Budget): Promise<PostId | undefined> {
+  if (await deleteIfTombstone(services, served)) return undefined;
   const document = isPost(served) ? await withKnownAudience(services, served) : served;
   const authorUri = isPost(document) ? readAuthor(document) : undefined;
   const author = authorUri === undefined ? undefined : await resolveActor(services, authorUri);
@@ -48,7 +49,7 @@ export async function storeFetched(services: FederatingServices, served: Documen
   const note = readNote(document, { origin: services.federation.origin, followersUri: author.followersUri, now: services.clock.now() });
   if (note === undefined || note.audience === 'direct') return undefined;
   await fetchReferences(services, note, budget);
-  await storeNote(services, author, note, (await isExpected(services, note, author)) ? 'delivered' : 'fetched');
+  await storeNote(services, author, { ...note, isFetched: true }, (await isExpected(services, note, author)) ? 'delivered' : 'fetched');
   const stored = await findObject(services, note.details.remote.uri);
   if (stored?.authorId === author.userId) await savePostCounts(services.database, stored, document);
   return stored?.id;

@@ -2,6 +2,8 @@ import { findObject } from '../objects/queries.ts';
 import { documentOf, hasType, uriOf, type Document } from '../protocol/document.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { syncPosts } from './tasks.ts';
+import { recheckAuthorization } from '../posts/quote-approvals.ts';
+import { recheckPost, syncChangedPost } from './recheck.ts';
 
 /**
  * Handles an activity that someone other than its actor has passed on, as Mastodon does with replies. Nothing in it is trusted: at most, the post
@@ -11,6 +13,9 @@ export async function handleForwarded(services: FederatingServices, activity: Do
   const [uri, parentUri] = [uriOf(activity['object']), uriOf(documentOf(activity['object'])?.['inReplyTo'])];
   if (uri === undefined || !hasType(activity, 'Create', 'Update', 'Delete')) return;
   const isKnown = (await findObject(services, uri)) !== undefined;
-  const isWanted = hasType(activity, 'Create') ? !isKnown && parentUri && (await findObject(services, parentUri)) : isKnown;
-  if (isWanted) await syncPosts(services, [uri]);
+  if (hasType(activity, 'Delete') && !isKnown) return recheckAuthorization(services, uri);
+  // The fetch of an edited reply may still be waiting.
+  const isWanted = isKnown || (parentUri !== undefined && (await findObject(services, parentUri)) !== undefined);
+  if (isWanted && !hasType(activity, 'Create')) await (isKnown ? syncChangedPost : recheckPost)(services, uri);
+  else if (isWanted && !isKnown) await syncPosts(services, [uri]);
 }

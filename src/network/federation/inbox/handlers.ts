@@ -14,6 +14,7 @@ import { block } from '../relationships/blocks.ts';
 import { handleFollowAnswer } from '../relationships/following.ts';
 import { handleMove } from '../moves/incoming.ts';
 import { handleAuthorizationDelete, handleQuoteAnswer, handleQuoteRequest } from '../quotes/handlers.ts';
+import { handleInteractionAnswer } from '../interactions/answers.ts';
 
 export const reversibles = [follow, block, like, announce];
 
@@ -23,6 +24,8 @@ export const activityHandlers: readonly (readonly [type: string, handler: Activi
   ['QuoteRequest', handleQuoteRequest],
   ['Accept', handleQuoteAnswer],
   ['Reject', handleQuoteAnswer],
+  ['Accept', handleInteractionAnswer],
+  ['Reject', handleInteractionAnswer],
   ['Accept', handleFollowAnswer],
   ['Reject', handleFollowAnswer],
   ['Block', handleBan],

@@ -1,7 +1,7 @@
 import { findActor } from '../actors/queries.ts';
 import { ActivityRefused, type ActivityHandler, type Incoming } from '../actors/incoming.ts';
 import { recordRetraction } from '../ledger/queries.ts';
-import { documentOf, hasType, uriOf, haveSameOrigin, hostOf, urisOf } from '../protocol/document.ts';
+import { documentOf, hasType, uriOf, haveSameOrigin, hostOf } from '../protocol/document.ts';
 import { isPost, readNote } from '../vocabulary/note.ts';
 import { concernsUs, isUpdateWanted } from '../posts/relevance.ts';
 import { deleteObject, storeNote } from '../posts/store.ts';
@@ -9,6 +9,7 @@ import { findMissingReferences } from '../fetches/fetch-post.ts';
 import { completeNoteTask, syncPosts } from '../fetches/tasks.ts';
 import { enqueueTasks } from '../tasks/task.ts';
 import { recheckActor } from '../updates/actors.ts';
+import { recheckPost, syncChangedPost } from '../fetches/recheck.ts';
 
 /** Handles Create and Update alike, because either can arrive first. */
 export const handleNote: ActivityHandler = async (incoming) => {
@@ -27,21 +28,21 @@ export const handleNote: ActivityHandler = async (incoming) => {
   const isWanted = hasType(activity, 'Create') ? concernsUs : isUpdateWanted;
   if (!(await isWanted(services, note, known))) return true;
   const [author, [missing]] = [await incoming.ensureActor(), await findMissingReferences(services, note)];
-  await (missing === undefined
-    ? storeNote(services, author, note, 'delivered')
-    : enqueueTasks(services, completeNoteTask, [{ input: note, host: hostOf(missing), userId: author.userId }]));
+  if (missing === undefined) {
+    // Two edits can state the same second, and only their server knows which is the later one.
+    if ((await storeNote(services, author, note, 'delivered')) === 'tied') await syncChangedPost(services, note.details.remote.uri);
+  } else {
+    await enqueueTasks(services, completeNoteTask, [{ input: note, host: hostOf(missing), userId: author.userId }]);
+    if (hasType(activity, 'Update') && !note.question) await recheckPost(services, note.details.remote.uri);
+  }
   return true;
 };
 
 /** The activity has only the id of its post. */
 async function handleReference({ services, activity, known }: Incoming): Promise<boolean> {
-  if (known)
-    await syncPosts(
-      services,
-      urisOf(activity['object'])
-        .slice(0, 1)
-        .filter((uri) => haveSameOrigin(uri, known.uri)),
-    );
+  const uri = uriOf(activity['object']);
+  if (known && uri !== undefined && haveSameOrigin(uri, known.uri))
+    await (hasType(activity, 'Update') ? syncChangedPost(services, uri) : syncPosts(services, [uri]));
   return true;
 }
 

@@ -31,7 +31,6 @@ export const postPublisher: Publisher<PostJob> = {
           ? undefined
           : { ...about('Update', event.postId), broadcast: 'everyone', to: newlyMentioned(event, namespace) };
       case 'PollEnded':
-      case 'QuotePolicyChanged':
         return postRefresh(sender, event.postId);
       case 'PostDeleted':
         return {
@@ -51,7 +50,7 @@ export const postPublisher: Publisher<PostJob> = {
         return undefined;
     }
   },
-  async write({ type, postId }, { services, context, actor }) {
+  async write({ type, postId }, { services, context, actor, isRetraction }) {
     const id = objectUri(services.federation.origin, postId);
     if (type === 'Delete')
       return (await wasAlwaysLocal(services, postId))
@@ -60,7 +59,7 @@ export const postPublisher: Publisher<PostJob> = {
     const post = await context.loaders.posts.load(postId);
     if (post === null) return undefined;
     if (type === 'Add' || type === 'Remove') return { activity: { type, object: id, target: `${actor}/featured` } };
-    if (type === 'Refresh' && (await predatesFederation(services, post))) return undefined;
+    if (type === 'Refresh' && (await predatesFederation(services, post, isRetraction))) return undefined;
     const note = await writePost(services, post);
     return {
       activity: wrap(type === 'Create' ? type : 'Update', note),
@@ -74,9 +73,13 @@ export function postRefresh(sender: UserId, postId: PostId): Outgoing<PostJob> {
   return { sender, job: { type: 'Refresh', postId }, topic: postId, broadcast: 'everyone' };
 }
 
-/** Only its author's own edit sends such a post. */
-async function predatesFederation(services: FederatingServices, { id, createdAt, history, position }: PostRow): Promise<boolean> {
-  const since = Math.max(services.federation.firstCommit, await readQuietUntil(services));
+/** Only its author's own edit sends such a post. A retraction must also reach the copies from before a pause or a restore. */
+async function predatesFederation(
+  services: FederatingServices,
+  { id, createdAt, history, position }: PostRow,
+  isRetraction: boolean,
+): Promise<boolean> {
+  const since = Math.max(services.federation.firstCommit, isRetraction ? 0 : await readQuietUntil(services));
   return history !== undefined || !isWrittenHere(id, createdAt) || position.commit <= since;
 }
 

@@ -1,18 +1,18 @@
 import { userIdOf } from '../../../events/ids.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import { receiveEdit } from '../../content/edits/service/receive.ts';
+import { receiveEdit, type EditOutcome } from '../../content/edits/service/receive.ts';
 import type { PostDetails } from '../../content/posts/details.ts';
 import { receivePost, type ReceivedPost } from '../../content/posts/service/receive.ts';
 import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { RemoteActor } from '../actors/actor.ts';
-import { findActor } from '../actors/queries.ts';
+import { findActor, findActorsById } from '../actors/queries.ts';
 import { isRetracted } from '../ledger/queries.ts';
 import { storeMessage } from '../messages/store.ts';
 import { findObject, findRemoteObjects, remoteObjectId } from '../objects/queries.ts';
 import { recordReach } from '../outbox/reach.ts';
-import { haveSameOrigin } from '../protocol/document.ts';
+import { hasType, haveSameOrigin, uriOf, type Document } from '../protocol/document.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';
 import { remoteContext, type FederatingServices } from '../server/services.ts';
 import type { Note } from '../vocabulary/note.ts';
@@ -22,22 +22,45 @@ import type { PostId } from '../../model/post-id.ts';
 import { hasExpired } from '../expiry/queries.ts';
 import { forwardDeletion } from './forwarding.ts';
 import { updateRemotePoll } from './poll.ts';
-import { linkQuote, updateQuotePolicy } from './quote.ts';
+import { linkQuote, textWithQuote } from './quote.ts';
+import type { PostRow } from '../../model/post-row.ts';
+import { storeInteractionPolicy, updatePolicies } from './policies.ts';
+import { updateQuoteApproval } from './quote-approvals.ts';
+import { answerReply, checkReplyApproval } from './reply-approvals.ts';
 
 /** `delivered` posts are new in timelines and notify their addressees. `fetched` ones appear only in threads, profiles and search. */
 export type Arrival = 'delivered' | 'fetched';
 
-/** Creates or updates a post or a direct message. Any order of versions and deletions gives the same result. */
-export async function storeNote(services: FederatingServices, author: RemoteActor, note: Note, arrival: Arrival): Promise<void> {
+/**
+ * Creates or updates a post or a direct message. Any order of versions and deletions gives the same result, except in the cases that
+ * `EditOutcome` names, which is returned for an edit of a known post.
+ */
+export async function storeNote(
+  services: FederatingServices,
+  author: RemoteActor,
+  note: Note,
+  arrival: Arrival,
+): Promise<EditOutcome | undefined> {
   const object = { actorUri: author.uri, uri: note.details.remote.uri };
-  if (author.isSuspended) return;
+  if (author.isSuspended) return undefined;
   if (!(await isRetracted(services.database, object))) {
     const named = withAddressDomain(note, author.handle);
-    await (note.audience === 'direct' ? storeMessage(services, author, named) : storePost(services, author, named, arrival));
+    if (note.audience === 'direct') await storeMessage(services, author, named);
+    const outcome = note.audience === 'direct' ? undefined : await storePost(services, author, named, arrival);
     // A concurrent Delete may have found nothing to delete yet.
-    if (!(await isRetracted(services.database, object))) return;
+    if (!(await isRetracted(services.database, object))) return outcome;
   }
   await deleteObject(services, author, object.uri);
+  return undefined;
+}
+
+/** Some servers answer the fetch of a deleted post with status 200 and a Tombstone. Returns whether the fetched document is one. */
+export async function deleteIfTombstone(services: FederatingServices, document: Document): Promise<boolean> {
+  const uri = uriOf(document['id']);
+  if (uri === undefined || !hasType(document, 'Tombstone')) return false;
+  const authorIds = (await findRemoteObjects(services.database, uri)).map(({ authorId }) => authorId);
+  for (const author of await findActorsById(services.database, authorIds)) await deleteObject(services, author, uri);
+  return true;
 }
 
 export async function deleteObject(services: FederatingServices, author: RemoteActor, uri: string): Promise<void> {
@@ -60,11 +83,11 @@ async function storePost(
   note: Note,
   arrival: Arrival,
   expiredId?: PostId,
-): Promise<void> {
+): Promise<EditOutcome | undefined> {
   const context = remoteContext(services, author);
-  const { uri, publishedAt, updatedAt } = note.details.remote;
+  const { uri, publishedAt } = note.details.remote;
   const postId = remoteObjectId(author.userId, expiredId ?? uri);
-  const [mentions, parent, { text, quote }] = await Promise.all([
+  const [mentions, parent, { quote, holdsQuote }] = await Promise.all([
     findMentions(services, note),
     findParent(services, author, note),
     linkQuote(services, context, note),
@@ -76,15 +99,47 @@ async function storePost(
     ...(note.question && { poll: note.question.poll }),
     mentions,
   };
-  const version = { postId, text, details };
+  const text = textWithQuote(note, quote !== undefined);
   const history = arrival === 'fetched' ? { publishedAt: publishedAt! } : undefined;
-  const result = await receivePost(context, { ...version, parent, history, quotePolicy: note.quotePolicy });
+  const result = await receivePost(context, {
+    postId,
+    text,
+    details,
+    parent,
+    history,
+    quotePolicy: note.quotePolicy,
+    ...(holdsQuote && { holdsQuote }),
+  });
   const isNew = result.ok && result.isNew;
   if (!isNew && (await hasExpired(services.database, postId))) return storePost(services, author, note, 'fetched', postId);
-  const isEdited = !isNew && updatedAt !== undefined && (await receiveEdit(context, version));
-  if (result.ok && note.question) await updateRemotePoll(context, postId, note.question, isEdited);
-  if (!isNew) await updateQuotePolicy(context, postId, note);
+  const known = isNew ? null : await waitForLogTail(services).then(() => context.loaders.posts.clear(postId).load(postId));
+  if (!isNew && known === null) {
+    const isRefused = !result.ok && result.error.code === 'answers-closed' && arrival === 'delivered';
+    if (isRefused && parent?.isLocal) await answerReply(services, author, note, parent, undefined);
+    return undefined;
+  }
+
+  const outcome = known ? await updatePost(services, author, known, note, details) : undefined;
+  if (isNew) await storeInteractionPolicy(services, author, postId, note);
+  if (note.question && outcome !== 'outdated') await updateRemotePoll(context, postId, note.question, outcome === 'edited');
+  if (holdsQuote || known?.quotedId) await updateQuoteApproval(services, postId, note);
+  if (parent && !parent.isLocal) await checkReplyApproval(services, author, postId, note);
+  if (isNew && parent?.isLocal) await answerReply(services, author, note, parent, postId);
   if (isNew && parent?.isLocal) await recordReach(services.database, parent.authorId, author.userId);
+  return outcome;
+}
+
+async function updatePost(
+  services: FederatingServices,
+  author: RemoteActor,
+  post: PostRow,
+  note: Note,
+  details: PostDetails,
+): Promise<EditOutcome | undefined> {
+  await updatePolicies(services, author, post, note);
+  if (note.details.remote.updatedAt === undefined) return undefined;
+  const text = textWithQuote(note, post.quotedId !== undefined);
+  return receiveEdit(remoteContext(services, author), { postId: post.id, text, details, winsTies: note.isFetched === true });
 }
 
 async function findParent(services: FederatingServices, author: RemoteActor, note: Note): Promise<ReceivedPost['parent']> {

@@ -25,7 +25,10 @@ export const federatedQuotesFeature: Feature = {
         onErasure: {
           rewriteAfter: (database) =>
             database.query({
-              text: `delete from starling.federation_quote_approvals approval where not exists (select from ${live}.quotes where quotes.post_id = approval.post_id)`,
+              text: `delete from starling.federation_quote_approvals approval
+                where not exists (select from ${live}.quotes where post_id = approval.post_id)
+                  and not exists (select from ${live}.held_quotes where post_id = approval.post_id)
+                  and not exists (select from ${live}.messages where id = approval.post_id)`,
             }),
         },
       },

@@ -5,17 +5,19 @@ import { createBudget, fetchReferences } from '../fetches/fetch-post.ts';
 import type { ActivityHandler } from '../actors/incoming.ts';
 import { isRetracted } from '../ledger/queries.ts';
 import { identify } from '../ledger/reversible.ts';
-import { findObject } from '../objects/queries.ts';
+import { findObject, type KnownObject } from '../objects/queries.ts';
 import { enqueueActivities } from '../outbox/enqueue.ts';
 import { postPublisher, postRefresh } from '../posts/publisher.ts';
 import { storeNote } from '../posts/store.ts';
 import { documentOf, hasType, haveSameOrigin, uriOf } from '../protocol/document.ts';
-import { isLocalUri, parseObjectUri } from '../protocol/local-uris.ts';
+import { isLocalUri, objectUri, parseObjectUri } from '../protocol/local-uris.ts';
 import { remoteContext, type FederatingServices } from '../server/services.ts';
 import { ignoreFetchFailure } from '../tasks/task.ts';
 import { isPost, readNote, type Note } from '../vocabulary/note.ts';
 import { findQuoteRow } from '../documents/quote.ts';
 import { quotePublisher, requestSuffix } from './publisher.ts';
+import { resolveQuoteTarget } from '../../content/posts/targets.ts';
+import { findApprovedQuotes, saveQuoteApproval } from '../posts/quote-approvals.ts';
 
 /** Stores the quoting post, which applies the quote policy, and answers with the result. */
 export const handleQuoteRequest: ActivityHandler = async (incoming) => {
@@ -26,12 +28,19 @@ export const handleQuoteRequest: ActivityHandler = async (incoming) => {
 
   const actor = await incoming.ensureActor();
   const note = await readInstrument(services, actor, activity['instrument']);
-  // A post that we may not read gets no answer, because a rejection would remove its quote.
-  if (note?.authorUri !== actorUri) return true;
-  await fetchReferences(services, note, { ...createBudget(true), remaining: 1 });
-  await storeNote(services, actor, { ...note, quotedUri: object }, 'delivered');
+  if (note?.authorUri === actorUri) {
+    await fetchReferences(services, note, { ...createBudget(true), remaining: 1 });
+    await storeNote(services, actor, note.audience === 'direct' ? note : { ...note, quotedUri: object }, 'delivered');
+  }
+  // A followers-only post cannot be fetched, but its Create may have come.
   const stored = await findObject(services, instrument);
-  const isAllowed = stored && (await findQuoteRow(services.database, stored.id))?.quotedId === quoted.id;
+  // A post that we may not read gets no answer, because a rejection would remove its quote.
+  if (note?.authorUri !== actorUri && stored?.authorId !== actor.userId) return true;
+  const isAllowed =
+    stored?.authorId === actor.userId &&
+    (stored.isMessage
+      ? await approveInMessage(services, stored, quoted.id)
+      : (await findQuoteRow(services.database, stored.id))?.quotedId === quoted.id);
   const request = { id: identify(incoming).uri, type: 'QuoteRequest', actor: actorUri, object, instrument };
   await enqueueActivities(services, quotePublisher, {
     sender: quoted.authorId,
@@ -40,6 +49,13 @@ export const handleQuoteRequest: ActivityHandler = async (incoming) => {
   });
   return true;
 };
+
+async function approveInMessage(services: FederatingServices, { id, authorId }: KnownObject, quotedId: PostId): Promise<boolean> {
+  const target = await resolveQuoteTarget(remoteContext(services, { userId: authorId }), quotedId);
+  if (!target.ok || target.failureUnlessRetry) return false;
+  await saveQuoteApproval(services.database, id, authorId, objectUri(services.federation.origin, quotedId));
+  return true;
+}
 
 async function readInstrument(
   { federation: { client, origin }, clock }: FederatingServices,
@@ -61,11 +77,7 @@ export const handleQuoteAnswer: ActivityHandler = async ({ services, activity, k
   if (!quote || quote.quotedAuthorId !== known?.userId) return true;
 
   const uri = hasType(activity, 'Accept') ? uriOf(activity['result']) : undefined;
-  if (uri && haveSameOrigin(uri, known.uri) && quote.approvalUri === null)
-    await database.query({
-      text: 'insert into starling.federation_quote_approvals values ($1, $2, $3) on conflict do nothing',
-      values: [postId, quote.authorId, uri],
-    });
+  if (uri && haveSameOrigin(uri, known.uri) && quote.approvalUri === null) await saveQuoteApproval(database, postId, quote.authorId, uri);
   if (hasType(activity, 'Reject') || (uri && (await isRetracted(database, { actorUri: known.uri, uri }))))
     await revokeQuote(remoteContext(services, known), { id: postId });
   else if (quote.approvalUri === null) await enqueueActivities(services, postPublisher, postRefresh(quote.authorId, postId));
@@ -74,13 +86,12 @@ export const handleQuoteAnswer: ActivityHandler = async ({ services, activity, k
 
 /** Passes the activity on, so that the deletion is also remembered. */
 export const handleAuthorizationDelete: ActivityHandler = async ({ services, activity, known }) => {
-  if (known === undefined) return false;
-  const text = 'select post_id from starling.federation_quote_approvals where uri = $1';
-  const rows = await services.database.query<{ post_id: PostId }>({
-    name: 'quote-by-approval',
-    text,
-    values: [uriOf(activity['object']) ?? ''],
-  });
-  for (const row of rows) await revokeQuote(remoteContext(services, known), { id: row.post_id });
+  const uri = uriOf(activity['object']);
+  if (known === undefined || uri === undefined) return false;
+  // Mastodon names the quoting post, which finds a quote whose authorization was never stored.
+  const named = uriOf(documentOf(activity['object'])?.['interactingObject']);
+  const quoting = named === undefined ? undefined : await findObject(services, named);
+  for (const id of new Set([...(await findApprovedQuotes(services.database, uri)), ...(quoting ? [quoting.id] : [])]))
+    await revokeQuote(remoteContext(services, known), { id });
   return false;
 };

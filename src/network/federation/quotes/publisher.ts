@@ -1,12 +1,15 @@
 import type { PostId } from '../../model/post-id.ts';
 import { findAuthor } from '../../moderation/administration/queries.ts';
 import { audienceOf, writePost } from '../documents/post.ts';
-import { enqueueActivities } from '../outbox/enqueue.ts';
-import { isWrittenHere, type Publisher, type Reaction } from '../outbox/publisher.ts';
-import { postPublisher, postRefresh } from '../posts/publisher.ts';
-import type { Document } from '../protocol/document.ts';
+import { isWrittenHere, type Publisher } from '../outbox/publisher.ts';
+import { haveSameOrigin, uriOf, urisOf, type Document } from '../protocol/document.ts';
 import { objectUri } from '../protocol/local-uris.ts';
-import { authorizationUri } from '../documents/quote.ts';
+import { authorizationUri, findQuoteRow, type QuoteRow } from '../documents/quote.ts';
+import { live } from '../../model/live-schema.ts';
+import { renderQuoteLink } from '../../model/text-html.ts';
+import type { FederatingServices } from '../server/services.ts';
+import { ignoreFetchFailure, isTemporary } from '../tasks/task.ts';
+import { statesQuotePolicy } from '../vocabulary/interaction-policy.ts';
 
 type QuoteJob =
   | { readonly type: 'request' | 'revoke'; readonly postId: PostId }
@@ -35,18 +38,30 @@ export const quotePublisher: Publisher<QuoteJob> = {
     if (job.type === 'revoke')
       return { activity: { type: 'Delete', object: { id: authorizationUri(origin, job.postId), type: 'Tombstone' } } };
     const post = await context.loaders.posts.load(job.postId);
-    const note = post && (await writePost(services, post));
-    if (!post || !note?.['quote']) return undefined;
-    // The quoted author need not be in the audience of a followers-only post.
-    const instrument = (await audienceOf(services, post)) === 'followers' ? note['id'] : note;
-    return { activity: { id: objectUri(origin, post.id) + requestSuffix, type: 'QuoteRequest', object: note['quote'], instrument } };
+    const [note, row] = await Promise.all([post && writePost(services, post), findQuoteRow(services.database, job.postId)]);
+    const object = uriOf(note?.['quote']);
+    if (!post || !note || !row || object === undefined || !(await answersRequests(services, object))) return undefined;
+    const instrument = (await audienceOf(services, post)) === 'followers' ? await writeRestricted(services, note, row) : note;
+    return { activity: { id: objectUri(origin, post.id) + requestSuffix, type: 'QuoteRequest', object, instrument } };
   },
 };
 
-/** The quoting post's own audience learns of a revocation from an Update. */
-export const refreshRevokedQuote: Reaction = ({ event }, services) =>
-  event.type === 'QuoteRevoked'
-    ? findAuthor(services.database, event.postId).then(
-        (author) => author && enqueueActivities(services, postPublisher, postRefresh(author.id, event.postId)),
-      )
-    : undefined;
+/** A server that states no policy does not know the request, and may fail on it. If the fetch fails, the delivery shows whether the server is up. */
+async function answersRequests({ federation }: FederatingServices, uri: string): Promise<boolean> {
+  return federation.client
+    .fetchDocument(uri)
+    .then(statesQuotePolicy, (error: unknown) => isTemporary(error) || Boolean(ignoreFetchFailure(error)));
+}
+
+/**
+ * The quoted author need not be in the audience of a followers-only post, but their server approves only a post that it has. If nobody there
+ * receives the post, that server gets one without its content.
+ */
+async function writeRestricted({ database }: FederatingServices, note: Document, { authorId, quotedAuthorId }: QuoteRow): Promise<unknown> {
+  const { id, attributedTo, published, to, cc, quote } = note;
+  const text = `select from ${live}.follows join ${live}.remote_actors on user_id = follower
+    where followee = $1 and server = (select server from ${live}.remote_actors where user_id = $2) limit 1`;
+  const isAddressed = urisOf(cc).some((uri) => haveSameOrigin(uri, uriOf(quote)!));
+  if (isAddressed || (await database.query({ text, values: [authorId, quotedAuthorId] })).length > 0) return id;
+  return { id, type: 'Note', attributedTo, published, to, quote, content: renderQuoteLink(uriOf(quote)!) };
+}

@@ -21,7 +21,7 @@ export const isShortPost = (document: Document): boolean => hasType(document, 'N
 export const tagsOf = (document: Document, type: string): Document[] => documentsOf(document['tag']).filter((tag) => hasType(tag, type));
 
 /** The plain text of a post. `links` are appended unless the text has them already. */
-export function readNoteText(document: Document, origin: string, links: readonly string[]): string {
+export function readNoteText(document: Document, origin: string, links: readonly string[], pollText = ''): string {
   const attachedUrls = documentsOf(document['attachment'])
     .slice(0, limits.remoteAttachmentsMax)
     .flatMap((attachment) => readFileUrl(attachment) ?? []);
@@ -29,7 +29,7 @@ export function readNoteText(document: Document, origin: string, links: readonly
   const title = showsTitle(document) ? readTitle(document) : '';
   const isRepeated = isShortPost(document) ? text.startsWith(title) || title === readWarning(document) : text === title;
   const body = joinParagraphs(isRepeated ? '' : title, hasType(document, 'Event') ? readEventText(document) : '', text);
-  return joinParagraphs(body, missingLinks(links, body), missingHashtags(document, body));
+  return joinParagraphs(body, pollText, missingLinks(links, body), missingHashtags(document, body));
 }
 
 /** Unless a post is marked as sensitive, a summary is no warning if it is an article's excerpt, or if it repeats the title, as on lotide. */

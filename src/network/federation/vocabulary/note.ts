@@ -11,6 +11,7 @@ import { readOptions } from './note-options.ts';
 import { isShortPost, readNoteText, tagsOf } from './note-text.ts';
 import { readPoll, type RemotePoll } from './poll.ts';
 import { readPageUrl, readTime } from './text.ts';
+import { readInteractionPolicy, type StatedPolicy } from './interaction-policy.ts';
 
 /** A remote post or direct message, within the limits for remote content. Its references are still URIs. */
 export interface Note {
@@ -24,6 +25,13 @@ export interface Note {
   readonly quotedUri: string | undefined;
   readonly quotePolicy: QuotePolicy;
   readonly question: RemotePoll | undefined;
+  /** Set if it quotes by the rules of FEP-044f. `uri` is the authorization that it claims. */
+  readonly quoteApproval?: { readonly uri: string | undefined };
+  /** The approval by the parent's author that a reply claims. */
+  readonly replyApprovalUri?: string | undefined;
+  readonly interactionPolicy?: StatedPolicy;
+  /** It was fetched from its server, and not part of an activity. */
+  readonly isFetched?: true;
 }
 
 interface ReadOptions {
@@ -51,7 +59,9 @@ export function readNote(document: Document, { origin, followersUri, now }: Read
   const [remote, audience, question] = [readOrigin(document, uri, now), readAudience(document, followersUri), readPoll(document, now)];
   const { media, links } = readAttachments(document, uri);
   const isIncomplete = !isShortPost(document) || (hasType(document, 'Question') && (!question || audience === 'direct'));
-  const text = readNoteText(document, origin, isIncomplete ? [...links, remote.url] : links);
+  // Direct messages have no polls here.
+  const options = audience === 'direct' && question ? question.poll.options.map((option) => `• ${option}`) : [];
+  const text = readNoteText(document, origin, isIncomplete ? [...links, remote.url] : links, options.join('\n'));
   return {
     authorUri,
     audience,
@@ -62,6 +72,9 @@ export function readNote(document: Document, { origin, followersUri, now }: Read
     quotedUri: uriOf(document['quote'] ?? document['quoteUrl'] ?? document['quoteUri'] ?? document['_misskey_quote']),
     quotePolicy: readQuotePolicy(document, followersUri),
     question,
+    ...(Boolean(document['quote'] ?? document['quoteAuthorization']) && { quoteApproval: { uri: uriOf(document['quoteAuthorization']) } }),
+    replyApprovalUri: uriOf(document['replyAuthorization'] ?? document['approvedBy']),
+    interactionPolicy: readInteractionPolicy(document, audience, followersUri),
   };
 }
 

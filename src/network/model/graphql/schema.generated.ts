@@ -22,6 +22,8 @@ export type FilterContext = 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD' | 'AC
 
 export type GroupChangeKind = 'ADD' | 'RENAME' | 'LEAVE';
 
+export type Interaction = 'REPLY' | 'REPOST' | 'LIKE';
+
 export type Joining = 'OPEN' | 'INVITED' | 'APPROVAL' | 'CLOSED';
 
 export type ListReplyPolicy = 'FOLLOWED' | 'LIST' | 'NONE';
@@ -1575,6 +1577,7 @@ export interface ObjectTypes {
     readonly viewerBookmarked: boolean;
     readonly viewerCanQuote: boolean;
     readonly viewerFilters: ReadonlyArray<Source<'FilterMatch'>>;
+    readonly viewerForbiddenInteractions: ReadonlyArray<Interaction>;
     readonly viewerInThread: boolean;
     readonly viewerLeftThread: boolean;
     readonly viewerLikes: boolean;

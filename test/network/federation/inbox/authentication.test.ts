@@ -165,7 +165,7 @@ describe('nobody can speak for someone else', () => {
 
   test('by answering our quote request, or by naming an authorization on another server', async () => {
     const [vic, eve] = [peer.user('vic'), peer.user('eve')];
-    const note = vic.note('Quotable', mentioning(uriOf(ada)));
+    const note = vic.note('Quotable', { ...mentioning(uriOf(ada)), interactionPolicy: { canQuote: { automaticApproval: 'as:Public' } } });
     await vic.send(system, 'Create', note);
     await followAda(eve);
     await system.caughtUp();

@@ -16,9 +16,15 @@ export type MoreItems = (() => readonly MenuItem[]) | undefined;
 
 export function PostActions({ post, more }: { readonly post: Post; readonly more?: MoreItems }) {
   const act = (reaction: Reaction) => () => (viewer.peek() ? react(reaction, post.id) : navigate('/join'));
+  const forbidden = post.viewerForbiddenInteractions;
   return (
     <div class="post-actions">
-      <Action icon="reply" label={t('posts.reply')} count={post.replyCount} onClick={() => openComposer(post.id)} />
+      <Action
+        icon="reply"
+        label={t('posts.reply')}
+        count={post.replyCount}
+        onClick={forbidden.includes('REPLY') ? undefined : () => openComposer(post.id)}
+      />
       {viewer.value && post.visibility !== 'FOLLOWERS' ? (
         <RepostMenu post={post} />
       ) : (
@@ -29,7 +35,13 @@ export function PostActions({ post, more }: { readonly post: Post; readonly more
           onClick={post.visibility === 'FOLLOWERS' ? undefined : act('repost')}
         />
       )}
-      <Action icon="heart" label={t('posts.like')} count={post.likeCount} isOn={post.viewerLikes} onClick={act('like')} />
+      <Action
+        icon="heart"
+        label={t('posts.like')}
+        count={post.likeCount}
+        isOn={post.viewerLikes}
+        onClick={forbidden.includes('LIKE') && !post.viewerLikes ? undefined : act('like')}
+      />
       <Action icon="bookmark" label={t('posts.bookmark')} isOn={post.viewerBookmarked} onClick={act('bookmark')} />
       <Menu label={t('common.more')} items={() => [...postMenuItems(post), ...(more ? more() : leaveThreadItems(post))]} />
     </div>
@@ -39,7 +51,8 @@ export function PostActions({ post, more }: { readonly post: Post; readonly more
 function RepostMenu({ post }: { readonly post: Post }) {
   const { id, repostCount, viewerReposted } = post;
   const label = viewerReposted ? t('posts.undoRepost') : t('posts.repost');
-  const items = (): MenuItem[] => [{ icon: 'repost', text: label, run: () => react('repost', id) }, quoteItem(post)];
+  const isDisabled = !viewerReposted && post.viewerForbiddenInteractions.includes('REPOST');
+  const items = (): MenuItem[] => [{ icon: 'repost', text: label, isDisabled, run: () => react('repost', id) }, quoteItem(post)];
   return (
     <Menu
       label={repostCount > 0 ? `${label}, ${repostCount}` : label}

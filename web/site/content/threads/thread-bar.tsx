@@ -7,14 +7,16 @@ import { setReplyControlMutation } from './operations.generated.ts';
 
 /** Shows a thread's reply controls, and a button to leave or rejoin it. */
 export function ThreadBar({ id }: { readonly id: string }) {
-  const { whoMayAnswer: rule, viewerBeganThread, viewerInThread, viewerLeftThread: hasLeft } = participationOf(id) ?? {};
+  const { whoMayAnswer: rule, viewerMayAnswer, viewerBeganThread, viewerInThread, viewerLeftThread: hasLeft } = participationOf(id) ?? {};
   if (!viewer.value && (rule ?? 'EVERYBODY') === 'EVERYBODY') return null;
   return (
     <div class="thread-bar">
       {rule && viewerBeganThread ? (
         <ReplyControlPicker rule={rule} onChange={(whoMayAnswer) => void changeThread(setReplyControlMutation, { id, whoMayAnswer })} />
       ) : (
-        <span>{rule && replyControlLabels[rule]}</span>
+        <span>
+          {rule && (rule === 'EVERYBODY' && viewer.value && !viewerMayAnswer ? t('threads.limitedByAuthor') : replyControlLabels[rule])}
+        </span>
       )}
       {(viewerInThread || hasLeft) && (
         <button

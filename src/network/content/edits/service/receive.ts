@@ -1,8 +1,9 @@
+import { isDeepStrictEqual } from 'node:util';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
-import type { PostRow } from '../../../model/post-row.ts';
+import type { Poll } from '../../../model/poll.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { mentionedHandles, type PostDetails } from '../../posts/details.ts';
+import { mentionedHandles } from '../../posts/details.ts';
 import { parsePostOptions } from '../../posts/input.ts';
 import { visibilityOf } from '../../posts/presentation.ts';
 import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
@@ -12,29 +13,49 @@ import { hasContent } from './edit.ts';
 
 const attemptsMax = 5;
 
-/** Applies a version of a remote user's post, unless a later one is here already. Its audience and its parent never change. Returns whether it edited the post. */
-export async function receiveEdit(context: Context, version: Pick<ReceivedPost, 'postId' | 'text' | 'details'>): Promise<boolean> {
+/**
+ * - `outdated`: a later version is here already, or the edit was refused.
+ * - `unchanged`: the version looks like the one that is here, so nothing is recorded.
+ * - `tied`: it differs from the one that is here, but both state the same time.
+ */
+export type EditOutcome = 'edited' | 'outdated' | 'unchanged' | 'tied';
+
+interface ReceivedVersion extends Pick<ReceivedPost, 'postId' | 'text' | 'details'> {
+  /** It was fetched from its server, and therefore replaces a version that states the same time. */
+  readonly winsTies: boolean;
+}
+
+/** Applies a version of a remote user's post, unless a later one is here already. Its audience and its parent never change. */
+export async function receiveEdit(context: Context, version: ReceivedVersion): Promise<EditOutcome> {
   const { postId, text } = version;
   for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
     await waitForLogTail(context.services);
     const post = await context.loaders.posts.clear(postId).load(postId);
-    if (post === null || (version.details.remote?.updatedAt ?? 0) <= (post.remote?.updatedAt ?? 0)) return false;
-    const details = toEditDetails(post, version.details, context.services.clock.now());
+    const newerByMs = (version.details.remote?.updatedAt ?? 0) - (post?.remote?.updatedAt ?? 0);
+    if (post === null || newerByMs < 0) return 'outdated';
+    const { poll, quote: _quote, visibility: _visibility, ...rest } = version.details;
+    const pollChange = findPollChange(post.poll, poll, context.services);
+    const details = { ...rest, ...parsePostOptions({ visibility: visibilityOf(post) }), ...(pollChange && poll && { poll }) };
+    // Some servers change `updated` with every vote or view. Which mentions are known here can change at any time.
+    const visible = { ...details, remote: post.remote!, ...(newerByMs === 0 && { mentions: post.mentions }) };
+    if (!pollChange && hasContent(post, { text, details: visible })) return 'unchanged';
+    if (newerByMs === 0 && !version.winsTies) return 'tied';
     const edit = { postId, text, details, number: (post.edited?.count ?? 0) + 1, formerHandles: mentionedHandles(post) };
-    // Some servers change `updated` with every vote.
-    if (post.poll && hasContent(post, { text, details: { ...details, remote: post.remote! } })) return false;
-    const draft = draftOfEdit(post, edit);
-    const sent = await sendPostCommand(context, { type: 'EditPost', ...edit, changesNothing: false, asked: '' }, draft, null);
-    if (!sent.ok || sent.outcome.accepted || sent.outcome.rejection !== 'edited-meanwhile') return sent.ok && sent.outcome.accepted;
+    const command: EditPost = { type: 'EditPost', ...edit, ...pollChange, changesNothing: false, asked: '' };
+    const sent = await sendPostCommand(context, command, draftOfEdit(post, edit), null);
+    if (sent.ok && sent.outcome.accepted) return 'edited';
+    if (!sent.ok || (!sent.outcome.accepted && sent.outcome.rejection !== 'edited-meanwhile')) return 'outdated';
   }
   throw apiError('OVERLOADED');
 }
 
-function toEditDetails(
-  post: PostRow,
-  { poll, quote: _quote, visibility: _visibility, ...details }: PostDetails,
-  now: number,
-): EditPost['details'] {
-  const isReworded = poll && post.poll && post.poll.endsAt > now && poll.options.join('\n') !== post.poll.options.join('\n');
-  return { ...details, ...parsePostOptions({ visibility: visibilityOf(post) }), ...(isReworded && { poll }) };
+/** Returns undefined if the poll stays as it is. An early end is no edit. */
+function findPollChange(
+  before: Poll | undefined,
+  after: Poll | undefined,
+  { clock, cluster }: Context['services'],
+): Pick<EditPost, 'replacesPoll'> | undefined {
+  if (isDeepStrictEqual(before, after) || (before && after && after.endsAt <= clock.now())) return undefined;
+  if (cluster.understands(6)) return { replacesPoll: true };
+  return before && after && before.endsAt > clock.now() ? {} : undefined;
 }

@@ -16,6 +16,7 @@ export interface ReceivedPost {
   readonly text: string;
   readonly details: PostDetails;
   readonly quotePolicy: QuotePolicy;
+  readonly holdsQuote?: true;
   /** A remote parent need not be on this server. */
   readonly parent: (NonNullable<PostCreated['inReplyTo']> & { readonly isLocal: boolean }) | undefined;
   readonly history: PostHistory | undefined;

@@ -82,10 +82,14 @@ export class IndexedHydrationCache implements HydrationCache {
         this.#users.invalidate(user);
         return true;
       case 'QuoteRevoked':
+      case 'QuoteHeld':
+      case 'QuoteApproved':
+      case 'ReplyDetached':
         this.#invalidateTargetCounts(event.postId);
         this.#posts.invalidate(event.postId);
         return true;
       case 'PostEdited':
+      case 'PollRemoved':
       case 'LinkPreviewAttached':
       case 'QuotePolicyChanged':
       case 'AnswerHidden':

@@ -87,6 +87,10 @@ export class TimelineIndex {
       this.#attachPreview(event);
     } else if (event.type === 'QuotePolicyChanged') {
       this.#changeRow(event.postId, (row) => rowAfterPolicyChange(row, event));
+    } else if (event.type === 'ReplyDetached') {
+      this.#changeRow(event.postId, (row) => ({ ...row, inReplyTo: null, parentAuthorId: null }));
+    } else if (event.type === 'PollRemoved') {
+      this.#changeRow(event.postId, ({ poll: _poll, ...row }) => row);
     } else if (event.type === 'RepostUndone') {
       this.entries.removeRepost(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {

@@ -160,7 +160,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
         {isReplyForbidden && (
           <p class="replies-closed">
             <span class="error" role="alert">
-              {replyControlLabels[participation.whoMayAnswer]}
+              {participation.whoMayAnswer === 'EVERYBODY' ? t('threads.limitedByAuthor') : replyControlLabels[participation.whoMayAnswer]}
             </span>
             {hasContent && (
               <button class="button small" type="button" onClick={() => onDetach?.(draftKey)}>
