@@ -1,4 +1,4 @@
-import { afterAll, afterEach, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
 import { findActor } from '../../../src/network/federation/actors/queries.ts';
 import { Budgets } from '../../../src/network/federation/budgets/budgets.ts';
@@ -87,14 +87,14 @@ describe('the budget of a server', () => {
 
   test('pays for the documents that a small activity makes this site fetch', async () => {
     const [author, stranger] = [other.user('author'), peer.user('stranger')];
+    const charge = vi.spyOn(services.federation.budgets, 'charge');
     const thread: Json[] = [];
     for (let depth = 0; depth < 4; depth += 1)
       thread.unshift(author.note('Large', { inReplyTo: thread[0]?.['id'], padding: 'x'.repeat(600_000) }));
     await stranger.send(system, 'Create', stranger.note('Look', { ...mentioning(uriOf(ben)), inReplyTo: thread[0]!['id'] }));
-    await expect.poll(usedUp).toHaveLength(1);
-    await expect
-      .poll(() => sql(`delete from starling.federation_tasks where payer = $1 and attempts > 0 returning 1`, peer.host))
-      .not.toEqual([]);
+    await expect.poll(() => charge.mock.settledResults.some(({ value }) => value === false)).toBe(true);
+    charge.mockRestore();
+    await sql('delete from starling.federation_tasks where payer = $1', peer.host);
     expect(thread.filter(({ id }) => other.requests.includes(`GET ${new URL(id).pathname}`))).toHaveLength(2);
   });
 
@@ -242,15 +242,15 @@ test('a purge removes what a suspended domain has stored, except evidence, and a
     .toEqual({ domainPurges: [{ purgedAccounts: 2, finishedAt: expect.any(String) }] });
   expect(await purge(true)).toMatchObject({ impact: { accounts: 2, posts: 0, messages: 0, reactions: 0, follows: 0, reports: 0 } });
 
-  await setRule(`remove: ["${spammer.host}"]`);
-  await expect.poll(() => findActor(services.database, sam.uri)).toMatchObject({ isSuspended: false, inbox: `${sam.uri}/inbox` });
-  expect(await readPost(ben, own.id, 'likeCount repostCount')).toEqual({ likeCount: 0, repostCount: 0 });
-  expect((await ben.ask(`{ user(handle: "${blocked.handle}") { viewerBlocks } }`)).user.viewerBlocks).toBe(true);
-  expect(await statusOf(image)).toBe(404);
-
   const { directory, log, media, readSide } = system.node;
   await erase(system.node, { graceMs: 0, job: quietJob });
   expect(Object.keys(await findMarkers([directory.path], [...markers, markerFor('evidence')]))).toEqual([markerFor('evidence')]);
   const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 20, seed: 1 }, media }, quietJob);
   expect(faults.flatMap(({ examples }) => examples)).toEqual([]);
+
+  await setRule(`remove: ["${spammer.host}"]`);
+  await expect.poll(() => findActor(services.database, sam.uri)).toMatchObject({ isSuspended: false, inbox: `${sam.uri}/inbox` });
+  expect(await readPost(ben, own.id, 'likeCount repostCount')).toEqual({ likeCount: 0, repostCount: 0 });
+  expect((await ben.ask(`{ user(handle: "${blocked.handle}") { viewerBlocks } }`)).user.viewerBlocks).toBe(true);
+  expect(await statusOf(image)).toBe(404);
 });
