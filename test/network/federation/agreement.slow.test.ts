@@ -222,3 +222,14 @@ test('a server that has only fetched a post gets its deletion, unless its author
   await gus.act('deletePost', `id: "${(await gus.post('Local')).id}"`);
   expect(await take()).toEqual([]);
 });
+
+test('a Reject counts even if its sender is suspended here', async () => {
+  const hal = peer.user('hal');
+  const request = await requestFollow(ada, hal);
+  await hal.send(system, 'Accept', request);
+  await runJob('suspend-user', { handle: hal.handle });
+  await hal.send(system, 'Reject', request);
+  await runJob('restore-user', { handle: hal.handle });
+  await system.caughtUp();
+  expect(await relatedHandles(ada, 'following')).not.toContain(hal.handle);
+});

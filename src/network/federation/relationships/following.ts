@@ -12,6 +12,7 @@ import { documentOf, hasType, uriOf } from '../protocol/document.ts';
 import { parseActorUri } from '../protocol/local-uris.ts';
 import { contextFor, remoteContext, type FederatingServices } from '../server/services.ts';
 import { enqueueTasks, type Task } from '../tasks/task.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
 
 // Local users who follow remote ones. Every remote account is locked here, so a follow is a request until its server accepts it.
 
@@ -37,7 +38,10 @@ export const handleFollowAnswer: ActivityHandler = async ({ services, activity, 
   if (isLate && (!isAccepted || (await approvesManually(services, known.userId)))) return true;
   const context = remoteContext(services, known);
   if (isAccepted && !(await context.loaders.relations.load(subject.userId)).requestedBy) return true;
-  await (isAccepted ? acceptFollower : removeFollower)(context, { handle, commandId });
+  const result = await (isAccepted ? acceptFollower : removeFollower)(context, { handle, commandId });
+  // A suspended account accepts no commands, so the follower ends the follow.
+  if (!isAccepted && !result.ok)
+    await sendCommand(contextFor(services, null), { type: 'UnfollowUser', followeeId: known.userId }, commandId, subject.userId);
   if (!isAccepted) await retractAll(database, subject, commandId);
   else await fetchProfile(services, known);
   return true;
