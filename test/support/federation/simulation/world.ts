@@ -1,0 +1,147 @@
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { expect } from 'vitest';
+import { SimulatedSite } from './site.ts';
+import { seededRandom, type Random } from '../../../../src/platform/random.ts';
+import { startLink, type Link } from './link.ts';
+import { createPost } from '../../../../src/network/content/posts/service/create.ts';
+import { makeDue } from '../../../../src/network/federation/peers/queries.ts';
+
+const historyShown = 80;
+
+/** Three sites, and what must hold between them. */
+export class World {
+  readonly sites: readonly SimulatedSite[];
+  readonly random: Random;
+  /** What has happened, for the message of a failure. */
+  readonly history: string[] = [];
+  /** For each followers-only post, everyone whom its author's site has counted as a follower since it was written. */
+  readonly #audiences = new Map<string, { readonly author: string; readonly users: Set<string> }>();
+  /** Posts that a restore has lost. Their site can no longer name them, so their copies remain. */
+  readonly lostPosts = new Set<string>();
+  /** The times at which a followers-only post was found readable on another site. */
+  remoteReads = 0;
+
+  constructor(sites: readonly SimulatedSite[], seed: number) {
+    [this.sites, this.random] = [sites, seededRandom(seed)];
+  }
+
+  static async create(folder: string, seed: number): Promise<World> {
+    const links = await Promise.all([startLink(), startLink(), startLink()]);
+    const names = [
+      ['ada', 'abe'],
+      ['bob', 'bea'],
+      ['cy', 'cleo'],
+    ];
+    const peersOf = (own: Link) => links.filter((link) => link !== own).map(({ origin }) => origin);
+    const sites = links.map((link, index) => new SimulatedSite(link, peersOf(link), join(folder, String(index)), names[index]!));
+    for (const site of sites) await site.create();
+    return new World(sites, seed);
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.sites.map((site) => site.stop()));
+    for (const { link } of this.sites) link.stop();
+  }
+
+  pick<Item>(items: readonly Item[]): Item {
+    return items[Math.floor(this.random.float() * items.length)]!;
+  }
+
+  siteOf(user: string): SimulatedSite {
+    return this.sites.find(({ users }) => users.includes(user))!;
+  }
+
+  note(line: string): void {
+    this.history.push(line.replaceAll(/@127[\d.:]+/g, ''));
+  }
+
+  async post(author: string, visibility: 'public' | 'followers'): Promise<string> {
+    const text = `${visibility} post ${this.history.length}`;
+    this.note(`${author} writes "${text}"`);
+    if (visibility === 'followers') this.#audiences.set(text, { author, users: new Set([author]) });
+    expect(
+      await createPost(this.siteOf(author).as(author), { text, visibility: visibility === 'public' ? 'PUBLIC' : 'FOLLOWERS' }),
+    ).toMatchObject({ ok: true });
+    await this.checkAudiences();
+    return text;
+  }
+
+  /** Waits until no site has anything to do before its next retry. */
+  async settle(): Promise<void> {
+    const state = async () => String(await Promise.all(this.sites.map((site) => site.lastCommit())));
+    for (let before = ''; before !== (await state());) {
+      before = await state();
+      await Promise.all(this.sites.map(({ system }) => (system.services.membersOnly.isOn ? undefined : system.settled())));
+    }
+  }
+
+  /** Lets the time until the next retry pass. */
+  async retry(): Promise<void> {
+    for (const { system } of this.sites) {
+      await makeDue(system.services.database, null);
+      system.services.federation.wakeUps.dispatchEvent(new Event('deliveries'));
+    }
+    await this.settle();
+  }
+
+  async checkAudiences(): Promise<void> {
+    // Readers are read first, because a follow reaches the author's site before it gives access on another.
+    const posts = (await Promise.all(this.sites.map((site) => site.readPosts()))).flat();
+    for (const site of this.sites)
+      for (const { follower, followee } of await site.readFollows())
+        for (const { author, users } of this.#audiences.values())
+          if (author === followee && site.users.includes(author)) users.add(follower);
+    for (const { text, author, readers } of posts) {
+      const audience = this.#audiences.get(text)?.users;
+      const outsider = audience && readers.find((reader) => !audience.has(reader));
+      if (outsider) this.#fail(`${outsider} can read "${text}" without following`);
+      if (audience && readers.some((reader) => this.siteOf(reader) !== this.siteOf(author))) this.remoteReads += 1;
+    }
+  }
+
+  /** Returns what the sites disagree about. */
+  async findDisagreements(): Promise<string[]> {
+    const views = await Promise.all(
+      this.sites.map(async (site) => ({ site, follows: await site.readFollows(), posts: await site.readPosts() })),
+    );
+    const viewOf = (user: string) => views.find(({ site }) => site.users.includes(user))!;
+    return views.flatMap(({ site, follows, posts }) => [
+      ...follows
+        .filter(
+          (follow) =>
+            ![follow.follower, follow.followee].every((user) => viewOf(user).follows.some((each) => isDeepStrictEqual(each, follow))),
+        )
+        .map(({ follower, followee }) => `only ${site.host} has ${follower} following ${followee}`),
+      ...posts
+        .filter(({ text, author }) => !this.lostPosts.has(text) && !viewOf(author).posts.some((each) => each.text === text))
+        .map(({ text }) => `${site.host} still has "${text}"`),
+    ]);
+  }
+
+  async checkAgreement(): Promise<void> {
+    // An answer can depend on an activity that is itself waiting for a retry.
+    for (let round = 0; round < 5 && (await this.findDisagreements()).length > 0; round += 1) await this.retry();
+    const disagreements = await this.findDisagreements();
+    if (disagreements.length > 0) this.#fail(disagreements.join('\n'));
+  }
+
+  /** Nothing may be held back any longer. */
+  async checkDelivery(): Promise<void> {
+    const texts = new Map<string, string>();
+    for (const user of this.sites.flatMap(({ users }) => users)) texts.set(user, await this.post(user, 'followers'));
+    await this.settle();
+    await this.retry();
+    await this.checkAudiences();
+    for (const site of this.sites) {
+      const posts = await site.readPosts();
+      for (const { follower, followee } of await site.readFollows())
+        if (site.users.includes(follower) && !posts.some(({ text, readers }) => text === texts.get(followee) && readers.includes(follower)))
+          this.#fail(`${follower} has not received "${texts.get(followee)}"`);
+    }
+  }
+
+  #fail(reason: string): never {
+    throw new Error(`${reason}\nafter:\n${this.history.slice(-historyShown).join('\n')}`);
+  }
+}
