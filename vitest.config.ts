@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { scenariosLeftOut } from './test/support/costly-scenarios.ts';
 import { LongFilesFirst } from './test/support/long-files-first.ts';
 import { shortLived } from './test/support/short-lived.ts';
 import { SkipReporter } from './test/support/skip-reporter.ts';
@@ -35,7 +36,7 @@ const project = (name: string, include: string | string[], { exclude = [], testT
   test: {
     name,
     include: [include].flat(),
-    exclude: [...configDefaults.exclude, ...exclude],
+    exclude: [...configDefaults.exclude, ...scenariosLeftOut(process.env['STARLING_SAMPLE']), ...exclude],
     alias,
     setupFiles: ['test/support/measure-file.ts', 'test/support/end-async-tracking.ts'],
     execArgv: shortLived,

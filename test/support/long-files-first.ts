@@ -1,7 +1,13 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Files that are short in lines but take minutes. */
-const longFiles = ['network/growth.slow', 'network/privacy-canary.slow', 'media/clips.slow', 'browser/features'];
+const longFiles = [
+  'network/growth.slow',
+  'network/privacy-canary.slow',
+  'federation/simulation.slow',
+  'media/clips.slow',
+  'browser/features',
+];
 
 const isLong = ({ moduleId }: TestSpecification): boolean => longFiles.some((name) => moduleId.endsWith(`/${name}.test.ts`));
 

@@ -1,5 +1,5 @@
 import { beforeAll, afterAll, test, expect } from 'vitest';
-import { soakMinutes } from '../../support/soak.ts';
+import { sized } from '../../support/soak.ts';
 import { createTempDir } from '../../support/temp-dir.ts';
 import { World } from '../../support/federation/simulation/world.ts';
 import { seed } from '../../support/seeds.ts';
@@ -18,7 +18,7 @@ import { setAccountLocked } from '../../../src/network/graph/follow-requests/ser
 // Three real Starlings act at random while faults come and go. The seed fixes the choices, but not the timing of the real servers.
 // The tests share the sites and must run in order.
 
-const stepsPerFault = soakMinutes > 0 ? 100 : 14;
+const stepsPerFault = sized(14, { soak: 100 });
 let folder: Awaited<ReturnType<typeof createTempDir>>;
 let world: World;
 
