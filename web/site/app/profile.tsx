@@ -219,7 +219,7 @@ function ProfilePosts({ handle }: { readonly handle: string }) {
     [handle, hasReplies, key],
   );
   if (user?.viewerBlocks) return <Empty title={t('profile.blocked', { handle })} text={t('profile.blockedHint')} />;
-  if (user?.viewerBlocksDomain) return <Empty title={t('profile.noVisiblePosts')} text={t('domainBlocks.hides')} />;
+  if (user?.viewerBlocksDomain) return <Empty title={t('profile.noVisiblePosts')} />;
   // The count includes posts that the viewer cannot see, but not those that never reached this site.
   const hasNoPosts = user?.postCount === 0 && !user.remote;
   const visitorHint = hasNoPosts ? t('profile.empty', { handle }) : t('profile.noVisiblePosts');

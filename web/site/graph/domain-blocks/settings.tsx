@@ -55,7 +55,7 @@ function DomainList({ domains, reload }: { readonly domains: readonly string[]; 
         </label>
       </Form>
       <input ref={picker} type="file" accept=".csv,.txt" hidden onChange={() => void read().catch(() => showToast(t('common.failed')))} />
-      <div>
+      <div class="domain-import">
         <button class="button" type="button" onClick={() => picker.current!.click()}>
           {t('domains.import')}
         </button>
