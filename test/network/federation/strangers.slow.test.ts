@@ -87,7 +87,7 @@ describe('the budget of a server', () => {
 
   test('pays for the documents that a small activity makes this site fetch', async () => {
     const [author, stranger] = [other.user('author'), peer.user('stranger')];
-    const charge = vi.spyOn(services.federation.budgets, 'charge');
+    const charge = vi.spyOn(Budgets.prototype, 'charge');
     const thread: Json[] = [];
     for (let depth = 0; depth < 4; depth += 1)
       thread.unshift(author.note('Large', { inReplyTo: thread[0]?.['id'], padding: 'x'.repeat(600_000) }));

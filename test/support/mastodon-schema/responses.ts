@@ -97,7 +97,7 @@ const table: readonly (readonly [Type, ...routes: string[]])[] = [
     'DELETE v1/{conversations,filters,lists,media,scheduled_statuses}/:id',
     'DELETE v2/filters{,/keywords}/:id',
     'DELETE v1/push/subscription',
-    '{POST,DELETE} v1/lists/:id/accounts',
+    '{POST,DELETE} v1/{domain_blocks,lists/:id/accounts}',
     'POST v1/announcements/:id/dismiss',
     'POST {v1,v2}/notifications/{clear,:id/dismiss}',
     'POST v1/notifications/requests{,/:id}/{accept,dismiss}',
