@@ -12,6 +12,7 @@ import { readReleased, releasedSets } from '../released/sets.ts';
 const newFields: Readonly<Record<string, Command>> = {
   'CreatePost.holdsQuote': { type: 'CreatePost', holdsQuote: true } as Command,
   'ImportPost.holdsQuote': { type: 'ImportPost', holdsQuote: true } as Command,
+  'PublishScheduledPost.holdsQuote': { type: 'PublishScheduledPost', holdsQuote: true } as Command,
   'EditPost.replacesPoll': { type: 'EditPost', replacesPoll: true } as Command,
 };
 

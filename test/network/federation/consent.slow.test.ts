@@ -254,8 +254,12 @@ describe('an interaction policy', async () => {
     await send(await followed('meddler'), 'Reject', uriOf(good));
     for (const object of [uriOf(bad), announce]) await send(gus, 'Reject', object);
     expect([await repliesTo(ben, id), await isCollapsed(good.id)]).toMatchObject([[{ id: good.id }], false]);
-    expect(await readPost(ada, id, 'replyCount viewerReposted')).toEqual({ replyCount: 1, viewerReposted: false });
-    expect(await readPost(ada, bad.id, 'isReply')).toEqual({ isReply: false });
+    expect(await readPost(ada, id, 'replyCount viewerReposted linesBelow { id }')).toEqual({
+      linesBelow: [{ id: good.id }],
+      replyCount: 1,
+      viewerReposted: false,
+    });
+    expect(await readPost(ada, bad.id, 'isReply linesAbove { id }')).toEqual({ isReply: false, linesAbove: [] });
 
     const remote = other.user('remote').note('Me too', { inReplyTo: note['id'], approvedBy });
     await send(other.user('remote'), 'Create', remote);

@@ -1,5 +1,6 @@
 import { readModelTable } from '../../model/table.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
+import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
 const matchPost = ({ postId }: { readonly postId: string }) => ({ post_id: postId });
 
@@ -29,7 +30,7 @@ export const quotes = readModelTable({
       quoted_author_id: user,
     }),
   },
-  unless: 'not exists (select from schema.posts where posts.id = new.post_id)',
+  unless: `not exists (select from schema.posts where posts.id = new.post_id and not ${wasDeleted('posts.author_id')})`,
   removedBy: { PostDeleted: matchPost, QuoteRevoked: matchPost, QuoteHeld: matchPost },
   countedIn: { 'posts.quote_count': 'quoted_id' },
   onAccountDeletion: 'in-batches',

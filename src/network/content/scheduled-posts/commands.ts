@@ -86,6 +86,7 @@ const publishScheduledPost = defineCommand('PublishScheduledPost', {
   // Charging at this point keeps an account from saving up posts for one burst.
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 7,
+  requiredFormat: ({ holdsQuote }) => holdsQuote && 8,
   fields: { ...postFields, ...revisionFields },
   fingerprint: ['scheduleId', 'revision'],
   decide(command, state: State) {

@@ -75,7 +75,7 @@ interface Tree {
 /** Selects the visits of the viewer `$1` below the post `$2`, until `$3` are shown. It starts at `$4`, or at the first reply if that is null. */
 function walkSql({ table, isShown, entersHidden }: Tree): string {
   // Imported replies can form a cycle. Every cycle that the walk can reach passes through `$2`.
-  const links = `${live}.${table} link where link.post_id <> $2`;
+  const links = `${live}.${table} link where link.post_id <> $2${table === 'thread_links' ? ' and not link.detached' : ''}`;
   const visit = (condition: string) => `(
     select post_id, parent_id, place, true as is_new, ${isShown} as shown
     from (select * from ${links} and ${condition} order by link.place limit 1) link)`;

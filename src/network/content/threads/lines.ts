@@ -21,7 +21,7 @@ export interface ThreadLine {
 
 export const loadLine = createPostLoader<ThreadLine>(
   'thread-lines',
-  `select wanted.id, (select parent_id from ${live}.thread_links where post_id = wanted.id) as "parentId", posts.id is null as deleted,
+  `select wanted.id, (select parent_id from ${live}.thread_links where post_id = wanted.id and not detached) as "parentId", posts.id is null as deleted,
     ${isHidden('$2::uuid', 'posts.author_id')} or ${isInAudience('$2::uuid', 'posts')} is false as unwanted, state.hidden, state.may as "viewerMayHide",
     state.hidden and coalesce(
       (select bool_or(user_id = $2) from ${live}.hidden_answers where post_id = wanted.id and hides),

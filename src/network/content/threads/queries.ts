@@ -61,7 +61,7 @@ export async function readAncestorIds(db: Queryable, post: PostId, count: number
       with recursive above (id, number) as (
         select $1::uuid, 0
         union all
-        select (select parent_id from ${live}.thread_links where post_id = above.id), number + 1 from above where id is not null and number < $2)
+        select (select parent_id from ${live}.thread_links where post_id = above.id and not detached), number + 1 from above where id is not null and number < $2)
       select id from above where id <> $1 order by number desc`,
     values: [post, count],
   });

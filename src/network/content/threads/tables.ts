@@ -32,6 +32,8 @@ const threadLinks = readModelTable({
     thread_id: 'uuid not null',
     place: 'bigint not null',
     closed: 'boolean not null',
+    // It is no longer below its parent. The row stays, because its own replies inherit the thread's id from it.
+    detached: 'boolean not null',
   },
   key: ['post_id'],
   indexes: { thread_links_by_parent: '(parent_id, place)', thread_links_by_thread: '(thread_id, place)' },
@@ -41,6 +43,7 @@ const threadLinks = readModelTable({
       parent_id: parent.postId,
       thread_id: null,
       closed: !isPublicOrUnlisted(details),
+      detached: false,
     })),
   },
   // Each reply inherits its parent's thread. Only parents at an earlier position count, so batch boundaries do not affect the result. The
@@ -50,17 +53,17 @@ const threadLinks = readModelTable({
     with recursive places as (select jsonb_object_agg(post_id, place) as by_post from batch),
     answers as (select jsonb_object_agg(parent_id, rows) as by_parent
       from (select parent_id, jsonb_agg(batch) as rows from batch group by parent_id) grouped),
-    linked (post_id, parent_id, thread_id, place, closed) as (
+    linked (post_id, parent_id, thread_id, place, closed, detached) as (
       select post_id, parent_id, coalesce(
           (select case when parent.place < batch.place then thread_id end from schema.thread_links parent where parent.post_id = batch.parent_id),
-          parent_id), place, closed
+          parent_id), place, closed, detached
         from batch where coalesce(((select by_post from places) ->> parent_id::text)::bigint >= place, true)
       union all
-      select reply.post_id, linked.post_id, linked.thread_id, reply.place, reply.closed
-        from linked, jsonb_to_recordset((select by_parent from answers) -> linked.post_id::text) as reply (post_id uuid, place bigint, closed boolean)
+      select reply.post_id, linked.post_id, linked.thread_id, reply.place, reply.closed, reply.detached
+        from linked, jsonb_to_recordset((select by_parent from answers) -> linked.post_id::text) as reply (post_id uuid, place bigint, closed boolean, detached boolean)
         where reply.place > linked.place)
     select * from linked`,
-  removedBy: { ReplyDetached: ({ postId }) => ({ post_id: postId }) },
+  changedBy: { ReplyDetached: ({ postId }) => ({ post_id: postId, detached: true }) },
   onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });
 

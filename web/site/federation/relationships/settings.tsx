@@ -11,6 +11,7 @@ import { mutate } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { Address } from './address.tsx';
 import { localOnlyQuery } from './operations.generated.ts';
+import '../../graph/filters/settings.css';
 
 export function FederationSettings() {
   if (!site.federates || !viewer.value) return null;
@@ -46,7 +47,7 @@ function LocalOnlyChoice({ address, wasLocalOnly, wasIndexable }: ChoiceProps) {
       <div aria-live="polite">
         {isLocalOnly ? <p>{t('fediverse.isLocal')}</p> : <Address address={address} hint={t('fediverse.ownAddress')} />}
       </div>
-      <div hidden={isLocalOnly}>
+      <div class="filter-settings" hidden={isLocalOnly}>
         <IndexableChoice wasOn={wasIndexable} />
       </div>
       <div class="lock-buttons">
