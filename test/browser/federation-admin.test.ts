@@ -98,8 +98,17 @@ describe.skipIf((await findBrowser()) === undefined)("the operator's federation 
     const handle = `bob@${peer.host}`;
     await expect.poll(async () => (await root.ask(`{ user(handle: "${handle}") { handle } }`)).user).not.toBeNull();
     await window.goto(`${system.origin}/@${handle}`);
-    await window.getByRole('button', { name: /^More/ }).first().click();
-    await window.getByRole('menuitem', { name: `Block ${peer.host}` }).click();
+    // The item is loaded after the profile, and an open menu does not change.
+    const item = window.getByRole('menuitem', { name: `Block ${peer.host}` });
+    await expect
+      .poll(async () => {
+        await window.keyboard.press('Escape');
+        await window.getByRole('button', { name: /^More/ }).first().click();
+        await window.getByRole('menuitem').first().waitFor();
+        return item.count();
+      })
+      .toBe(1);
+    await item.click();
     await window.getByText('Your followers there are removed').waitFor();
     await inspect(window, 'domain-block-dialog', 'dialog');
     await click('Block');

@@ -5,7 +5,7 @@ import { locale, rich, t } from '../../base/texts.ts';
 import { Spinner } from '../../ui/spinner.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { lazy } from '../../ui/lazy.tsx';
-import { Menu } from '../../ui/menu.tsx';
+import { Menu, type MenuItem } from '../../ui/menu.tsx';
 import { storeUser, cachedUser } from '../model/users.ts';
 import { storePost } from '../model/posts.ts';
 import { getTimeline, readingOffset } from '../feeds/timelines/timeline.ts';
@@ -29,7 +29,7 @@ import { Empty } from '../components/empty.tsx';
 import { profileQuery } from './operations.generated.ts';
 import { userTimelineQuery } from '../feeds/timelines/operations.generated.ts';
 import { followOptionItems } from '../graph/follow-options/menu-items.ts';
-import { hostOfHandle, isRemoteHandle } from '../../../src/text/addresses.ts';
+import { isRemoteHandle } from '../../../src/text/addresses.ts';
 import { site } from '../../base/site.ts';
 import { DisplayName } from '../components/emoji-text.tsx';
 import './profile.css';
@@ -43,7 +43,7 @@ const RemoteNote = lazy(async () => (await import('../components/remote-note.tsx
 const ProfileAddress = lazy(async () => (await import('../federation/relationships/address.tsx')).ProfileAddress, { hideSpinner: true });
 const UnknownProfile = lazy(async () => (await import('../federation/actors/unknown-profile.tsx')).UnknownProfile);
 const ProfileBackfill = lazy(async () => (await import('../federation/fetches/profile-backfill.tsx')).ProfileBackfill);
-const DomainDialog = lazy(async () => (await import('../graph/domain-blocks/dialogs.tsx')).ProfileDomainDialog, { hideSpinner: true });
+const DomainMenuItem = lazy(async () => (await import('../graph/domain-blocks/menu-item.tsx')).DomainMenuItem, { hideSpinner: true });
 const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { hideSpinner: true });
 
 export function Profile({ handle }: { readonly handle: string }) {
@@ -103,8 +103,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
   const { handle, name, bio, createdAt, followerCount, followingCount, postCount, followsViewer, viewerMutes } = profile;
   const [isEditing, setEditing] = useState(false);
   const [isListsDialogOpen, setListsDialogOpen] = useState(false);
-  const [isDomainDialogOpen, setDomainDialogOpen] = useState(false);
-  const domain = hostOfHandle(handle);
+  const [domainItems, setDomainItems] = useState<readonly MenuItem[]>([]);
   const isOwn = isViewer(handle);
   const hasFollowButton = !profile.movedTo || profile.viewerFollows || profile.viewerRequested || profile.viewerBlocks;
   const followOptions = cachedUser(handle).value?.viewerFollowOptions;
@@ -124,15 +123,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
             items={() => [
               ...followOptionItems(handle),
               ...relationshipMenuItems(handle),
-              ...(domain
-                ? [
-                    {
-                      icon: 'block',
-                      text: profile.viewerBlocksDomain ? t('domainBlocks.unblock', { domain }) : t('domainBlocks.block', { domain }),
-                      run: () => setDomainDialogOpen(true),
-                    } as const,
-                  ]
-                : []),
+              ...domainItems,
               ...(profile.viewerFollows ? [{ icon: 'list', text: t('lists.addTo'), run: () => setListsDialogOpen(true) } as const] : []),
               ...moderatorItems(handle),
               { icon: 'flag', text: t('reports.report'), run: () => openReportDialog({ handle }, t('reports.user', { handle })) },
@@ -204,7 +195,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         </nav>
       )}
       {isListsDialogOpen && <ListsDialog handle={handle} onClose={() => setListsDialogOpen(false)} />}
-      {isDomainDialogOpen && <DomainDialog handle={handle} onClose={() => setDomainDialogOpen(false)} />}
+      {profile.remote && viewer.value && <DomainMenuItem handle={handle} onItems={setDomainItems} />}
       {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
     </section>
   );

@@ -1,10 +1,8 @@
-import { hostOfHandle } from '../../../../src/text/addresses.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { cachedUser } from '../../model/users.ts';
 import { clearViewCache } from '../../navigation/view-cache.ts';
 import { blockDomainMutation, unblockDomainMutation } from './operations.generated.ts';
 import './domain-blocks.css';
@@ -46,13 +44,4 @@ export function DomainBlockDialog({ domains, isBlocking, onChange, onClose }: Ch
       </Form>
     </Dialog>
   );
-}
-
-/** Blocks or unblocks the domain of a remote user. */
-export function ProfileDomainDialog({ handle, onClose }: { readonly handle: string; readonly onClose: () => void }) {
-  const user = cachedUser(handle);
-  const isBlocking = !user.peek()?.viewerBlocksDomain;
-  const ended = isBlocking && { viewerFollows: false, viewerRequested: false, followsViewer: false };
-  const onChange = () => (user.value &&= { ...user.value, ...ended, viewerBlocksDomain: isBlocking });
-  return <DomainBlockDialog domains={[hostOfHandle(handle)!]} isBlocking={isBlocking} onChange={onChange} onClose={onClose} />;
 }
