@@ -223,6 +223,17 @@ test('a server that has only fetched a post gets its deletion, unless its author
   expect(await take()).toEqual([]);
 });
 
+test("a member's block of a domain keeps their followers-only posts from it at once", async () => {
+  const [ida] = await signUp(system.origin, 'ida');
+  await reader.send(system, 'Follow', uriOf(ida));
+  await take();
+  expect(await ida.act('blockDomain', `domain: "${peer.host}"`)).toBeUndefined();
+  await ida.post(`Private, @${reader.handle}`, followersOnly);
+  await expect.poll(() => peer.received.length).toBeGreaterThan(0);
+  await makeDue(services.database, peer.host);
+  expect(await take()).toEqual(['Reject']);
+});
+
 test('a Reject counts even if its sender is suspended here', async () => {
   const hal = peer.user('hal');
   const request = await requestFollow(ada, hal);

@@ -83,6 +83,9 @@ describe('the budget of a server', () => {
     expect(await messageTexts(ben, stranger.handle)).toEqual(['Spam 2']);
     expect(await sql(`select bio from ${live}.users join ${live}.blocks on id = blocker`)).toEqual([{ bio: '' }]);
     expect(await new Budgets(services, 2).charge(peer.host, 'CONTENT', 1), 'with a larger size').toBe(true);
+
+    await sql("update starling.federation_budgets set used = 2 * size where kind = 'CONTENT'");
+    expect(await stranger.deliver(system, stranger.activity('Delete', notes[1]!['id'])), 'beyond the reserve').toBe(429);
   });
 
   test('pays for the documents that a small activity makes this site fetch', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { budgetDomainOf } from '../../../src/network/federation/budgets/domain.ts';
-import { isAlwaysWanted } from '../../../src/network/federation/inbox/admit.ts';
+import { isRetractionOrAnswer } from '../../../src/network/federation/inbox/admit.ts';
 
 test.for([
   ['a.b.example.org:8443', 'example.org'],
@@ -24,6 +24,6 @@ test.for([
   [false, { type: 'Update', object: { type: ['Note', 'Tombstone'] } }],
   [false, { type: ['Delete', 'Create'], object: { type: 'Note' } }],
   [false, { type: 'Undo', object: { type: 'Delete' } }],
-] as const)('free of charge: %s for %j', ([isFree, activity]) => {
-  expect(isAlwaysWanted({ ...activity, actor }, 1_000)).toBe(isFree);
+] as const)('free of charge: %s for %j', ([expected, activity]) => {
+  expect(isRetractionOrAnswer({ ...activity, actor }, 1_000)).toBe(expected);
 });

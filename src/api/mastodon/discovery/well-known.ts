@@ -8,9 +8,7 @@ import { activityMediaType } from '../../../network/federation/protocol/document
 import { actorUri, serverActorUri } from '../../../network/federation/protocol/local-uris.ts';
 import { isFederating } from '../../../network/federation/server/services.ts';
 import { isLocalOnly } from '../../../network/identity/privacy/reach.ts';
-import { findSuspendedUser } from '../../../network/federation/server/local-users.ts';
-import { isDeletedAccount } from '../../../network/moderation/administration/queries.ts';
-import type { Handle } from '../../../platform/handle.ts';
+import { findSuspendedUser, wasDeletedUser } from '../../../network/federation/server/local-users.ts';
 
 /** Server and account discovery: NodeInfo, host-meta and WebFinger. */
 export const wellKnownRoutes = [
@@ -52,7 +50,7 @@ export const wellKnownRoutes = [
     const user =
       (await getUser(context, { handle: requested })) ?? (federates ? await findSuspendedUser(context.services, requested) : undefined);
     // Mastodon removes an account only after this status.
-    if (!user && federates && (await isDeletedAccount(context.services.database, requested as Handle)))
+    if (!user && federates && (await wasDeletedUser(context.services, requested)))
       return reply.code(410).send({ error: 'This account was deleted.' });
     const { id, handle } = orNotFound(user);
     const [page, actor] = [`${root}/@${handle}`, actorUri(root, handle)];

@@ -5,7 +5,7 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Reaction } from '../outbox/publisher.ts';
 import { federationJobs, type FederatingServices } from '../server/services.ts';
 import { enqueueTasks, type Task } from '../tasks/task.ts';
-import { endFollows } from './end-follows.ts';
+import { endFollows } from '../actors/end-follows.ts';
 
 export const endBlockedFollowsTask: Task<UserId> = {
   name: 'end follows of blocked domains',

@@ -34,11 +34,14 @@ export class Budgets {
     };
   }
 
-  /** Returns false if the budget was used up before. The last charge may exceed it, so that work can be charged once its cost is known. */
-  async charge(host: string, kind: BudgetKind, amount: number): Promise<boolean> {
+  /**
+   * Returns false if the budget was used up before. The last charge may exceed it, so that work can be charged once its cost is known. The
+   * reserve is as large again.
+   */
+  async charge(host: string, kind: BudgetKind, amount: number, { withReserve = false } = {}): Promise<boolean> {
     const [domain, size] = [budgetDomainOf(host), this.#sizes[kind]];
-    const used = await addUse(this.#ports.database, domain, kind, amount, size);
-    if (used !== undefined && used >= size)
+    const used = await addUse(this.#ports.database, domain, kind, amount, size, withReserve ? 2 * size : size);
+    if (used !== undefined && used >= size && used - amount < size)
       this.#ports.logger.warn({ domain, budget: kind.toLowerCase() }, 'a server has used up its daily budget');
     return used !== undefined;
   }

@@ -23,8 +23,9 @@ export async function requireBudget(
   host: string,
   kind: 'CONTENT' | 'REPORTS',
   amount: number,
+  options?: { readonly withReserve: boolean },
 ): Promise<void> {
-  if (await services.federation.budgets.charge(host, kind, amount)) return;
+  if (await services.federation.budgets.charge(host, kind, amount, options)) return;
   const domain = budgetDomainOf(host);
   const waitMs = await findWaitMs(services.database, domain, kind);
   const subject = kind === 'REPORTS' ? 'reports' : 'content that nobody here follows';
@@ -53,7 +54,7 @@ export function chargedTo<Services extends FederatingServices>(services: Service
 
 /**
  * Charges the profile that came with a signature's key, and returns what to store of it. Beyond the budget that is an empty profile, because
- * the activity may be a retraction, which needs the account and is never refused.
+ * the activity may be a retraction, which needs the account and has a reserve.
  */
 export async function chargeProfile(
   { federation }: FederatingServices,

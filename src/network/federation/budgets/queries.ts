@@ -19,16 +19,23 @@ export interface ServerBudget {
 
 const budgets = 'starling.federation_budgets';
 
-/** Returns the new total, or undefined without a change if the budget was used up before. */
-export async function addUse(db: Queryable, domain: string, kind: BudgetKind, amount: number, size: number): Promise<number | undefined> {
+/** Returns the new total, or undefined without a change if it had reached `max` before. */
+export async function addUse(
+  db: Queryable,
+  domain: string,
+  kind: BudgetKind,
+  amount: number,
+  size: number,
+  max: number,
+): Promise<number | undefined> {
   const [row] = await db.query<{ used: number }>({
     name: 'use-budget',
     text: `insert into ${budgets} as old values ($1, $2, $3, $4, now() + interval '24 hours')
       on conflict (domain, kind) do update set size = excluded.size,
         used = excluded.used + case when old.expires_at > now() then old.used else 0 end,
         expires_at = case when old.expires_at > now() then old.expires_at else excluded.expires_at end
-      where old.used < excluded.size or old.expires_at <= now() returning used`,
-    values: [domain, kind, amount, size],
+      where old.used < $5 or old.expires_at <= now() returning used`,
+    values: [domain, kind, amount, size, max],
   });
   return row?.used;
 }

@@ -1,4 +1,4 @@
-import { parseHandle, type UserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { listPinnedPosts } from '../../content/pins/service.ts';
 import { getUserTimeline } from '../../feeds/timelines/service.ts';
@@ -8,9 +8,8 @@ import { findPost } from '../../model/lookups.ts';
 import { parsePostId, type PostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
-import { isDeletedAccount } from '../../moderation/administration/queries.ts';
 import { actorUri } from '../protocol/local-uris.ts';
-import { findFederatedUser, findSuspendedUser } from '../server/local-users.ts';
+import { findFederatedUser, findSuspendedUser, wasDeletedUser } from '../server/local-users.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
 import { writeActor } from './actor.ts';
 import { wrap } from './content.ts';
@@ -29,10 +28,9 @@ export type Served = Document | 'gone' | 'suspended' | 'held' | undefined;
 const outboxSize = 20;
 
 export async function getActor(services: FederatingServices, name: string): Promise<Document | 'gone' | undefined> {
-  const [user, handle] = [await findFederatedUser(services, name), parseHandle(name)];
+  const user = await findFederatedUser(services, name);
   if (user) return writeActor(services, user);
-  if (handle === undefined) return undefined;
-  return (await isDeletedAccount(services.database, handle)) ? 'gone' : writeSuspendedActor(services, handle);
+  return (await wasDeletedUser(services, name)) ? 'gone' : writeSuspendedActor(services, name);
 }
 
 export const collectionNames = ['outbox', 'featured', 'followers', 'following'] as const;

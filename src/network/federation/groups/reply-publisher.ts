@@ -12,7 +12,9 @@ export const groupReplyPublisher: Publisher<{ readonly postId: PostId }> = {
     if (event.type !== 'PostCreated' || !event.inReplyTo || event.history || !isWrittenHere(event.postId, time)) return undefined;
     if (!isPublicOrUnlisted(event.details)) return undefined;
     const job = { postId: event.postId };
-    return findReplyGroup(services, event.inReplyTo.postId).then((group) => group && { sender, job, to: [group.userId] });
+    return findReplyGroup(services, event.inReplyTo.postId).then(
+      (group) => group && { sender, job, topic: job.postId, to: [group.userId] },
+    );
   },
   async write({ postId }, { services, context }) {
     const post = await context.loaders.posts.load(postId);

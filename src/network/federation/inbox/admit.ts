@@ -8,15 +8,21 @@ import type { Sender } from './authenticator.ts';
  * Charges a verified activity to its sender's server, unless a local user follows the sender. Returns the services with which to handle it.
  * @throws RATE_LIMITED
  */
-export async function chargeActivity(services: FederatingServices, sender: Sender, bytes: number): Promise<FederatingServices> {
+export async function chargeActivity(
+  services: FederatingServices,
+  sender: Sender,
+  bytes: number,
+  isRetraction: boolean,
+): Promise<FederatingServices> {
   if (sender.known && (await services.federation.budgets.isFollowed(sender.known.userId))) return services;
   const host = hostOf(sender.uri);
-  await requireBudget(services, host, 'CONTENT', Math.max(bytes, limits.budgetActivityBytesMin));
-  return chargedTo(services, host);
+  // A retraction is remembered too, but a flood of content must not keep it out.
+  await requireBudget(services, host, 'CONTENT', Math.max(bytes, limits.budgetActivityBytesMin), { withReserve: isRetraction });
+  return isRetraction ? services : chargedTo(services, host);
 }
 
-/** Whether an activity only takes something back or answers a request of ours. No budget applies to it. */
-export function isAlwaysWanted(activity: Document, bytes: number): boolean {
+/** Whether an activity only takes something back or answers a request of ours. */
+export function isRetractionOrAnswer(activity: Document, bytes: number): boolean {
   // With several types, it could reach the handler of another one.
   if (listOf(activity['type']).length !== 1) return false;
   const object = documentOf(activity['object']);

@@ -11,7 +11,7 @@ import { activityHandlers } from './handlers.ts';
 import { ActivityRefused, type Incoming } from '../actors/incoming.ts';
 import { handleForwarded } from '../fetches/forwarded.ts';
 import { chargeProfile } from '../budgets/content.ts';
-import { chargeActivity, isAlwaysWanted } from './admit.ts';
+import { chargeActivity, isRetractionOrAnswer } from './admit.ts';
 import { checkFollowerDigest } from '../agreement/followers.ts';
 
 /**
@@ -50,9 +50,9 @@ export async function receiveActivity(
   }
 
   const sender = await authenticator.authenticate(services, request, actorUri).catch(refuseUnverified);
-  const isFree = isAlwaysWanted(activity, body.length);
-  const charged = isFree ? services : await chargeActivity(services, sender, body.length);
-  if (weight > 0 && !isFree) authenticator.unverified.add(subnet, -weight);
+  const isRetraction = isRetractionOrAnswer(activity, body.length);
+  const charged = await chargeActivity(services, sender, body.length, isRetraction);
+  if (weight > 0 && !isRetraction) authenticator.unverified.add(subnet, -weight);
   if (sender.uri !== actorUri) {
     if (sender.known?.isSuspended === false) await handleForwarded(charged, activity);
     return 'unverified';

@@ -2,27 +2,17 @@ import type { UserId } from '../../../events/ids.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { contextFor, type FederatingServices } from '../server/services.ts';
-import { sendCommand } from '../../../gateway/send-command.ts';
-import { shortHash } from '../actors/commands.ts';
+import type { FederatingServices } from '../server/services.ts';
 import { enqueueTasks, type Task } from '../tasks/task.ts';
 import type { Reaction } from './publisher.ts';
+import { endFollows } from '../actors/end-follows.ts';
 
 /** A suspended account's server would go on showing it followers-only posts, so its follows end, which sends each Reject. */
 export const endFollowsTask: Task<UserId> = {
   name: 'end follows',
   async run(services, followerId) {
     await waitForLogTail(services);
-    if (!(await isShutOut(services, followerId))) return;
-    const follows = await services.database.query<{ followee: UserId; place: string }>({
-      text: `select followee, place from (select followee, place from ${live}.follows where follower = $1
-        union all select followee, place from ${live}.follow_requests where follower = $1) pairs where not ${isInactive('pairs.followee')}`,
-      values: [followerId],
-    });
-    // Without a viewer, no rate limit applies.
-    const context = contextFor(services, null);
-    for (const { followee, place } of follows)
-      await sendCommand(context, { type: 'RemoveFollower', followerId }, shortHash(`shut out ${followerId} ${place}`), followee);
+    if (await isShutOut(services, followerId)) await endFollows(services, 'pair.other = $1 and is_followed', [followerId]);
   },
 };
 

@@ -24,8 +24,12 @@ export const forwardPublisher: Publisher<Job> = {
     if (event.history || !isPublicOrUnlisted(event.details)) return undefined;
     const { postId } = event;
     if (event.type === 'PostCreated')
-      return event.inReplyTo && { sender: event.inReplyTo.authorId, job: { type: 'Create', postId }, broadcast: 'followers' };
-    return findForwarder(services, postId).then((sender) => sender && { sender, job: { type: 'Update', postId }, broadcast: 'followers' });
+      return (
+        event.inReplyTo && { sender: event.inReplyTo.authorId, job: { type: 'Create', postId }, topic: postId, broadcast: 'followers' }
+      );
+    return findForwarder(services, postId).then(
+      (sender) => sender && { sender, job: { type: 'Update', postId }, topic: postId, broadcast: 'followers' },
+    );
   },
   async write(job, { services, context, actor, place }) {
     const addressed = { type: job.type, to: [`${actor}/followers`], cc: [publicCollection] };
@@ -51,7 +55,13 @@ export const forwardPublisher: Publisher<Job> = {
 export async function forwardDeletion(services: FederatingServices, postId: PostId, uri: string, authorUri: string): Promise<void> {
   const sender = await findForwarder(services, postId);
   if (sender)
-    await enqueueActivities(services, forwardPublisher, { sender, job: { type: 'Delete', uri, authorUri }, broadcast: 'everyone' });
+    await enqueueActivities(services, forwardPublisher, {
+      sender,
+      job: { type: 'Delete', uri, authorUri },
+      topic: postId,
+      broadcast: 'everyone',
+      isRetraction: true,
+    });
 }
 
 /** The local author of a reply's parent, unless one of the two posts is followers-only. */

@@ -7,7 +7,7 @@ import { Semaphore } from '../../../platform/semaphore.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { findActorsById } from '../actors/queries.ts';
-import { endFollows } from '../blocked-follows/end-follows.ts';
+import { endFollows } from '../actors/end-follows.ts';
 import { emptyProfile } from '../expiry/empty-profile.ts';
 import { contextFor, federationJobs, type FederatingServices } from '../server/services.ts';
 import { advancePurge, claimPurge, finishPurge, type ClaimedPurge } from './progress.ts';

@@ -3,7 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { isHeldReport } from '../../visibility/holds-sql.ts';
-import { allPairs } from '../blocked-follows/end-follows.ts';
+import { allPairs } from '../actors/end-follows.ts';
 
 /** What a purge removes. */
 export interface PurgeImpact {

@@ -6,6 +6,7 @@ import { actorUri, parseActorUri } from '../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from './services.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { findSuspended, type SuspendedAccount } from '../../graph/relationships/suspended.ts';
+import { isDeletedAccount } from '../../moderation/administration/queries.ts';
 
 /** Returns a local user whom other servers may know about. */
 export async function findFederatedUser(services: FederatingServices, name: string | undefined): Promise<UserRow | undefined> {
@@ -20,6 +21,11 @@ export async function findSuspendedUser(services: NetworkServices, name: string)
   const handle = parseHandle(name);
   const user = handle && (await findSuspended(services.database, userIdOf(handle, services.namespace)));
   return user && !(await isLocalOnly(services, user.id)) ? user : undefined;
+}
+
+export async function wasDeletedUser({ database }: NetworkServices, name: string): Promise<boolean> {
+  const handle = parseHandle(name);
+  return handle !== undefined && isDeletedAccount(database, handle);
 }
 
 export function findFederatedUserByUri(services: FederatingServices, uri: string | undefined): Promise<UserRow | undefined> {

@@ -5,7 +5,7 @@ import { sendCommand } from '../../../gateway/send-command.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { shortHash } from '../actors/commands.ts';
+import { shortHash } from './commands.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
 
 /** SQL for all follows and follow requests, once from each side. `member` is followed by `other` if `is_followed`, and otherwise follows them. */
