@@ -77,6 +77,7 @@ export { budgetsFeature } from './federation/budgets/feature.ts';
 export { domainsFeature } from './federation/domains/feature.ts';
 export { remoteExpiryFeature } from './federation/expiry/feature.ts';
 export { backfillFeature } from './federation/fetches/feature.ts';
+export { federatedGroupsFeature } from './federation/groups/feature.ts';
 export { ledgerFeature } from './federation/ledger/feature.ts';
 export { remoteMediaFeature } from './federation/media/feature.ts';
 export { movesFeature } from './federation/moves/feature.ts';

@@ -13,6 +13,9 @@ const newFields: Readonly<Record<string, Command>> = {
   'CreatePost.holdsQuote': { type: 'CreatePost', holdsQuote: true } as Command,
   'ImportPost.holdsQuote': { type: 'ImportPost', holdsQuote: true } as Command,
   'PublishScheduledPost.holdsQuote': { type: 'PublishScheduledPost', holdsQuote: true } as Command,
+  'AcceptFollower.byOperator': { type: 'AcceptFollower', byOperator: true } as Command,
+  'RemoveFollower.byOperator': { type: 'RemoveFollower', byOperator: true } as Command,
+  'UnfollowUser.byOperator': { type: 'UnfollowUser', byOperator: true } as Command,
   'EditPost.replacesPoll': { type: 'EditPost', replacesPoll: true } as Command,
 };
 

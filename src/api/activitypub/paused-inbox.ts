@@ -14,5 +14,5 @@ export function addPausedInbox(app: FastifyInstance, { systemStreams }: NetworkS
     return reply.code(404).send({ error: 'This site does not federate.' });
   }
   // The hook responds before the body is read.
-  for (const path of inboxPaths) app.post(path, { onRequest: [admit, refuse] }, refuse);
+  for (const path of inboxPaths) app.post(path, { onRequest: [admit, refuse] }, () => undefined);
 }

@@ -37,8 +37,6 @@ export interface RemoteProfile extends RemoteOrigin {
 export interface RemoteContent extends RemoteOrigin {
   /** The time of this version by its server's clock, if it is an edit. Edits can arrive in any order. */
   readonly updatedAt?: number;
-  /** The URI of the group to which its author says that it was posted. */
-  readonly audience?: string;
 }
 
 export function isRemoteOrigin(value: unknown): value is RemoteOrigin {

@@ -12,7 +12,7 @@ export type ActorDetails = Pick<RemoteActor, 'inbox' | 'sharedInbox' | 'follower
 
 /** The details that nodes of event generation 5 know. */
 export function toGeneration5({ lastUpdate: _lastUpdate, ...actor }: ActorDetails): ActorDetails {
-  const { indexable: _indexable, hiddenFromVisitors: _hidden, address: _address, ...shown } = actor.shown;
+  const { indexable: _indexable, hiddenFromVisitors: _hidden, address: _address, group: _group, ...shown } = actor.shown;
   return { ...actor, shown };
 }
 

@@ -12,8 +12,8 @@ export async function findLocalAddressees(services: FederatingServices, { addres
 
 /** A mention of a remote user who cannot be fetched stays plain text. The post's group is fetched too, because replies are sent to it. */
 export async function findMentions(services: FederatingServices, note: Note): Promise<string[]> {
-  const { addressees, authorUri, details } = note;
-  const named = new Set([...addressees, ...(details.remote.audience ? [details.remote.audience] : [])]);
+  const { addressees, authorUri, groupUri } = note;
+  const named = new Set([...addressees, ...(groupUri ? [groupUri] : [])]);
   const remote = [...named].filter((uri) => !isLocalUri(services.federation.origin, uri));
   const [local, actors] = await Promise.all([findLocalAddressees(services, note), findOrFetchActors(services, remote, authorUri)]);
   return [...new Set([...local, ...actors.filter(({ uri }) => addressees.includes(uri))].map(({ handle }) => handle))];

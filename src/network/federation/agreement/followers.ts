@@ -1,4 +1,4 @@
-import { MinuteCounter } from '../server/minute-counter.ts';
+import type { MinuteCounter } from '../server/minute-counter.ts';
 import type { SignedRequest } from '../protocol/signatures/signature.ts';
 import type { RemoteActor } from '../actors/actor.ts';
 import {

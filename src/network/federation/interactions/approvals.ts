@@ -3,7 +3,7 @@ import { findApprovalUri, findAwaitedApprover, type Interacted } from '../../con
 import { live } from '../../model/live-schema.ts';
 import { idTimestamp, undatedPostTime, type PostId } from '../../model/post-id.ts';
 import { findAddressees } from '../documents/post.ts';
-import type { Logged, Outgoing, Publisher } from '../outbox/publisher.ts';
+import type { Logged, Publisher } from '../outbox/publisher.ts';
 import { postPublisher } from '../posts/publisher.ts';
 import { repostPublisher } from '../reactions/repost-publisher.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
@@ -12,7 +12,7 @@ import { contextFor, type FederatingServices } from '../server/services.ts';
 
 export function heldUntilApproved<Job>(publisher: Publisher<Job>): Publisher<Job> {
   async function collect(interacted: Interacted, logged: Logged, services: FederatingServices) {
-    const outgoing = [(await publisher.collect(logged, services)) ?? []].flat() as Outgoing<Job>[];
+    const outgoing = [(await publisher.collect(logged, services)) ?? []].flat();
     const approver = outgoing.length > 0 && (await findAwaitedApprover(services.database, interacted));
     return approver ? outgoing.map(({ broadcast: _broadcast, ...each }) => ({ ...each, to: [approver] })) : outgoing;
   }

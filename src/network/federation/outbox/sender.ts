@@ -11,7 +11,7 @@ import type { Publisher } from './publisher.ts';
 import { OutboxQueue, leaseMs, type LeasedHost, type Pending, type Turn } from './queue.ts';
 import { createWriter } from './writer.ts';
 import { checkMissingInbox } from './missing-inbox.ts';
-import { DomainRules } from '../domains/rules.ts';
+import type { DomainRules } from '../domains/rules.ts';
 import { hasReader, listFollowersOn } from './audience.ts';
 import { followerSyncHeader, writeFollowerDigest } from '../protocol/follower-sync.ts';
 

@@ -27,6 +27,7 @@ import type { PostRow } from '../../model/post-row.ts';
 import { storeInteractionPolicy, updatePolicies } from './policies.ts';
 import { updateQuoteApproval } from './quote-approvals.ts';
 import { answerReply, checkReplyApproval } from './reply-approvals.ts';
+import { savePostGroup } from '../documents/group-audience.ts';
 
 /** `delivered` posts are new in timelines and notify their addressees. `fetched` ones appear only in threads, profiles and search. */
 export type Arrival = 'delivered' | 'fetched';
@@ -120,6 +121,7 @@ async function storePost(
   }
 
   const outcome = known ? await updatePost(services, author, known, note, details) : undefined;
+  if (note.groupUri) await savePostGroup(services.database, postId, author.userId, note.groupUri);
   if (isNew) await storeInteractionPolicy(services, author, postId, note);
   if (note.question && outcome !== 'outdated') await updateRemotePoll(context, postId, note.question, outcome === 'edited');
   if (holdsQuote || known?.quotedId) await updateQuoteApproval(services, postId, note);

@@ -30,6 +30,8 @@ export interface Note {
   /** The approval by the parent's author that a reply claims. */
   readonly replyApprovalUri?: string | undefined;
   readonly interactionPolicy?: StatedPolicy;
+  /** Its `audience`, which is the group to which it was posted. */
+  readonly groupUri?: string | undefined;
   /** It was fetched from its server, and not part of an activity. */
   readonly isFetched?: true;
 }
@@ -73,6 +75,7 @@ export function readNote(document: Document, { origin, followersUri, now }: Read
     quotePolicy: readQuotePolicy(document, followersUri),
     question,
     ...(Boolean(document['quote'] ?? document['quoteAuthorization']) && { quoteApproval: { uri: uriOf(document['quoteAuthorization']) } }),
+    groupUri: uriOf(document['audience']),
     replyApprovalUri: uriOf(document['replyAuthorization'] ?? document['approvedBy']),
     interactionPolicy: readInteractionPolicy(document, audience, followersUri),
   };
@@ -89,7 +92,6 @@ function readOrigin(document: Document, uri: string, now: number): RemoteContent
     url: readPageUrl(document, uri),
     publishedAt: Math.min(publishedAt, now),
     ...(updatedAt !== undefined && { updatedAt }),
-    ...(uriOf(document['audience']) && { audience: uriOf(document['audience'])! }),
     ...(emojis.length > 0 && { emojis }),
   };
 }

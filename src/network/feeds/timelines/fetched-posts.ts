@@ -44,7 +44,9 @@ export async function withFetchedPosts(
   if (newest === undefined) return read(range);
 
   const [upper = top, lower = bottom] = await Promise.all([findBound(context, range, 'after'), findBound(context, range, 'before')]);
-  const [after, before] = await Promise.all([upper, lower].map(({ isFetched, time }) => isFetched && lastPositionBefore(time, services)));
+  const [after, before] = await Promise.all(
+    [upper, lower].map(async ({ isFetched, time }) => isFetched && lastPositionBefore(time, services)),
+  );
   const page = await read({ ...range, ...(after && { after: { ...after, index: after.index + 1 } }), ...(before && { before }) });
   const { hasNextPage, hasPreviousPage, position } = page.pageInfo;
   const isFirst = range.take === 'first';
