@@ -112,7 +112,7 @@ describe('text search', () => {
   });
 
   test("publishes a member's choice", async () => {
-    const read = async (): Promise<Json> => (await peer.user('reader').get(uriOf(ben))).json() as Promise<Json>;
+    const read = async (): Promise<Json> => JSON.parse(await (await peer.user('reader').get(uriOf(ben))).text());
     expect(await read()).toMatchObject({ indexable: false });
     await ben.act('changePrivacy', 'indexable: true');
     await system.settled();

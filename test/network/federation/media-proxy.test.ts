@@ -143,7 +143,8 @@ test('serves the images of other servers while one does not respond', async () =
 
 /** The post as apps get it. */
 async function statusOf({ url }: Json): Promise<Json> {
-  return (await fetch(`${system.origin}/api/v1/statuses/${url.split('/').at(-1)}`)).json() as Promise<Json>;
+  const response = await fetch(`${system.origin}/api/v1/statuses/${url.split('/').at(-1)}`);
+  return JSON.parse(await response.text());
 }
 
 const blank = (width: number, height: number) =>
@@ -261,7 +262,9 @@ test('previews a link after a delay, but no mention, hashtag, direct message or 
   const flood = Array.from({ length: limits.remotePreviewsPerMinuteMax }, () => ({
     event: { type: 'PostCreated', text: `${news.origin}/a`, details: { remote: { uri: 'https://flood.example/1' } } },
   }));
-  const queued = flood.map((logged) => requestRemotePreview(logged as unknown as Logged, system.services)).filter(Boolean);
+  const queued = flood
+    .map((logged) => requestRemotePreview(logged as unknown as Logged, system.services))
+    .filter((each) => each !== undefined);
   await Promise.all(queued);
   expect(queued.length).toBeLessThanOrEqual(limits.remotePreviewsPerMinuteMax / 2);
 });

@@ -184,7 +184,7 @@ test("a member's block of a domain hides it, and ends and refuses its follows", 
   const stream = ada.listen<Json>('homeTimeline { node { text } }');
   await stream.connected;
 
-  const app = appAt(origin, ada.token!);
+  const app = appAt(origin, ada.token);
   await app.post('domain_blocks', { domain: other.host });
   await late.send(system, 'Follow', uriOf(ada));
   await booster.send(system, 'Announce', late.note('Hidden')['id'], { to: post['to'] });

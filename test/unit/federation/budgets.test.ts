@@ -24,6 +24,6 @@ test.for([
   [false, { type: 'Update', object: { type: ['Note', 'Tombstone'] } }],
   [false, { type: ['Delete', 'Create'], object: { type: 'Note' } }],
   [false, { type: 'Undo', object: { type: 'Delete' } }],
-] as const)('free of charge: %s for %j', ([expected, activity]) => {
+] as const)('may use the reserve: %s for %j', ([expected, activity]) => {
   expect(isRetractionOrAnswer({ ...activity, actor }, 1_000)).toBe(expected);
 });

@@ -1,6 +1,6 @@
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect } from 'vitest';
+import assert from 'node:assert/strict';
 import type { Link } from './link.ts';
 import { createFreshData, freshData } from '../../fresh-data.ts';
 import { signUp } from '../../user-client.ts';
@@ -65,7 +65,7 @@ export class SimulatedSite {
     return async () => {
       await this.stop();
       this.#generation += 1;
-      expect(await runCommandLine(['restore', file, '--data', this.#data, '--log-level', 'error'])).toBe(0);
+      assert.equal(await runCommandLine(['restore', file, '--data', this.#data, '--log-level', 'error']), 0);
       await this.#startWithEmptyDatabase();
     };
   }

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { expect } from 'vitest';
 import { SimulatedSite } from './site.ts';
 import { seededRandom, type Random } from '../../../../src/platform/random.ts';
 import { startLink, type Link } from './link.ts';
@@ -60,9 +59,11 @@ export class World {
     const text = `${visibility} post ${this.history.length}`;
     this.note(`${author} writes "${text}"`);
     if (visibility === 'followers') this.#audiences.set(text, { author, users: new Set([author]) });
-    expect(
-      await createPost(this.siteOf(author).as(author), { text, visibility: visibility === 'public' ? 'PUBLIC' : 'FOLLOWERS' }),
-    ).toMatchObject({ ok: true });
+    const created = await createPost(this.siteOf(author).as(author), {
+      text,
+      visibility: visibility === 'public' ? 'PUBLIC' : 'FOLLOWERS',
+    });
+    if (!created.ok) this.#fail(`the post was refused: ${created.error.code}`);
     await this.checkAudiences();
     return text;
   }
@@ -72,7 +73,7 @@ export class World {
     const state = async () => String(await Promise.all(this.sites.map((site) => site.lastCommit())));
     for (let before = ''; before !== (await state());) {
       before = await state();
-      await Promise.all(this.sites.map(({ system }) => (system.services.membersOnly.isOn ? undefined : system.settled())));
+      await Promise.all(this.sites.filter(({ system }) => !system.services.membersOnly.isOn).map(({ system }) => system.settled()));
     }
   }
 
