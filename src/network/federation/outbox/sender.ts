@@ -17,6 +17,8 @@ import { followerSyncHeader, writeFollowerDigest } from '../protocol/follower-sy
 
 const pollMs = 1_000;
 const throttleMsMax = 60_000;
+/** The end of a follow releases the posts that wait for it, but nothing tells when a slow collector has caught up. */
+const heldMsMax = 300_000;
 const failingMax = limits.federationHostsAtOnceMax / 8;
 
 /** Sends queued activities, at least once each. Failing hosts have a share of their own, so they cannot delay the others. */
@@ -117,7 +119,7 @@ export class OutboxSender {
       turn.hasDelivered ||= outcome.type === 'delivered';
       if ('reason' in outcome) turn.error = outcome.reason;
       if (outcome.type === 'retry' || outcome.type === 'held') {
-        const delayMs = activityDelayMs(pending, outcome.retryAfterMs);
+        const delayMs = Math.min(activityDelayMs(pending, outcome.retryAfterMs), outcome.type === 'held' ? heldMsMax : Infinity);
         await this.#queue.postpone(pending, delayMs);
         // The limit may concern only this kind of activity, so the others wait briefly.
         if (outcome.status === 429) return this.#queue.throttle(pending, Math.min(delayMs, throttleMsMax));
