@@ -82,6 +82,7 @@ export function restoreWarnings(savedAt: string, directory?: string): string[] {
     `everything after ${savedAt} is undone, including deletions, erasures, suspensions, blocks and password changes. Repeat those before you open the site.`,
     settingsWarning(directory),
     'scheduled posts that are overdue at the first start are not published, and wait for their authors. Later ones are published, even if their authors canceled them after the backup, so ask your members to check them.',
+    'if the site federates, the posts and direct messages that were waiting for other servers are not sent. Deletions and blocks are.',
   ].map((warning) => `Warning: ${warning}`);
 }
 

@@ -70,6 +70,7 @@ export function recordReply(reply: Post): void {
   counted.add(reply.id);
   const { id } = reply.inReplyTo!;
   const parent = cachedPost(id).peek();
-  if (parent) updatePost(id, { replyCount: parent.replyCount + 1 });
+  // The count that another server has stated may include the reply already.
+  if (parent && !(parent.remote && reply.remote)) updatePost(id, { replyCount: parent.replyCount + 1 });
   latestReply.value = reply;
 }

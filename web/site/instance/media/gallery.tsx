@@ -30,27 +30,21 @@ export function Gallery(props: GalleryProps) {
   return (
     <>
       {images.length > 0 && <ImageGrid {...props} media={images} />}
-      {props.media.map(
-        (clip, index) =>
-          clip.playback && (
-            <div
-              key={index}
-              class="gallery of-1"
-              style={{
-                '--aspect-ratio': String(
-                  clip.playback.type === 'AUDIO' ? 2 : Math.min(2, Math.max(aspectRatioMin, clip.width / clip.height)),
-                ),
-                '--width': '100vw',
-              }}
-            >
-              <div class="gallery-tile">
-                <Blur hash={clip.blurhash} />
-                <Player clip={clip} isHidden={props.isHidden} onShow={props.onShow} />
-              </div>
-            </div>
-          ),
-      )}
+      {props.media.map((clip, index) => clip.playback && <ClipBox key={index} {...props} clip={clip} />)}
     </>
+  );
+}
+
+function ClipBox({ clip, isHidden, onShow }: GalleryProps & { readonly clip: Media }) {
+  const [loadedRatio, setLoadedRatio] = useState<number>();
+  const ratio = clip.playback!.type === 'AUDIO' ? 2 : Math.min(2, Math.max(aspectRatioMin, loadedRatio ?? clip.width / clip.height));
+  return (
+    <div class="gallery of-1" style={{ '--aspect-ratio': String(ratio), '--width': '100vw' }}>
+      <div class="gallery-tile">
+        <Blur hash={clip.blurhash} />
+        <Player clip={clip} isHidden={isHidden} onShow={onShow} onShape={setLoadedRatio} />
+      </div>
+    </div>
   );
 }
 

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import type { Media } from '../../model/fragments.generated.ts';
@@ -9,15 +9,22 @@ interface PlayerProps {
   /** Loads nothing, not even the poster. */
   readonly isHidden: boolean;
   readonly onShow: () => void;
+  /** Some servers state no size, so the poster and then the video report their own. */
+  readonly onShape: (aspectRatio: number) => void;
 }
 
 /** Shows a poster until it is clicked, and then the browser's own controls. Nothing plays or downloads by itself. */
-export function Player({ clip: { playback, previewUrl, remoteUrl, loops, description }, isHidden, onShow }: PlayerProps) {
+export function Player({ clip: { playback, previewUrl, remoteUrl, loops, description }, isHidden, onShow, onShape }: PlayerProps) {
   const { type, url, seconds } = playback!;
   const box = useRef<HTMLDivElement>(null);
   const [state, setState] = useState<'idle' | 'started' | 'failed'>('idle');
   const isVideo = type === 'VIDEO';
   const label = loops ? 'GIF' : seconds > 0 ? formatDuration(seconds) : '';
+  useEffect(() => {
+    if (!isVideo || !remoteUrl || isHidden) return;
+    const poster = Object.assign(new Image(), { src: previewUrl });
+    poster.addEventListener('load', () => onShape(poster.width / poster.height));
+  }, [previewUrl, isHidden]);
   const show = () => {
     // Move focus, because the button is about to disappear.
     box.current!.focus({ preventScroll: true });
@@ -50,7 +57,17 @@ export function Player({ clip: { playback, previewUrl, remoteUrl, loops, descrip
       ) : (
         <>
           {!isVideo && <img src={previewUrl} alt="" loading="lazy" />}
-          {isVideo ? <video {...shared} poster={previewUrl} loop={loops} playsInline /> : <audio {...shared} />}
+          {isVideo ? (
+            <video
+              {...shared}
+              poster={previewUrl}
+              loop={loops}
+              onLoadedMetadata={({ currentTarget: { videoWidth, videoHeight } }) => videoHeight && onShape(videoWidth / videoHeight)}
+              playsInline
+            />
+          ) : (
+            <audio {...shared} />
+          )}
           {state !== 'started' && (
             <button
               class="gallery-cover"
