@@ -29,7 +29,7 @@ export function seedStatements(size: SeedSize): string[] {
     createPostsSql(size),
     fill(follows, followRows(size)),
     fill(users, userRows),
-    fill(userWords, `select id, n, array[handle], array[given, family] from people`),
+    fill(userWords, `select id, n, array[handle], '{}', array[given, family] from people`),
     fill(posts, postRows),
     inSchema(fill(postWords, `select id, place, ('@' || author) || words, '{}', ${dateTerms}, 0 from written`), searchSchema),
     fill(hashtags, `select words[1], id, place from written where tagged`),

@@ -1,15 +1,26 @@
-// Each of these files takes about a minute of CPU time or more, to repeat with real processes what cheaper tests show in parts. CI runs one
+// Each of these files takes about a minute of CPU time or more. CI cannot run them all within its time limit, so it runs one
 // group, chosen by the commit, so that a failure can be repeated. Every other run includes them all.
 
 /** The groups cost about the same. */
 const groups = [
-  ['system/manual/feature-tutorial', 'system/system-copy', 'system/log-editions-crashes', 'system/clips', 'cluster/erasure-markers'],
+  [
+    'system/manual/feature-tutorial',
+    'system/system-copy',
+    'system/log-editions-crashes',
+    'system/clips',
+    'system/cli-process',
+    'cluster/erasure-markers',
+    'integration/operations/erase/run',
+    'integration/projections/snapshots',
+    'api/mastodon/cached-timelines-lists.slow',
+  ],
   [
     'system/erase-crashes',
     'system/backup-read-models',
     'system/cli-data',
     'system/deployment/tutorial',
     'network/instance/media/clips.slow',
+    'network/growth.slow',
     'cluster/move-system',
     'cluster/erase-failures',
   ],
@@ -19,6 +30,10 @@ const groups = [
     'system/recover',
     'system/erasure-markers',
     'system/image-operations',
+    'system/installed',
+    'system/images',
+    'integration/projections/replay',
+    'integration/operations/verify',
     'browser/running-app',
     'cluster/jetstream-editions-failures',
   ],

@@ -20,25 +20,27 @@ export function htmlToText(html: string, options: HtmlOptions = {}): string {
   /** Where each open element of `markedTags` starts in `parts`. */
   const marked: number[] = [];
   let [quoteDepth, hiddenDepth, preDepth, pendingBreaks] = [0, 0, 0, 0];
-  let pendingMarker = '';
+  /** White space after a break is indentation, unless another break follows it. */
+  let [pendingMarker, pendingSpace] = ['', ''];
 
   function startLine(): void {
     if (pendingBreaks === 0) return;
     if (parts.length > 0) parts.push(parts.pop()!.trimEnd());
-    parts.push('\n'.repeat(pendingBreaks) + '> '.repeat(Math.min(quoteDepth, indentMax)) + pendingMarker);
-    [pendingBreaks, pendingMarker] = [0, ''];
+    // A newline after `<br>` only formats the source.
+    const indentation = pendingSpace.includes('\n') ? '' : pendingSpace;
+    parts.push('\n'.repeat(pendingBreaks) + '> '.repeat(Math.min(quoteDepth, indentMax)) + pendingMarker + indentation);
+    [pendingBreaks, pendingMarker, pendingSpace] = [0, '', ''];
   }
   function write(text: string): void {
     if (hiddenDepth > 0 || text === '') return;
-    if (pendingBreaks === 0 || preDepth > 0) startLineWith(text);
-    // White space between blocks, and a newline after `<br>`, only format the source.
-    else if (text.trim() !== '') startLineWith(text.replace(/^\s*\n[ \t]*/, ''));
-  }
-  function startLineWith(text: string): void {
+    const shown = pendingBreaks === 0 || preDepth > 0 ? text : text.trimStart();
+    pendingSpace += text.slice(0, text.length - shown.length);
+    if (shown === '') return;
     startLine();
-    parts.push(text);
+    parts.push(shown);
   }
   function separate(tag: string): void {
+    if (tag === 'br' || paragraphTags.test(tag) || lineTags.test(tag)) pendingSpace = '';
     if (paragraphTags.test(tag)) pendingBreaks = Math.max(pendingBreaks, lists.length > 0 ? 1 : 2);
     else if (lineTags.test(tag)) pendingBreaks = Math.max(pendingBreaks, 1);
   }

@@ -121,8 +121,8 @@ test('only threads, messages, moderation and decisions about followers still lin
     deleted.has(stream) ? events.filter((event) => /-[\da-f]{12}"/.test(JSON.stringify(event))) : [],
   );
   const ownContent =
-    /^(Post(Created|Edited|Deleted|Pinned|Unpinned|Scheduled)|ScheduledPost|QuotePolicy|PollEnded|LinkPreview|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
-  const affectsOthers = /^(User(Blocked|Unblocked)|Follower|Quote(Revoked|Approved))/;
+    /^(Post(Created|Edited|Deleted|Pinned|Unpinned|Scheduled)|ScheduledPost|Quote(Policy|Held)|PollEnded|LinkPreview|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
+  const affectsOthers = /^(User(Blocked|Unblocked)|Follower|Quote(Revoked|Approved)|ReplyDetached)/;
   const moderation = /^(Report|Moderation|Measures|Appeal|Note|Role|ResetLink|Admission)/;
   const unexpected = withIds
     .map(({ type }) => type)

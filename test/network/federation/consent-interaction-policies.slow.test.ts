@@ -104,10 +104,13 @@ describe('text search', () => {
   test('finds the post of an author who has not agreed only for members whom it involves', async () => {
     const shy = await followed('shy');
     const { id } = await publish(shy, 'A heron', mentioning(uriOf(ben)));
+    await system.caughtUp();
     expect([await asVisitor(query), await ada.ask(query), await ben.ask(query)].map(idsIn)).toEqual([[], [], [id]]);
     await ada.act('bookmark', `id: "${id}"`);
+    await system.caughtUp();
     expect(idsIn(await ada.ask(query))).toEqual([id]);
     await send(shy, 'Update', { ...shy.document, indexable: true });
+    await system.caughtUp();
     expect(idsIn(await asVisitor(query))).toEqual([id]);
   });
 

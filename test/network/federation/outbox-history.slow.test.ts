@@ -195,6 +195,8 @@ test('a site that has lost its database sends the retractions that were waiting,
     `Delete Tombstone`,
     `Delete ${origin}/users/eve`,
     'Reject Follow',
+    // This one is for the block that has ended, and finds no follow to end.
+    'Reject Follow',
     'Undo Block',
   ]);
 

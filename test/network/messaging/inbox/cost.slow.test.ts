@@ -99,8 +99,9 @@ async function measure(partner: string): Promise<Map<string, DatabaseCost>> {
   const costs = new Map<string, DatabaseCost>();
   for (const owner of owners)
     for (const [name, action] of Object.entries(actionsOf(owner, partner))) {
-      await action();
-      costs.set(`${name} (${owner.handle})`, await measureDatabaseCost(system, action));
+      // The first run warms the caches. Either can coincide with a periodic job, whose statements would count too.
+      const [first, second] = [await measureDatabaseCost(system, action), await measureDatabaseCost(system, action)];
+      costs.set(`${name} (${owner.handle})`, first.statements < second.statements ? first : second);
     }
   return costs;
 }
