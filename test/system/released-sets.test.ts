@@ -144,6 +144,8 @@ function createNormalizer(recording: Recording, available: readonly Need[]): (ou
       if (key === 'cursor' && !available.includes('place')) return undefined;
       // Earlier releases reported a consent that nobody had given.
       if (key === 'indexable') return undefined;
+      // Earlier releases named a post's collection of replies by its id, instead of embedding it.
+      if (key === 'replies' && value?.type === 'Collection') return value.id;
       if (key === 'sessions') return (value as { id: string }[]).toSorted((a, b) => a.id.localeCompare(b.id));
       if (key === 'runs') return (value.edges as { node: { id: string } }[]).filter(({ node }) => recordedRuns.includes(node.id));
       return typeof value === 'string' ? value.replace(/(?<=\/media\/\w+\/[\w.]+)\?.+/, '?SIGNED') : value;

@@ -23,7 +23,7 @@ test('a post lists its local and remote replies, except those that are restricte
   await system.caughtUp();
   const { replies } = await read(uriOf(root));
   expect(replies).toMatchObject({ type: 'Collection', first: { type: 'CollectionPage' } });
-  expect(await read(replies.id)).toMatchObject(replies);
+  expect(await read(replies.id)).toMatchObject({ id: replies.id, first: replies.first, orderedItems: [uriOf(local), remote['id']] });
   expect(await read(replies.first.next)).toMatchObject({ id: replies.first.next, items: [uriOf(local), remote['id']] });
 });
 

@@ -90,7 +90,9 @@ export async function startFedify(origin: string, { peer, port = Number(new URL(
   const server = createServer((request, response) => {
     void buffer(request).then(async (body) => {
       const init = { method: request.method!, headers: request.headers as Record<string, string>, ...(body.length > 0 && { body }) };
-      const answer = await federation.fetch(new Request(origin + request.url, init), { contextData: undefined });
+      const answer = await federation
+        .fetch(new Request(origin + request.url, init), { contextData: undefined })
+        .catch(() => new Response(null, { status: 500 }));
       response.writeHead(answer.status, Object.fromEntries(answer.headers)).end(await answer.text());
     });
   });

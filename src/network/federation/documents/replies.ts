@@ -35,9 +35,8 @@ export async function getReplies(
   } = services;
   const [post, visitor] = [await findPost(id, contextFor(services, reader)), contextFor(services, null)];
   if (post === undefined || post.remote || post.followersOnly || (await isLocalOnly(services, post.author.id))) return undefined;
-  if (page === undefined) return writeReplies(origin, post.id);
-  const before = numericIds.parse(page);
-  if (!before && page !== firstPage) return undefined;
+  const before = page === undefined ? undefined : numericIds.parse(page);
+  if (!before && (page ?? firstPage) !== firstPage) return undefined;
 
   const range = { take: 'last', count: limits.pageSizeMax, ...(before && { before }) } as const;
   const { rows, hasPreviousPage } = (await readReplies(database, logId, null, [post.id], range))[0]!;
@@ -51,6 +50,8 @@ export async function getReplies(
     .map((reply) => reply.remote?.uri ?? objectUri(origin, reply.id))
     .toReversed();
   const partOf = repliesUri(origin, post.id);
+  // Programs that were written for release 0.3.0 expect the replies in the collection itself.
+  if (page === undefined) return { ...writeReplies(origin, post.id), type: 'OrderedCollection', orderedItems: items };
   const next = hasPreviousPage ? `${partOf}/${numericIds.format(rows[0]!.position)}` : undefined;
   return { id: `${partOf}/${page}`, type: 'CollectionPage', partOf, items, next };
 }

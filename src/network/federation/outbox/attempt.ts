@@ -71,8 +71,10 @@ export function narrowFailure(outcome: Outcome, { attempts, isRetraction }: Pend
 
 function classify(status: number, { attempts, isRetraction }: Pending, { ifRefused }: Prepared): 'rejected' | 'retry' | 'unavailable' {
   if (status > 501 || status === 408) return 'unavailable';
+  if (status === 429) return 'retry';
+  if (ifRefused === 'drop') return 'rejected';
   // A server responds with 401 while it cannot fetch our key.
-  if ([401, 429, 500].includes(status)) return 'retry';
+  if (status === 401 || status === 500) return 'retry';
   if (status === 410 || ifRefused === 'give-up') return 'rejected';
   // Status 403 lasts while the server blocks this one, and 404 while it does not federate, or while it restarts behind some proxies.
   const mayChange = isRetraction ? status === 403 || status === 404 : status === 404 && attempts < 4;

@@ -73,8 +73,13 @@ export interface Written {
   readonly activity: Document;
   /** The activity contains this post, so it goes only to servers on which someone may see it, and that count no former follower. */
   readonly reveals?: PostId;
-  /** Overrides the rule by which the response's status decides whether a refused activity is sent again. */
-  readonly ifRefused?: 'insist' | 'give-up';
+  /**
+   * Overrides the rule by which the response's status decides whether a refused activity is sent again. `give-up` still retries after status 401
+   * or 500, and `drop` does not.
+   */
+  readonly ifRefused?: 'insist' | 'give-up' | 'drop';
+  /** A server that does not need the activity. */
+  readonly exceptHost?: string;
 }
 
 /** The last part of an activity's default id. */

@@ -132,7 +132,8 @@ export class OutboxSender {
   async #send(pending: Pending): Promise<Outcome> {
     const [{ host, sender, attempts }, { database }] = [pending, this.#queue];
     const prepared = await this.#write(pending);
-    if (!prepared || (prepared.reveals && !(await hasReader(database, host, prepared.reveals)))) return { type: 'skipped' };
+    if (!prepared || prepared.exceptHost === host) return { type: 'skipped' };
+    if (prepared.reveals && !(await hasReader(database, host, prepared.reveals))) return { type: 'skipped' };
     if (await prepared.countsFormerFollower?.(database, host)) {
       if (attempts === 0) await this.#queue.retryRetractions(host, sender);
       return { type: 'held' };

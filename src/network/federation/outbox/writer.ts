@@ -10,7 +10,7 @@ import type { Pending } from './queue.ts';
 import { watchFormerFollowers } from './audience.ts';
 import { activityKey, type Publisher, type Written } from './publisher.ts';
 
-export interface Prepared extends Pick<Written, 'reveals' | 'ifRefused'> {
+export interface Prepared extends Pick<Written, 'reveals' | 'ifRefused' | 'exceptHost'> {
   /** Set with `reveals`. */
   readonly countsFormerFollower?: Awaited<ReturnType<typeof watchFormerFollowers>>;
   readonly body: Buffer;

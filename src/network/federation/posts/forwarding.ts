@@ -4,8 +4,8 @@ import { getLine } from '../../content/threads/service/read.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { enqueueActivities } from '../outbox/enqueue.ts';
-import type { Publisher } from '../outbox/publisher.ts';
-import { publicCollection } from '../protocol/document.ts';
+import type { Publisher, Written } from '../outbox/publisher.ts';
+import { publicCollection, hostOf, type Document } from '../protocol/document.ts';
 import { objectUri } from '../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
 
@@ -35,7 +35,7 @@ export const forwardPublisher: Publisher<Job> = {
     const addressed = { type: job.type, to: [`${actor}/followers`], cc: [publicCollection] };
     // GoToSocial responds with status 500 to an Update or a Delete whose id is on another host than its object.
     const idFor = (uri: string) => `${uri}#forwarded-${place}`;
-    if (job.type === 'Delete') return { activity: { ...addressed, id: idFor(job.uri), actor: job.authorUri, object: job.uri } };
+    if (job.type === 'Delete') return forwarded(job.uri, { ...addressed, id: idFor(job.uri), actor: job.authorUri, object: job.uri });
 
     const visitor = contextFor(services, null);
     const [reply, seenByAuthor, { hidden }] = await Promise.all([
@@ -47,9 +47,12 @@ export const forwardPublisher: Publisher<Job> = {
     if (!parent || !reply.remote || !reply.author.remote || !seenByAuthor || hidden) return undefined;
     const [id, attributedTo] = [reply.remote.uri, reply.author.remote.uri];
     const object = { id, type: 'Note', attributedTo, inReplyTo: objectUri(services.federation.origin, parent.id) };
-    return { activity: { ...addressed, ...(job.type === 'Update' && { id: idFor(id) }), actor: attributedTo, object } };
+    return forwarded(id, { ...addressed, ...(job.type === 'Update' && { id: idFor(id) }), actor: attributedTo, object });
   },
 };
+
+/** The reply's own server knows it already. Some others refuse every activity that its actor has not signed. */
+const forwarded = (uri: string, activity: Document): Written => ({ activity, exceptHost: hostOf(uri), ifRefused: 'drop' });
 
 /** Call this before a remote post is deleted, because its URI is forgotten then. */
 export async function forwardDeletion(services: FederatingServices, postId: PostId, uri: string, authorUri: string): Promise<void> {
