@@ -14,7 +14,7 @@ import type { Note } from '../vocabulary/note.ts';
 import { verifyApproval } from './approval.ts';
 
 // FEP-044f between two remote users. A quote is held until its authorization has been verified, and again as soon as its post arrives without it.
-// Such versions have no order, so only the quoted author's server can end a quote for good, by no longer serving the authorization.
+// These updates can arrive in any order, so a quote is revoked permanently only when the quoted author's server stops serving the authorization.
 
 interface RemoteQuote {
   readonly postId: PostId;
