@@ -8,8 +8,11 @@ export interface FederatedSystem extends WholeSystem {
   readonly origin: string;
   readonly host: string;
   readonly services: FederatingJobServices;
-  /** Waits until every event has been collected, and no delivery or task is due. */
-  settled(): Promise<void>;
+  /**
+   * Waits until every event has been collected, and no delivery or task is due. With `duringOutage`, it does not wait for tasks that have
+   * been attempted, because their retries would fail for minutes.
+   */
+  settled(options?: { readonly duringOutage: boolean }): Promise<void>;
 }
 
 /** Servers list each other in `--federation-origins`, so their ports must be known before they start. */
@@ -41,16 +44,23 @@ export async function startFederatedSystem(
   });
   const services = system.services as FederatingJobServices;
 
-  async function isSettled(): Promise<boolean> {
+  /** @throws with what is still pending. */
+  async function isSettled(duringOutage: boolean): Promise<boolean> {
     const tail = (await services.logTail())!;
-    const idle = await services.database.query({
-      text: `select from starling.federation_checkpoints where log_id = $1 and place >= $2
-        and not exists (select from starling.federation_peers where failures = 0 and (lease is not null or due_at <= now()))
-        and not exists (select from starling.federation_tasks where due_at <= now() + (attempts > 0)::int * interval '1 minute')`,
-      values: [tail.logId, positionParameter(tail)],
+    const pending = await services.database.query<{ work: string }>({
+      text: `select 'events to collect' as work where not exists (select from starling.federation_checkpoints where log_id = $1 and place >= $2)
+        union all select 'deliveries to ' || host from starling.federation_peers where failures = 0 and (lease is not null or due_at <= now())
+        union all select format('%s for %s after %s attempts', name, host, attempts) from starling.federation_tasks
+          where case when attempts = 0 then due_at <= now() else not $3 and due_at <= now() + interval '1 minute' end`,
+      values: [tail.logId, positionParameter(tail), duringOutage],
     });
-    return idle.length > 0 && (await services.logTail())!.commit === tail.commit;
+    if (pending.length > 0) throw new Error(pending.map(({ work }) => work).join(', '));
+    return (await services.logTail())!.commit === tail.commit;
   }
 
-  return { ...system, origin, host, services, settled: async () => void (await eventually(isSettled, 'federation is idle', 45_000, 40)) };
+  async function settled({ duringOutage } = { duringOutage: false }): Promise<void> {
+    await eventually(() => isSettled(duringOutage), 'federation is idle', 45_000, 40);
+  }
+
+  return { ...system, origin, host, services, settled };
 }

@@ -98,6 +98,12 @@ export class SimulatedSite {
     return this.system.services.database.query<Row>({ text, values });
   }
 
+  /** Ends the backoff of the tasks that failed during an outage. */
+  async retryTasks(): Promise<void> {
+    await this.query('update starling.federation_tasks set due_at = now() where attempts > 0');
+    this.system.services.federation.wakeUps.dispatchEvent(new Event('tasks'));
+  }
+
   #address(user: string): string {
     return `(select case when host is null then handle || '@${this.host}' else handle end from ${live}.users where id = ${user})`;
   }

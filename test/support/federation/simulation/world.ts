@@ -71,9 +71,12 @@ export class World {
   /** Waits until no site has anything to do before its next retry. */
   async settle(): Promise<void> {
     const state = async () => String(await Promise.all(this.sites.map((site) => site.lastCommit())));
+    const open = this.sites.filter(({ system }) => !system.services.membersOnly.isOn);
+    const duringOutage = open.length < this.sites.length || this.sites.some(({ link }) => link.isCut);
+    if (!duringOutage) for (const site of open) await site.retryTasks();
     for (let before = ''; before !== (await state());) {
       before = await state();
-      await Promise.all(this.sites.filter(({ system }) => !system.services.membersOnly.isOn).map(({ system }) => system.settled()));
+      await Promise.all(open.map(({ system }) => system.settled({ duringOutage })));
     }
   }
 
