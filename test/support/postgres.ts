@@ -19,6 +19,7 @@ export interface TestPostgres {
    */
   createDatabase(options?: {
     poolSize?: number;
+    preparedBytesMax?: number;
     template?: string;
   }): Promise<{ database: Database; target: Extract<DatabaseTarget, { host: string }> }>;
   /** Closes what was opened, stops the server and removes its files. */

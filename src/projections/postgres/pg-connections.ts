@@ -3,6 +3,7 @@ import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { isTooManyConnections, toConnectError } from './failures.ts';
 import { databaseConnectMs } from './pg-server.ts';
+import { closeLeastUsed } from './prepared-statements.ts';
 
 /** After the pool has shrunk to the server's connection limit, it tries to grow again after this long. */
 const regrowAfterMs = 10_000;
@@ -25,17 +26,23 @@ export interface Connections {
   close(): Promise<void>;
 }
 
-/** `setup` is SQL that runs on each new connection. It is not sent as startup parameters, because poolers would reject them. */
-export function openConnections(
-  config: pg.ClientConfig,
-  { size, setup, clock, logger }: { readonly size: number; readonly setup: string; readonly clock: Clock; readonly logger: Logger },
-): Connections {
+interface PoolOptions {
+  readonly size: number;
+  readonly preparedBytesMax: number;
+  /** SQL that runs on each new connection. It is not sent as startup parameters, because poolers would reject them. */
+  readonly setup: string;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+export function openConnections(config: pg.ClientConfig, { size, preparedBytesMax, setup, clock, logger }: PoolOptions): Connections {
   const settings: pg.PoolConfig = { ...config, max: size, min: 1, idleTimeoutMillis: 30_000 };
   // The pool awaits the returned promise, although its types do not say so.
   settings.onConnect = (client): unknown => client.query({ text: setup, query_timeout: databaseConnectMs } as pg.QueryConfig);
   const pool = new pg.Pool(settings);
   // A broken idle connection is replaced on demand. Without this listener, its error would crash the process.
   pool.on('error', (cause) => logger.debug({ error: cause.message }, 'an idle database connection ended'));
+  pool.on('release', (failure, client) => failure || closeLeastUsed(client, preparedBytesMax));
   let shrunkAt: number | undefined;
 
   /** Shrinks the pool to its current connections, because the server allows no more. */

@@ -8,6 +8,7 @@ import { openConnections, type Connections } from './pg-connections.ts';
 import { createCopy } from './pg-copy.ts';
 import { createListener } from './pg-listener.ts';
 import { chooseServer, readTarget } from './pg-server.ts';
+import { defaultPreparedBytesMax, markUsed } from './prepared-statements.ts';
 
 /** The server terminates a transaction that is idle for this long. */
 const databaseIdleInTransactionMs = 10_000;
@@ -37,6 +38,8 @@ export interface DatabaseOptions {
   readonly applicationName?: string;
   readonly idleInTransactionMs?: number;
   readonly responseTimeoutMs?: number;
+  /** The memory that each connection may keep for its prepared statements. */
+  readonly preparedBytesMax?: number;
   /** Accepts a read-only server. */
   readonly readOnly?: boolean;
 }
@@ -53,6 +56,7 @@ export async function openDatabase(target: DatabaseTarget, options: DatabaseOpti
     responseTimeoutMs = databaseResponseTimeoutMs,
     readOnly = false,
     poolSize = databasePoolSize,
+    preparedBytesMax = defaultPreparedBytesMax,
   } = options;
   const throwExplained = (cause: unknown): never => {
     throw 'url' in target ? explainDatabaseUrlError(cause) : cause;
@@ -60,7 +64,7 @@ export async function openDatabase(target: DatabaseTarget, options: DatabaseOpti
   const found = await readTarget(target).catch(throwExplained);
   const applicationName = options.applicationName ?? found.applicationName ?? 'starling';
   const choose = () => chooseServer(found, { applicationName, readOnly });
-  const open = () => openConnections(server, { size: poolSize, setup: connectionSetupSql(options), clock, logger });
+  const open = () => openConnections(server, { size: poolSize, preparedBytesMax, setup: connectionSetupSql(options), clock, logger });
   let server = await choose().catch(throwExplained);
   let connections = open();
   let choosing: Promise<void> | undefined;
@@ -177,6 +181,7 @@ async function withClient<T>(
 
 /** Pass a timeout of 0 to disable it. */
 async function run<Row extends object>(client: pg.PoolClient, statement: Statement, responseTimeoutMs: number): Promise<Row[]> {
+  markUsed(client, statement);
   try {
     const result = await client.query<Row>({ query_timeout: responseTimeoutMs, ...statement } as pg.QueryConfig);
     return result.rows;
@@ -186,6 +191,7 @@ async function run<Row extends object>(client: pg.PoolClient, statement: Stateme
 }
 
 async function send(client: pg.PoolClient, statements: readonly Write[], responseTimeoutMs: number): Promise<void> {
+  for (const statement of statements) markUsed(client, statement);
   for (const message of splitIntoMessages(statements))
     await new Promise<void>((resolve, reject) => {
       client.query(new Message(message, responseTimeoutMs, (failure) => (failure ? reject(toDatabaseError(failure)) : resolve())));
