@@ -15,6 +15,11 @@ export function comparePositions(a: Position, b: Position): number {
   return a.commit - b.commit || a.index - b.index;
 }
 
+/** Returns the adjacent position, which need not have an event. It turns an inclusive bound into an exclusive one. */
+export function shifted(position: Position, by: 1 | -1): Position {
+  return { ...position, index: position.index + by };
+}
+
 /** Returns the position of a commit's last event. */
 export function lastPositionOf(logId: LogId, commit: { readonly commit: number; readonly events: readonly unknown[] }): Position {
   return { logId, commit: commit.commit, index: commit.events.length - 1 };

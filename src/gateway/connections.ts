@@ -77,6 +77,8 @@ export interface PageArguments {
   readonly after?: string | null;
   readonly last?: number | null;
   readonly before?: string | null;
+  /** See `PageRange`. It is not an argument in GraphQL. */
+  readonly isOneWay?: boolean;
 }
 
 /**
@@ -95,6 +97,7 @@ export function pageRange(args: PageArguments, kind: CursorKind, logId: LogId): 
     count,
     ...(isPresent(args.after) ? { after: parseCursor(kind, args.after, logId) } : {}),
     ...(isPresent(args.before) ? { before: parseCursor(kind, args.before, logId) } : {}),
+    ...(args.isOneWay && { isOneWay: true }),
   };
 }
 

@@ -13,10 +13,15 @@ export interface List {
   readonly name: string;
   /** The live schema of the projection that the list reads from. */
   readonly schema: SchemaName;
-  /** Returns the SQL for the entries that match a condition on `place`. The condition may end with ORDER BY and LIMIT. */
-  readonly entries: (condition: string) => string;
-  /** Overrides the SQL for the entries of a page, if a single condition is not enough. */
+  /**
+   * Returns the SQL for the entries that match a condition on `place`. The condition may end with ORDER BY and LIMIT. A list without it needs
+   * one of the next two functions, and is always read as if `isOneWay` were set.
+   */
+  readonly entries?: (condition: string) => string;
+  /** Overrides the SQL for the entries of a page, if a single condition is not enough. It is prepared for each of a few page sizes. */
   readonly page?: (range: RangeSql) => string;
+  /** Like `page`, but one statement serves all sizes. `limit` is a parameter. */
+  readonly pageOfAnySize?: (order: Order, limit: string) => string;
   /** Common table expressions for the other fragments to use, each followed by a comma. */
   readonly with?: string;
 }
@@ -29,14 +34,11 @@ export interface Rows<Found, Row> {
   readonly toRow: (logId: LogId, found: Found & { readonly place: string }) => Row;
 }
 
-/**
- * A page range in SQL, with `$1` and `$2` as its exclusive bounds. Each variant is a separate statement, so that it gets its own query
- * plan.
- */
+export type Order = 'desc' | 'asc';
+
+/** A page range in SQL, with `$1` and `$2` as its exclusive bounds. */
 export interface RangeSql {
-  readonly variant: string;
-  readonly bounds: readonly [string, string];
-  readonly order: 'desc' | 'asc';
+  readonly order: Order;
   /** At least one more than the page size, to detect whether there is another page. */
   readonly limit: number;
   /** The condition of `List.entries` for the entries of the page. */
@@ -45,18 +47,31 @@ export interface RangeSql {
 
 const beyondAll = '9223372036854775807';
 const beforeAll = '-1';
-// Limits are rounded up to a few sizes, because every variant is prepared on every connection.
-const rowLimits = [6, 21, limits.pageSizeMax + 1] as const;
+const rowsMax = limits.pageSizeMax + 1;
+const roundedLimits = [6, 21, rowsMax];
 
-function rangeSql(range: PageRange): RangeSql {
+/** The values of `$1` and `$2`. */
+export const boundsOf = ({ after, before }: Pick<PageRange, 'after' | 'before'>): [string, string] => [
+  after ? positionParameter(after) : beyondAll,
+  before ? positionParameter(before) : beforeAll,
+];
+
+/**
+ * A connection keeps the plan of each statement, so a list has as few as possible. The planner sees a constant limit, because it would take
+ * a parameter for a tenth of all rows. The parameter with the number `limitAt` then stops the execution when the page is full.
+ */
+function pageSql(list: List, range: PageRange, limitAt: number) {
   const order = range.take === 'first' ? 'desc' : 'asc';
-  const limit = rowLimits.find((rows) => rows > range.count) ?? range.count + 1;
+  const limit = (list.page ? roundedLimits : [rowsMax]).find((rows) => rows > range.count) ?? range.count + 1;
+  const condition = `place < $1 and place > $2 order by place ${order} limit ${limit}`;
+  const exactLimit = `$${limitAt}::int`;
+  const entries = list.page?.({ order, limit, condition }) ?? list.pageOfAnySize?.(order, exactLimit) ?? list.entries!(condition);
+  const outside = outsideSql(list, range);
   return {
-    variant: `${range.take} ${limit}${range.after ? ' after' : ''}${range.before ? ' before' : ''}`,
-    bounds: [range.after ? positionParameter(range.after) : beyondAll, range.before ? positionParameter(range.before) : beforeAll],
+    name: `${list.name} ${range.take} ${limit}${outside ? ' outside' : ''}`,
     order,
-    limit,
-    condition: `place < $1 and place > $2 order by place ${order} limit ${limit}`,
+    entries: `select * from (select * from (${entries}) entries limit ${limit}) entries limit ${exactLimit}`,
+    columns: `(select place from starling.checkpoints where projection = '${list.schema}') as read_at, ${outside ?? 'false'} as outside`,
   };
 }
 
@@ -69,15 +84,15 @@ export async function readPage<Found extends object, Row>(
   range: PageRange,
   values: readonly unknown[] = [],
 ): Promise<Page<Row>> {
-  const sql = rangeSql(range);
+  const sql = pageSql(list, range, values.length + 3);
   const found = await db.query<Found & PageColumns>({
-    name: `${list.name} ${sql.variant}`,
+    name: sql.name,
     text: `
-      with ${list.with ?? ''} page as materialized (${pageEntriesSql(list, sql)})
-      select ${pageColumns(list, range)}, rows.*
+      with ${list.with ?? ''} page as materialized (${sql.entries})
+      select ${sql.columns}, rows.*
       from (values (1)) as always left join (select ${rows.columns} from page ${rows.from}) rows on true
       order by rows.place ${sql.order}`,
-    values: [...sql.bounds, ...values],
+    values: [...boundsOf(range), ...values, range.count + 1],
   });
   return toPage(logId, rows, range, found);
 }
@@ -97,24 +112,20 @@ export async function readPages<Found extends object, Row>(
   values: readonly unknown[] = [],
 ): Promise<Page<Row>[]> {
   if (owners.length === 0) return [];
-  const sql = rangeSql(range);
+  const sql = pageSql(list, range, values.length + 4);
   const found = await db.query<Found & PageColumns & { number: string }>({
-    name: `${list.name} ${sql.variant}`,
+    name: sql.name,
     text: `
       select owner.number, always.*, rows.*
       from unnest($3::uuid[]) with ordinality as owner (id, number)
-      cross join lateral (select ${pageColumns(list, range)} offset 0) always
-      left join lateral (select ${rows.columns} from (${pageEntriesSql(list, sql)}) ${rows.from}) rows on true
+      cross join lateral (select ${sql.columns} offset 0) always
+      left join lateral (select ${rows.columns} from (${sql.entries}) ${rows.from}) rows on true
       order by owner.number, rows.place ${sql.order}`,
-    values: [...sql.bounds, plainArray(owners), ...values],
+    values: [...boundsOf(range), plainArray(owners), ...values, range.count + 1],
   });
   const byOwner = owners.map((): (Found & PageColumns)[] => []);
   for (const columns of found) byOwner[Number(columns.number) - 1]!.push(columns);
   return byOwner.map((columns) => toPage(logId, rows, range, columns));
-}
-
-function pageEntriesSql(list: List, sql: RangeSql): string {
-  return list.page?.(sql) ?? list.entries(sql.condition);
 }
 
 /** Columns that every result row has. An empty page returns one row in which the entry's columns are null. */
@@ -125,14 +136,13 @@ interface PageColumns {
   readonly place: string | null;
 }
 
-function pageColumns({ schema, entries, page }: List, { take, after, before }: PageRange): string {
+function outsideSql({ entries, page }: List, { take, after, before, isOneWay }: PageRange): string | undefined {
   const beyond = take === 'first' ? after && 'place >= $1' : before && 'place <= $2';
+  if (!beyond || !entries || isOneWay) return undefined;
   // Asking for the entry nearest to the cursor keeps PostgreSQL from collecting all entries beyond it. Lists with their own `page` do not
   // have to support that.
   const nearest = page ? '' : `order by place ${take === 'first' ? 'asc' : 'desc'} limit 1`;
-  return `
-    (select place from starling.checkpoints where projection = '${schema}') as read_at,
-    ${beyond ? `exists (select from (${entries(`${beyond} ${nearest}`)}) beyond)` : 'false'} as outside`;
+  return `exists (select from (${entries(`${beyond} ${nearest}`)}) beyond)`;
 }
 
 function toPage<Found extends object, Row>(
@@ -163,6 +173,8 @@ export interface PageRange {
   /** `first` takes the newest entries in the range, and `last` the oldest. Rows are returned newest first in both cases. */
   readonly take: 'first' | 'last';
   readonly count: number;
+  /** Set this if you only continue in the direction of reading. The page then need not say whether there are entries behind its cursor. */
+  readonly isOneWay?: boolean;
 }
 
 export interface Page<Row> {

@@ -42,11 +42,17 @@ export function setLinks(call: Call, { newest, oldest, continuesAt }: PageEnds, 
   if (links.length > 0) call.reply.header('link', links.join(', '));
 }
 
+/** @throws {MastodonError} */
+export async function boundedByIds<Row extends Positioned>(read: Reader<Row>, call: Call): Promise<Reader<Row>> {
+  const { bounds, inPeriod } = await parseIdBounds(call);
+  return (range) => inPeriod(read)({ ...bounds, ...range });
+}
+
 /**
- * Limits a list by the request's `max_id`, and its `min_id` or `since_id`. Each may be an id or a time.
+ * Parses the request's `max_id`, and its `min_id` or `since_id`. Each may be an id or a time.
  * @throws {MastodonError}
  */
-export async function boundedByIds<Row extends Positioned>(read: Reader<Row>, call: Call): Promise<Reader<Row>> {
+export async function parseIdBounds(call: Call) {
   const {
     params,
     context: { services },
@@ -57,10 +63,10 @@ export async function boundedByIds<Row extends Positioned>(read: Reader<Row>, ca
   const after = newest ? { ...newest, index: newest.index + 1 } : parseBound('max_id', call);
   const before = since === undefined ? parseBound(lower, call) : await lastPositionBefore(since, services);
   // Imported history is not ordered by position, so its dates are compared one by one.
-  const isInPeriod = ({ entry, createdAt }: Row) =>
+  const isInPeriod = ({ entry, createdAt }: Positioned) =>
     entry !== undefined || createdAt === undefined || (createdAt >= (since ?? 0) && createdAt < (until ?? Infinity));
-  const inPeriod = (since ?? until) === undefined ? read : filterReader(read, isInPeriod);
-  return (range) => inPeriod({ ...(after && { after }), ...(before && { before }), ...range });
+  const inPeriod = <Row extends Positioned>(read: Reader<Row>) => ((since ?? until) === undefined ? read : filterReader(read, isInPeriod));
+  return { bounds: { ...(after && { after }), ...(before && { before }) }, inPeriod };
 }
 
 export async function awaitNonNull<Row>(rows: readonly Promise<Row | null | undefined>[]): Promise<Row[]> {

@@ -29,7 +29,7 @@ export const rowPosition = ({ entry, position }: Positioned) => entry?.position 
 
 export function fromPages<Row extends Positioned>(read: (range: PageRange) => Promise<Page<Row>>): Reader<Row> {
   return async (range) => {
-    const { rows, hasNextPage, hasPreviousPage } = await read(range);
+    const { rows, hasNextPage, hasPreviousPage } = await read({ ...range, isOneWay: true });
     const last = range.take === 'first' ? hasNextPage && rows.at(-1) : hasPreviousPage && rows[0];
     return { rows, continuesAt: last ? rowPosition(last) : undefined };
   };
@@ -49,7 +49,7 @@ export function fromConnection<Row>(kind: CursorKind, read: (args: PageArguments
   const cursorAt = (position?: Position) => (position ? formatCursor(kind, position, '0'.repeat(32)) : null);
   return async (range) => {
     const { take, count, after, before } = range;
-    const { edges, pageInfo } = await read({ [take]: count, after: cursorAt(after), before: cursorAt(before) });
+    const { edges, pageInfo } = await read({ [take]: count, after: cursorAt(after), before: cursorAt(before), isOneWay: true });
     const cursor = take === 'first' ? pageInfo.hasNextPage && pageInfo.endCursor : pageInfo.hasPreviousPage && pageInfo.startCursor;
     return { rows: edges.map(({ node }) => node), continuesAt: cursor ? parseCursor(kind, cursor, pageInfo.position.logId) : undefined };
   };

@@ -77,7 +77,7 @@ export const contentLimits = {
   contextAncestorsMax: 500,
   /** Descendants of a post in a Mastodon app for a logged-in user. That API cannot paginate them, and other requests wait while they are rendered. */
   contextDescendantsMax: 1_000,
-  /** Notifications that the Mastodon API reads to fill a page of groups, and again to count their older members. A group can be any size. */
+  /** Likes, reposts or follows that the Mastodon API skips to fill a page of groups. It counts up to twice as many, because a group can be any size. */
   notificationsScannedMax: 2_000,
   /** Graphemes in a display name. */
   nameGraphemesMax: 50,

@@ -21,6 +21,6 @@ export function createPageLoader<Owner extends string, Found>(
   };
 }
 
-function keyOf({ take, count, after, before }: PageRange): string {
-  return [take, count, after && packPosition(after), before && packPosition(before)].join(' ');
+function keyOf({ take, count, after, before, isOneWay }: PageRange): string {
+  return [take, count, after && packPosition(after), before && packPosition(before), isOneWay].join(' ');
 }

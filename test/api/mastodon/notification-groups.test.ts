@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } fro
 import { limits } from '../../../src/config/limits.ts';
 import { joinWithApp, type AppUser } from '../../support/app-users.ts';
 import type { AnyData } from '../../support/graphql-client.ts';
+import { withOneConnection } from '../../support/plan-memory.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
 const v2 = '/api/v2/notifications';
@@ -80,9 +81,37 @@ test('pages have no gaps or overlaps in either direction', async () => {
 test('a page ends at the scan limit, and its link continues from there', async () => {
   const { pageSizeMax, notificationsScannedMax } = limits;
   onTestFinished(() => void Object.assign(limits, { pageSizeMax, notificationsScannedMax }));
-  Object.assign(limits, { pageSizeMax: 1, notificationsScannedMax: 3 });
-  expect(await groups()).toHaveLength(3);
+  Object.assign(limits, { pageSizeMax: 1, notificationsScannedMax: 1 });
+  expect(await groups()).toHaveLength(4);
   await expectCompletePages('', 'next');
+  await expectCompletePages('min_id=0', 'prev');
+});
+
+test('a group counts only the members that the list would show', async () => {
+  expect(await summaries(`account_id=${ada.id}`)).toEqual(['favourite 1', 'reblog 1', 'mention 1', 'follow 1']);
+  const [newest] = await owner.ids('notifications?types[]=reblog');
+  await owner.post(`notifications/${newest}/dismiss`);
+  await owner.post(`statuses/${postId}/mute`);
+  await cyd.post(`statuses/${postId}/favourite`);
+  await owner.patch('accounts/update_credentials', { locked: true });
+  await cyd.post(`accounts/${owner.id}/follow`);
+  expect(await summaries('exclude_types[]=mention')).toEqual(['follow_request 1', 'favourite 2', 'follow 2', 'reblog 1']);
+  expect(await summaries('types[]=follow_request')).toEqual(['follow_request 1']);
+});
+
+test('every list, filter and page size shares a few statements, because each connection keeps their plans', async () => {
+  const { database } = system.services;
+  const [prepared] = await withOneConnection(database, async () => {
+    for (const path of ['notifications', v2])
+      for (const filter of ['limit=1', 'limit=10&types[]=mention', `account_id=${ada.id}`])
+        for (const bound of ['', `max_id=${'9'.repeat(18)}`, `since_id=${postId}`, `min_id=${postId}`])
+          await owner.get(`${path}?${filter}&${bound}`);
+    return database.query<{ size: number }>({
+      text: `select sum(length(statement))::int as size from pg_prepared_statements where name like 'notification%'`,
+    });
+  });
+  // A plan takes about 120 bytes for each character.
+  expect(prepared!.size).toBeLessThan(45_000);
 });
 
 test('polling returns the whole count of a group, and unread groups count once', async () => {

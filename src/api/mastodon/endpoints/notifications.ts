@@ -5,7 +5,7 @@ import { dismissals } from '../notifications/dismissals.ts';
 import type { NotificationSource } from '../notifications/group-key.ts';
 import { findNotification, selectNotifications } from '../notifications/selection.ts';
 import { respondWithPage, parseLimit } from '../pagination.ts';
-import { filterReader, type Reader } from '../readers.ts';
+import type { Reader } from '../readers.ts';
 import { route, type Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
 
@@ -29,8 +29,7 @@ export const notificationRoutes = [
 ];
 
 async function createReader(call: Call): Promise<Reader<NotificationSource>> {
-  const { read, isWanted } = await selectNotifications(call);
-  return filterReader(read, isWanted);
+  return (await selectNotifications(call)).reader();
 }
 
 async function requireNotification({ params, context }: Call) {

@@ -5,9 +5,6 @@ import { awaitNonNull } from '../pagination.ts';
 import { toAccount, type Account } from './account.ts';
 import { toAnyNotification } from './notification.ts';
 
-/** The same as in Mastodon. */
-const sampleAccountsMax = 8;
-
 interface Options {
   readonly isPaginated?: boolean;
   /** Only the newest account of each group is sent in full. */
@@ -29,15 +26,15 @@ export async function groupsToJson(
     ...(hasPartialAccounts && { partial_accounts: samples.filter(({ id }) => !fullIds.has(id)).map(toPartialAccount) }),
     statuses: uniqueById(loaded.flatMap(({ newest }): { id: string }[] => (newest.status ? [newest.status] : []))),
   };
-  const serialized = loaded.map(({ key, rows, older, newest, sample }) => {
+  const serialized = loaded.map(({ key, count, oldestOnPage, newest, sample }) => {
     const fields = {
       group_key: key,
       type: newest.type,
-      notifications_count: rows.length + older.length,
+      notifications_count: count,
       sample_account_ids: sample.map(({ id }) => id),
       status_id: newest.status?.id,
       ...(isPaginated && {
-        page_min_id: context.services.numericIds.format(rows.at(-1)!.position),
+        page_min_id: context.services.numericIds.format(oldestOnPage),
         page_max_id: newest.id,
         latest_page_notification_at: newest.created_at,
       }),
@@ -48,10 +45,9 @@ export async function groupsToJson(
 }
 
 async function load(group: Group, context: Context) {
-  const sampled = [...group.rows, ...group.older].slice(0, sampleAccountsMax);
   const [newest, sample] = await Promise.all([
-    toAnyNotification(group.rows[0]!, context),
-    Promise.all(sampled.map((row) => toAccount(actorOf(row), context))),
+    toAnyNotification(group.sample[0]!, context),
+    Promise.all(group.sample.map((row) => toAccount(actorOf(row), context))),
   ]);
   return newest && { ...group, newest, sample };
 }

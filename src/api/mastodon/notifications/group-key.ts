@@ -1,4 +1,5 @@
-import type { NotificationRow, ReactionGroup } from '../../../network/feeds/notifications/notification.ts';
+import { groupPeriodMs, type ReactionGroup } from '../../../network/feeds/notifications/filter.ts';
+import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import { parsePostId } from '../../../network/model/post-id.ts';
@@ -10,20 +11,14 @@ export type NotificationSource = NotificationRow | MessageRow;
 export const actorOf = (row: NotificationSource) => ('sender' in row ? row.sender : row.actor);
 export const typeOf = (row: NotificationSource) => ('sender' in row ? 'mention' : mastodonTypeByKind[row.kind]);
 
-/**
- * Mastodon's groups also span at most 12 hours. Here the periods are fixed, so a key follows from the notification alone, and pages and
- * streams agree on it without storing anything.
- */
-const periodMs = 12 * 3_600_000;
-
-const groupedKinds = ['LIKE', 'REPOST', 'FOLLOW'] as const;
+export const groupedKinds = ['LIKE', 'REPOST', 'FOLLOW'] as const;
 
 /** Unless `groupedTypes` is empty, notifications of other types get a key of their own. */
 export function groupKeyOf(row: NotificationSource, ids: NumericIds, groupedTypes: readonly string[] = []): string {
   const type = typeOf(row);
   if ('sender' in row || !groupedKinds.some((kind) => kind === row.kind) || (groupedTypes.length > 0 && !groupedTypes.includes(type)))
     return `ungrouped-${ids.format(row.position)}`;
-  return [type, ...(row.postId ? [row.postId] : []), Math.floor(row.createdAt / periodMs)].join('-');
+  return [type, ...(row.postId ? [row.postId] : []), Math.floor(row.createdAt / groupPeriodMs)].join('-');
 }
 
 /** Undefined if the key is malformed, or belongs to a single notification. */
@@ -32,5 +27,5 @@ export function parseGroupKey(key: string): ReactionGroup | undefined {
   const kind = groupedKinds.find((each) => mastodonTypeByKind[each] === type);
   const postId = post === undefined ? null : parsePostId(post);
   if (kind === undefined || postId === undefined || (kind === 'FOLLOW') !== (postId === null)) return undefined;
-  return { kind, postId, since: Number(period) * periodMs, until: (Number(period) + 1) * periodMs };
+  return { kind, postId, period: Number(period) };
 }

@@ -33,7 +33,7 @@ const examinedMax = 500;
 export async function findMissedPosts(ports: Ports, digest: Digest, t: Translate): Promise<MissedItem[]> {
   const { database, logId, readMarkers } = ports;
   const firstPlace = Math.max(digest.firstPlace, Number(await readMarkers.find(digest.userId)) + 1);
-  const { rows } = await readNotifications(database, logId, digest.userId, rangeOf(logId, { ...digest, firstPlace }), 'MENTIONS');
+  const { rows } = await readNotifications(database, logId, digest.userId, rangeOf(logId, { ...digest, firstPlace }), { list: 'MENTIONS' });
   const missed = rows.filter(({ kind, createdAt }) => ['MENTION', 'REPLY', 'QUOTE'].includes(kind) && createdAt >= digest.since);
   const items: MissedItem[] = [];
   for (const notification of missed.slice(0, limits.digestItemsMax + 1)) {

@@ -1,4 +1,9 @@
-import type { List } from '../../../projections/pages.ts';
+import type { List, Order } from '../../../projections/pages.ts';
+import { isNotificationSuppressed } from '../../content/threads/rules.ts';
+import { hasMutedWord } from '../../graph/filters/queries.ts';
+import { hasChosen } from '../../identity/privacy/table.ts';
+import { live } from '../../model/live-schema.ts';
+import { mergeByPlace } from '../../model/merge-by-place.ts';
 import {
   blocksDomainOf,
   doesFollow,
@@ -8,101 +13,68 @@ import {
   isLimited,
   type UserSql,
 } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
-import { isNotificationSuppressed } from '../../content/threads/rules.ts';
-import { hasMutedWord } from '../../graph/filters/queries.ts';
-import { hasRequested } from '../../graph/follow-requests/queries.ts';
-import { isInAudience, isMeantFor } from '../../visibility/sql.ts';
-import { hasChosen } from '../../identity/privacy/table.ts';
-import { isRenewedRequest } from './repeated-requests.ts';
-import { isAboutActorsPost } from './table.ts';
-import type { NotificationList } from './notification.ts';
-import { newPostsFor } from './new-posts.ts';
+import { isInAudience } from '../../visibility/sql.ts';
 import { hasAcceptedSender } from './accepted-senders.ts';
+import { filterParameters, matchesFilter, type FilterSql } from './filter.ts';
+import { newPostsFor } from './new-posts.ts';
+import { isRenewedRequest } from './repeated-requests.ts';
+import { selectSources } from './sources-sql.ts';
 
-/** An SQL condition: notifications from `actor` belong in this list. A limited account only notifies its own followers. */
-function belongsInList(list: NotificationList, recipient: UserSql, actor: UserSql): string {
-  const isAccepted = hasAcceptedSender(recipient, actor);
-  if (list === 'STRANGERS') return `not (${doesFollow(recipient, actor)} or ${isAccepted} or ${isLimited(actor)})`;
-  return `(not ((${hasChosen(recipient, 'strangersApart')} and not ${isAccepted}) or ${isLimited(actor)}) or ${doesFollow(recipient, actor)})`;
+/** Whose notifications a statement reads, and which of them. */
+export interface ReaderSql {
+  readonly recipient: UserSql;
+  /** Returns the condition for a user who is hidden from the recipient. */
+  readonly hides: (other: UserSql) => string;
+  readonly filter: FilterSql;
 }
 
-/** Selects a user's notifications, including mentions. `hides` returns the SQL condition for a user who is hidden from the recipient. */
-export const notificationsSql = (
-  list: NotificationList,
-  recipient: UserSql,
-  hides: (other: UserSql) => string,
-  condition: string,
-  exceptGroups?: string,
-): string => `
-  select * from (
-    (select place, case when kind = 'FOLLOW' and ${hasRequested('notifications.actor', recipient)} then 'FOLLOW_REQUEST' else kind end as kind,
-        actor, case kind when 'FOLLOW' then null else about end as post_id, notified_at from ${live}.notifications
-      where recipient = ${recipient} and not undone and not ${hides('notifications.actor')}
-        and ${belongsInList(list, recipient, 'notifications.actor')} ${list === 'MENTIONS' ? `and ${isAboutActorsPost}` : ''}
-        and (kind <> 'FOLLOW' or not exists (select from ${live}.follow_requests request
-          where (request.follower, request.followee) = (notifications.actor, ${recipient}) and ${isRenewedRequest} offset 0))
-        ${exceptGroups ? `and kind || '-' || about <> all(${exceptGroups}::text[])` : ''}
-        and (not ${isAboutActorsPost} or (select ${isInAudience(recipient, 'notified')} from ${live}.posts notified where notified.id = notifications.about) is not false)
-        and not (${isAboutActorsPost} and ${hasMutedWord(recipient, 'notifications.about')})
-        and not ${isNotificationSuppressed(recipient, 'notifications.kind', 'notifications.about', 'notifications.place')} and ${condition})
-    union all
-    (select mentions.place, 'MENTION', posts.author_id, posts.id,
-        coalesce((select edited_at from ${live}.post_edits where post_edits.place = mentions.place), posts.created_at)
-      from (select place, post_id from ${live}.mentions
-        where handle = (select handle from ${live}.users where id = ${recipient}) and not silent
-          and not exists (select from ${live}.notifications quoted where (quoted.recipient, quoted.place) = (${recipient}, mentions.place) offset 0)
-          -- Skip self-mentions. A reply to the recipient that also mentions them counts only as a reply.
-          and exists (select from ${live}.posts where posts.id = post_id and author_id <> ${recipient}
-            and parent_author_id is distinct from ${recipient} and not ${hides('posts.author_id')}
-            and ${belongsInList(list, recipient, 'posts.author_id')} and not ${hasMutedWord(recipient, 'posts.id')}
-            and not ${isNotificationSuppressed(recipient, "'MENTION'", 'posts.id', 'mentions.place')})
-          and ${condition}) mentions
-      join ${live}.posts on posts.id = mentions.post_id)
-    ${list === 'MENTIONS' ? '' : `union all (${renewedRequests(list, recipient, hides, condition)})`}
-    ${list === 'ALL' ? `union all (${postUpdatesFor(recipient, hides)} and ${condition})` : ''}
-    ${list === 'ALL' ? `union all (${newPostsFor(recipient, hides, condition)})` : ''}
-  ) events where ${condition}`;
+/** `$3` is the recipient. The statement needs `hiddenFrom('$3')`. */
+export const oneReader: ReaderSql = {
+  recipient: '$3',
+  hides: (other) => `(${isMutedOrBlocked(other)} or ${isInactive(other)} or ${blocksDomainOf('$3', other)})`,
+  filter: filterParameters,
+};
 
-/**
- * Notifications about edits and ended polls. They are never filtered as coming from strangers, because the recipient interacted with the
- * post. There is one per post and kind, plus one for each rewording of a poll. An edit that mentions the recipient counts as a mention
- * instead.
- */
-const postUpdatesFor = (recipient: UserSql, hides: (other: UserSql) => string): string => `
-  select place, kind, actor, post_id, notified_at from ${live}.post_news news
-  where news.recipient = ${recipient} and not ${hides('news.actor')} and not ${hasMutedWord(recipient, 'news.post_id')}
-    and (select ${isMeantFor(recipient)} from ${live}.posts where posts.id = news.post_id)
-    and not exists (select from ${live}.post_news first where (first.post_id, first.recipient, first.kind) = (news.post_id, news.recipient, news.kind)
-      and (first.place, first.cause) < (news.place, news.cause) and news.cause not like '#%' offset 0)
-    and not exists (select from ${live}.mentions join ${live}.users using (handle)
-      where (mentions.post_id, mentions.place, users.id) = (news.post_id, news.place, news.recipient) offset 0)`;
-
-/**
- * Renewed requests are rare, so a search for a page of them would read all requests. First requests are in the same list at the same
- * position, so they count toward the limit in `condition` before they are left out.
- */
-const renewedRequests = (list: NotificationList, recipient: UserSql, hides: (other: UserSql) => string, condition: string): string => `
-  select place, 'FOLLOW_REQUEST', follower, null::uuid, followed_at from (
-    select * from ${live}.follow_requests request
-    where request.followee = ${recipient} and not ${hides('request.follower')} and ${belongsInList(list, recipient, 'request.follower')}
-      and (exists (select from ${live}.notifications first
-          where (first.recipient, first.place) = (request.followee, request.place) and not first.undone offset 0)
-        or ${isRenewedRequest})
-      and ${condition}
-  ) request where ${isRenewedRequest}`;
-
-/** `$3` is the recipient. */
-export const notificationList = (list: NotificationList, exceptGroups?: '$4'): List => ({
-  name: `notifications ${list}`,
+export const notificationList = {
+  name: 'notifications',
   schema: live,
   with: `${hiddenFrom('$3')},`,
-  entries: (condition) =>
-    notificationsSql(
-      list,
-      '$3',
-      (other) => `(${isMutedOrBlocked(other)} or ${isInactive(other)} or ${blocksDomainOf('$3', other)})`,
-      condition,
-      exceptGroups,
-    ),
-});
+  pageOfAnySize: (order, limit) => notificationsSql(oneReader, 'place < $1 and place > $2', order, limit),
+} satisfies List;
+
+/**
+ * Selects (place, kind, actor, post_id, notified_at). `within` is a condition on `place`. The sources are merged before they are filtered, so
+ * that the plan contains each rule only once.
+ */
+export function notificationsSql(reader: ReaderSql, within: string, order: Order, limit: string): string {
+  const { recipient, hides, filter } = reader;
+  const nearest = `order by place ${order} limit ${limit}`;
+  const isWantedPost = `(author.id = ${filter.actor}) is not false and (${filter.excluded} ? place::text) is not true`;
+  // `is true` keeps the conditions in this order, and keeps them from becoming joins.
+  return `select * from (
+    (select place, kind, actor, post_id, notified_at from (${mergeByPlace(selectSources(recipient, within, filter), order)}) event
+      where (${isFromWantedActor(reader)} and ${passesRulesOfKind(recipient)}) is true ${nearest})
+    union all
+    select * from (${newPostsFor(recipient, hides, `${isWantedPost} and ${within} ${nearest}`)}) new_posts where 'POST' = any(${filter.kinds})
+  ) events ${nearest}`;
+}
+
+/** An SQL condition on the row `event` of a source. A limited account only notifies its own followers. */
+export function isFromWantedActor({ recipient, hides, filter }: ReaderSql): string {
+  const isFollowed = doesFollow(recipient, 'event.actor');
+  return `event.is_valid and ${matchesFilter(filter)} and not ${hides('event.actor')} and case
+    when event.kind in ('EDIT', 'POLL') then true
+    when ${isLimited('event.actor')} then ${filter.includesOrdinary} and ${isFollowed}
+    when ${filter.includesOrdinary} and not ${hasChosen(recipient, 'strangersApart')} then true
+    when ${isFollowed} or ${hasAcceptedSender(recipient, 'event.actor')} then ${filter.includesOrdinary}
+    else ${filter.includesStrangers} end`;
+}
+
+const passesRulesOfKind = (recipient: UserSql): string => `case event.kind
+  when 'FOLLOW' then true
+  when 'FOLLOW_REQUEST' then event.is_renewal = exists (select from ${live}.follow_requests request
+    where (request.follower, request.followee) = (event.actor, ${recipient}) and ${isRenewedRequest} offset 0)
+  else (event.kind not in ('REPLY', 'CONVERSATION', 'QUOTE')
+      or (select ${isInAudience(recipient, 'notified')} from ${live}.posts notified where notified.id = event.post_id) is not false)
+    and (event.kind in ('LIKE', 'REPOST') or not ${hasMutedWord(recipient, 'event.post_id')})
+    and (event.kind in ('EDIT', 'POLL') or not ${isNotificationSuppressed(recipient, 'event.kind', 'event.post_id', 'event.place')}) end`;

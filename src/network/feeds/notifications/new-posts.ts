@@ -6,6 +6,7 @@ import { selectHidingPatterns } from '../../graph/filters/queries.ts';
 import { live } from '../../model/live-schema.ts';
 import { clockSkewMsMax, idTimestamp } from '../../model/post-id.ts';
 import { isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
+import { wasNotifiedAt } from './table.ts';
 
 // Notifications for the follow option `notify`. Like the home timeline, they are merged on read, so a post costs no additional row however
 // many followers it notifies. The audience needs no check, because the recipient follows the author.
@@ -25,7 +26,7 @@ const approvedAt = `(select least(locks.ended, (select yes.place from ${live}.ac
 /** As in `postTime`, an id that is much older than its commit belongs to an imported post. */
 const isImported = `(posts.remote is null and posts.created_at - ('x' || left(replace(posts.id::text, '-', ''), 12))::bit(48)::bigint >= ${clockSkewMsMax})`;
 
-/** A post that also mentions, quotes or addresses the recipient counts only as that. The arguments are those of `notificationsSql`. */
+/** A post that also mentions, quotes or addresses the recipient counts only as that. `condition` may use `author.id`. */
 export const newPostsFor = (recipient: UserSql, hides: (other: UserSql) => string, condition: string): string => `
   select newest.* from (
     select chosen.followee as id, (select greatest(chosen.place, ${approvedAt}) from ${live}.follows
@@ -37,7 +38,7 @@ export const newPostsFor = (recipient: UserSql, hides: (other: UserSql) => strin
     where author_id = author.id and place > author.since and not history and (in_reply_to is null or parent_author_id = author_id)
       -- The OR keeps PostgreSQL from planning a join, which would lose the index order and read all of the author's posts.
       and not (${isImported} or ${hadLeftThread(recipient, 'posts.id', 'posts.place')})
-      and not exists (select from ${live}.notifications other where (other.recipient, other.place) = (${recipient}, posts.place) offset 0)
+      and not ${wasNotifiedAt(recipient, 'posts.place')}
       and not exists (select from ${live}.mentions join ${live}.users named using (handle) where mentions.post_id = posts.id
         and ((named.id = ${recipient} and mentions.place = posts.place) or (${hides('named.id')} and not ${isInactive('named.id')})) offset 0)
       and ${condition}

@@ -4,18 +4,12 @@ import type { Position } from '../../../events/position.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { Edge } from '../../../gateway/connections.ts';
 
-export type NotificationKind =
-  | 'FOLLOW'
-  | 'FOLLOW_REQUEST'
-  | 'MENTION'
-  | 'REPLY'
-  | 'CONVERSATION'
-  | 'REPOST'
-  | 'LIKE'
-  | 'QUOTE'
-  | 'EDIT'
-  | 'POLL'
-  | 'POST';
+/** The kinds that are rows of the table `notifications`. */
+export const storedKinds = ['FOLLOW', 'LIKE', 'REPOST', 'REPLY', 'CONVERSATION', 'QUOTE'] as const;
+
+export const notificationKinds = [...storedKinds, 'FOLLOW_REQUEST', 'MENTION', 'EDIT', 'POLL', 'POST'] as const;
+
+export type NotificationKind = (typeof notificationKinds)[number];
 
 export interface NotificationRow {
   readonly recipient: UserId;
@@ -33,12 +27,4 @@ export type NotificationList = 'ALL' | 'MENTIONS' | 'STRANGERS';
 /** Queries and subscriptions return the same edge. */
 export function notificationEdge(row: NotificationRow): Edge<NotificationRow> {
   return new Edge('notifications', row.position, row.actor.id, row);
-}
-
-/** The likes of a post, its reposts, or the new followers, within a period in milliseconds since the epoch. `until` is exclusive. */
-export interface ReactionGroup {
-  readonly kind: 'LIKE' | 'REPOST' | 'FOLLOW';
-  readonly postId: PostId | null;
-  readonly since: number;
-  readonly until: number;
 }

@@ -1,13 +1,14 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { positionParameter, unpackPosition, positionOrNull, type Position } from '../../../events/position.ts';
-import { readPage, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
-import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
+import { positionParameter, unpackPosition, positionOrNull, shifted, type Position } from '../../../events/position.ts';
+import { boundsOf, readPage, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { hiddenFrom, isHidden, type UserSql } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow, type UserColumns } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
-import type { NotificationKind, NotificationRow, NotificationList, ReactionGroup } from './notification.ts';
-import { notificationsSql, notificationList } from './list-sql.ts';
+import type { NotificationKind, NotificationRow, NotificationList } from './notification.ts';
+import { notificationsSql, notificationList, type ReaderSql } from './list-sql.ts';
+import { filterValues, noFilter, withoutCleared, type NotificationFilter } from './filter.ts';
 import { filterCheckSql, needsFilterCheck, passesFilters, type FilterCheck } from './new-posts.ts';
 import { limits } from '../../../config/limits.ts';
 
@@ -47,22 +48,37 @@ const rows: Rows<Columns, NotificationRow> = {
   }),
 };
 
-const checkedRows: Rows<Columns, { readonly row: NotificationRow; readonly passes: boolean }> = {
+interface CheckedRow {
+  readonly row: NotificationRow;
+  readonly passes: boolean;
+}
+
+const checkedRows: Rows<Columns, CheckedRow> = {
   ...rows,
   toRow: (logId, found) => ({ row: rows.toRow(logId, found), passes: passesFilters(found.filter_check) }),
 };
 
-/** Needs one statement, unless the recipient's filters remove notifications about new posts. It then reads on until the page is full. */
 export async function readNotifications(
   db: Queryable,
   logId: LogId,
   recipient: UserId,
   range: PageRange,
-  list: NotificationList = 'ALL',
-  exceptGroups: readonly string[] = [],
+  filter: NotificationFilter = {},
 ): Promise<Page<NotificationRow>> {
   const read = (part: PageRange) =>
-    readPage(db, logId, notificationList(list, '$4'), checkedRows, part, [recipient, textArray(exceptGroups)]);
+    readPage(db, logId, notificationList, checkedRows, withoutCleared(part, filter), [recipient, ...filterValues(filter)]);
+  const page = await fillPage(read, range);
+  const { take, after, before, isOneWay } = range;
+  // Looking behind the cursor in the same statement would double the size of its plan.
+  if (take === 'first' && after && !isOneWay)
+    return { ...page, hasPreviousPage: (await read({ take: 'last', count: 0, before: shifted(after, -1) })).hasPreviousPage };
+  if (take === 'last' && before && !isOneWay)
+    return { ...page, hasNextPage: (await read({ take: 'first', count: 0, after: shifted(before, 1) })).hasNextPage };
+  return page;
+}
+
+/** Needs one statement, unless the recipient's filters remove notifications about new posts. It then reads on until the page is full. */
+async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow>>, range: PageRange): Promise<Page<NotificationRow>> {
   const isNewestFirst = range.take === 'first';
   const [cursor, hasMore] = isNewestFirst ? (['after', 'hasNextPage'] as const) : (['before', 'hasPreviousPage'] as const);
   const inReadingOrder = <Row>(all: readonly Row[]) => (isNewestFirst ? all : all.toReversed());
@@ -85,6 +101,8 @@ export async function readNotifications(
   };
 }
 
+const wantedReader: ReaderSql = { recipient: 'wanted.recipient', hides: (other) => isHidden('wanted.recipient', other), filter: noFilter };
+
 /** Returns one result per key, with null if the notification does not exist or is hidden from its recipient. */
 export async function findNotifications(db: Queryable, logId: LogId, keys: readonly NotificationKey[]): Promise<NotificationsAsOf> {
   const found = await db.query<{ read_at: string | null } & ((Columns & { number: string; place: string }) | { number: null })>({
@@ -95,7 +113,7 @@ export async function findNotifications(db: Queryable, logId: LogId, keys: reado
       left join (
         select wanted.number, ${columnsOf('wanted.recipient')}
         from unnest($1::uuid[], $2::bigint[]) with ordinality as wanted (recipient, place, number)
-        cross join lateral (${notificationsSql('ALL', 'wanted.recipient', (other) => isHidden('wanted.recipient', other), 'place = wanted.place')}) page
+        cross join lateral (${notificationsSql(wantedReader, 'place = wanted.place', 'asc', '1')}) page
         join ${live}.users on users.id = page.actor
       ) rows on true`,
     values: [plainArray(keys.map(({ recipient }) => recipient)), plainArray(keys.map(({ position }) => positionParameter(position)))],
@@ -116,21 +134,13 @@ export async function countNotifications(
   max: number,
   list: NotificationList = 'ALL',
 ): Promise<number> {
+  const range: PageRange = { take: 'first', count: max, ...(after && { before: after }) };
   const [found] = await db.query<{ count: string; needs_check: boolean | null }>({
-    name: `count-notifications ${list}`,
+    name: 'count-notifications',
     text: `with ${hiddenFrom('$3')} select count(*) as count, bool_or(${needsFilterCheck('$3')}) as needs_check
-      from (${notificationList(list).entries('place > $1 order by place limit $2')}) page`,
-    values: [after === null ? '-1' : positionParameter(after), max, recipient],
+      from (${notificationList.pageOfAnySize('asc', '$10::int')}) page`,
+    values: [...boundsOf(range), recipient, ...filterValues({ list }), max],
   });
   if (!found?.needs_check) return Number(found?.count ?? 0);
-  return (await readNotifications(db, logId, recipient, { take: 'first', count: max, ...(after && { before: after }) }, list)).rows.length;
-}
-
-export async function findNewestOfGroup(db: Queryable, logId: LogId, recipient: UserId, group: ReactionGroup): Promise<Position | null> {
-  const [found] = await db.query<{ place: string | null }>({
-    text: `select max(place) as place from ${live}.notifications
-      where recipient = $1 and kind = $2 and ($3::uuid is null or about = $3) and notified_at >= $4 and notified_at < $5 and not undone`,
-    values: [recipient, group.kind, group.postId, group.since, group.until],
-  });
-  return positionOrNull(logId, found?.place ?? null);
+  return (await readNotifications(db, logId, recipient, range, { list })).rows.length;
 }

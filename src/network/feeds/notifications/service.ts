@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { comparePositions, unpackPosition, positionParameter, type Position } from '../../../events/position.ts';
+import { shifted, unpackPosition, positionParameter, type Position } from '../../../events/position.ts';
 import { resumePosition, type ResumeArguments } from '../../../gateway/cursors.ts';
 import { startOfLog } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
@@ -10,8 +10,10 @@ import type { Context } from '../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { Result } from '../../model/result.ts';
 import type { NotificationItem } from '../timelines/subscriptions/items.ts';
-import { countNotifications, findNewestOfGroup, readNotifications } from './queries.ts';
-import type { NotificationList, NotificationRow, ReactionGroup } from './notification.ts';
+import { countNotifications, readNotifications } from './queries.ts';
+import type { NotificationFilter, ReactionGroup } from './filter.ts';
+import { findGroupBounds, findSkippingBound, summarizeGroups, type Bounds, type GroupSummary } from './group-queries.ts';
+import type { NotificationList, NotificationRow } from './notification.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../../graph/relationships/service.ts';
 
 /** The unread count is capped at this number. */
@@ -29,7 +31,12 @@ export async function listNotifications(
   const { database, logId } = context.services;
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  return readNotifications(database, logId, viewerId, range, only ?? 'ALL', checkGroups(exceptGroups ?? []));
+  const except = checkGroups(exceptGroups ?? []).map((group) => ({ group }));
+  return readNotifications(database, logId, viewerId, range, { list: only ?? 'ALL', except });
+}
+
+export function filterNotifications(context: Context, range: PageRange, filter: NotificationFilter): Promise<Page<NotificationRow>> {
+  return readNotifications(context.services.database, context.services.logId, viewerOf(context), range, filter);
 }
 
 /** Returns null unless the id belongs to one of the viewer's notifications. */
@@ -37,17 +44,25 @@ export async function getNotification({ services, viewerId }: Context, id: strin
   const [, number = '', recipient] = /^(\d{18})-(.+)$/.exec(id) ?? [];
   const position = services.numericIds.parse(number);
   if (position === undefined || viewerId === null || recipient !== viewerId) return null;
-  const older = { ...position, index: position.index - 1 };
-  const findIn = async (list: NotificationList) => {
-    const { rows } = await readNotifications(services.database, services.logId, viewerId, { take: 'last', count: 1, before: older }, list);
-    return rows.find((row) => comparePositions(row.position, position) === 0);
-  };
-  return (await findIn('ALL')) ?? (await findIn('STRANGERS')) ?? null;
+  const range = { take: 'first', count: 1, after: shifted(position, 1), before: shifted(position, -1), isOneWay: true } as const;
+  return (await readNotifications(services.database, services.logId, viewerId, range, { includesStrangers: true })).rows[0] ?? null;
 }
 
-/** Where to start reading the viewer's list to find the group. The notification at that position may itself be hidden. */
-export function getNewestOfGroup(context: Context, group: ReactionGroup): Promise<Position | null> {
-  return findNewestOfGroup(context.services.database, context.services.logId, viewerOf(context), group);
+export function getGroupSummaries(
+  context: Context,
+  groups: readonly ReactionGroup[],
+  page: Bounds,
+  filter: NotificationFilter,
+): Promise<(GroupSummary | undefined)[]> {
+  return summarizeGroups(context.services.database, context.services.logId, viewerOf(context), groups, page, filter);
+}
+
+export function getSkippingBound(context: Context, kinds: readonly ReactionGroup['kind'][], range: PageRange): Promise<Position | null> {
+  return findSkippingBound(context.services.database, context.services.logId, viewerOf(context), kinds, range);
+}
+
+export function getGroupBounds(context: Context, group: ReactionGroup): Promise<Required<Bounds> | undefined> {
+  return findGroupBounds(context.services.database, context.services.logId, viewerOf(context), group);
 }
 
 /** Exempts a user from the viewer's setting `strangersApart`, without following them. */

@@ -1,10 +1,15 @@
 import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/table.ts';
 import { notifiedParticipantsOf, rowsIfPostHas } from '../../content/posts/parts.ts';
+import { live } from '../../model/live-schema.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
 /** An SQL condition. A like or repost refers to the recipient's own post, and a follow has no post. */
-export const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
+const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
+
+/** An SQL condition: the post at `place` has notified the recipient as a reply or quote. */
+export const wasNotifiedAt = (recipient: string, place: string): string => `exists (select from ${live}.notifications notified
+  where (notified.place, notified.recipient) = (${place}, ${recipient}) and ${isAboutActorsPost} offset 0)`;
 
 const keyOf = (recipient: UserId, kind: string, actor: UserId, about: string) => ({ recipient, kind, actor, about });
 
@@ -26,12 +31,12 @@ export const notifications = readModelTable({
     undone: 'boolean not null',
   },
   key: ['recipient', 'kind', 'actor', 'about'],
-  uniqueIndexes: { notifications_by_place: '(recipient, place)' },
+  uniqueIndexes: { notifications_by_kind: '(recipient, kind, place)' },
   indexes: {
     notifications_about: '(about)',
     notifications_undone: '(actor) where undone',
-    // Lists replies and quotes without skipping over likes.
-    notifications_of_posts: `(recipient, place) where ${isAboutActorsPost}`,
+    // Tells whether a post has notified a user, because it must not notify them again in another way.
+    notifications_of_posts: `(place, recipient) where ${isAboutActorsPost}`,
   },
   addedBy: {
     UserFollowed: ({ followeeId }, { user, time }) => ({ notified_at: time, undone: false, ...keyOf(followeeId, 'FOLLOW', user, user) }),

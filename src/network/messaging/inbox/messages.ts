@@ -31,12 +31,11 @@ const deliveriesPerRowMax = 3;
 
 /** Reads messages across all of the viewer's conversations, newest first. The page reports further pages only in the direction of reading. */
 export function readInbox({ database, logId }: Reads, viewer: UserId, filter: InboxFilter, range: PageRange): Promise<Page<MessageRow>> {
-  const select = range.take === 'first' && !range.after ? fromConversations : fromDeliveries;
+  const isNewest = range.take === 'first' && !range.after;
+  const select = isNewest ? fromConversations : fromDeliveries;
   const list: List = {
-    name: `${filter} messages`,
+    name: `${isNewest ? 'newest ' : ''}${filter} messages`,
     schema: live,
-    // This would only be used to look behind the cursor, which no caller needs.
-    entries: () => 'select where false',
     page: (sql) => select(filters[filter], sql),
   };
   return readPage(database, logId, list, messageRows, range, [viewer]);

@@ -1,0 +1,104 @@
+import type { UserId } from '../../../events/ids.ts';
+import { comparePositions, positionParameter, type Position } from '../../../events/position.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { PostId } from '../../model/post-id.ts';
+import { notificationKinds, type NotificationKind, type NotificationList } from './notification.ts';
+
+// The notification statements are large, and every connection keeps their plans. All lists and filters therefore share one statement, and
+// differ only in its parameters.
+
+export interface NotificationFilter {
+  /** The default is `ALL`. */
+  readonly list?: NotificationList;
+  /** Adds the list `STRANGERS`. */
+  readonly includesStrangers?: boolean;
+  readonly kinds?: readonly NotificationKind[];
+  readonly actorId?: UserId | undefined;
+  /** Only for likes and reposts. */
+  readonly postId?: PostId | null;
+  /** Leaves out everything up to and including this position. */
+  readonly clearedUpTo?: Position | undefined;
+  readonly except?: readonly Exclusion[];
+}
+
+/** A single notification, or the members of a group. A group is a `ReactionGroup` or a value of `Notification.group`. */
+export type Exclusion = { readonly position: Position } | { readonly group: ReactionGroup | string; readonly upTo?: Position };
+
+/** The likes of a post, its reposts, or the new followers, within one period. */
+export interface ReactionGroup {
+  readonly kind: 'LIKE' | 'REPOST' | 'FOLLOW';
+  readonly postId: PostId | null;
+  /** The time in milliseconds since the epoch, divided by `groupPeriodMs` and rounded down. */
+  readonly period: number;
+}
+
+/**
+ * Mastodon's groups also span at most 12 hours. Here the periods are fixed, so a group follows from the notification alone, and pages and
+ * streams agree on it without storing anything.
+ */
+export const groupPeriodMs = 12 * 3_600_000;
+
+export const keyOfGroup = ({ kind, postId, period }: ReactionGroup): string => `${kind}-${postId ?? ''}-${period}`;
+
+/** `keyOfGroup` for the notification `event`. */
+export const groupKeySql = `concat(event.kind, '-', event.post_id, '-', event.notified_at / ${groupPeriodMs})`;
+
+/** A filter as SQL expressions. */
+export type FilterSql = Readonly<Record<'kinds' | 'includesOrdinary' | 'includesStrangers' | 'actor' | 'post' | 'excluded', string>>;
+
+export const filterParameters: FilterSql = {
+  kinds: '$4::text[]',
+  includesOrdinary: '$5::boolean',
+  includesStrangers: '$6::boolean',
+  actor: '$7::uuid',
+  post: '$8::uuid',
+  excluded: '$9::jsonb',
+};
+
+/** The whole list `ALL`. */
+export const noFilter: FilterSql = {
+  kinds: `'${plainArray(notificationKinds)}'::text[]`,
+  includesOrdinary: 'true',
+  includesStrangers: 'false',
+  actor: 'null::uuid',
+  post: 'null::uuid',
+  excluded: 'null::jsonb',
+};
+
+/** Edits, ended polls and new posts never count as coming from strangers, because the recipient chose the post or its author. */
+const kindsByList: Readonly<Record<NotificationList, readonly NotificationKind[]>> = {
+  ALL: notificationKinds,
+  MENTIONS: ['MENTION', 'REPLY', 'CONVERSATION', 'QUOTE'],
+  STRANGERS: notificationKinds.filter((kind) => kind !== 'EDIT' && kind !== 'POLL' && kind !== 'POST'),
+};
+
+/** Applies `clearedUpTo`, which is a bound instead of a parameter. */
+export function withoutCleared<Range extends { readonly before?: Position }>(range: Range, { clearedUpTo }: NotificationFilter): Range {
+  return clearedUpTo && (!range.before || comparePositions(range.before, clearedUpTo) < 0) ? { ...range, before: clearedUpTo } : range;
+}
+
+/** The values of `filterParameters`. */
+export function filterValues({ list = 'ALL', includesStrangers, kinds, actorId, postId, except = [] }: NotificationFilter): unknown[] {
+  return [
+    plainArray(kindsByList[list].filter((kind) => kinds?.includes(kind) ?? true)),
+    list !== 'STRANGERS',
+    list === 'STRANGERS' || includesStrangers === true,
+    actorId ?? null,
+    postId ?? null,
+    except.length === 0 ? null : JSON.stringify(Object.fromEntries(except.map(toLastExcluded))),
+  ];
+}
+
+/** Returns a key, and the last position that is excluded under it. */
+function toLastExcluded(exclusion: Exclusion): [string, string] {
+  if ('position' in exclusion) return [positionParameter(exclusion.position), positionParameter(exclusion.position)];
+  const { group, upTo } = exclusion;
+  return [typeof group === 'string' ? group : keyOfGroup(group), upTo ? positionParameter(upTo) : String(2n ** 63n - 1n)];
+}
+
+/** An SQL condition on the notification `event`. It reads no table. */
+export function matchesFilter({ kinds, actor, post, excluded }: FilterSql): string {
+  const keys = ['event.place::text', `event.kind || '-' || event.post_id`, groupKeySql];
+  return `event.kind = any(${kinds}) and (event.actor = ${actor}) is not false and (event.post_id = ${post}) is not false
+    and (${excluded} is null or event.place > greatest(-1, ${keys.map((key) => `(${excluded} ->> (${key}))::bigint`).join(', ')}))`;
+}
