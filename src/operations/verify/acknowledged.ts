@@ -4,7 +4,7 @@ import { BitSet } from '../../platform/collections/bit-set.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import type { RecordedResponse } from './records.ts';
-import { createSorter, type SortContext } from './sorter.ts';
+import { createSorter, type SortContext } from '../sort/sorter.ts';
 
 /** The position of a command's last event. */
 type Effect = readonly [commit: number, index: number];

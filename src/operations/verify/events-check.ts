@@ -4,7 +4,7 @@ import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
 import { unpackCommitNumber, packEventPosition } from '../../events/position.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
-import { createSorter, type Group, type SortContext } from './sorter.ts';
+import { createSorter, type Group, type SortContext } from '../sort/sorter.ts';
 import { findSystemStream } from '../../network/system-streams.ts';
 
 // Events are checked in two passes. The first groups them by user, and tracks less state than an actor does. Checks that involve other

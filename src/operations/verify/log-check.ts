@@ -3,7 +3,7 @@ import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import { CommandWindow } from './command-window.ts';
 import type { Findings } from './findings.ts';
 import type { Check, Visitor } from './log-walk.ts';
-import { createSorter, type SortContext } from './sorter.ts';
+import { createSorter, type SortContext } from '../sort/sorter.ts';
 
 /** A commit without its events. */
 type Link = readonly [firstVersion: number, predecessor: number | null, events: number, time: number, commandId: CommandId | null];

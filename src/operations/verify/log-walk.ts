@@ -1,13 +1,8 @@
 import { commitsPerBatchMax } from '../../events/batches.ts';
 import { LogCorrupt, type EventLog, type RecordedCommit } from '../../events/event-log.ts';
 import { lastPositionOf, type Position } from '../../events/position.ts';
-import type { PauseIfDue } from '../../platform/throttle.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
-import type { JobContext } from '../jobs/context.ts';
-
-export interface ThrottledJob extends JobContext {
-  readonly pauseIfDue?: PauseIfDue | undefined;
-}
+import type { ThrottledJob } from '../jobs/context.ts';
 
 /** Reads a log incrementally from the start. Unlike other readers, it skips undecodable commits, so that verify can count them. */
 export interface LogWalk {

@@ -13,7 +13,7 @@ import { uploadsAmong, type Image } from '../../network/model/image.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
-import { createSorter, type Sorter, type SortContext } from './sorter.ts';
+import { createSorter, type Sorter, type SortContext } from '../sort/sorter.ts';
 
 // The log determines which files must exist, and the upload rows contain their checksums. As in a backup, the log, the store and the rows
 // are read in that order, so concurrent uploads are not reported as faults.

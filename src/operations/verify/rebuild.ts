@@ -5,7 +5,8 @@ import { inSchema } from '../../projections/tables/table-sql.ts';
 import { tableSql, type Projection } from '../../projections/projection.ts';
 import { eventsPerReplayBatchMax } from '../../projections/replay/catch-up.ts';
 import { startLoad } from '../../projections/replay/shadow.ts';
-import { createLogWalk, type ThrottledJob } from './log-walk.ts';
+import { createLogWalk } from './log-walk.ts';
+import type { ThrottledJob } from '../jobs/context.ts';
 
 // Rebuilds rows like a replay, but in temporary tables. These are invisible to other connections, are not replicated, and are dropped when
 // the connection closes.

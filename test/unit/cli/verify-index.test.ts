@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createFindings } from '../../../src/operations/verify/findings.ts';
 import { createLogCheck } from '../../../src/operations/verify/log-check.ts';
-import { createSpill } from '../../../src/operations/verify/spill.ts';
+import { createSpill } from '../../../src/operations/sort/spill.ts';
 import type { ExpectedVersion } from '../../../src/events/event-log.ts';
 import type { StreamName } from '../../../src/events/ids.ts';
 

@@ -2,8 +2,8 @@ import { readdir } from 'node:fs/promises';
 import { fc } from '../../support/fast-check.ts';
 import { expect, test, vi } from 'vitest';
 import { createFindings } from '../../../src/operations/verify/findings.ts';
-import { createSorter } from '../../../src/operations/verify/sorter.ts';
-import { createSpill } from '../../../src/operations/verify/spill.ts';
+import { createSorter } from '../../../src/operations/sort/sorter.ts';
+import { createSpill } from '../../../src/operations/sort/spill.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };

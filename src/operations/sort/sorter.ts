@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
-import type { ThrottledJob } from './log-walk.ts';
 import type { Spill } from './spill.ts';
+import type { ThrottledJob } from '../jobs/context.ts';
 
-// An external merge sort. Instead of holding every user and post in memory, a check emits records while it reads the log, and then
+// An external merge sort. Instead of holding every user and post in memory, a job emits records while it reads the log, and then
 // processes them grouped by subject. It does not use PostgreSQL, because a log can be verified without a database.
 
 export interface SortContext extends ThrottledJob {

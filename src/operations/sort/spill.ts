@@ -78,7 +78,7 @@ function* splitIntoChunks(bytes: Buffer): Generator<Buffer> {
 
 function openIn(folders: readonly string[]): { readonly descriptor: number; readonly folder: string } | undefined {
   for (const folder of folders) {
-    const path = join(folder, `starling-verify-${Buffer.from(systemRandom.bytes(8)).toString('hex')}`);
+    const path = join(folder, `starling-sort-${Buffer.from(systemRandom.bytes(8)).toString('hex')}`);
     try {
       if (!hasFreeSpace(folder)) continue;
       const descriptor = openSync(path, 'wx+', 0o600);
