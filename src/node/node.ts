@@ -40,6 +40,7 @@ import type { Application } from './application.ts';
 import { traceCommands } from '../actors/traced-commands.ts';
 import { traceTransport } from '../transport/traced-transport.ts';
 import { startTracing } from './start-tracing.ts';
+import type { Decider } from '../actors/decider.ts';
 
 // A node is one Starling process, plus its worker processes if the machine has enough cores. This file wires its components together, in
 // the order below. A single node runs all of them. In a cluster, a node's roles select which of the last three it runs.
@@ -71,6 +72,7 @@ export interface Node {
   /** Undefined on a node that runs only actors. */
   readonly readSide: ReadSide | undefined;
   readonly actors: ActorHost | undefined;
+  readonly decider: Decider;
   readonly openSnapshots: () => Promise<SnapshotStore>;
   readonly commands: CommandClient;
   /** Slows down background jobs while the site is busy. */

@@ -20,6 +20,7 @@ import { startErasureScheduler } from './erase/scheduler.ts';
 import { refuseSharedServices } from './recover/isolation.ts';
 import { recordRewind } from '../network/instance/rewinds/record.ts';
 import { applyMoveMarker } from './move/marker.ts';
+import { startSnapshotBuilder } from './snapshots/build-if-missing.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface LocalNode {
@@ -75,6 +76,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     const control = await serveControl(directory.controlSocket, runJob, { logger });
     stack.push('control socket', () => control.close());
     if (roles.includes('gateway') && node.log.editions) stack.push('erasure schedule', startErasureScheduler(node));
+    if (roles.includes('actors')) stack.push('builder of actor snapshots', startSnapshotBuilder(node));
     return { node, runJob, stop: () => stack.stop() };
   } catch (error) {
     await stack.stop();

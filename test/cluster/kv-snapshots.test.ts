@@ -15,6 +15,7 @@ import { startNatsCluster } from '../support/nats-cluster.ts';
 import { startNatsServer, type NatsServer } from '../support/nats-server.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { decider } from '../../src/network/commands.ts';
+import { newPostId } from '../../src/network/model/post-id.ts';
 
 const cleanups: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
@@ -53,16 +54,33 @@ test('shares snapshots between nodes, but not between spaces', async () => {
   expect(await others.load(stream, others.epoch)).toBeUndefined();
 });
 
-test('rejects a snapshot that exceeds the message size limit, and keeps the previous one', async () => {
-  const store = await openStore(await start({ jetStream: true, maxPayloadBytes: 8_192 }));
-  await store.save(stream, 1_000, Buffer.from('small'), store.epoch);
-  await expect(store.save(stream, 2_000, Buffer.alloc(10_000), store.epoch)).rejects.toThrow(
-    'exceeds the message size limit of this NATS server (max_payload)',
-  );
-  expect(Buffer.from((await store.load(stream, store.epoch))!).toString()).toBe('small');
+test('stores a snapshot that exceeds the message size limit in parts, and never returns half of one', async () => {
+  const server = await start({ jetStream: true, maxPayloadBytes: 8_192 });
+  const [writer, reader] = [await openStore(server), await openStore(server)];
+  const load = async () => Buffer.from((await reader.load(stream, reader.epoch)) ?? []);
+  const versions = [50_000, 30_000, 5, 70_000, 70_000].map((bytes, version) => Buffer.alloc(bytes, version));
+  for (const [version, bytes] of versions.entries()) {
+    const before = await load();
+    const saving = { isDone: false };
+    const saved = writer.save(stream, version, bytes, writer.epoch).finally(() => (saving.isDone = true));
+    while (!saving.isDone) {
+      const loaded = await load();
+      expect(loaded.equals(before) || loaded.equals(bytes)).toBe(true);
+    }
+    await saved;
+    expect((await load()).equals(bytes)).toBe(true);
+  }
 });
 
-test("a node that takes over an actor starts from the previous node's snapshot", async () => {
+test('finds the snapshots that another node has saved after an erasure', async () => {
+  const server = await start();
+  const [eraser, unaware] = [await openStore(server), await openStore(server)];
+  await eraser.erase();
+  await eraser.save(stream, 1, Buffer.from('rebuilt'), eraser.epoch);
+  expect(Buffer.from((await unaware.load(stream, unaware.epoch))!).toString()).toBe('rebuilt');
+});
+
+test("a node that takes over an account with 100,000 posts starts from the previous node's snapshot", async () => {
   const server = await start();
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
   const log = await openJetStreamLog({ eventTypes, ...ports, servers: [server.url], name: 'test', space: 'test', replicas: 1 });
@@ -73,13 +91,17 @@ test("a node that takes over an actor starts from the previous node's snapshot",
     events: [{ type: 'UserRegistered', handle, name: 'Ada', passwordHash: '!' }],
     time: 1,
   });
-  for (let n = 0; n < 20; n++) head = await log.append(userStreamOf(userId), head, { events: [{ type: 'CommandNoted' }], time: 2 + n });
+  let time = 1;
+  const clock = { ...systemClock, now: () => time++ };
+  const post = () => ({ type: 'PostCreated', postId: newPostId(clock, systemRandom), text: 'x' }) as const;
+  for (let n = 0; n < 100; n++)
+    head = await log.append(userStreamOf(userId), head, { events: [post(), ...Array.from({ length: 999 }, post)], time: 2 + n });
 
   const recovery = { decider, log, logger: silentLogger, snapshotEveryEvents: 10 };
   const [mine, theirs] = [await openStore(server), await openStore(server)];
-  const writer = createSnapshotWriter({ ...recovery, snapshots: mine });
+  const writer = createSnapshotWriter({ ...recovery, snapshots: mine, clock: systemClock });
   writer.saveIfDue(await recover(userId, { ...recovery, snapshots: mine }));
-  await writer.stop();
+  await writer.stop(10_000);
 
   const readFrom: number[] = [];
   const watched = {
@@ -91,7 +113,8 @@ test("a node that takes over an actor starts from the previous node's snapshot",
   };
   const recovered = await recover(userId, { ...recovery, log: watched, snapshots: theirs });
   expect(recovered.head).toEqual(head);
-  // Reading starts at the snapshot's last commit, and skips the 20 commits before it.
+  expect(recovered.snapshotBytes).toBeGreaterThan(1_600_000);
+  // Reading starts at the snapshot's last commit, and skips all commits before it.
   expect(Math.min(...readFrom)).toBe(head.version);
 });
 

@@ -36,7 +36,7 @@ export function createNodes(ports: {
   mutant?: LogMutant | undefined;
 }) {
   const { world, random, faults, truth, mutant } = ports;
-  const snapshots = createMemorySnapshots();
+  const snapshots = createMemorySnapshots(2);
   let count = 0;
 
   async function begin(role: string, load: () => ActorHost | undefined) {

@@ -47,7 +47,7 @@ export async function simulate(seed: number, mutant?: LogMutant): Promise<readon
     return heads;
   });
   const network = createFaultyNetwork({ clock, random, faults });
-  const snapshots = createMemorySnapshots();
+  const snapshots = createMemorySnapshots(2);
   const ports = { clock, random, logger: silentLogger, space: 's', membership: fixedMembership(clock) };
   const sent: Sent[] = [];
   const handles = ['ann', 'bob', 'cid'].map((text) => parseHandle(text)!);

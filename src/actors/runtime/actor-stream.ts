@@ -34,6 +34,10 @@ export class ActorStream {
     return userStreamOf(this.#userId);
   }
 
+  get cached(): CachedStream | undefined {
+    return this.#cached;
+  }
+
   /** Returns the cached state, after loading or refreshing it if necessary. */
   async load(): Promise<CachedStream> {
     const known = this.#cached;
@@ -51,8 +55,14 @@ export class ActorStream {
    * If a refresh did not help, or the log is corrupt, the log may no longer match the state, so it is discarded after all.
    */
   invalidate(cause: unknown): void {
-    if (this.#freshness === 'refreshed' || cause instanceof LogCorrupt) this.clear();
+    if (this.#freshness === 'refreshed' || cause instanceof LogCorrupt) this.discard();
     else this.#freshness = 'stale';
+  }
+
+  /** Clears a state that cannot be trusted, and keeps a queued snapshot from saving it. */
+  discard(): void {
+    if (this.#cached !== undefined) this.#cached.snapshotEpoch = undefined;
+    this.clear();
   }
 
   clear(): void {

@@ -3,6 +3,7 @@ import type { Metrics } from '../../platform/metrics.ts';
 import { shardOf } from '../../transport/subjects.ts';
 import type { UserId } from '../../events/ids.ts';
 import { Actor, type ActorPorts } from './actor.ts';
+import type { CachedStream } from './cached-stream.ts';
 
 /** How many actors to check between yields to the event loop after shards have moved. A hundred take a fraction of a millisecond. */
 const movedActorsPerSlice = 500;
@@ -13,24 +14,35 @@ export interface ActorTableLimits {
   readonly passivationScanMax: number;
 }
 
+export interface ActorTablePorts extends Omit<ActorPorts, 'onStopped'> {
+  readonly metrics: Pick<Metrics, 'activeActors'>;
+  readonly onEvicted: (cached: CachedStream) => void;
+}
+
 /** An LRU cache of this node's actors. */
 export class ActorTable {
   readonly #actorPorts: ActorPorts;
   readonly #limits: ActorTableLimits;
   readonly #metrics: Pick<Metrics, 'activeActors'>;
   readonly #clock: Clock;
+  readonly #onEvicted: ActorTablePorts['onEvicted'];
   /** Ordered from least to most recently used. */
   readonly #actors = new Map<UserId, Actor>();
 
-  constructor(ports: Omit<ActorPorts, 'onStopped'> & { readonly metrics: Pick<Metrics, 'activeActors'> }, limits: ActorTableLimits) {
+  constructor(ports: ActorTablePorts, limits: ActorTableLimits) {
     this.#actorPorts = { ...ports, onStopped: (actor) => this.#actors.get(actor.userId) === actor && this.#remove(actor) };
     this.#limits = limits;
     this.#metrics = ports.metrics;
     this.#clock = ports.clock;
+    this.#onEvicted = ports.onEvicted;
   }
 
   get size(): number {
     return this.#actors.size;
+  }
+
+  *loadedStreams(): Generator<CachedStream> {
+    for (const { cached } of this.#actors.values()) if (cached !== undefined) yield cached;
   }
 
   /** Returns a user's actor, creating it if necessary, and marks it as recently used. Returns undefined if the table is full. */
@@ -48,8 +60,10 @@ export class ActorTable {
 
   /** Returns false if the actor is busy or is no longer in the table. */
   evict(actor: Actor): boolean {
+    const { cached } = actor;
     if (this.#actors.get(actor.userId) !== actor || !actor.passivate()) return false;
     this.#remove(actor);
+    if (cached !== undefined) this.#onEvicted(cached);
     return true;
   }
 

@@ -11,6 +11,7 @@ import { Mailbox } from './mailbox.ts';
 import { acceptedReply, createCommit, decideCommand, findOriginalReply } from './decide.ts';
 import { decideBatch, takeBatch, type DecidedBatch } from './command-batch.ts';
 import { pendingCommands, type PendingCommand } from './pending-command.ts';
+import type { CachedStream } from './cached-stream.ts';
 
 // An actor executes one user's commands in order. For each command, it makes a decision based on its cached state of the user's stream,
 // appends the resulting events, and replies.
@@ -74,6 +75,11 @@ export class Actor {
     this.userId = userId;
     this.#ports = ports;
     this.#stream = new ActorStream(userId, ports);
+  }
+
+  /** Undefined until the stream has been loaded. */
+  get cached(): CachedStream | undefined {
+    return this.#stream.cached;
   }
 
   /** Queues commands and resolves with one reply for each, in the same order. Never rejects. */
@@ -192,7 +198,7 @@ export class Actor {
   #stop(error: unknown, batch: readonly PendingCommand[]): void {
     this.#ports.logger.error({ stream: this.#stream.name, err: error }, 'actor stopped after an unexpected error');
     this.#isStopped = true;
-    this.#stream.clear();
+    this.#stream.discard();
     this.#ports.onStopped(this);
     // This has no effect on commands that already have a reply.
     for (const pending of batch) pending.reply(outcomeUnknown);

@@ -14,7 +14,9 @@ export interface CachedStream {
   time: number;
   /** The stream version of the latest snapshot, or -1 if there is none. */
   snapshotVersion: number;
-  /** The epoch of the snapshot store when this state began to load. */
+  /** The size of that snapshot. */
+  snapshotBytes: number;
+  /** The epoch of the snapshot store when this state began to load. Undefined if the state must not be saved. */
   snapshotEpoch: string | undefined;
 }
 
@@ -30,6 +32,7 @@ export function emptyCachedStream(userId: UserId, decider: Decider): CachedStrea
     head: 'no-stream',
     time: 0,
     snapshotVersion: -1,
+    snapshotBytes: 0,
     snapshotEpoch: undefined,
   };
 }

@@ -24,6 +24,7 @@ import { createCommandService } from './command-service.ts';
 import type { Tracer } from '../../platform/tracing/tracer.ts';
 import { publishTracedCommit } from '../../transport/traced-commits.ts';
 import { ActorTracing } from './actor-tracing.ts';
+import type { CachedStream } from './cached-stream.ts';
 
 /** The retry delay suggested in an `overloaded` reply. A full mailbox drains in about this time. */
 const overloadedRetryMs = 200;
@@ -37,12 +38,20 @@ const passivationScanMax = 64;
 const recoveriesMax = 64;
 /** A snapshot is saved once this many events have been appended since the previous one. */
 const snapshotEveryEvents = 1_000;
+/**
+ * An actor that stays in memory is saved in the background once it has this many times the unsaved events that an eviction would save.
+ * That bounds what its next node must read after a crash, or while the old node is still saving.
+ */
+const residentFactor = 4;
+/** How long a stopping node keeps saving snapshots. */
+const saveOnStopMs = 3_000;
 /** How long a stopping node keeps draining its mailboxes. After that, the senders have timed out anyway. */
 const leaveMs = 5_000;
 
 export interface ActorHostLimits extends ActorLimits, ActorTableLimits {
   readonly commandsPerNodeMax: number;
   readonly leaveMs: number;
+  readonly saveOnStopMs: number;
   readonly overloadedRetryMs: number;
   readonly recoveriesMax: number;
   readonly snapshotEveryEvents: number;
@@ -59,6 +68,7 @@ const defaultLimits: ActorHostLimits = {
   recoveriesMax,
   snapshotEveryEvents,
   leaveMs,
+  saveOnStopMs,
 };
 
 export interface ActorHost {
@@ -66,7 +76,7 @@ export interface ActorHost {
   readonly activeActors: number;
   /** The number of commands completed since startup. */
   readonly commandsCompleted: number;
-  /** Announces that this node is leaving, drains the mailboxes for up to `leaveMs`, and evicts all actors. */
+  /** Announces that this node is leaving, drains the mailboxes for up to `leaveMs`, evicts all actors and saves their snapshots. */
   stop(): Promise<void>;
 }
 
@@ -100,8 +110,10 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
   const retryAfterMs = () => Math.round(hostLimits.overloadedRetryMs * (1 + random.float()));
   const tracing = ports.tracer && new ActorTracing(ports.tracer, (traced) => publishTracedCommit(ports, traced));
   const actorPorts = createActorPorts(ports, hostLimits);
+  const { eventsMin } = ports.snapshots;
+  const onEvicted = (cached: CachedStream) => snapshots.saveIfDue(cached, eventsMin);
   const actors = new ActorTable(
-    { ...actorPorts, ...tracing?.tracePorts(actorPorts), saveSnapshotIfDue: snapshots.saveIfDue, retryAfterMs, metrics },
+    { ...actorPorts, ...tracing?.tracePorts(actorPorts), saveSnapshotIfDue: snapshots.saveIfDue, onEvicted, retryAfterMs, metrics },
     hostLimits,
   );
   const { commandsPerNodeMax } = hostLimits;
@@ -121,6 +133,7 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
     while (!stopped.signal.aborted) {
       await clock.sleep(hostLimits.passivateAfterMs / 4, stopped.signal);
       actors.evictIdle();
+      for (const cached of actors.loadedStreams()) snapshots.saveIfDue(cached, residentFactor * eventsMin);
     }
   }
 
@@ -134,7 +147,7 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
     stopWatching();
     await passivation;
     actors.evictAll();
-    await snapshots.stop();
+    await snapshots.stop(hostLimits.saveOnStopMs);
   }
 
   let stopping: Promise<void> | undefined;

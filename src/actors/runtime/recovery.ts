@@ -1,5 +1,5 @@
 import { LogUnavailable, type EventLog } from '../../events/event-log.ts';
-import { headAfter } from '../../events/stream-chain.ts';
+import { headAfter, isExpected } from '../../events/stream-chain.ts';
 import { userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { SnapshotStore } from '../snapshots/snapshots.ts';
@@ -12,7 +12,7 @@ export interface RecoveryPorts {
   readonly decider: Decider;
   readonly snapshots: SnapshotStore;
   readonly logger: Logger;
-  /** Streams shorter than this have no snapshot, so the lookup is skipped. */
+  /** A snapshot is saved at the latest when it lacks this many events. */
   readonly snapshotEveryEvents: number;
 }
 
@@ -22,34 +22,31 @@ export interface RecoveryPorts {
  */
 export async function recover(userId: UserId, ports: RecoveryPorts, known?: CachedStream): Promise<CachedStream> {
   const stream = userStreamOf(userId);
-  const head = await ports.log.head(stream, { allowStale: true });
-  const cached = known ?? (await startingState(userId, versionOf(head), ports));
+  const { log, decider, snapshots } = ports;
+  // Note the epoch before reading any content, so that an erasure during the recovery outdates its result.
+  const { epoch } = snapshots;
+  const head = await log.head(stream, { allowStale: true });
+  const mayHaveSnapshot = known === undefined && versionOf(head) + 1 >= Math.min(snapshots.eventsMin, ports.snapshotEveryEvents);
+  const restored = mayHaveSnapshot ? await recoverFromSnapshot(userId, epoch, ports) : undefined;
+  const cached = known ?? restored ?? emptyCachedStream(userId, decider);
+  if (known === undefined) cached.snapshotEpoch = epoch;
   if (head === 'no-stream') return cached;
-  for await (const batch of ports.log.read(stream, versionOf(cached.head) + 1)) {
-    for (const commit of batch) applyRecorded(cached, commit, ports.log, ports.decider);
-  }
+  if (restored === undefined)
+    for await (const batch of log.read(stream, versionOf(cached.head) + 1))
+      for (const commit of batch) applyRecorded(cached, commit, log, decider);
   // The read was served by a stale replica.
   if (versionOf(cached.head) < head.version) throw new LogUnavailable(`${stream}: the read ended before the head of the stream`);
   return cached;
 }
 
-async function startingState(userId: UserId, version: number, ports: RecoveryPorts): Promise<CachedStream> {
-  // Note the epoch before reading any content, so that an erasure during the recovery outdates its result.
-  const { epoch } = ports.snapshots;
-  const mayHaveSnapshot = version + 1 >= ports.snapshotEveryEvents;
-  const cached = (mayHaveSnapshot ? await loadValidSnapshot(userId, epoch, ports) : undefined) ?? emptyCachedStream(userId, ports.decider);
-  cached.snapshotEpoch = epoch;
-  return cached;
-}
-
-/** Returns the snapshot if it is intact and the log still contains its last commit, which may not be the case after a restore. */
-async function loadValidSnapshot(userId: UserId, epoch: string, ports: RecoveryPorts): Promise<CachedStream | undefined> {
+/** Returns undefined if the user has no usable snapshot. */
+async function recoverFromSnapshot(userId: UserId, epoch: string, ports: RecoveryPorts): Promise<CachedStream | undefined> {
   const stream = userStreamOf(userId);
   try {
     const bytes = await ports.snapshots.load(stream, epoch);
     if (bytes === undefined) return undefined;
     const cached = decodeSnapshot(bytes, userId, ports.log, ports.decider);
-    if (cached !== undefined && (await isInLog(cached, stream, ports.log))) return cached;
+    if (cached !== undefined && (await applyLaterCommits(cached, stream, ports))) return cached;
     ports.logger.warn({ stream }, 'ignored a snapshot that does not match the log');
   } catch (error) {
     if (error instanceof LogUnavailable) throw error;
@@ -58,17 +55,14 @@ async function loadValidSnapshot(userId: UserId, epoch: string, ports: RecoveryP
   return undefined;
 }
 
-async function isInLog(cached: CachedStream, stream: StreamName, log: EventLog): Promise<boolean> {
-  for await (const batch of log.read(stream, versionOf(cached.head))) {
-    const last = batch[0];
-    if (last === undefined) continue;
-    const head = headAfter(log.id, last);
-    return (
-      head.version === versionOf(cached.head) &&
-      cached.head !== 'no-stream' &&
-      head.position.commit === cached.head.position.commit &&
-      last.time === cached.time
-    );
-  }
-  return false;
+/** Returns false if the log no longer contains the snapshot's last commit, as after a restore. */
+async function applyLaterCommits(cached: CachedStream, stream: StreamName, { log, decider }: RecoveryPorts): Promise<boolean> {
+  let isInLog = false;
+  for await (const batch of log.read(stream, versionOf(cached.head)))
+    for (const commit of batch) {
+      if (isInLog) applyRecorded(cached, commit, log, decider);
+      else if (isExpected(cached.head, headAfter(log.id, commit)) && commit.time === cached.time) isInLog = true;
+      else return false;
+    }
+  return isInLog;
 }

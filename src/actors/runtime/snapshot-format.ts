@@ -38,6 +38,11 @@ function classifyFields(initial: ActorState) {
   };
 }
 
+/** Changes whenever existing snapshots may have become unusable. */
+export function describeFormat(decider: Decider): string {
+  return [currentFormat, ...Object.keys(decider.initial('' as UserId)).toSorted()].join();
+}
+
 /** @throws {TypeError} if the stream is empty. */
 export function encodeSnapshot(cached: CachedStream, decider: Decider): Uint8Array {
   if (cached.head === 'no-stream') throw new TypeError('an empty stream has no snapshot');
@@ -82,7 +87,7 @@ export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdenti
 
   let at = partsAt;
   // Copy each part, so that it is aligned and does not retain the whole snapshot buffer.
-  const [recentCommands, ...parts] = header.parts.map((length) => Uint8Array.from(buffer.subarray(at, (at += length))));
+  const [recentCommands, ...parts] = header.parts.map((length) => new Uint8Array(buffer.subarray(at, (at += length))));
   const plain = plainFields.map((name) => [name, header[name]]);
   const sets = setFields.map((name) => {
     const part = parts[header.sets.indexOf(name)]!;
@@ -94,6 +99,7 @@ export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdenti
     head: { version: header.version, position: { logId: header.logId, commit: header.commit, index: header.index } },
     time: header.time,
     snapshotVersion: header.version,
+    snapshotBytes: bytes.length,
     snapshotEpoch: undefined,
   };
 }

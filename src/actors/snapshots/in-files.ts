@@ -7,7 +7,7 @@ import { Semaphore } from '../../platform/semaphore.ts';
 import type { SnapshotStore } from './snapshots.ts';
 
 /**
- * Stores one file per stream, spread over 256 folders. Only streams with at least a thousand events have a snapshot.
+ * Stores one file per stream, spread over 256 folders.
  * Opening the store removes partially written files, so only one process may use it at a time.
  * Files are not synced: one that is damaged by a power failure fails its checksum and is ignored.
  */
@@ -29,6 +29,8 @@ export async function openFileSnapshots(directory: string): Promise<SnapshotStor
   }
 
   return {
+    // Reading this many events from the embedded log takes about as long as a post.
+    eventsMin: 100,
     get epoch() {
       return String(erasures);
     },

@@ -5,10 +5,15 @@ import { settlesWithin } from '../../platform/clock.ts';
 import { openNatsConnection, type NatsOptions } from '../../platform/nats/nats-connection.ts';
 import { createNatsRequests } from '../../platform/nats/nats-requests.ts';
 import { snapshotBucket, type BucketOptions } from './bucket.ts';
+import { readValue, writeValue, type MessageStore } from './parts.ts';
 import type { SnapshotStore } from './snapshots.ts';
+import type { StreamName } from '../../events/ids.ts';
 
-/** The timeout for loading or saving a snapshot. Replaying a thousand events is faster than waiting any longer. */
+/** The timeout for each request. Replaying a thousand events is faster than waiting any longer. */
 const snapshotTimeoutMs = 1_500;
+
+/** How often a missing snapshot may cause a check whether another node has erased the bucket. */
+const bucketCheckMs = 1_000;
 
 /** The epoch until the bucket has been opened. After that, the epoch is the prefix of the bucket's subjects. */
 const unknownEpoch = '';
@@ -36,6 +41,19 @@ export async function openKvSnapshots(options: NatsOptions & BucketOptions): Pro
   const api = createJetStreamApi(requests, clock);
   let current = unknownEpoch;
   let opening: Promise<void> | undefined;
+  let checkedAt = -Infinity;
+
+  const messages: MessageStore = {
+    publish: async (subject, bytes) => (await jetStream.publish(subject, bytes)).seq,
+    // Use a hedged read, because the client's own `get` would wait for an unresponsive server.
+    async lastOn(subject) {
+      const entry = await api.lastMessageOn(bucket.stream, subject);
+      // A deleted key leaves an empty tombstone.
+      return entry?.data.length ? entry.data : undefined;
+    },
+    at: async (sequence) => (await api.messageAt(bucket.stream, sequence))?.data,
+  };
+  const read = async (stream: StreamName) => (current === unknownEpoch ? undefined : readValue(messages, current + stream));
 
   const openBucket = () =>
     (opening ??= bucket
@@ -49,23 +67,27 @@ export async function openKvSnapshots(options: NatsOptions & BucketOptions): Pro
   }
 
   return {
+    // A save costs about as much as reading twenty events, and a returning user reads half of those that are unsaved.
+    eventsMin: 8,
     get epoch() {
       return current;
     },
     openBucket,
-    // Use a hedged read, because the client's own `get` would wait for an unresponsive server.
-    async load(stream, epoch) {
-      const entry = epoch === unknownEpoch ? undefined : await api.lastMessageOn(bucket.stream, epoch + stream);
-      // A deleted key leaves an empty tombstone.
-      return entry === undefined || entry.data.length === 0 ? undefined : entry.data;
+    async load(stream) {
+      const epoch = current;
+      const bytes = await read(stream);
+      if (bytes !== undefined) return bytes;
+      if (opening !== undefined || clock.monotonicMs() - checkedAt >= bucketCheckMs) {
+        checkedAt = clock.monotonicMs();
+        await settlesWithin(snapshotTimeoutMs, openBucket(), clock);
+      }
+      return epoch === current ? undefined : read(stream);
     },
     async save(stream, _version, bytes, epoch) {
-      const max = (connection.info?.max_payload ?? Infinity) - limits.jetStreamHeaderBytes;
-      if (bytes.length > max)
-        throw new Error(`a snapshot of ${bytes.length} bytes exceeds the message size limit of this NATS server (max_payload)`);
+      const partBytes = (connection.info?.max_payload ?? Infinity) - limits.jetStreamHeaderBytes;
       try {
         if (epoch === unknownEpoch) throw new Error(`the stream ${bucket.stream} cannot be opened`);
-        await jetStream.publish(epoch + stream, bytes);
+        await writeValue(messages, epoch + stream, bytes, partBytes);
       } catch (error) {
         // Another node may have erased the bucket. The wait is limited, because a stopping node waits for its saves.
         await settlesWithin(snapshotTimeoutMs, openBucket(), clock);

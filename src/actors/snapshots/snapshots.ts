@@ -5,9 +5,11 @@ import type { StreamName } from '../../events/ids.ts';
  * just makes recovery slower. The reader validates them (see `runtime/snapshot-format.ts`).
  */
 export interface SnapshotStore {
+  /** Fewer events than this are cheaper to read from the log than to save here. */
+  readonly eventsMin: number;
   /**
    * A fencing token that changes with each `erase`. State that was loaded in an earlier epoch may be derived from erased content, so it
-   * cannot be saved. A shared store may report a former epoch until a save has been refused.
+   * cannot be saved. A shared store may report a former epoch until a load has missed or a save has been refused.
    */
   readonly epoch: string;
   /** Never returns a snapshot from before `epoch`. */
@@ -21,10 +23,11 @@ export interface SnapshotStore {
   erase(): Promise<void>;
 }
 
-export function createMemorySnapshots(): SnapshotStore {
+export function createMemorySnapshots(eventsMin = Infinity): SnapshotStore {
   const stored = new Map<StreamName, { version: number; bytes: Uint8Array }>();
   let erasures = 0;
   return {
+    eventsMin,
     get epoch() {
       return String(erasures);
     },

@@ -15,11 +15,12 @@ import { replaceLog } from './replace-log.ts';
 import { chooseScope, planFor } from './scope.ts';
 import { summarize, type ErasureSummary } from './summary.ts';
 import type { ErasureScope } from './plan.ts';
+import { buildSnapshots } from '../snapshots/build.ts';
 
 // An erasure replaces every file that can hold deleted content, while the system keeps serving:
 //   1. Scan the log to find what is due.
 //   2. Copy the log with that content redacted, prove that the copy gives the same live data, and switch to it (`replace-log.ts`).
-//   3. Delete the old log, the snapshots, the images and PostgreSQL's dead rows.
+//   3. Delete the old log, the snapshots, the images and PostgreSQL's dead rows. The actors' snapshots are rebuilt from the new log.
 //   4. Record the completion in the log.
 //
 // A run never resumes. Every step can be repeated, so the next run simply starts again, whichever step a crash interrupted.
@@ -75,6 +76,11 @@ async function runSteps(
   job.report({ phase: 'deleting the old log', done: 0, total: 0, unit: 'files' });
   await editions.removeOthers(job.signal);
   await eraseSnapshots(node, job.signal);
+  // Snapshots only save time, so a failure must not keep the rest from being erased.
+  await buildSnapshots(node, job).catch((error: unknown) => {
+    job.signal.throwIfAborted();
+    node.logger.warn({ error: String(error) }, 'the actor snapshots could not be rebuilt; an actor node will try again');
+  });
   const { images, ...leftovers } = await eraseLeftovers(node, plan, scope, job);
   const remains = [...leftovers.remains, ...(await scrubDatabase(node, job)).remains];
   const summary = await summarize(node, plan, scope, events);

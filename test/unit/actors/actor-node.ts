@@ -3,7 +3,7 @@ import type { Command } from '../../../src/actors/decider.ts';
 import type { Deadline } from '../../../src/actors/deadline.ts';
 import { commandMessage, type CommandReply } from '../../../src/actors/messages.ts';
 import { startActorHost, type ActorHostLimits } from '../../../src/actors/runtime/host.ts';
-import { createMemorySnapshots } from '../../../src/actors/snapshots/snapshots.ts';
+import { createMemorySnapshots, type SnapshotStore } from '../../../src/actors/snapshots/snapshots.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
 import { newCommandId, parseHandle, userIdOf, userStreamOf, type CommandId, type UserId } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
@@ -28,6 +28,7 @@ export async function startNode(
   options: {
     limits?: Partial<ActorHostLimits>;
     wrapLog?: (log: EventLog) => EventLog;
+    snapshots?: SnapshotStore;
     tracer?: Tracer;
     eventTypes?: typeof eventTypes;
   } = {},
@@ -37,7 +38,7 @@ export async function startNode(
   const realLog = createMemoryLog({ eventTypes, random });
   const log = options.wrapLog?.(realLog) ?? realLog;
   const transport = createLocalTransport({ clock });
-  const snapshots = createMemorySnapshots();
+  const snapshots = options.snapshots ?? createMemorySnapshots();
   const metrics = createMetrics();
   const logged: { level: string; fields: object; message: string }[] = [];
   const write = (level: string) => (fields: object, message: string) => void logged.push({ level, fields, message });

@@ -20,6 +20,7 @@ import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { ensureUser, serverKey } from '../../../support/server-api.ts';
+import { hasAllSnapshots } from '../../../../src/operations/snapshots/build.ts';
 
 let system: WholeSystem;
 let ada: UserClient, ben: UserClient;
@@ -84,7 +85,7 @@ test('a dry run and the grace period keep deleted content, and a run without gra
 
   await leaveSnapshots(marker);
   expect((await eraseNow()).events).toEqual(preview.events);
-  expect(await isOnDisk(marker)).toBe(false);
+  expect([await isOnDisk(marker), await hasAllSnapshots(system.node)]).toEqual([false, true]);
   expect((await previewErasure(system.node, 0, quiet)).events).toEqual({});
 });
 
