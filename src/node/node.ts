@@ -217,6 +217,7 @@ export async function startNode(application: Application, config: Config, option
       databaseConnections: workers?.plan.connections.main ?? databaseConnections,
       snapshotDirectory: directory.inside(snapshotFolder),
       onApplied,
+      isStandalone: embeddedLog !== undefined && transport.name === 'local',
       isPartitioned: () => membership.isPartitioned(),
       isClusterUpToDate,
     };

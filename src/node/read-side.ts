@@ -17,7 +17,7 @@ import type { Database } from '../projections/postgres/database.ts';
 import { explainDatabaseUrlError } from '../projections/postgres/failures.ts';
 import { watchDatabase } from '../projections/runner/database-watch.ts';
 import { recreateMissingTables } from '../projections/runner/missing-tables.ts';
-import { leaseIdleInTransactionMs, connectionName } from '../projections/runner/lease.ts';
+import { leaseIdleInTransactionMs, connectionName, endAbandonedLeases } from '../projections/runner/lease.ts';
 import { startBalancer } from '../projections/balancing/balancer.ts';
 import { migrate, type StateTableSql } from '../projections/migrate.ts';
 import { openDatabase } from '../projections/postgres/pg-database.ts';
@@ -86,6 +86,8 @@ export interface ReadSidePorts {
   readonly snapshotDirectory?: string;
   /** Called with the number of events in each applied batch. */
   readonly onApplied: (events: number) => void;
+  /** True if the log is in this node's data directory, and it has no connection to other nodes. */
+  readonly isStandalone: boolean;
   /** Returns whether this node is partitioned from the cluster. */
   readonly isPartitioned: () => boolean;
   /** Returns whether every node uses this read model version or a later one. */
@@ -109,6 +111,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   // A node that only runs a job accepts read models that are ahead of the log, because a replay is how they are repaired.
   if (roles.includes('actors') || roles.includes('projections')) await assertSameHistory(database, log, projections);
   else await assertDatabaseMatchesLog(database, log.id);
+  if (ports.isStandalone) await endAbandonedLeases(database, ports.nodeId);
   // A gateway may start before any projection node, so it creates the tables too. Jobs skip this, so that a replay can upgrade outdated
   // tables.
   const created = roles.includes('projections') ? projections : projections.filter(isRequired);

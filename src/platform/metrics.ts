@@ -12,7 +12,6 @@ const latencyBuckets = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.
 export function createMetrics(options: { process?: boolean } = {}) {
   const registry = new Registry();
   const registers = [registry];
-  if (options.process) collectDefaultMetrics({ register: registry });
   const counter = <L extends string = never>(name: string, help: string, labelNames: L[] = []) =>
     new Counter({ name, help, labelNames, registers });
   const gauge = <L extends string = never>(name: string, help: string, labelNames: L[] = []) =>
@@ -23,7 +22,14 @@ export function createMetrics(options: { process?: boolean } = {}) {
     gauge('starling_build_info', 'Version and source commit of this process', ['version', 'commit']).set({ ...readVersion() }, 1);
   const updates = new Set<() => Promise<void>>();
   const others: (() => Promise<MetricValues>)[] = [];
-  const runUpdates = () => Promise.all([...updates].map((update) => update()));
+  let lacksProcessMetrics = options.process ?? false;
+
+  function runUpdates(): Promise<void[]> {
+    // The monitor of the event loop wakes the process a hundred times per second, so it starts only when somebody is interested.
+    if (lacksProcessMetrics) collectDefaultMetrics({ register: registry });
+    lacksProcessMetrics = false;
+    return Promise.all([...updates].map((update) => update()));
+  }
 
   async function merged(): Promise<Registry> {
     if (others.length === 0) return registry;

@@ -4,6 +4,7 @@ import { limits } from '../../config/limits.ts';
 import { readClocks } from '../deadline.ts';
 import type { Generations, Heartbeat, Phase } from './heartbeat.ts';
 import type { Load } from './members.ts';
+import type { Transport } from '../../transport/transport.ts';
 
 export interface OwnStatePorts {
   /** `id` is new for every process start. `startedAt` is in milliseconds since the epoch. */
@@ -17,7 +18,7 @@ export interface OwnStatePorts {
   };
   readonly understands: Generations;
   readonly clock: Clock;
-  readonly transport: { losses(): number };
+  readonly transport: Pick<Transport, 'name' | 'losses'>;
   getActorStats(): Load;
 }
 
@@ -45,9 +46,12 @@ export class OwnState {
     this.#load = { at: this.#echoedAt, completed: 0, perSecond: 0 };
   }
 
-  /** True if no echo has arrived for so long that this node's view of the cluster cannot be trusted. */
+  /**
+   * True if no echo has arrived for so long that this node's view of the cluster cannot be trusted. A node without a network cannot be
+   * partitioned, however long it was busy or suspended.
+   */
   get isEchoOverdue(): boolean {
-    return this.#ports.clock.monotonicMs() - this.#echoedAt > limits.memberSilentMs;
+    return this.#ports.transport.name !== 'local' && this.#ports.clock.monotonicMs() - this.#echoedAt > limits.memberSilentMs;
   }
 
   heartbeat(): Heartbeat {

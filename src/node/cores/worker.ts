@@ -122,6 +122,7 @@ async function openPorts(
       databaseConnections: connections,
       snapshotDirectory: join(config.dataDirectory, snapshotFolder),
       onApplied: (events) => meters.count('eventsProjected', events),
+      isStandalone: true,
       isPartitioned: () => false,
       isClusterUpToDate: () => true,
     },

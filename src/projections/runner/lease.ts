@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { DatabaseUnavailable, type Database } from '../postgres/database.ts';
@@ -15,6 +16,12 @@ export const leaseMs = 3_000;
 
 /** How often the holder renews its lease. */
 export const leaseRenewMs = 1_000;
+
+/**
+ * The lease of a standalone node, which no other node waits for. Each renewal syncs the disk, so it is renewed only when a third of it has
+ * passed or its report has changed. The node's next start ignores it.
+ */
+const standaloneLeaseMs = 600_000;
 
 /**
  * The server terminates transactions that are idle for this long, which frees their locks even if the new holder lacks the privilege to do
@@ -49,6 +56,7 @@ export interface LeaseOptions {
   readonly nodeId: string;
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly isStandalone?: boolean | undefined;
   getReport(): LeaseReport;
   /** Returns whether this node is partitioned from the cluster, in which case it leaves the lease to other nodes. */
   isPartitioned(): boolean;
@@ -69,18 +77,25 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
   }
   const lost = new AbortController();
   const released = new AbortController();
+  const durationMs = options.isStandalone ? standaloneLeaseMs : leaseMs;
   let renewedAt = clock.monotonicMs();
+  // Unlike the monotonic clock, the wall clock keeps up with the database's while the machine is suspended.
+  let stored: { readonly report: LeaseReport; readonly at: number } | undefined;
+  const isRenewalDue = () =>
+    !options.isStandalone ||
+    !isDeepStrictEqual(stored?.report, options.getReport()) ||
+    Math.abs(clock.now() - stored!.at) > standaloneLeaseMs / 3;
 
   async function renew(): Promise<void> {
-    const { eventsPerSecond, stoppedBy } = options.getReport();
+    const report = options.getReport();
     const renewed = await database.query({
       name: 'renew lease',
       text: `update starling.leases set expires_at = clock_timestamp() + $3 * interval '1 ms', events_per_second = $4, stopped_by = $5
              where projection = $1 and node_id = $2 returning 1`,
-      values: [projection, nodeId, leaseMs, eventsPerSecond, stoppedBy],
+      values: [projection, nodeId, durationMs, report.eventsPerSecond, report.stoppedBy],
     });
     if (renewed.length > 0) {
-      renewedAt = clock.monotonicMs();
+      [renewedAt, stored] = [clock.monotonicMs(), { report, at: clock.now() }];
       return;
     }
     if (clock.monotonicMs() - renewedAt < leaseMs) logger.info({}, 'the projection has moved to another node');
@@ -96,11 +111,10 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
     while (!done.aborted) {
       await clock.sleep(leaseRenewMs, done);
       if (done.aborted) return;
-      if (!isPartitioned()) await tryToRenew();
-      else {
+      if (isPartitioned()) {
         logger.warn({}, 'this node is partitioned; giving up the projection lease');
         lost.abort();
-      }
+      } else if (isRenewalDue()) await tryToRenew();
     }
   }
   const renewing = renewLoop();
@@ -121,10 +135,19 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
   };
 }
 
+/** Ends the long leases that a killed standalone node has left, so that no job waits for their holder. */
+export async function endAbandonedLeases(database: Database, nodeId: string): Promise<void> {
+  await database.query({
+    text: `update starling.leases set expires_at = '-infinity'
+           where node_id <> $1 and expires_at > clock_timestamp() + interval '${2 * leaseMs} ms'`,
+    values: [nodeId],
+  });
+}
+
 const hasSessions = (name: string): string =>
   `exists (select from pg_stat_activity where application_name = ${name} and datname = current_database())`;
 
-/** A condition on a row of `starling.leases`. An expiry far in the future was written while the clock was ahead, so it does not count. */
+/** A condition on a row of `starling.leases`. An expiry far in the future is a standalone node's, or was written while the clock was ahead. */
 const isHeldSql = `(expires_at between clock_timestamp() and clock_timestamp() + interval '${2 * leaseMs} ms'
   and (not seen or ${hasSessions(`'${connectionName('')}' || node_id`)}))`;
 

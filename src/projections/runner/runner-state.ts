@@ -35,6 +35,8 @@ export interface ProjectionOptions {
   readonly hasWaiters?: (projection: ProjectionName) => boolean;
   /** Returns whether this node is partitioned from the cluster. */
   readonly isPartitioned?: () => boolean;
+  /** True if this node owns the log, so that no other node can run the projection. */
+  readonly isStandalone?: boolean;
 }
 
 /** The mutable state of a runner. The state machine itself is in runner.ts. */

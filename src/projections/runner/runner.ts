@@ -124,6 +124,7 @@ function tryAcquireLease(runner: Runner): Promise<Lease | undefined> {
     nodeId,
     clock,
     logger,
+    isStandalone: runner.isStandalone,
     getReport,
     isPartitioned,
   });

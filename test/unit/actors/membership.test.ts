@@ -239,6 +239,15 @@ describe('a node that does not receive its own heartbeats', () => {
     late = limits.memberSilentMs + heartbeatMs;
     expect(node.membership.owns(1)).toBe(false);
   });
+
+  test('is not partitioned if it has no network, however long it was busy', async () => {
+    const { clock, join } = createCluster();
+    const node = await join('a', { alone: true });
+    await clock.advance(settleMs);
+    const real = node.clock.monotonicMs;
+    Object.assign(node.clock, { monotonicMs: () => real() + 60_000 });
+    expect([node.membership.isPartitioned(), node.membership.owns(1)]).toEqual([false, true]);
+  });
 });
 
 describe('the formats that the whole cluster supports', () => {
