@@ -17,8 +17,7 @@ export const generatedHandle = (rank: number) => `p${rank}` as Handle;
 
 /** Mean activity per user. */
 const perUser = { follows: 6.6, posts: 3.3, reactions: 0.8 };
-const begin = Date.UTC(2025, 4, 1);
-const msBetweenCommits = 200;
+const defaultTiming = { begin: Date.UTC(2025, 4, 1), msBetweenCommits: 200 };
 const batchSize = 8_192;
 
 /**
@@ -43,6 +42,7 @@ export async function writeHistory(
   userCount: number,
   seed: number,
   history: History,
+  { begin, msBetweenCommits } = defaultTiming,
 ): Promise<{ readonly commits: number }> {
   const random = seededRandom(seed);
   const source = { id: newLogId(random), namespace: newNamespace(random), dense: true };
@@ -123,7 +123,7 @@ const vocabulary = Array.from({ length: 30_000 }, (_, rank) =>
 /** By Zipf's law. */
 const wordOf = (random: Random): string => vocabulary[Math.floor(vocabulary.length ** random.float())]!;
 
-function textOf(random: Random): string {
+export function textOf(random: Random): string {
   const text = Array.from({ length: 5 + Math.floor(random.float() * 16) }, () => wordOf(random)).join(' ');
   return random.float() < 0.2 ? `${text} #${wordOf(random)}` : text;
 }

@@ -1,24 +1,28 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { nodeOptions } from '../src/operations/cluster/node-options.ts';
 import { settlesWithin, systemClock } from '../src/platform/clock.ts';
 import { neutralEnvironment } from '../test/support/starling-process.ts';
+import type { MemoryLimit } from '../lab/memory-limit.ts';
 
 const starling = fileURLToPath(new URL('../bin/starling.js', import.meta.url));
 const stopMs = 20_000;
 
 export type Program = ReturnType<typeof startProgram>;
 
-/** Runs a `starling` command with the Node options of `npm start`, and writes its output to `file`. */
-export function startProgram(args: readonly string[], file: string, env: Readonly<Record<string, string>> = {}) {
+/** Runs a `starling` command with the Node options of `npm start`, and writes its output to `file`. It can run under a memory limit. */
+export function startProgram(args: readonly string[], file: string, env: Readonly<Record<string, string>> = {}, limit?: MemoryLimit) {
   const out = openSync(file, 'w');
   const isLoad = args[0] === 'load';
   // With these options, the load generator's small heap would get a full collection every second, which would be measured as server
   // latency.
-  const child = spawn(process.execPath, [...(isLoad ? [] : nodeOptions), starling, ...args], {
+  const command = [process.execPath, ...(isLoad ? [] : optionsUnder(limit)), starling, ...args] as const;
+  const [program, ...rest] = limit?.command(command) ?? command;
+  const child = spawn(program, rest, {
     env: { ...neutralEnvironment(), ...env },
     stdio: ['ignore', out, out],
     // Linux divides CPU time between sessions first. The load generator represents other machines, so it must not use the node's share.
@@ -53,9 +57,20 @@ export function startProgram(args: readonly string[], file: string, env: Readonl
   };
 }
 
+function optionsUnder(limit: MemoryLimit | undefined): readonly string[] {
+  if (limit === undefined) return nodeOptions;
+  const [program, ...args] = limit.command([process.execPath, join(starling, '../node-options.js')]);
+  return execFileSync(program, args, { encoding: 'utf8' }).trim().split(' ');
+}
+
 /** Runs `starling start` until it prints its address. */
-export async function startNode(data: string, file: string, more: readonly string[] = []): Promise<Program & { readonly url: string }> {
-  const node = startProgram(['start', '--data', data, '--port', '0', '--rates', 'off', ...more], file);
+export async function startNode(
+  data: string,
+  file: string,
+  more: readonly string[] = [],
+  limit?: MemoryLimit,
+): Promise<Program & { readonly url: string }> {
+  const node = startProgram(['start', '--data', data, '--port', '0', '--rates', 'off', ...more], file, {}, limit);
   while (node.isRunning()) {
     const url = /GraphQL +(http:\/\/\S+)\/graphql/.exec(node.output())?.[1];
     if (url !== undefined) return { ...node, url };

@@ -23,6 +23,8 @@ import { measureSearch } from './scenarios/search.ts';
 import { measureSocial } from './scenarios/social.ts';
 import type { Testbed } from './testbed.ts';
 import { measureAgainstCheckout, measureTracing } from './scenarios/overhead.ts';
+import { measureSmallSite } from './scenarios/small-site.ts';
+import { measureIdle } from './scenarios/idle.ts';
 
 /** A scenario that measures several things in turn yields each result as soon as it has it. */
 type Results = AsyncIterable<Result> | Promise<readonly Result[]>;
@@ -52,6 +54,8 @@ const scenarios = {
   federation: measureFederation,
   compare: measureAgainstCheckout,
   tracing: measureTracing,
+  'small-site': measureSmallSite,
+  idle: measureIdle,
   'busy-day': measureBusyDay,
 } satisfies Record<string, (testbed: Testbed) => Results>;
 
@@ -59,7 +63,7 @@ export type ScenarioName = keyof typeof scenarios;
 export const scenarioNames = Object.keys(scenarios) as readonly ScenarioName[];
 
 /** These run only when named explicitly. */
-const long = new Set<string>(['million', 'erasure', 'federation', 'compare', 'tracing', 'busy-day']);
+const long = new Set<string>(['million', 'erasure', 'federation', 'compare', 'tracing', 'small-site', 'idle', 'busy-day']);
 export const defaultScenarios = scenarioNames.filter((name) => !long.has(name));
 
 export const runScenario = (name: ScenarioName, testbed: Testbed): Results => scenarios[name](testbed);

@@ -6,9 +6,8 @@ import { atLeast, atMost, spreadOf, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
 import { comparisonResult } from '../measure/results.ts';
 import { cpuMicrosOf, measureSides, type Work } from '../measure/sides.ts';
-import type { Sizes } from '../sizes.ts';
 import type { Testbed } from '../testbed.ts';
-import sharp from 'sharp';
+import { generatePhoto } from '../photo.ts';
 
 const scenario = 'pictures';
 const assets = new URL('../../dist/web/assets/', import.meta.url);
@@ -108,23 +107,6 @@ async function measureServing(testbed: Testbed, previewUrl: string): Promise<Res
     await measureSides(testbed.sizes.schedule, sides),
     cpuMicrosOf,
   );
-}
-
-/** Generates smooth shapes with grain. A flat color would be unrealistically easy to encode, and pure noise too hard. */
-async function generatePhoto({ width, height }: Sizes['photo']): Promise<Buffer> {
-  const noise = (size: Sizes['photo'], sigma: number) =>
-    ({ create: { ...size, channels: 3, background: 'grey', noise: { type: 'gaussian', mean: 128, sigma } } }) as const;
-  const shapes = await sharp(noise({ width: 80, height: 60 }, 40))
-    .png()
-    .toBuffer();
-  const grain = await sharp(noise({ width: 500, height: 500 }, 10))
-    .png()
-    .toBuffer();
-  return sharp(shapes)
-    .resize(width, height)
-    .composite([{ input: grain, tile: true, blend: 'overlay' }])
-    .jpeg({ quality: 92 })
-    .toBuffer();
 }
 
 async function assetNearest(bytes: number) {

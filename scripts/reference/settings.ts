@@ -62,7 +62,7 @@ export function settingsPage(): string {
         ['`TERM=dumb`', 'Disables both colors and progress bars'],
         [
           '`NODE_OPTIONS`',
-          '`--max-semi-space-size=64 --v8-pool-size=0` gives you the Node.js options of `npm start`: faster replays and shorter garbage collection pauses, for up to 150 MB more memory',
+          '`--max-semi-space-size=64 --v8-pool-size=0` gives you the Node.js options of `npm start`: faster replays and shorter garbage collection pauses, for up to 150 MB more memory. `npm start` leaves out the first on a machine with less than 1.5 GB',
         ],
       ],
     ),

@@ -4,7 +4,7 @@ import type { SiteKeySource } from '../platform/disk/site-key-file.ts';
 import type { Handle } from '../platform/handle.ts';
 import { limits } from './limits.ts';
 import type { LogLevel } from '../platform/logger.ts';
-import { defaultPostsMemoryMb, defaultTimelineMemoryMb } from '../platform/machine-memory.ts';
+import { availableMemory, defaultPostsMemoryMb, defaultTimelineMemoryMb } from '../platform/machine-memory.ts';
 import { completeDatabaseAddress } from './addresses/database.ts';
 import { parseProviderAddress, type ProviderAddress } from './addresses/provider-address.ts';
 import { parseRates, type RateSettings } from './rate-settings.ts';
@@ -191,7 +191,8 @@ export function readConfig(
     if (textOf('ffmpeg') === 'off') return undefined;
     const path = read('ffmpeg', parsePath);
     const folders = environment['PATH']?.split(delimiter).filter(isAbsolute);
-    return path ? [path] : folders?.map((folder) => resolve(folder, 'ffmpeg'));
+    if (path) return [path];
+    return availableMemory() < limits.videoMemoryBytesMin ? undefined : folders?.map((folder) => resolve(folder, 'ffmpeg'));
   }
 
   function readWebhook(): WebhookSettings | undefined {

@@ -261,7 +261,8 @@ export const settings = {
     environment: 'STARLING_FFMPEG',
     flag: 'ffmpeg',
     placeholder: 'PATH',
-    description: 'the ffmpeg program, with ffprobe next to it, or "off" to reject video and audio uploads (default: ffmpeg on PATH)',
+    description:
+      'the ffmpeg program, with ffprobe next to it, or "off" to reject video and audio uploads (default: ffmpeg on PATH, or off with less than 700 MiB of memory)',
   },
   mediaUrl: {
     environment: 'STARLING_MEDIA_URL',
@@ -303,7 +304,7 @@ export const settings = {
     flag: 'database-connections',
     placeholder: 'NUMBER',
     description:
-      'maximum number of connections from this node to PostgreSQL, at least 10. Several gateway processes need 12 plus 6 per gateway (default 16; with the embedded PostgreSQL, as many as --cores needs)',
+      'maximum number of connections from this node to PostgreSQL, at least 10. Several gateway processes need 12 plus 6 per gateway (default 16, or down to 10 with less than 2 GB of memory; with the embedded PostgreSQL, as many as --cores needs)',
   },
   nats: {
     environment: 'NATS_URL',

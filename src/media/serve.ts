@@ -6,6 +6,7 @@ import { LRUCache } from 'lru-cache';
 import { MediaError } from './image.ts';
 import { toStoreError } from './store/file-store.ts';
 import type { MediaKey, MediaStore, OpenedFile, StoredFile } from './store/media-store.ts';
+import { scaledToMemory } from '../platform/machine-memory.ts';
 
 /** Small files such as previews and avatars are cached in memory, because a few of them get most requests. */
 const cacheBytesMax = 16 * 2 ** 20;
@@ -23,7 +24,10 @@ type CachedFile = Omit<StoredFile, 'read'> & { readonly content: Buffer };
  * `MediaStoreUnavailable`.
  */
 export function createFileServer(store: () => MediaStore) {
-  const cache = new LRUCache<MediaKey, CachedFile>({ maxSize: cacheBytesMax, sizeCalculation: ({ bytes }) => bytes + 1_024 });
+  const cache = new LRUCache<MediaKey, CachedFile>({
+    maxSize: scaledToMemory(cacheBytesMax),
+    sizeCalculation: ({ bytes }) => bytes + 1_024,
+  });
 
   async function find(key: MediaKey, wantsWholeFile: boolean): Promise<CachedFile | OpenedFile | StoredFile> {
     const file = await (wantsWholeFile ? store().open(key) : store().get(key));

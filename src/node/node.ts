@@ -41,6 +41,7 @@ import { traceCommands } from '../actors/traced-commands.ts';
 import { traceTransport } from '../transport/traced-transport.ts';
 import { startTracing } from './start-tracing.ts';
 import type { Decider } from '../actors/decider.ts';
+import { scaledToMemory } from '../platform/machine-memory.ts';
 
 // A node is one Starling process, plus its worker processes if the machine has enough cores. This file wires its components together, in
 // the order below. A single node runs all of them. In a cluster, a node's roles select which of the last three it runs.
@@ -208,7 +209,7 @@ export async function startNode(application: Application, config: Config, option
   function readSidePorts() {
     const onApplied = meters.count.bind(meters, 'eventsProjected');
     const isClusterUpToDate = () => (membership.supportedVersions().tables ?? 0) >= projections[0].version;
-    const { databaseConnections = limits.databaseConnections } = config;
+    const { databaseConnections = Math.max(limits.databaseConnectionsMin, scaledToMemory(limits.databaseConnections)) } = config;
     return {
       ...ports,
       roles: ownRoles,

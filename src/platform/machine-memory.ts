@@ -11,12 +11,30 @@ export interface MachineMemory {
   readonly heap: number;
 }
 
+/** Caches and buffers have their full size on a machine with this much memory. */
+const fullSizeBytes = 2e9;
+/** Below this, smaller caches would save little next to the program itself. */
+const scaleMin = 1 / 4;
+
+/** The memory of the machine, or of the container if that is less. */
+export function availableMemory({ total, constrained }: MachineMemory = readMachineMemory()): number {
+  return Math.min(total, constrained || total);
+}
+
+/** The factor by which caches and buffers shrink on this machine, from a quarter with 512 MB to 1 with 2 GB. */
+export function memoryScale(machine?: MachineMemory): number {
+  return Math.max(scaleMin, Math.min(1, availableMemory(machine) / fullSizeBytes));
+}
+
+/** Scales the full size of a cache or a buffer to this machine. */
+export const scaledToMemory = (size: number): number => Math.round(size * memoryScale());
+
 /**
  * The default timeline memory for all of a node's gateways combined. It is an eighth of the machine's memory, which leaves room for
  * PostgreSQL and uncollected garbage, and at most a third of each gateway's heap limit.
  */
-export function defaultTimelineMemoryMb(gateways = 1, { total, constrained, heap }: MachineMemory = readMachineMemory()): number {
-  return Math.floor(Math.min(Math.min(total, constrained || total) / 8, (gateways * heap) / 3) / 1024 ** 2);
+export function defaultTimelineMemoryMb(gateways = 1, machine: MachineMemory = readMachineMemory()): number {
+  return Math.floor(Math.min(availableMemory(machine) / 8, (gateways * machine.heap) / 3) / 1024 ** 2);
 }
 
 /**

@@ -15,6 +15,7 @@ import { duration } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { requireClusterSettings } from '../../config/cluster-settings.ts';
 import { describeFederation } from '../output/federation.ts';
+import { availableMemory } from '../../platform/machine-memory.ts';
 
 /** Runs a node until the process is interrupted or crashes. Returns the exit code. */
 export async function runUntilStopped(
@@ -73,6 +74,8 @@ export async function runUntilStopped(
   return crash.exitCode();
 }
 
+const videoNeedsMemory = `  Video      off, and so is audio, because transcoding needs a machine with ${limits.videoMemoryBytesMin / 2 ** 20} MiB of memory  (--ffmpeg)`;
+
 function printBanner(
   terminal: Terminal,
   { id, roles, url, directory }: Node,
@@ -96,6 +99,7 @@ function printBanner(
     `  Health     ${url}/healthz  and ${url}/readyz`,
     `  Metrics    ${url}/metrics`,
     `  Memory     up to ${config.timelineMemoryMb} MB for timelines, including ${Math.min(config.postsMemoryMb, config.timelineMemoryMb)} MB for posts  (--timeline-memory)`,
+    ...(config.ffmpeg === undefined && availableMemory() < limits.videoMemoryBytesMin ? [videoNeedsMemory] : []),
     '',
     'A first query to try:',
     `  curl -s ${url}/graphql${authorization} -H 'content-type: application/json' -d '{"query":"{ publicTimeline(first: 5) { edges { node { author { handle } text createdAt } } } }"}'`,

@@ -65,7 +65,7 @@ export const spec: CommandSpec = {
   ],
   notes: [
     'On Ctrl-C or SIGTERM, Starling finishes the requests in flight and exits. A second signal, at least one second later, makes it exit immediately.',
-    '"npm start" runs this command with a larger young generation for the Node.js garbage collector. Only one server can use a data directory at a time.',
+    '"npm start" runs this command with a larger young generation for the Node.js garbage collector, if the machine has 1.5 GB of memory. Only one server can use a data directory at a time.',
   ],
 };
 

@@ -186,6 +186,8 @@ export const contentLimits = {
   transcodesAtOnceMax: 2,
   /** Threads that ffmpeg uses for each of decoding, filtering and encoding. */
   transcodeThreads: 2,
+  /** Memory that a machine needs to accept video and audio by default. Transcoding a Full HD video takes 300 MB. `--ffmpeg` overrides it. */
+  videoMemoryBytesMin: 700 * 1024 * 1024,
   /** Memory of one ffmpeg process. An 8K video needs the most. */
   transcodeMemoryBytesMax: 2 * 1024 * 1024 * 1024,
   /** Timeout for transcoding one file, and for waiting in the queue. */

@@ -15,6 +15,7 @@ import { LRUCache } from 'lru-cache';
 import { cachedDocumentsMax, prepareDocument } from './documents.ts';
 import type { GraphqlRequest } from './request.ts';
 import { planOperation, type Field, type Plan, type Selection, type Shape } from './plan.ts';
+import { scaledToMemory } from '../../platform/machine-memory.ts';
 
 // Frequent operations are compiled to a plan that serializes the response directly to JSON. Fields that are the same for every viewer, such
 // as a post's text, are serialized once and cached. `test/simulation/graphql` compares the results with those of graphql-js.
@@ -46,7 +47,7 @@ export class CompiledOperations {
   readonly #fieldCache: FieldCache;
   readonly #entries = new LRUCache<OperationDefinitionNode, { requests: number; plan?: Plan | undefined }>({ max: cachedDocumentsMax });
 
-  constructor(schema: GraphQLSchema, bytesMax = fieldCacheBytesMax) {
+  constructor(schema: GraphQLSchema, bytesMax = scaledToMemory(fieldCacheBytesMax)) {
     this.#schema = schema;
     this.#fieldCache = new FieldCache(bytesMax);
   }

@@ -1,6 +1,7 @@
 import cluster from 'node:cluster';
 import { readFileSync } from 'node:fs';
-import { availableParallelism, totalmem } from 'node:os';
+import { availableParallelism } from 'node:os';
+import { availableMemory } from '../../platform/machine-memory.ts';
 
 /** Also limit by memory, because a small container on a large machine cannot hold one process per core. */
 const bytesPerCore = 500e6;
@@ -9,8 +10,7 @@ const bytesPerCore = 500e6;
 export function usableCores(): number {
   // A process manager started this process as a cluster worker, and cluster workers cannot fork workers.
   if (cluster.isWorker) return 1;
-  const bytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-  return Math.max(1, Math.floor(Math.min(availableParallelism(), cpuQuota(readOrEmpty), bytes / bytesPerCore)));
+  return Math.max(1, Math.floor(Math.min(availableParallelism(), cpuQuota(readOrEmpty), availableMemory() / bytesPerCore)));
 }
 
 /** Returns the CPU quota of this process's cgroups (v1 or v2), in cores. Node 20 ignores it. */

@@ -1,5 +1,5 @@
 /**
- * V8 options for nodes that run projections. `npm start` in `package.json` uses the same options.
+ * V8 options for nodes that run projections. `npm start` gets the same options from `bin/node-options.js`, unless the machine is small.
  *
  * A 64 MB young generation (instead of 16 MB) lets the short-lived objects of a replay die before they are promoted. It grows only under
  * load. Actor-only nodes do not use it: they allocate little and would evict each other from the CPU cache. The containers in the Compose

@@ -17,6 +17,7 @@ import { withLowPriorityBackends } from '../verify/low-priority.ts';
 import type { ChildMessage, Task, ReplayStepResult, ReplayStep } from './background-process.ts';
 import { requireReadSide } from './job.ts';
 import { JobFailed } from './job-failed.ts';
+import { availableMemory } from '../../platform/machine-memory.ts';
 
 /** The bundled `background-process.ts`. */
 const program = new URL('../../../dist/bundle/background.js', import.meta.url);
@@ -27,8 +28,11 @@ const exitTimeoutMs = 5_000;
 /** A job on a shorter log finishes too quickly to need a child process. */
 const commitsMin = 10_000;
 
+/** The child needs about 300 MB. */
+const memoryBytesMin = 1.5e9;
+
 const shouldRunInBackground = async ({ throttle, log }: Node) =>
-  throttle.isThrottling() && ((await log.tail())?.position.commit ?? 0) >= commitsMin;
+  availableMemory() >= memoryBytesMin && throttle.isThrottling() && ((await log.tail())?.position.commit ?? 0) >= commitsMin;
 
 /** The steps of a backup that read the whole log. */
 export interface BackupSteps {
@@ -40,8 +44,8 @@ export interface BackupSteps {
 
 /**
  * Runs each backup step in an idle-priority process. LMDB cannot be throttled while it copies or opens a log, and the buffers used for
- * hashing and packing would trigger repeated full garbage collections in the node. Returns undefined if the site is idle or the log is
- * short.
+ * hashing and packing would trigger repeated full garbage collections in the node. Returns undefined if the site is idle, the log is
+ * short or the machine is small.
  */
 export async function backUpInBackground(node: Node, signal: AbortSignal): Promise<BackupSteps | undefined> {
   if (!(await shouldRunInBackground(node))) return undefined;
@@ -57,8 +61,8 @@ export async function backUpInBackground(node: Node, signal: AbortSignal): Promi
 
 /**
  * Sets up a replay at idle CPU priority. It uses separate connections to the embedded PostgreSQL, because a lowered priority cannot be
- * raised again, and reads the embedded log in a child process. Returns undefined if the site is idle, the log is short, or PostgreSQL is
- * external. `draftDirectory` makes the child load the tables from a draft of the log.
+ * raised again, and reads the embedded log in a child process. Returns undefined if the site is idle, the log is short, the machine is
+ * small or PostgreSQL is external. `draftDirectory` makes the child load the tables from a draft of the log.
  */
 export async function openBackground(node: Node, draftDirectory?: string): Promise<ReplayOptions['background']> {
   if (!(await shouldRunInBackground(node))) return undefined;

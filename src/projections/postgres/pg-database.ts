@@ -9,6 +9,7 @@ import { createCopy } from './pg-copy.ts';
 import { createListener } from './pg-listener.ts';
 import { chooseServer, readTarget } from './pg-server.ts';
 import { defaultPreparedBytesMax, markUsed } from './prepared-statements.ts';
+import { scaledToMemory } from '../../platform/machine-memory.ts';
 
 /** The server terminates a transaction that is idle for this long. */
 const databaseIdleInTransactionMs = 10_000;
@@ -56,7 +57,7 @@ export async function openDatabase(target: DatabaseTarget, options: DatabaseOpti
     responseTimeoutMs = databaseResponseTimeoutMs,
     readOnly = false,
     poolSize = databasePoolSize,
-    preparedBytesMax = defaultPreparedBytesMax,
+    preparedBytesMax = scaledToMemory(defaultPreparedBytesMax),
   } = options;
   const throwExplained = (cause: unknown): never => {
     throw 'url' in target ? explainDatabaseUrlError(cause) : cause;

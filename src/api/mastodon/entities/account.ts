@@ -18,6 +18,7 @@ import { joinedAt, type UserRow } from '../../../network/model/user-row.ts';
 import { addressOfHandle } from '../../../text/addresses.ts';
 import { shownUserCounts } from '../../../network/federation/remote-content/counts.ts';
 import { toEmojis } from './emoji.ts';
+import { scaledToMemory } from '../../../platform/machine-memory.ts';
 
 export type Account = ReturnType<typeof serialize>;
 
@@ -37,7 +38,7 @@ const bytesPerAccount = 1_500;
 
 /** An entry is reused only for the same row objects. The hydration cache replaces those when they change, so it cannot be stale. */
 const cache = new LRUCache<UserId, CachedAccount>({
-  maxSize: bytesMax,
+  maxSize: scaledToMemory(bytesMax),
   sizeCalculation: ({ user, root, account }) =>
     bytesPerAccount +
     7 * root.length +

@@ -10,6 +10,7 @@ import { findPostgresBinaries } from './binaries.ts';
 import { initializeCluster } from './data-files.ts';
 import { livenessSocketOf, stopOrphan, stopPostmaster } from './orphan.ts';
 import { collectOutput, explainFailure, spawnUnprivileged, type PostgresBinaries } from './run-binaries.ts';
+import { scaledToMemory } from '../../../platform/machine-memory.ts';
 
 /** A server that has run for this long is considered healthy, which resets the restart backoff. */
 export const postgresHealthyAfterMs = 10_000;
@@ -38,10 +39,11 @@ const settings: Readonly<Record<string, string>> = {
   listen_addresses: '',
   unix_socket_permissions: '0700',
   max_connections: '100',
-  shared_buffers: '128MB',
+  shared_buffers: `${scaledToMemory(128)}MB`,
   effective_cache_size: '1GB',
-  work_mem: '16MB',
-  maintenance_work_mem: '128MB',
+  work_mem: `${scaledToMemory(16)}MB`,
+  maintenance_work_mem: `${scaledToMemory(128)}MB`,
+  autovacuum_max_workers: String(scaledToMemory(3)),
   wal_level: 'minimal',
   max_wal_senders: '0',
   max_wal_size: '1GB',
