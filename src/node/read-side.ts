@@ -93,7 +93,7 @@ export interface ReadSidePorts {
   /** Returns whether every node uses this read model version or a later one. */
   readonly isClusterUpToDate: () => boolean;
   /** Called after the database has been migrated and before any request is served. */
-  readonly beforeServing?: (database: Database, log: EventLog, isClusterUpToDate: boolean) => Promise<void>;
+  readonly beforeServing?: (database: Database, log: EventLog) => Promise<void>;
 }
 
 /**
@@ -117,7 +117,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   const created = roles.includes('projections') ? projections : projections.filter(isRequired);
   if (roles.length > 0) for (const projection of created) await ensureLive(database, projection, log.id);
   if (roles.includes('projections') && ports.isClusterUpToDate()) await dropOutdated(database, projections);
-  await ports.beforeServing?.(database, log, ports.isClusterUpToDate());
+  await ports.beforeServing?.(database, log);
   const positions = createPositions(database, log.id, projections);
   const caughtUp = announceWaiters(createCaughtUp({ readModel: positions, clock }), ports);
   stack.push('waiting for read models', () => caughtUp.close());

@@ -1,3 +1,4 @@
+import { waitForCompleteView } from '../actors/cluster/complete-view.ts';
 import { ConfigError, type Config } from '../config/config.ts';
 import type { Role } from '../config/settings.ts';
 import type { Logger } from '../platform/logger.ts';
@@ -51,7 +52,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
       await loadCopiedTables(opened, database, config.databaseUrl !== undefined);
       await detectStateLoss(database, log, logger, async () => {
         // A node of the previous release could not read the event. A log that is full must not keep the site from being read.
-        if (isClusterUpToDate)
+        if (await isClusterUpToDate())
           await recordRewind(log, 'lost-database', systemClock).catch((error: unknown) =>
             logger.warn(
               { error: String(error) },
@@ -72,6 +73,8 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
   try {
     if (roles.includes('gateway') && node.readSide)
       await removeUnusedSnapshots(directory.inside(snapshotFolder), node.readSide.projections, logger);
+    // A node without roles runs its job at once.
+    if (roles.length === 0) await waitForCompleteView(node.membership, node.clock);
     const runJob = createJobs(node);
     const control = await serveControl(directory.controlSocket, runJob, { logger });
     stack.push('control socket', () => control.close());
