@@ -80,7 +80,7 @@ export interface StarlingSettings {
   readonly timelineMemory?: number | undefined;
   /** Where images are stored: a directory, or an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION (default: media in the data directory; none in a cluster). */
   readonly media?: string | undefined;
-  /** The ffmpeg program, with ffprobe next to it, or "off" to reject video and audio uploads (default: ffmpeg on PATH). */
+  /** The ffmpeg program, with ffprobe next to it, or "off" to reject video and audio uploads (default: ffmpeg on PATH, or off with less than 700 MiB of memory). */
   readonly ffmpeg?: string | undefined;
   /** Base URL for image links, such as a CDN in front of the gateway (default: the public URL). */
   readonly mediaUrl?: string | undefined;
@@ -94,7 +94,7 @@ export interface StarlingSettings {
   readonly metricsPort?: number | undefined;
   /** External PostgreSQL database: postgresql://USER:PASSWORD@HOST:PORT/DATABASE (default: the embedded PostgreSQL). */
   readonly database?: string | undefined;
-  /** Maximum number of connections from this node to PostgreSQL, at least 10. Several gateway processes need 12 plus 6 per gateway (default 16; with the embedded PostgreSQL, as many as cores needs). */
+  /** Maximum number of connections from this node to PostgreSQL, at least 10. Several gateway processes need 12 plus 6 per gateway (default 16, or down to 10 with less than 2 GB of memory; with the embedded PostgreSQL, as many as cores needs). */
   readonly databaseConnections?: number | undefined;
   /** Comma-separated URLs of the NATS servers that connect the nodes and store a jetstream event log. */
   readonly nats?: string | readonly string[] | undefined;

@@ -101,7 +101,7 @@ export function dataPage(): string {
     'Where data is stored',
     'Use this page to find out where each kind of data is stored, and what you need in order to recover it. Paths are relative to the [data directory](#data-directory).',
     table(['Store', 'Contents', 'On a single server', 'In a cluster', 'In a backup', 'If you lose it'], stores),
-    '"In a backup" refers to [`starling backup`](commands.md#backup), which requires the embedded event log. In a cluster, back up PostgreSQL, the event log and the media store separately, in that order, and keep a copy of the site key. See [Backups](../running/backups.md).',
+    '"In a backup" refers to [`starling backup`](commands.md#backup), for a single server or a cluster. See [Backups](../running/backups.md).',
     '## Event log',
     'The event log is the source of truth for:',
     [

@@ -17,7 +17,7 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
   import: { summary: 'import archives, follows and posts from files', load: () => import('./commands/import.ts') },
   replay: { summary: 'rebuild the read models from the event log', load: () => import('./commands/replay.ts') },
   backup: { summary: 'back up the event log, state tables, images and site key to one file', load: () => import('./commands/backup.ts') },
-  restore: { summary: 'restore a backup into an empty data directory', load: () => import('./commands/restore.ts') },
+  restore: { summary: 'restore a backup into an empty data directory or cluster', load: () => import('./commands/restore.ts') },
   'mark-restored': { summary: 'prepare a system that was restored with other tools', load: () => import('./commands/mark-restored.ts') },
   erase: { summary: 'permanently erase deleted content, now or on a schedule', load: () => import('./commands/erase.ts') },
   recover: {

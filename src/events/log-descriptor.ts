@@ -38,10 +38,17 @@ export function parseDescriptor(descriptor: unknown, path: string): LogDescripto
   return { id: logId, namespace, ...(sourceId && { copyOf: sourceId }), ...(copyUnfinished === true && { copyUnfinished }) };
 }
 
-/** @throws {LogUnavailable} for a copy that is not complete. */
-export function rejectUnfinishedCopy(descriptor: Pick<LogDescriptor, 'copyUnfinished'>, location: string): void {
-  if (!descriptor.copyUnfinished) return;
-  throw new LogUnavailable(
-    `${location} is an incomplete copy of another log: run the same "starling log copy" command again (or "starling move"), or delete the copy`,
-  );
+export class UnfinishedCopy extends LogUnavailable {
+  readonly logId: LogId;
+  constructor(logId: LogId, location: string) {
+    super(
+      `${location} is an incomplete copy of another log: run the same "starling log copy" command again (or "starling move" or "starling restore"), or delete the copy. If that command is still running, wait for it`,
+    );
+    this.logId = logId;
+  }
+}
+
+/** @throws {UnfinishedCopy} */
+export function rejectUnfinishedCopy(descriptor: Pick<LogDescriptor, 'id' | 'copyUnfinished'>, location: string): void {
+  if (descriptor.copyUnfinished) throw new UnfinishedCopy(descriptor.id, location);
 }

@@ -54,6 +54,8 @@ const projectionCandidates: StateTableSql = {
     primary key (projection, node_id))`,
 };
 
+const engineMigrations = [sessionDetails, sessionApps, initialBuilds, projectionCandidates];
+
 /**
  * Migrates the shared `starling` schema in one transaction, one process at a time.
  * @throws {Error} if a newer Starling has migrated the database, or an applied migration has a different checksum.
@@ -89,9 +91,18 @@ export async function migrate(database: Database, stateMigrations: readonly Stat
         );
       }
     }
-    await applyStateMigrations(db, [sessionDetails, sessionApps, initialBuilds, projectionCandidates, ...stateMigrations]);
+    await applyStateMigrations(db, [...engineMigrations, ...stateMigrations]);
     if (newest < known) await transferOwnership(db, 'starling');
   });
+}
+
+/** Tells from its named migrations whether the newest version that has migrated a database is older or newer than this one. */
+export async function compareMigrations(db: Queryable, stateMigrations: readonly StateTableSql[]): Promise<'older' | 'same' | 'newer'> {
+  if ((await db.query({ text: `select where to_regclass('starling.additions') is null` })).length > 0) return 'older';
+  const applied = await db.query<{ name: string }>({ text: 'select name from starling.additions' });
+  const known = new Set([...engineMigrations, ...stateMigrations].map(({ name }) => name));
+  if (applied.some(({ name }) => !known.has(name))) return 'newer';
+  return applied.length < known.size ? 'older' : 'same';
 }
 
 async function applyStateMigrations(db: Queryable, stateMigrations: readonly StateTableSql[]): Promise<void> {

@@ -1,9 +1,16 @@
 import { resolve } from 'node:path';
-import { existingSystem, type CommandContext, type JobTarget } from '../command.ts';
+import { existingSystem, type CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { counted } from '../../text/counted.ts';
 import { backupJob } from '../../operations/backup/job.ts';
 import { requireDatabase } from '../../operations/backup/require-database.ts';
+import type { CreatedBackup } from '../../operations/backup/create-backup.ts';
+import { ConfigError, type Config } from '../../config/config.ts';
+import { serverSettings } from '../../config/settings.ts';
+import { createLogger } from '../../platform/logger.ts';
+import { systemRandom } from '../../platform/random.ts';
+import { newPositionsWarning, siteKeyProblems } from '../output/backup-warnings.ts';
+import { createProgressDisplay } from '../terminal/progress.ts';
 
 export const spec: CommandSpec = {
   name: 'backup',
@@ -15,37 +22,24 @@ export const spec: CommandSpec = {
     'without-media': { description: 'leave out the image files' },
     'without-read-models': { description: 'leave out the read models, for a smaller file that takes longer to restore' },
   },
-  settings: ['data', 'logLevel'],
-  environment: ['database', 'media', 'siteKey'],
+  settings: ['data', 'log', 'space', 'extension', 'logLevel'],
+  environment: [...serverSettings, 'media', 'siteKey'],
   settingDescriptions: {
-    database: 'the external PostgreSQL database, if you use one; required only when Starling is not running',
-    media: 'the media store, if it is outside the data directory; required only when Starling is not running',
+    data: 'data directory (default ./data); not needed for a cluster',
+    extension: "a cluster's extension module, so that the backup includes a snapshot of its tables",
+    database: 'the external PostgreSQL database, if you use one; a single server requires it only when it is not running',
+    media: 'the media store, if it is outside the data directory; a single server requires it only when it is not running',
   },
   notes: [
     'With the snapshot of the read models, the first start after a restore applies only the events that follow it. A read model that cannot be saved is left out with a warning. docs/reference/data.md lists everything that a backup includes.',
     'The command fails before writing anything if the backup would not fit, or would nearly fill the disk that holds the data directory.',
-    'To back up a JetStream or EventStoreDB event log, see docs/running/backups.md.',
+    "To back up a cluster, run the command on any machine with the settings of the cluster's gateways. The file is the same as for a single server, and contains every write that was acknowledged before the command began.",
   ],
 };
 
 export async function run(args: Arguments, context: CommandContext): Promise<number> {
   const file = resolve(args.positionals[0]!);
-  const system: JobTarget = {
-    ...(await existingSystem(args)),
-    beforeTemporaryNode: (config) => requireDatabase(config, 'the sessions cannot be backed up'),
-  };
-  // These arguments are omitted unless they are set, because a running node of an older version would reject them.
-  const withoutMedia = args.switches.has('without-media') && { withoutMedia: true };
-  const withoutReadModels = args.switches.has('without-read-models') && { withoutReadModels: true };
-  const {
-    commits,
-    sessions,
-    pictures,
-    lacking,
-    unreadable,
-    readModels,
-    skipped = [],
-  } = await context.doJob(backupJob, { file, force: args.switches.has('force'), ...withoutMedia, ...withoutReadModels }, system);
+  const { commits, sessions, pictures, lacking, unreadable, readModels, skipped = [], ...saved } = await backUp(file, args, context);
   context.terminal.print(
     `Saved ${counted(commits, 'commit')}${pictures ? `, ${counted(pictures, 'image')}` : ''} and ${counted(sessions, 'session')} to ${file}.`,
   );
@@ -58,5 +52,35 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     context.terminal.notice(
       `Warning: this version cannot rebuild the read models from the backup (${unreadable}). If another version wrote that commit, restore with that version. Otherwise, keep your older backups and run "starling verify".`,
     );
+  if (saved.siteKeyProblem)
+    context.terminal.notice(
+      `Warning: the backup has no site key, because ${siteKeyProblems[saved.siteKeyProblem]}. If the gateways have a key, back up again with theirs.`,
+    );
+  if (saved.hasNewPositions) context.terminal.notice(newPositionsWarning);
   return 0;
+}
+
+async function backUp(file: string, args: Arguments, { doJob, terminal, clock, interrupts }: CommandContext): Promise<CreatedBackup> {
+  const { config } = await existingSystem(args);
+  const [force, withoutMedia] = [args.switches.has('force'), args.switches.has('without-media')];
+  const withoutReadModels = args.switches.has('without-read-models');
+  const { databaseUrl } = config;
+  if (config.logEngine === 'lmdb' || databaseUrl === undefined) {
+    // These arguments are omitted unless they are set, because a running node of an older version would reject them.
+    const omitted = { ...(withoutMedia && { withoutMedia }), ...(withoutReadModels && { withoutReadModels }) };
+    return doJob(backupJob, { file, force, ...omitted }, { config, beforeTemporaryNode });
+  }
+  const { backUpCluster } = await import('../../operations/backup/back-up-cluster.ts');
+  const display = createProgressDisplay(terminal, clock);
+  const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
+  const job = { signal: interrupts.signal, report: display.show };
+  return backUpCluster({ ...config, databaseUrl }, { file, force, withoutMedia, withoutReadModels }, ports, job).finally(display.finish);
+}
+
+async function beforeTemporaryNode(config: Config): Promise<void> {
+  if (config.logEngine !== 'lmdb')
+    throw new ConfigError(
+      "DATABASE_URL: set it to the cluster's database or, if Starling uses the embedded PostgreSQL, start Starling first",
+    );
+  await requireDatabase(config, 'the sessions cannot be backed up');
 }

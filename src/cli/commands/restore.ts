@@ -1,24 +1,37 @@
 import { resolve } from 'node:path';
 import type { CommandSpec, Arguments } from '../terminal/arguments.ts';
-import { nameOfStore } from '../../config/addresses/media-store.ts';
-import { readConfig } from '../../config/config.ts';
+import { nameOfStore, type StoreAddress } from '../../config/addresses/media-store.ts';
+import { readConfig, type Config } from '../../config/config.ts';
 import { restoreBackup } from '../../operations/backup/restore.ts';
 import { counted } from '../../text/counted.ts';
 import type { CommandContext } from '../command.ts';
 import { restoreWarnings } from '../output/recovery-summary.ts';
+import { serverSettings } from '../../config/settings.ts';
+import type { UnpackedBackup } from '../../operations/backup/unpack-backup.ts';
+import { createLogger } from '../../platform/logger.ts';
+import { systemRandom } from '../../platform/random.ts';
+import { newPositionsWarning, siteKeyProblems } from '../output/backup-warnings.ts';
+import { createProgressDisplay } from '../terminal/progress.ts';
+import type { Terminal } from '../terminal/terminal.ts';
 
 export const spec: CommandSpec = {
   name: 'restore',
-  summary: 'Restore a backup into a new or empty data directory. Existing data is never overwritten.',
+  summary: 'Restore a backup into a new or empty data directory, or into an empty cluster. Existing data is never overwritten.',
   positionals: [{ name: 'FILE', description: 'a file created by "starling backup"' }],
   options: { 'without-read-models': { description: 'ignore the snapshot of the read models, and rebuild them from the event log' } },
-  settings: ['data', 'logLevel'],
-  environment: ['media'],
+  settings: ['data', 'log', 'replicas', 'space', 'extension', 'logLevel'],
+  environment: [...serverSettings, 'media', 'siteKey'],
   settingDescriptions: {
+    data: 'the data directory to restore into (default ./data); this flag takes precedence over STARLING_LOG',
+    log: 'jetstream or eventstoredb, to restore into a cluster (default lmdb)',
+    extension: "a cluster's extension module, so that the snapshot of its tables is loaded",
+    database: 'the empty database of a cluster',
+    siteKey: 'the site key of a cluster; it must be the same as in the backup',
     logLevel: 'log level (default warn)',
-    media: 'the media store to restore the images to (default: media in the data directory)',
+    media: 'the media store to restore the images to (default: media in the data directory; none in a cluster)',
   },
   notes: [
+    'To restore into a cluster, stop all its nodes, and run the command with the settings of its gateways. It unpacks the backup in TMPDIR, and loads the snapshot of the read models itself. No node starts on a log whose restore has not finished.',
     'The restored system sends email, Web Push notifications and webhooks as soon as it starts, and federates if you start it with --federation. To test a backup, or to restore it only up to a certain time, use "starling recover".',
     'Scheduled posts that are overdue at the first start are not published, and wait for their authors. New posts never get the URLs of lost ones.',
     'If a restore is interrupted, run it again. The next start loads the snapshot of the read models, or rebuilds them from the event log if it is missing, damaged or from another version. /readyz returns 503 until they have caught up.',
@@ -26,24 +39,59 @@ export const spec: CommandSpec = {
   ],
 };
 
-export async function run(args: Arguments, { terminal, clock }: CommandContext): Promise<number> {
-  const options = { withoutReadModels: args.switches.has('without-read-models') };
-  const { manifest, dataDirectory, media, snapshots } = await restoreBackup(
-    resolve(args.positionals[0]!),
-    readConfig(args.flags, undefined, undefined, { logLevel: 'warn' }),
-    clock,
-    options,
-  );
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
+  const file = resolve(args.positionals[0]!);
+  const config = readConfig(args.flags, undefined, undefined, { logLevel: 'warn' });
+  const withoutReadModels = args.switches.has('without-read-models');
+  // STARLING_DATA does not choose the target, because the nodes of a cluster may have that setting too.
+  const isDirectory = config.logEngine === 'lmdb' || (args.flags.data !== undefined && args.flags.log === undefined);
+  await (isDirectory ? restoreToDirectory : restoreToCluster)({ file, config, withoutReadModels }, context);
+  return 0;
+}
+
+interface Request {
+  readonly file: string;
+  readonly config: Config;
+  readonly withoutReadModels: boolean;
+}
+
+async function restoreToDirectory({ file, config, withoutReadModels }: Request, { terminal, clock }: CommandContext): Promise<void> {
+  const restored = await restoreBackup(file, config, clock, { withoutReadModels });
+  const { manifest, dataDirectory, media } = restored;
+  printParts(terminal, restored, { target: dataDirectory, media, loads: 'The first start loads' });
+  for (const warning of restoreWarnings(manifest.createdAt, dataDirectory)) terminal.notice(warning);
+}
+
+async function restoreToCluster(request: Request, { terminal, clock, interrupts }: CommandContext): Promise<void> {
+  const { config } = request;
+  const { restoreCluster } = await import('../../operations/backup/restore-cluster.ts');
+  const display = createProgressDisplay(terminal, clock);
+  const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
+  const job = { signal: interrupts.signal, report: display.show };
+  const restored = await restoreCluster({ ...request, ports, job }).finally(display.finish);
+  const { manifest, siteKeyProblem, hasNewPositions } = restored;
+  const target = `${config.logEngine}:${config.space ?? 'starling'}`;
+  const parts = hasNewPositions ? { ...restored, manifest: { ...manifest, sessions: 0 } } : restored;
+  printParts(terminal, parts, { target, media: config.media, loads: 'Loaded' });
+  terminal.print('You can now start the nodes with the same settings.');
+  if (siteKeyProblem)
+    terminal.notice(`Warning: ${siteKeyProblems[siteKeyProblem]}. If the site had a key, give that one to the new gateways.`);
+  if (hasNewPositions) terminal.notice(newPositionsWarning);
+  for (const warning of restoreWarnings(manifest.createdAt)) terminal.notice(warning);
+}
+
+function printParts(
+  terminal: Terminal,
+  { manifest, snapshots }: UnpackedBackup,
+  { target, media, loads }: { readonly target: string; readonly media: StoreAddress | undefined; readonly loads: string },
+): void {
   terminal.print(
-    `Restored ${counted(manifest.commits, 'commit')} and ${counted(manifest.sessions, 'session')} from the backup of ${manifest.createdAt} to ${dataDirectory}.`,
+    `Restored ${counted(manifest.commits, 'commit')} and ${counted(manifest.sessions, 'session')} from the backup of ${manifest.createdAt} to ${target}.`,
   );
-  if (manifest.pictures) terminal.print(`Restored ${counted(manifest.pictures, 'image')} to ${nameOfStore(media)}.`);
-  if (snapshots.usable.size > 0)
-    terminal.print(`The first start loads the snapshots of these read models: ${[...snapshots.usable.keys()].join(', ')}.`);
+  if (manifest.pictures && media) terminal.print(`Restored ${counted(manifest.pictures, 'image')} to ${nameOfStore(media)}.`);
+  if (snapshots.usable.size > 0) terminal.print(`${loads} the snapshots of these read models: ${[...snapshots.usable.keys()].join(', ')}.`);
   for (const { name, reason } of snapshots.skipped)
     terminal.notice(
       `Warning: ignored the snapshot of the read model "${name}" (${reason}). The first start rebuilds it from the event log.`,
     );
-  for (const warning of restoreWarnings(manifest.createdAt, dataDirectory)) terminal.notice(warning);
-  return 0;
 }

@@ -46,6 +46,8 @@ export async function pack(
     replace: boolean;
     more?: AsyncIterable<Entry> | undefined;
     optional?: readonly string[];
+    /** Runs just before the archive gets its name. If it throws, there is no archive. */
+    confirm?: (() => Promise<void>) | undefined;
     packInBackground?: ((files: Files) => Promise<void>) | undefined;
   },
 ): Promise<void> {
@@ -64,6 +66,7 @@ export async function pack(
     // These come last, in their own member, so that damage to them cannot affect the other files.
     if (optional.length > 0) await packInBackground({ folder, names: optional, isAll: true, isAppended: true });
     await syncPath(tempPath);
+    await options.confirm?.();
     if (options.replace) await rename(tempPath, target);
     else await link(tempPath, target).catch(refuseToReplace(target));
     await syncPath(dirname(target));

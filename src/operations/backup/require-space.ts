@@ -14,11 +14,12 @@ export const packingFactor = 1.5;
  */
 export async function requireSpace(
   file: string,
-  dataDirectory: string,
+  dataDirectory: string | undefined,
   { logBytes, imageBytes }: { readonly logBytes: number; readonly imageBytes: number },
 ): Promise<number> {
-  const [free, target, data] = await Promise.all([freeBytes(dirname(file)), stat(dirname(file)), stat(dataDirectory)]);
-  const reserve = target.dev === data.dev ? limits.backupFreeBytesMin : 0;
+  const free = await freeBytes(dirname(file));
+  const sharesDisk = dataDirectory !== undefined && (await stat(dirname(file))).dev === (await stat(dataDirectory)).dev;
+  const reserve = sharesDisk ? limits.backupFreeBytesMin : 0;
   const spare = free - packingFactor * logBytes - imageBytes - reserve;
   if (spare >= 0) return spare;
   const needs = `about ${megabytes(packingFactor * logBytes)} for the log and ${megabytes(imageBytes)} for images`;

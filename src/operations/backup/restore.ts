@@ -7,26 +7,21 @@ import { systemRandom } from '../../platform/random.ts';
 import { readSiteKey, siteKeyFile, writeSiteKey } from '../../platform/disk/site-key-file.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { snapshotFolder } from '../../projections/snapshot/format.ts';
-import { unpack } from './unpack.ts';
-import { assignReadModels, checkReadModels, isSnapshotEntry, type CheckedSnapshots } from './saved-read-models.ts';
-import { type Manifest, damagedBackupError, manifestName, verifyManifest } from './manifest.ts';
+import { unpackBackup, type UnpackedBackup } from './unpack-backup.ts';
+import { assignReadModels } from './saved-read-models.ts';
 import { savedSessionsName } from './saved-sessions.ts';
 import { eventTypes } from '../../network/events.ts';
-import { openStorage } from '../../media/storage.ts';
-import { nameOfStore, type StoreAddress } from '../../config/addresses/media-store.ts';
-import { isImageEntry, restoreImages, verifyImages } from './saved-images.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import type { StoreAddress } from '../../config/addresses/media-store.ts';
+import { restoreImages } from './saved-images.ts';
 import type { Config } from '../../config/config.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { copiedTablesName } from '../log-copy/copied-tables.ts';
 import { recoveredMarker } from '../recover/isolation.ts';
 import { recordRewind } from '../../network/instance/rewinds/record.ts';
 
-export interface Restored {
-  readonly manifest: Manifest;
+export interface Restored extends UnpackedBackup {
   readonly dataDirectory: string;
   readonly media: StoreAddress;
-  readonly snapshots: CheckedSnapshots;
 }
 
 /**
@@ -49,38 +44,22 @@ export async function restoreBackup(
     const media = config.media ?? { folder: directory.inside('media') };
     await clearRestore(directory);
     await mkdir(folder, { mode: 0o700 });
-    let manifest: Manifest;
-    let snapshots: CheckedSnapshots;
+    let unpacked: UnpackedBackup;
     try {
-      await unpack(
-        file,
-        folder,
-        (name) => [manifestName, logFileName, savedSessionsName, siteKeyFile].includes(name) || isImageEntry(name),
-        { isOptional: isSnapshotEntry, skipOptional: withoutReadModels },
-      );
-      manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
-      if (manifest.pictures) await verifyImages(folder);
       const logger = createLogger(config.logLevel);
-      snapshots = await verifyLogAndSnapshots(folder, withoutReadModels ? { ...manifest, readModels: [] } : manifest, logger);
+      unpacked = await unpackBackup(file, folder, { withoutReadModels, logger });
       if (!isForReading) await markRewound(folder, clock, logger);
       // This also moves the journal's commits into the log's file.
       const logId = await renewLogId({ eventTypes, directory: folder, random: systemRandom, logger });
-      await assignReadModels(folder, snapshots, logId);
+      await assignReadModels(folder, unpacked.snapshots, logId);
     } catch (error) {
       await rm(folder, { recursive: true, force: true });
       throw error;
     }
     await Promise.all([logFileName, savedSessionsName].map((name) => syncPath(join(folder, name))));
     isUnpacked = true;
-    try {
-      if (manifest.pictures) await restoreImages(folder, await openStorage(media, clock, {}));
-    } catch (cause) {
-      throw new JobFailed(
-        'MEDIA_STORE_UNAVAILABLE',
-        `cannot write the images to ${nameOfStore(media)} (${(cause as Error).message}): fix the problem and restore again`,
-        { cause },
-      );
-    }
+    const { manifest, snapshots } = unpacked;
+    if (manifest.pictures) await restoreImages(folder, media, clock);
     const siteKey = await readSiteKey({ directory: folder });
     if (siteKey !== undefined) await writeSiteKey(directory.path, siteKey);
     await mkdir(log, { mode: 0o700 });
@@ -101,16 +80,6 @@ export async function clearRestore(directory: DataDirectory): Promise<void> {
   const files = [siteKeyFile, copiedTablesName].flatMap((name) => [name, `${name}.new`]);
   for (const name of [logFolder, 'media', snapshotFolder, savedSessionsName, ...files, recoveredMarker, unfinishedRestore])
     await rm(directory.inside(name), { recursive: true, force: true, maxRetries: 5 });
-}
-
-async function verifyLogAndSnapshots(folder: string, manifest: Manifest, logger: Logger): Promise<CheckedSnapshots> {
-  const log = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: systemRandom, logger });
-  try {
-    if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damagedBackupError('the log does not match the manifest');
-    return await checkReadModels(folder, manifest, log);
-  } finally {
-    await log.close();
-  }
 }
 
 async function markRewound(folder: string, clock: Clock, logger: Logger): Promise<void> {

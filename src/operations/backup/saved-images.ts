@@ -2,13 +2,16 @@ import { appendFile, copyFile, open, rename, rm, writeFile } from 'node:fs/promi
 import { basename, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { exists } from '../../platform/disk/exists.ts';
-import type { Storage } from '../../media/storage.ts';
+import { nameOfStore, type StoreAddress } from '../../config/addresses/media-store.ts';
+import type { Clock } from '../../platform/clock.ts';
+import { openStorage, type Storage } from '../../media/storage.ts';
 import { isMediaKey, type MediaKey, type MediaStore } from '../../media/store/media-store.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { readUploads } from '../../network/instance/media/uploads.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { JobContext } from '../jobs/context.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
 import { createFileEntry, type Entry } from './archive.ts';
 import { damagedBackupError, digest } from './manifest.ts';
 import { formatRow } from './saved-tables.ts';
@@ -84,20 +87,41 @@ export async function verifyImages(folder: string): Promise<void> {
 }
 
 /**
- * Moves the images of an unpacked backup into the store, skipping any that already exist.
- * @throws {MediaStoreUnavailable}
+ * Moves the images of an unpacked backup into the store, skipping any that already exist. `pictures` is their number.
+ * @throws {JobFailed}
  */
-export async function restoreImages(folder: string, storage: Storage): Promise<void> {
-  async function restore({ key, path }: SavedFile): Promise<void> {
-    if (await storage.store.get(key)) return;
-    await storage.withFolder(async (incoming) => {
-      const staged = join(incoming, key);
-      // The store may be on another disk.
-      await rename(path, staged).catch(() => copyFile(path, staged).then(() => rm(path)));
-      await storage.store.put(key, staged);
-    });
+export async function restoreImages(
+  folder: string,
+  media: StoreAddress,
+  clock: Clock,
+  progress?: { readonly job: JobContext; readonly pictures: number },
+): Promise<void> {
+  let done = 0;
+  try {
+    const storage = await openStorage(media, clock, progress?.job ?? {});
+    const restore = async (file: SavedFile) => {
+      progress?.job.signal.throwIfAborted();
+      await restoreFile(file, storage);
+      progress?.job.report({ phase: 'restoring images', done: ++done, total: 2 * progress.pictures, unit: 'files' });
+    };
+    await Readable.from(savedFiles(folder)).forEach(restore, { concurrency });
+  } catch (cause) {
+    throw new JobFailed(
+      'MEDIA_STORE_UNAVAILABLE',
+      `cannot write the images to ${nameOfStore(media)} (${(cause as Error).message}): fix the problem and restore again`,
+      { cause },
+    );
   }
-  await Readable.from(savedFiles(folder)).forEach(restore, { concurrency });
+}
+
+async function restoreFile({ key, path }: SavedFile, storage: Storage): Promise<void> {
+  if (await storage.store.get(key)) return;
+  await storage.withFolder(async (incoming) => {
+    const staged = join(incoming, key);
+    // The store may be on another disk.
+    await rename(path, staged).catch(() => copyFile(path, staged).then(() => rm(path)));
+    await storage.store.put(key, staged);
+  });
 }
 
 interface SavedFile {

@@ -12,9 +12,17 @@ const sessionsPerStatementMax = 5_000;
 
 export const savedSessionsName = 'sessions.ndjson';
 
-/** Writes a consistent snapshot of the sessions and the other state tables. Returns the row counts. */
-export async function saveSessions(database: Database, file: FileHandle): Promise<{ sessions: number; others: number }> {
+/**
+ * Writes a consistent snapshot of the sessions and the other state tables. Returns the row counts. Without `keepsPositions`, it omits the
+ * tables that refer to positions in the log, which include the sessions.
+ */
+export async function saveSessions(
+  database: Database,
+  file: FileHandle,
+  keepsPositions = true,
+): Promise<{ sessions: number; others: number }> {
   return database.transaction({ isolation: 'repeatable read', readOnly: true, noTimeout: true }, async (db) => {
+    if (!keepsPositions) return { sessions: 0, others: await saveTables(db, file, false) };
     let count = 0;
     let after = '\\x';
     for (;;) {
@@ -22,7 +30,7 @@ export async function saveSessions(database: Database, file: FileHandle): Promis
         text: 'select token_hash::text as key, to_jsonb(s)::text as line from starling.sessions s where token_hash > $1::bytea order by token_hash limit $2',
         values: [after, sessionsPerStatementMax],
       });
-      if (rows.length === 0) return { sessions: count, others: await saveTables(db, file) };
+      if (rows.length === 0) return { sessions: count, others: await saveTables(db, file, true) };
       // `write` would do a partial write without an error when the disk is nearly full.
       await file.appendFile(`${rows.map((row) => row.line).join('\n')}\n`);
       count += rows.length;

@@ -18,11 +18,12 @@ export interface SavedRow {
 const rowsPerStatement = 2_000;
 
 /** Writes the rows that belong in a backup, and returns their number. */
-export async function saveTables(db: Queryable, file: FileHandle): Promise<number> {
+export async function saveTables(db: Queryable, file: FileHandle, keepsPositions: boolean): Promise<number> {
   let count = 0;
   // Sessions are saved before these tables, and uploads after the log.
-  for (const { name, backup } of stateTables.filter((table) => table !== sessionsState && table !== uploadsState))
-    if (backup !== 'none') count += await saveTable(db, file, name, backup === 'all' ? 'true' : backup.where);
+  for (const { name, backup, dependsOnPositions } of stateTables.filter((table) => table !== sessionsState && table !== uploadsState))
+    if (backup !== 'none' && (keepsPositions || !dependsOnPositions))
+      count += await saveTable(db, file, name, backup === 'all' ? 'true' : backup.where);
   return count;
 }
 
@@ -56,6 +57,12 @@ export async function* readRows(path: string): AsyncIterable<SavedRow> {
     yield* lines.map(parseRow);
   }
   if (rest !== '') yield parseRow(rest);
+}
+
+/** For a log that has been given other positions. */
+export async function* omitPositions(rows: AsyncIterable<SavedRow>): AsyncIterable<SavedRow> {
+  const invalid = new Set(stateTables.flatMap(({ name, dependsOnPositions }) => (dependsOnPositions ? name : [])));
+  for await (const row of rows) if (!invalid.has(row.table)) yield row;
 }
 
 function parseRow(line: string): SavedRow {

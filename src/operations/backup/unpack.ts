@@ -1,15 +1,18 @@
 import { createReadStream } from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { UnpackSync } from 'tar';
+import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { damagedBackupError } from './manifest.ts';
 
 const chunkBytes = 1024 * 1024;
 const carefulChunkBytes = 64;
 
-interface OptionalEntries {
+interface UnpackOptions {
   /** Matches the entries at the end of the archive that a restore can do without. */
   readonly isOptional?: (name: string) => boolean;
   readonly skipOptional?: boolean;
+  readonly job?: JobContext | undefined;
 }
 
 interface Outcome {
@@ -25,16 +28,12 @@ interface Outcome {
  * missing, so the caller must check them.
  * @throws {JobFailed}
  */
-export async function unpack(
-  file: string,
-  folder: string,
-  isKnown: (name: string) => boolean,
-  optional: OptionalEntries = {},
-): Promise<void> {
-  let outcome = await extract(file, folder, { isKnown, ...optional });
+export async function unpack(file: string, folder: string, isKnown: (name: string) => boolean, options: UnpackOptions = {}): Promise<void> {
+  let outcome = await extract(file, folder, { isKnown, ...options });
   // zlib discards the output of a chunk that fails, which may include intact files before the damage.
   if (outcome.failure?.code?.startsWith('Z_') && !outcome.hasReachedOptional)
-    outcome = await extract(file, folder, { isKnown, ...optional }, outcome.offset);
+    outcome = await extract(file, folder, { isKnown, ...options }, outcome.offset);
+  options.job?.signal.throwIfAborted();
   if (outcome.failure && !outcome.hasReachedOptional) throw explain(outcome.failure, file, folder);
   if (outcome.unknown !== undefined) throw damagedBackupError(`it contains an unexpected entry, ${JSON.stringify(outcome.unknown)}`);
 }
@@ -43,7 +42,7 @@ export async function unpack(
 async function extract(
   file: string,
   folder: string,
-  { isKnown, isOptional, skipOptional }: OptionalEntries & { readonly isKnown: (name: string) => boolean },
+  { isKnown, isOptional, skipOptional, job }: UnpackOptions & { readonly isKnown: (name: string) => boolean },
   carefulFrom = Infinity,
 ): Promise<Outcome> {
   const outcome: Outcome = { hasReachedOptional: false, offset: 0 };
@@ -64,11 +63,14 @@ async function extract(
     },
   }).on('error', fail);
   try {
+    const { size } = await stat(file);
     for await (const chunk of createReadStream(file, { highWaterMark: chunkBytes }) as AsyncIterable<Buffer>) {
       const step = outcome.offset >= carefulFrom ? carefulChunkBytes : chunkBytes;
       for (let start = 0; start < chunk.length && !outcome.failure; start += step) tar.write(chunk.subarray(start, start + step));
       if (outcome.failure) return outcome;
       outcome.offset += chunk.length;
+      job?.signal.throwIfAborted();
+      job?.report({ phase: 'unpacking the backup', done: outcome.offset, total: size, unit: 'bytes' });
     }
     tar.end();
   } catch (cause) {

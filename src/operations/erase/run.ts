@@ -3,6 +3,7 @@ import type { Node } from '../../node/node.ts';
 import { withoutTimeouts } from '../../projections/postgres/database.ts';
 import { withReplayLock } from '../../projections/replay/replay.ts';
 import { snapshotFolder } from '../../projections/snapshot/format.ts';
+import { waitForBackups } from '../backup/cluster-lock.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { requireReadSide } from '../jobs/job.ts';
 import { withoutBackups } from '../jobs/log-file-lock.ts';
@@ -50,6 +51,7 @@ export async function erase(node: Node, options: ErasureOptions): Promise<Erasur
   requireEditions(node.log);
   return withReplayLock(withoutTimeouts(requireReadSide(node).database), (assertLockHeld) =>
     withoutBackups(node, options.job, async () => {
+      if (!node.embeddedLog) await waitForBackups({ ...node, ...requireReadSide(node) }, options.job);
       const scope = await chooseScope(node, options.graceMs);
       return recordAttempt(node, scope.deletedBy, options.job, () => runSteps(node, scope, options, assertLockHeld));
     }),

@@ -3,7 +3,7 @@ import type { Node } from '../../node/node.ts';
 import type { JobContext } from './context.ts';
 
 // A backup copies the files that an erasure replaces. Only the process that owns an embedded log runs either, so the lock is in memory.
-// The later job waits instead of failing, because both usually run unattended.
+// The later job waits instead of failing, because both usually run unattended. `backup/cluster-lock.ts` does the same for an external log.
 
 type Kind = 'backup' | 'erasure';
 

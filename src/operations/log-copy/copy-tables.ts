@@ -5,7 +5,7 @@ import { describeState, stateTables } from '../../network/state-tables.ts';
 import { stateMigrations } from '../../network/tables.ts';
 import { migrate } from '../../projections/migrate.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
-import { readRows, type SavedRow } from '../backup/saved-tables.ts';
+import { omitPositions, readRows, type SavedRow } from '../backup/saved-tables.ts';
 import { counted } from '../../text/counted.ts';
 import { replaceTables, writeCopiedTables } from './copied-tables.ts';
 import { redactRows } from './forget-rows.ts';
@@ -57,9 +57,9 @@ async function transfer(
   const invalid = keepsPositions ? [] : stateTables.filter(({ dependsOnPositions }) => dependsOnPositions);
   let count = 0;
   async function* rows(): AsyncIterable<SavedRow> {
-    for await (const row of redactions ? redactRows(readRows(file), redactions) : readRows(file)) {
+    const saved = redactions ? redactRows(readRows(file), redactions) : readRows(file);
+    for await (const row of keepsPositions ? saved : omitPositions(saved)) {
       job.signal.throwIfAborted();
-      if (invalid.some(({ name }) => name === row.table)) continue;
       count += 1;
       yield row;
     }

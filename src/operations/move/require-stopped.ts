@@ -11,13 +11,18 @@ export async function requireStopped(address: SystemAddress, context: MoveContex
   if (users.length > 0) refuse(`Starling is running on ${nameOfSystem(address)} (${users.join(', ')}): stop it, and run the command again`);
 }
 
-async function findUsers(address: SystemAddress, { ports, job }: MoveContext): Promise<string[]> {
-  if (address.engine !== 'jetstream') {
-    const pid = (await exists(address.directory)) ? await findLockHolder(address.directory) : undefined;
-    return pid === undefined ? [] : [`pid ${pid}`];
-  }
-  const { servers, files, space } = address;
-  const transport = await connectNats({ ...ports, servers, files, name: 'starling move' });
+async function findUsers(address: SystemAddress, context: MoveContext): Promise<string[]> {
+  if (address.engine === 'jetstream') return findNodes(address, context);
+  const pid = (await exists(address.directory)) ? await findLockHolder(address.directory) : undefined;
+  return pid === undefined ? [] : [`pid ${pid}`];
+}
+
+/** Names the nodes that are running in a NATS namespace. */
+export async function findNodes(
+  { servers, files, space }: Pick<Extract<SystemAddress, { engine: 'jetstream' }>, 'servers' | 'files' | 'space'>,
+  { ports, job }: Pick<MoveContext, 'ports' | 'job'>,
+): Promise<string[]> {
+  const transport = await connectNats({ ...ports, servers, files, name: 'starling observer' });
   try {
     return (await watchMembers({ ...ports, transport, space }, job.signal)).map(({ id, name = id }) => `node ${name}`);
   } finally {

@@ -30,14 +30,14 @@ export interface RecoverySource {
 /** Opens a system for reading. If the address is a file, it is a backup, which is restored below `scratch` or in TMPDIR. */
 export async function openSource(address: SystemAddress, scratch: string | undefined, context: RecoveryContext): Promise<RecoverySource> {
   const isBackup = address.engine === 'lmdb' && (await stat(address.directory).catch(() => undefined))?.isFile();
-  const backup = isBackup ? await unpackBackup(address.directory, scratch, context) : undefined;
+  const backup = isBackup ? await openBackup(address.directory, scratch, context) : undefined;
   const location = backup?.location ?? (await locate(address, context));
   const { log } = await openLogToRead(location.log, context.ports);
   context.stack.push('source log', () => log.close());
   return { location, log, logId: backup?.manifest.logId ?? log.id, backupTime: backup?.manifest.createdAt };
 }
 
-async function unpackBackup(file: string, scratch: string | undefined, { config, ports, job, stack }: RecoveryContext) {
+async function openBackup(file: string, scratch: string | undefined, { config, ports, job, stack }: RecoveryContext) {
   job.report({ phase: 'unpacking the backup', done: 0, total: 0, unit: 'files' });
   const folder = await openTemporaryDirectory(scratch);
   stack.push('unpacked backup', () => folder.release());

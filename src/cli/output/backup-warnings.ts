@@ -1,0 +1,9 @@
+import type { SiteKeyProblem } from '../../operations/backup/saved-site-key.ts';
+
+export const siteKeyProblems: Readonly<Record<SiteKeyProblem, string>> = {
+  missing: 'STARLING_SITE_KEY is not set',
+  wrong: "STARLING_SITE_KEY cannot decrypt the site's signing key for federation",
+};
+
+export const newPositionsWarning =
+  'Warning: EventStoreDB has its own positions, so the restored site has new URLs for all posts, and no sessions or read markers. See docs/running/eventstoredb.md.';

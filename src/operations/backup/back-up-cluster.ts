@@ -1,0 +1,58 @@
+import type { Config } from '../../config/config.ts';
+import type { EventLog } from '../../events/event-log.ts';
+import { loadNetwork } from '../../node/network.ts';
+import { createShutdownStack } from '../../node/shutdown-stack.ts';
+import { createMetrics } from '../../platform/metrics.ts';
+import { fullSpeed } from '../../platform/throttle.ts';
+import { compareMigrations, type StateTableSql } from '../../projections/migrate.ts';
+import type { Database } from '../../projections/postgres/database.ts';
+import { openDatabase } from '../../projections/postgres/pg-database.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { configuredLog, openLogToRead, type LogPorts } from '../log-copy/log-address.ts';
+import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
+import { createBackup, type BackupOptions, type CreatedBackup } from './create-backup.ts';
+
+/**
+ * Backs up a cluster through its servers, whether or not its nodes are running. It does not start a temporary node, which would answer a
+ * wrong setting by creating an empty log, or by recording the loss of the database in the real one.
+ * @throws {JobFailed}
+ * @throws {LogUnavailable}
+ */
+export async function backUpCluster(
+  config: Config & { readonly databaseUrl: string },
+  options: BackupOptions,
+  ports: LogPorts,
+  job: JobContext,
+): Promise<CreatedBackup> {
+  const { projections, stateMigrations = [] } = await loadNetwork(config);
+  const stack = createShutdownStack(ports.logger);
+  try {
+    const { log } = await openLogToRead(configuredLog(config), ports);
+    stack.push('event log', () => log.close());
+    const database = await openDatabase({ url: config.databaseUrl }, { ...ports, applicationName: 'starling backup' });
+    stack.push('database', () => database.close());
+    await requireDatabaseOf(log, database, stateMigrations);
+    const parts = { log, embeddedLog: undefined, database, projections, media: config.media, siteKeySource: config.siteKey };
+    return await createBackup({ ...ports, ...parts, throttle: fullSpeed, metrics: createMetrics() }, options, job);
+  } finally {
+    await stack.stop();
+  }
+}
+
+async function requireDatabaseOf(log: EventLog, database: Database, stateMigrations: readonly StateTableSql[]): Promise<void> {
+  if ((await readDatabaseLogId(database)) !== log.id)
+    throw new JobFailed(
+      'BACKUP_REFUSED',
+      "DATABASE_URL is not the database of this event log: use the same DATABASE_URL, STARLING_SPACE and servers as the cluster's gateways",
+    );
+  // Another version has other state tables, and would leave some out.
+  const version = await compareMigrations(database, stateMigrations);
+  if (version === 'same') return;
+  throw new JobFailed(
+    'BACKUP_REFUSED',
+    version === 'newer'
+      ? 'a newer version of Starling has run on this cluster: back it up with that version'
+      : 'this cluster runs an older version of Starling: back it up with that version, as described in docs/running/backups.md',
+  );
+}

@@ -1,0 +1,65 @@
+import { join } from 'node:path';
+import type { EventLog } from '../../events/event-log.ts';
+import type { LogId } from '../../events/ids.ts';
+import type { Clock } from '../../platform/clock.ts';
+import { loadFromSnapshot } from '../../projections/initial-load/from-snapshot.ts';
+import { DatabaseUnavailable, type Database } from '../../projections/postgres/database.ts';
+import { isRequired, type Projection } from '../../projections/projection.ts';
+import { ensureLive, type Checkpoint } from '../../projections/runner/checkpoints.ts';
+import { snapshotFolder } from '../../projections/snapshot/format.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { assignReadModels, type CheckedSnapshots } from './saved-read-models.ts';
+
+interface LoadPorts {
+  readonly database: Database;
+  readonly projections: readonly Projection[];
+  /** The log in the backup, and the id that it has in the cluster. */
+  readonly log: EventLog;
+  readonly logId: LogId;
+  readonly clock: Clock;
+  readonly job: JobContext;
+}
+
+/**
+ * Creates a cluster's read models, and fills them from the snapshots of an unpacked backup. The nodes cannot do this at their first start as
+ * a single server does, because they do not have the files. Returns the snapshots that were loaded.
+ * @throws {DatabaseUnavailable}
+ */
+export async function loadReadModels(unpacked: string, snapshots: CheckedSnapshots, ports: LoadPorts): Promise<CheckedSnapshots> {
+  const { database, projections, logId, job } = ports;
+  for (const projection of projections.filter(isRequired)) await ensureLive(database, projection, logId);
+  await assignReadModels(unpacked, snapshots, logId);
+  const [usable, skipped] = [new Map(snapshots.usable), [...snapshots.skipped]];
+  for (const name of snapshots.usable.keys()) {
+    try {
+      const projection = projections.find((each) => each.name === name);
+      if (projection === undefined) throw new Error('STARLING_EXTENSION is not set');
+      await load(join(unpacked, snapshotFolder), projection, ports);
+    } catch (cause) {
+      job.signal.throwIfAborted();
+      if (cause instanceof DatabaseUnavailable) throw cause;
+      usable.delete(name);
+      skipped.push({ name, reason: (cause as Error).message });
+    }
+  }
+  return { usable, skipped };
+}
+
+async function load(folder: string, projection: Projection, { database, log, logId, clock, job }: LoadPorts): Promise<void> {
+  await ensureLive(database, projection, logId);
+  // No node is running, so the schema is claimed without a lease. An interrupted restore may have filled it already.
+  const [claimed] = await database.query<Checkpoint>({
+    text: 'update starling.checkpoints set epoch = epoch + 1 where projection = $1 and place is null returning epoch',
+    values: [projection.schema],
+  });
+  if (claimed === undefined) return;
+  await loadFromSnapshot(folder, {
+    projection,
+    epoch: claimed.epoch,
+    log: { ...log, id: logId, commitAt: (position) => log.commitAt({ ...position, logId: log.id }) },
+    database,
+    clock,
+    signal: job.signal,
+    report: (progress) => job.report({ ...progress, phase: `${projection.name}: ${progress.phase}` }),
+  });
+}

@@ -1,0 +1,27 @@
+import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { logFileName, openLmdbImport } from '../../events/lmdb/log.ts';
+import { eventTypes } from '../../network/events.ts';
+import { logFolder } from '../../platform/disk/data-directory.ts';
+import type { BackupSteps } from '../jobs/background.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { copyLog } from '../log-copy/copy-log.ts';
+import type { BackupSource } from './source.ts';
+
+// A backup always contains an embedded log, whichever engine it comes from. Every backup can therefore be restored to every engine.
+
+/** Returns 0 if the log's servers do not report its size. */
+export async function estimateLogBytes({ log, embeddedLog, dataDirectory }: BackupSource): Promise<number> {
+  if (embeddedLog) return (await stat(join(dataDirectory!, logFolder, logFileName))).size;
+  return (await log.capacity?.())?.usedBytes ?? 0;
+}
+
+/** Writes the log's file into `folder`. It contains every commit that was acknowledged before this call. */
+export async function saveLog(source: BackupSource, folder: string, background: BackupSteps | undefined, job: JobContext): Promise<void> {
+  const { log, embeddedLog, random, logger } = source;
+  if (embeddedLog) return embeddedLog.backup(join(folder, logFileName), background?.copy);
+  const copy = await openLmdbImport({ eventTypes, directory: folder, source: log, random, logger });
+  const report: JobContext['report'] = (progress) =>
+    job.report(progress.phase === 'copy' ? { ...progress, phase: 'copying the log' } : progress);
+  await copyLog(log, copy, { ...job, report }).finally(() => copy.close());
+}

@@ -1,0 +1,45 @@
+import { logFileName, openLmdbLog } from '../../events/lmdb/log.ts';
+import { eventTypes } from '../../network/events.ts';
+import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
+import type { Logger } from '../../platform/logger.ts';
+import { systemRandom } from '../../platform/random.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { damagedBackupError, manifestName, verifyManifest, type Manifest } from './manifest.ts';
+import { isImageEntry, verifyImages } from './saved-images.ts';
+import { checkReadModels, isSnapshotEntry, type CheckedSnapshots } from './saved-read-models.ts';
+import { savedSessionsName } from './saved-sessions.ts';
+import { unpack } from './unpack.ts';
+
+export interface UnpackedBackup {
+  readonly manifest: Manifest;
+  readonly snapshots: CheckedSnapshots;
+}
+
+interface UnpackOptions {
+  readonly withoutReadModels: boolean;
+  readonly logger: Logger;
+  readonly job?: JobContext;
+}
+
+/**
+ * Unpacks a backup into an empty folder, and checks all its parts.
+ * @throws {JobFailed}
+ */
+export async function unpackBackup(
+  file: string,
+  folder: string,
+  { withoutReadModels, logger, job }: UnpackOptions,
+): Promise<UnpackedBackup> {
+  const isKnown = (name: string) => [manifestName, logFileName, savedSessionsName, siteKeyFile].includes(name) || isImageEntry(name);
+  await unpack(file, folder, isKnown, { isOptional: isSnapshotEntry, skipOptional: withoutReadModels, job });
+  job?.report({ phase: 'checking the backup', done: 0, total: 0, unit: 'files' });
+  const manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
+  if (manifest.pictures) await verifyImages(folder);
+  const log = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: systemRandom, logger });
+  try {
+    if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damagedBackupError('the log does not match the manifest');
+    return { manifest, snapshots: await checkReadModels(folder, withoutReadModels ? { ...manifest, readModels: [] } : manifest, log) };
+  } finally {
+    await log.close();
+  }
+}
