@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createFreshData } from '../support/fresh-data.ts';
-import { measureGrowth, probes, ratioOf, type Growth } from '../support/growth/measure.ts';
+import { measureGrowth, probes, ratioOf, sizes, type Growth } from '../support/growth/measure.ts';
 import { listGuardedOperations } from '../support/growth/operations.ts';
 import { unmeasured } from '../support/growth/unmeasured.ts';
 import { createTempDir, type TempDir } from '../support/temp-dir.ts';
@@ -26,19 +26,24 @@ describe('coverage', () => {
 describe('with collections of ten times the size', () => {
   let folder: TempDir;
   let results: Growth[];
+  const chosen = probes.filter(({ name }) => new RegExp(process.env['STARLING_PROBES'] ?? '').test(name));
 
   beforeAll(async () => {
     folder = await createTempDir('growth');
-    results = await measureGrowth(await createFreshData(join(folder.path, 'data')));
+    results = await measureGrowth(await createFreshData(join(folder.path, 'data')), chosen);
   }, 1_200_000);
   afterAll(() => folder.remove());
 
-  for (const [index, { name, exemption, caches }] of probes.entries())
+  for (const [index, { name, exemption, buffersPerItemMax, caches }] of chosen.entries())
     it(`${name} ${exemption ? 'still needs its exemption' : 'costs at most twice as much'}`, () => {
       const growth = results[index]!;
       if (!caches) expect(growth.large.statements, 'a cache hides the query').toBeGreaterThan(0);
       const grows = measures.some((measure) => ratioOf(growth, measure) > ratioMax);
       expect(grows, describeGrowth(growth)).toBe(exemption !== undefined);
+      if (buffersPerItemMax === undefined) return;
+      expect(ratioOf(growth, 'statements'), describeGrowth(growth)).toBeLessThanOrEqual(ratioMax);
+      const buffersPerItem = (growth.large.buffers - growth.small.buffers) / (sizes.large - sizes.small);
+      expect(buffersPerItem, describeGrowth(growth)).toBeLessThanOrEqual(buffersPerItemMax);
     });
 });
 

@@ -3,10 +3,16 @@
 import { eventually } from '../wait-for.ts';
 import type { Site } from './site.ts';
 
-/** A list is limited to 500 members, so only this share of the fans joins it. */
-export const listShare = 0.4;
+/** Only this share of the fans joins the list, which is limited to 500 members, and takes the steps that are costly. */
+export const smallShare = 0.4;
 
-const concurrency = 32;
+/** There is one remote user for this many fans. */
+const fansPerRemoteUser = 4;
+
+const concurrency = 64;
+
+/** Has a page of posts. Everything since then has been fetched, and is older. */
+export const veteran = 'veteran@remote.example';
 
 const accounts = [
   // Posts a lot. Every fan follows this account, and reacts to `<post>`.
@@ -17,13 +23,15 @@ const accounts = [
   'friend',
   // Has a follow request and a message request from every fan.
   'private',
-  // Has left a group with every fan.
+  // Has left a group with each of many fans.
   'leaver',
   // Blocks every fan.
   'hermit',
   // Mutes every fan.
   'muter',
-  // Has a page of old posts, and has written only replies since.
+  // Follows every remote user.
+  'traveler',
+  // Has a page of old posts with images and hashtags, and has written only replies since.
   'replier',
   // Filters notifications from strangers, and is mentioned by every fan.
   'shy',
@@ -38,7 +46,10 @@ export async function createOwners(site: Site): Promise<void> {
   await site.mutate('shy', 'changePrivacy', { strangersApart: true });
   for (const handle of ['reader', 'hermit']) await site.mutate(handle, 'follow', { handle: 'star' });
   await site.mutate('reader', 'setFollowOptions', { handle: 'star', notify: true, hideReposts: true });
-  for (let count = 0; count < 25; count += 1) await site.post('replier');
+  await site.direct.addRemoteUser('veteran');
+  await followRemote(site, veteran);
+  for (let count = 0; count < 25; count += 1)
+    for (const author of ['replier', veteran]) await site.direct.post(author, { text: '#birds #world #rare', hasMedia: true });
   ids['post'] = await site.post('star');
   ids['quoted'] = await site.post('star');
   ids['poll'] = await site.post('star', { poll: { options: ['Yes', 'No'], seconds: 86_400 } });
@@ -58,6 +69,12 @@ export async function createOwners(site: Site): Promise<void> {
   const statuses = (await site.get('star', '/api/v1/accounts/<mastodon.star>/statuses')).body;
   for (const [index, name] of ['poll', 'quoted', 'post'].entries()) ids[`mastodon.${name}`] = statuses[index].id;
   ids['mastodon.list'] = (await site.get('friend', '/api/v1/lists')).body[0].id;
+  ids['mastodon.veteran'] = (await site.get('reader', `/api/v1/accounts/lookup?acct=${veteran}`)).body.id;
+}
+
+async function followRemote({ direct }: Site, handle: string): Promise<void> {
+  await direct.send('traveler', { type: 'FollowUser', followeeId: direct.idOf(handle) });
+  await direct.send(handle, { type: 'AcceptFollower', followerId: direct.idOf('traveler') });
 }
 
 /**
@@ -74,28 +91,48 @@ export async function growCollections(site: Site, size: number): Promise<void> {
     await Promise.all(Array.from({ length: concurrency }, work));
     await site.caughtUp();
   }
+  const someFans = newFans.slice(0, newFans.length * smallShare);
+  const { ids } = site;
+  // A command costs a fraction of a request, so only the steps that need the gateway's lookups use it.
+  const { addRemoteUser, idOf, post, send } = site.direct;
+  const numberOf = (fan: string) => Number(fan.slice('fan'.length));
 
   await step((fan) => site.signUp(fan));
-  await step((fan) => site.mutate(fan, 'follow', { handle: 'star' }));
-  await step((fan) => site.mutate(fan, 'setFollowOptions', { handle: 'star', notify: true }));
-  await step((fan) => site.mutate(fan, 'follow', { handle: 'private' }));
-  await step((handle) => site.mutate('friend', 'follow', { handle }));
-  await step((handle) => site.mutate('friend', 'addToList', { id: '<list>', handle }), newFans.slice(0, newFans.length * listShare));
-  await step((handle) => site.mutate('muter', 'mute', { handle }));
-  await step((handle) => site.mutate('hermit', 'block', { handle }));
+  await step((fan) => send(fan, { type: 'FollowUser', followeeId: idOf('star') }));
+  await step((fan) => send(fan, { type: 'SetFollowOptions', followeeId: idOf('star'), notify: true }));
+  await step((fan) => send(fan, { type: 'FollowUser', followeeId: idOf('private') }));
+  await step((fan) => send('friend', { type: 'FollowUser', followeeId: idOf(fan) }));
+  await step((handle) => site.mutate('friend', 'addToList', { id: '<list>', handle }), someFans);
+  await step((fan) => send('muter', { type: 'MuteUser', otherId: idOf(fan) }));
+  await step((fan) => send('hermit', { type: 'BlockUser', otherId: idOf(fan) }));
 
-  await step((fan) => site.post(fan, { inReplyTo: '<post>' }));
-  await step((fan) => site.mutate(fan, 'repost', { id: '<post>' }));
-  await step((fan) => site.post(fan, { text: `Look, @shy #topic${fan}`, quote: '<quoted>' }));
-  await step((fan) => site.mutate(fan, 'like', { id: '<post>' }));
-  await step((fan) => site.mutate(fan, 'vote', { id: '<poll>', choices: [0] }));
+  const byStar = (postId: string | undefined) => ({ postId: postId!, authorId: idOf('star') });
+  await step((fan) => post(fan, { inReplyTo: byStar(ids['post']) }));
+  await step((fan) => send(fan, { type: 'Repost', ...byStar(ids['post']) }));
+  const textOf = (fan: string) => `Look, @shy #topic${fan} #trend${Math.floor(numberOf(fan) / 10)}`;
+  await step((fan) => post(fan, { text: textOf(fan), details: { quote: byStar(ids['quoted']) } }));
+  await step((fan) => send(fan, { type: 'LikePost', ...byStar(ids['post']) }));
+  await step((fan) => send(fan, { type: 'Vote', postId: ids['poll'], choices: [0], isLate: false }));
 
-  const parent = await site.post('root');
-  await step(() => site.post('replier', { inReplyTo: parent }));
+  const remoteNameOf = (fan: string) => `remote${Math.floor(numberOf(fan) / fansPerRemoteUser)}`;
+  const remoteOf = (fan: string) => `${remoteNameOf(fan)}@remote.example`;
+  const oneForEachRemote = newFans.filter((fan) => numberOf(fan) % fansPerRemoteUser === 0);
+  await step((fan) => addRemoteUser(remoteNameOf(fan)), oneForEachRemote);
+  await step((fan) => followRemote(site, remoteOf(fan)), oneForEachRemote);
+  await step((fan) => post(remoteOf(fan), { historyAt: numberOf(fan) + 1 }), oneForEachRemote);
+  await step((fan) => post(veteran, { historyAt: numberOf(fan) + 1 }));
+  await step((fan) => post(remoteOf(fan), { text: '#world' }));
+  // This one belongs on the first page of the traveler's home timeline.
+  await post('remote0@remote.example', { historyAt: Date.now() });
+  ids['mastodon.remotePost'] = (await site.get('reader', '/api/v1/timelines/public?remote=true', 1)).body[0].id;
+  ids['mastodon.fan'] = (await site.get('reader', '/api/v1/accounts/lookup?acct=fan0')).body.id;
+
+  const parent = { postId: await site.post('root'), authorId: idOf('root') };
+  await step(() => post('replier', { inReplyTo: parent }));
   const posts = new Map<string, string>();
-  await step(async (fan) => posts.set(fan, await site.post('star', { text: 'Another sunrise #birds @hermit' })));
-  await step((fan) => site.mutate('reader', 'like', { id: posts.get(fan) }));
-  await step((fan) => site.mutate('reader', 'bookmark', { id: posts.get(fan) }));
+  await step(async (fan) => posts.set(fan, await post('star', { text: 'Another sunrise #birds @hermit' })));
+  await step((fan) => send('reader', { type: 'LikePost', ...byStar(posts.get(fan)) }));
+  await step((fan) => send('reader', { type: 'BookmarkPost', ...byStar(posts.get(fan)) }));
 
   await step((fan) => site.mutate(fan, 'sendMessage', { to: ['friend'], text: 'Hello' }));
   await step((fan) => site.mutate(fan, 'sendMessage', { to: ['private'], text: 'Hello' }));
@@ -107,15 +144,15 @@ export async function growCollections(site: Site, size: number): Promise<void> {
       'message { conversation { id } }',
     );
     await site.mutate('leaver', 'leaveGroup', message.conversation);
-  });
+  }, someFans);
   await step(() => site.mutate('star', 'sendMessage', { conversationId: '<conversation>', text: 'Hello' }));
 
-  await step((fan) => site.mutate(fan, 'report', { postId: posts.get(fan), reason: 'Spam' }));
-  await step((handle) => site.mutate('root', 'decide', { handle, measures: ['WARN'], words: 'Please stop.' }));
+  await step((fan) => site.mutate(fan, 'report', { postId: posts.get(fan), reason: 'Spam' }), someFans);
+  await step((handle) => site.mutate('root', 'decide', { handle, measures: ['WARN'], words: 'Please stop.' }), someFans);
   await step(async (fan) => {
     const { standing } = await site.query(fan, '{ standing { history { decisionId } } }');
     await site.mutate(fan, 'appeal', { decisionId: standing.history[0].decisionId, words: 'Why?' });
-  });
+  }, someFans);
 
   // The API would hash a password for each application, and accepts only a few from one address.
   await site.database.query({
@@ -125,5 +162,6 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   });
   const countTracked = async () => Number((await site.query('root', '{ tracker(id: "<tracker>") { amount } }')).tracker.amount);
   await eventually(async () => (await countTracked()) === size, 'the tracker has stored every post', 60_000);
+  await site.settled();
   site.size = size;
 }

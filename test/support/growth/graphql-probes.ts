@@ -1,4 +1,4 @@
-import { listShare } from './collections.ts';
+import { smallShare, veteran } from './collections.ts';
 import { field, fieldPages, type Probe } from './probe.ts';
 
 const user = 'id handle followerCount viewerFollows';
@@ -20,9 +20,12 @@ export const graphqlProbes: readonly Probe[] = [
   }),
   fieldPages('Query.homeTimeline, many blocks', 'hermit', `homeTimeline($page) ${posts}`, { caches: true }),
   fieldPages('Query.publicTimeline', 'reader', `publicTimeline($page) ${posts}`),
+  fieldPages('Query.publicTimeline, remote', 'reader', `publicTimeline(scope: REMOTE, $page) ${posts}`),
+  fieldPages('Query.publicTimeline, all', 'reader', `publicTimeline(scope: ALL, $page) ${posts}`),
+  fieldPages('Query.hashtagTimeline, mostly remote', 'reader', `hashtagTimeline(tag: "world", $page) ${posts}`),
   fieldPages('Query.hashtagTimeline', 'reader', `hashtagTimeline(tag: "birds", $page) ${posts}`),
   fieldPages('Query.hashtagTimeline, many blocks', 'hermit', `hashtagTimeline(tag: "birds", $page) ${posts}`),
-  fieldPages('Query.listTimeline', 'friend', `listTimeline(id: "<list>", $page) ${posts}`, { share: listShare, caches: true }),
+  fieldPages('Query.listTimeline', 'friend', `listTimeline(id: "<list>", $page) ${posts}`, { share: smallShare, caches: true }),
   fieldPages('Query.likedPosts', 'reader', `likedPosts($page) ${posts}`),
   fieldPages('Query.bookmarkedPosts', 'reader', `bookmarkedPosts($page) ${posts}`),
   fieldPages('Query.search, posts', 'reader', search('POSTS', 'sunrise')),
@@ -35,16 +38,15 @@ export const graphqlProbes: readonly Probe[] = [
     exemption: 'Ranking counts up to 20,000 uses (countedMax).',
   }),
   fieldPages('Query.directory', 'reader', `directory(order: NEW, $page) ${edges('handle staffRole')}`),
-  fieldPages('Query.directory, by activity', 'reader', `directory($page) ${edges('handle')}`, {
-    share: 0,
-    exemption: 'Sorting reads the newest 2,000 posts (limits.directoryPostsMax).',
-  }),
+  fieldPages('Query.directory, by activity', 'reader', `directory($page) ${edges('handle')}`, { share: 0 }),
+  field('Query.trendingHashtags', 'reader', 'trendingHashtags(first: 10) { tag }'),
   field('Query.suggestions', 'reader', 'suggestions { user { handle } }', {
     exemption: 'Ranking reads the newest 2,000 posts (postsMax).',
   }),
 
   fieldPages('User.posts', 'reader', ofUser('star', `posts($page) ${posts}`)),
   fieldPages('User.posts, behind replies', 'reader', ofUser('replier', `posts(replies: false, $page) ${posts}`), { share: 0 }),
+  fieldPages('User.posts, remote with history', 'reader', ofUser(veteran, `posts($page) ${posts}`)),
   fieldPages('User.followers', 'reader', ofUser('star', `followers($page) ${users}`)),
   fieldPages('User.following', 'reader', ofUser('friend', `following($page) ${users}`)),
   field('User.postCount', 'reader', ofUser('star', 'postCount')),
@@ -54,7 +56,7 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Query.blockedUsers', 'hermit', `blockedUsers($page) ${users}`),
   fieldPages('Query.mutedUsers', 'muter', `mutedUsers($page) ${users}`),
   field('Query.suspendedAccounts', 'star', 'suspendedAccounts(among: FOLLOWERS) { handle }', { isZero: true }),
-  fieldPages('List.members', 'friend', `list(id: "<list>") { members($page) ${users} }`, { share: listShare }),
+  fieldPages('List.members', 'friend', `list(id: "<list>") { members($page) ${users} }`, { share: smallShare }),
   field('List.memberCount', 'friend', 'list(id: "<list>") { memberCount }', {
     exemption: 'It checks up to limits.listMembersMax members.',
   }),
@@ -90,7 +92,9 @@ export const graphqlProbes: readonly Probe[] = [
 
   fieldPages('Query.conversations', 'friend', `conversations($page) ${conversations}`),
   fieldPages('Query.conversations, requests', 'private', `conversations(requests: true, $page) ${conversations}`),
-  fieldPages('Query.conversations, archived groups', 'leaver', `conversations(archived: true, $page) ${conversations}`),
+  fieldPages('Query.conversations, archived groups', 'leaver', `conversations(archived: true, $page) ${conversations}`, {
+    share: smallShare,
+  }),
   field('Query.conversations, none archived', 'friend', `conversations(archived: true) ${conversations}`, { isZero: true }),
   field('Query.conversations, only requests', 'private', `conversations ${conversations}`, { isZero: true }),
   fieldPages('Conversation.messages', 'reader', `conversation(id: "<conversation>") { messages($page) ${edges('text likeCount')} }`),
@@ -106,7 +110,7 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Moderation.appeals', 'root', 'moderation { appeals($page) { words viewerMayDecide } }', { share: 0 }),
   fieldPages('Moderation.members', 'root', `moderation { members($page) ${edges('handle invitedBy')} }`),
   field('Moderation.members, by name', 'root', `moderation { members(text: "hermit") ${edges('handle')} }`),
-  fieldPages('Moderation.record', 'root', 'moderation { record($page) { cursor: id kind handle } }'),
+  fieldPages('Moderation.record', 'root', 'moderation { record($page) { cursor: id kind handle } }', { share: smallShare }),
   field('Moderation.waiting', 'root', 'moderation { waiting }', {
     exemption: 'It is an exact count of the open items that this moderator may decide.',
   }),

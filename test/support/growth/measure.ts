@@ -8,7 +8,7 @@ import { routeProbes } from './route-probes.ts';
 import { Site } from './site.ts';
 
 /** Badges stop counting at 100, so even the small collections must be larger than that. */
-const sizes = { small: 120, large: 1_200 } as const;
+export const sizes = { small: 120, large: 1_200 } as const;
 
 /** Writes come last, because they change the first pages. */
 export const probes: readonly Probe[] = [...graphqlProbes, ...routeProbes, ...mutationProbes];
@@ -25,17 +25,17 @@ export interface Growth {
   readonly exemption: string | undefined;
 }
 
-/** Starts a node in the new data directory `data`, and measures every probe at both sizes. */
-export async function measureGrowth(data: string): Promise<Growth[]> {
+/** Starts a node in the new data directory `data`, and measures the probes at both sizes. */
+export async function measureGrowth(data: string, chosen = probes): Promise<Growth[]> {
   const site = new Site(data);
   try {
     await site.restart({ caches: true });
     await disableAutovacuum(site.database);
     await createOwners(site);
-    const small = await measureAt(site, sizes.small);
+    const small = await measureAt(site, sizes.small, chosen);
     await site.restart({ caches: true });
-    const large = await measureAt(site, sizes.large);
-    return probes.map((probe) => ({ name: probe.name, exemption: probe.exemption, small: small.get(probe)!, large: large.get(probe)! }));
+    const large = await measureAt(site, sizes.large, chosen);
+    return chosen.map((probe) => ({ name: probe.name, exemption: probe.exemption, small: small.get(probe)!, large: large.get(probe)! }));
   } finally {
     await site.stop();
   }
@@ -51,13 +51,13 @@ export function worstGrowth(results: readonly Growth[]): { readonly name: string
   return ratios.toSorted((a, b) => b.ratio - a.ratio)[0]!;
 }
 
-async function measureAt(site: Site, size: number): Promise<Map<Probe, DatabaseCost>> {
+async function measureAt(site: Site, size: number, chosen: readonly Probe[]): Promise<Map<Probe, DatabaseCost>> {
   const costs = new Map<Probe, DatabaseCost>();
   await growCollections(site, size);
   await planAsLargeSite(site.database, size);
-  for (const probe of probes) if (probe.caches) costs.set(probe, await measureProbe(site, probe));
+  for (const probe of chosen) if (probe.caches) costs.set(probe, await measureProbe(site, probe));
   await site.restart({ caches: false });
-  for (const probe of probes) if (!probe.caches) costs.set(probe, await measureProbe(site, probe));
+  for (const probe of chosen) if (!probe.caches) costs.set(probe, await measureProbe(site, probe));
   return costs;
 }
 

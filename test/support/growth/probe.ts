@@ -12,13 +12,15 @@ export interface Probe {
   readonly caches?: true;
   /** Why the cost grows. The test fails if it no longer does. */
   readonly exemption?: string;
+  /** With an exemption: the buffer accesses that each further item may add. The number of statements must not grow either. */
+  readonly buffersPerItemMax?: number;
   /** A write is prepared again for each repetition. */
   readonly isWrite?: true;
   /** Does the work that is not measured, and returns the request. */
   prepare(site: Site): Promise<() => Promise<unknown>>;
 }
 
-type Options = Pick<Probe, 'caches' | 'exemption'>;
+type Options = Pick<Probe, 'caches' | 'exemption' | 'buffersPerItemMax'>;
 
 interface PageOptions extends Options {
   /** The size of the collection relative to the others. With 0, there is no deep page. */

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { readConfig } from '../../../src/config/config.ts';
+import { freePorts } from '../../../src/operations/cluster/free-ports.ts';
 import { runNode } from '../../../src/operations/run-node.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
+import { directWrites } from '../direct-writes.ts';
+import { untilSettled } from '../federation/settled.ts';
 import { gql, type AnyData } from '../graphql-client.ts';
 import { schema } from './operations.ts';
 
@@ -15,6 +18,7 @@ export class Site {
   readonly ids: Record<string, string> = {};
   readonly #tokens = new Map<string, string>();
   readonly #data: string;
+  #port: string | undefined;
   #running: Awaited<ReturnType<typeof runNode>> | undefined;
 
   constructor(data: string) {
@@ -25,11 +29,18 @@ export class Site {
     return this.#running!.node.readSide!.database;
   }
 
-  /** Without `caches`, every request reaches PostgreSQL. */
+  get direct() {
+    return directWrites(this.#running!.node);
+  }
+
+  /** Without `caches`, every request reaches PostgreSQL. With them, the site also federates, although it can reach no other server. */
   async restart({ caches }: { readonly caches: boolean }): Promise<void> {
     await this.stop();
-    const settings = { data: this.#data, port: '0', rates: 'off', operators: 'root', timelineMemory: caches ? '256' : '0' };
-    const config = readConfig(settings, { STARLING_SERVER_KEYS: serverKey }, false);
+    const port = (this.#port ??= String((await freePorts(1))[0]));
+    const publicUrl = `http://127.0.0.1:${port}`;
+    const settings = { data: this.#data, port, publicUrl, rates: 'off', operators: 'root', internetAccess: 'none' };
+    const mode = caches ? { timelineMemory: '256', federation: 'true', federationOrigins: publicUrl } : { timelineMemory: '0' };
+    const config = readConfig({ ...settings, ...mode }, { STARLING_SERVER_KEYS: serverKey }, false);
     this.#running = await runNode(config, config.roles, silentLogger);
   }
 
@@ -43,6 +54,12 @@ export class Site {
     const names = readSide!.projections.map(({ name }) => name);
     if (!(await readSide!.caughtUp.waitFor(names, (await log.tail())!.position, 120_000)))
       throw new Error('the read models did not catch up with the log');
+  }
+
+  /** Waits until federation has nothing left to do, because its statements would be measured too. */
+  settled(): Promise<void> {
+    const { log } = this.#running!.node;
+    return untilSettled({ database: this.database, logTail: async () => (await log.tail())!.position }, { duringOutage: true });
   }
 
   /** Creates an account without a password, which would be slow to hash. Returns its handle. */

@@ -19,12 +19,11 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because('limits.scheduledPostsMax', ...v1('scheduled_statuses', 'scheduled_statuses/:id')),
   ...because(
     'limits.trendSamplePostsMax and limits.trendsMax',
-    'Query.trendingHashtags',
     'Query.trendingPosts',
     'TrendingHashtag.accountCount',
     'HashtagDay.accountCount',
     'HashtagDay.postCount',
-    ...v1('trends', 'trends/tags', 'trends/statuses'),
+    ...v1('trends', 'trends/statuses'),
   ),
   ...because('It reads only the newest rows of an index, and has no further pages.', 'Query.removedTrends'),
   ...because('limits.blockedDomainsMax', ...v1('domain_blocks')),
