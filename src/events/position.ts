@@ -17,7 +17,7 @@ export function comparePositions(a: Position, b: Position): number {
 
 /** Returns the adjacent position, which need not have an event. It turns an inclusive bound into an exclusive one. */
 export function shifted(position: Position, by: 1 | -1): Position {
-  return { ...position, index: position.index + by };
+  return unpackPosition(position.logId, packPosition(position) + BigInt(by));
 }
 
 /** Returns the position of a commit's last event. */

@@ -1,4 +1,5 @@
-import type { LogId } from '../../src/events/ids.ts';
+import type { LogId, UserId } from '../../src/events/ids.ts';
+import type { PageRange } from '../../src/projections/pages.ts';
 import type { Database } from '../../src/projections/postgres/database.ts';
 import { readReactedPosts } from '../../src/network/content/reactions/queries.ts';
 import { readUserLists } from '../../src/network/graph/relationships/user-lists.ts';
@@ -6,7 +7,7 @@ import { searchPosts } from '../../src/network/feeds/search/queries.ts';
 import { searchHashtags } from '../../src/network/feeds/search/search-hashtags.ts';
 import { searchUsers } from '../../src/network/feeds/search/search-users.ts';
 import { readDescendants } from '../../src/network/content/threads/queries.ts';
-import { readHashtagTimeline } from '../../src/network/feeds/timelines/queries.ts';
+import { readHashtagTimeline } from '../../src/network/feeds/timelines/hashtags.ts';
 import { findCredentials, findUserByHandle } from '../../src/network/identity/accounts/queries.ts';
 import { findRunsById, readRuns, readTotals } from '../../src/projections/statistics/queries.ts';
 import { createReadModel } from '../../src/network/read-model.ts';
@@ -21,7 +22,8 @@ export function createQueries(database: Database, logId: LogId) {
     ...createTimelineReads(database, logId),
     userByHandle: findUserByHandle.bind(null, database),
     credentials: findCredentials.bind(null, database),
-    hashtagTimeline: readHashtagTimeline.bind(null, database, logId),
+    hashtagTimeline: (viewer: UserId | null, tag: string, range: PageRange) =>
+      readHashtagTimeline(database, logId, viewer, { anyOf: [tag] }, range),
     likedPosts: readReactedPosts.bind(null, database, logId, 'likes'),
     thread: readDescendants.bind(null, database, logId),
     searchPosts: searchPosts.bind(null, database, logId),

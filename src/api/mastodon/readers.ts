@@ -55,8 +55,8 @@ export function fromConnection<Row>(kind: CursorKind, read: (args: PageArguments
   };
 }
 
-/** Applies a filter that no index supports, reading more rows until the page is full. */
-export function filterReader<Row extends Positioned>(read: Reader<Row>, isWanted: (row: Row) => boolean): Reader<Row> {
+/** Reads on until the page is full, for a list that returns short slices, or for a filter that the list's query does not have. */
+export function filterReader<Row extends Positioned>(read: Reader<Row>, isWanted: (row: Row) => boolean = () => true): Reader<Row> {
   return async (range) => {
     // The reader's order is kept, since imported history is not ordered by position.
     const inReadingOrder = (rows: Row[]) => (range.take === 'first' ? rows : rows.toReversed());

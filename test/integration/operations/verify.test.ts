@@ -298,7 +298,7 @@ describe('read models', () => {
     [`delete from ${liveSchema}.reposts`, { marks: 1, lists: 1, entriesMissing: 1 }],
     [`update ${liveSchema}.bookmarks set place = 7`, { marks: 1 }],
     [`delete from ${liveSchema}.hashtags`, { marks: 1 }],
-    [`insert into ${liveSchema}.hashtags select 'other', post_id, place from ${liveSchema}.hashtags`, { marks: 1 }],
+    [`insert into ${liveSchema}.hashtags select 'other', post_id, place, is_remote, has_media from ${liveSchema}.hashtags`, { marks: 1 }],
     [`delete from ${liveSchema}.mutes`, { marks: 1, lists: 1, entriesForeign: 1 }],
     [`insert into ${liveSchema}.blocks select muter, muted, place from ${liveSchema}.mutes`, { marks: 1, lists: 3 }],
     [`delete from ${liveSchema}.notifications where kind = 'LIKE'`, { rows: 1, notifications: 1 }],

@@ -12,6 +12,7 @@ const exemptions = {
   'content/posts/account-summary-queries.ts': 'the time of the last post that is not followers-only',
   'content/posts/export.ts': 'the user’s own posts',
   'content/posts/position-queries.ts': 'converts between ids, positions and times, and returns no content',
+  'content/posts/tagged-sql.ts': 'its callers supply the viewer’s rules',
   'content/threads/export.ts': 'the URLs of replies that the user has hidden',
   'federation/documents/reply-policy.ts': 'ids and rules; it omits the mentions of a followers-only first post',
   'federation/expiry/queries.ts': 'finds posts to delete, and shows nothing to a viewer',

@@ -1,15 +1,24 @@
+import { shifted } from '../../../events/position.ts';
+import type { HashtagFilter } from '../../../network/feeds/timelines/hashtags.ts';
+import type { Context } from '../../../network/model/context.ts';
 import { extractEntities, parseHashtag, type Hashtag } from '../../../text/entities.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
-import { getHashtagTimeline, getHomeTimeline, getPublicTimeline, getUserTimeline } from '../../../network/feeds/timelines/service.ts';
+import {
+  getFilteredHashtagTimeline,
+  getHomeTimeline,
+  getPublicTimeline,
+  getSearchWindow,
+  getUserTimeline,
+} from '../../../network/feeds/timelines/service.ts';
 import { toStatus } from '../entities/status.ts';
 import { requireUser } from '../ids.ts';
 import { respondWithPage, parseLimit, awaitNonNull } from '../pagination.ts';
-import { fromConnection, mergeReaders, filterReader, type Reader } from '../readers.ts';
+import { fromConnection, filterReader, fromRows, type Reader } from '../readers.ts';
 import { publicRoute, route, type Call } from '../route.ts';
 import { invalid } from '../transport/errors.ts';
 import { listPinnedPosts } from '../../../network/content/pins/service.ts';
 import { listBookmarkedPosts, listLikedPosts } from '../../../network/content/reactions/service.ts';
-import { isInScope, type TimelineScope } from '../../../network/feeds/timelines/scope.ts';
+import type { TimelineScope } from '../../../network/feeds/timelines/scope.ts';
 import { getHomeBackfill } from '../../../network/federation/fetches/backfill/queries.ts';
 import { setAsyncRefreshHeader } from './async-refreshes.ts';
 
@@ -25,9 +34,13 @@ export const timelineRoutes = [
   route('GET bookmarks', 'read:bookmarks', (call) => reactedPosts('bookmarks', call)),
 ];
 
-export async function respondWithStatuses(call: Call, all: Reader<PostRow>, isTimeline = true): Promise<object[]> {
+/** For the lists on which Mastodon has no `only_media`. No index supports it there. */
+export function respondWithStatuses(call: Call, all: Reader<PostRow>, isTimeline = true): Promise<object[]> {
+  return respondWithFiltered(call, wantsOnlyMedia(call) ? filterReader(all, ({ media }) => Boolean(media?.length)) : all, isTimeline);
+}
+
+async function respondWithFiltered(call: Call, read: Reader<PostRow>, isTimeline = true): Promise<object[]> {
   if (call.params.flag('remote') && !call.context.services.fediverse) return [];
-  const read = call.params.flag('only_media') ? filterReader(all, ({ media }) => Boolean(media?.length)) : all;
   return respondWithPage(call, { read, size: 20, isTimeline, serialize: (row) => toStatus(row, call.context) });
 }
 
@@ -40,19 +53,35 @@ async function home(call: Call) {
 }
 
 function publicTimeline(call: Call) {
-  const read = fromConnection('public', (page) => getPublicTimeline(call.context, { ...page, scope: parseScope(call) }));
-  return respondWithStatuses(call, read);
+  const filter = { scope: parseScope(call), onlyMedia: wantsOnlyMedia(call) };
+  return respondWithFiltered(
+    call,
+    fromConnection('public', (page) => getPublicTimeline(call.context, { ...page, ...filter })),
+  );
 }
 
 function tagged(call: Call) {
   const [all, none] = [parseTags('all', call), parseTags('none', call)];
-  const readers = [...parseTags('name', call), ...parseTags('any', call)]
-    .filter((tag) => tag !== undefined)
-    .map(({ name }) => fromConnection(`tag/${name}`, (page) => getHashtagTimeline(call.context, { ...page, tag: name })));
-  const scope = parseScope(call);
-  const isWanted = (post: PostRow) =>
-    isInScope(post, scope) && all.every((tag) => hasTag(post, tag)) && !none.some((tag) => hasTag(post, tag));
-  return respondWithStatuses(call, filterReader(mergeReaders(readers), isWanted));
+  const anyOf = keysOf([...parseTags('name', call), ...parseTags('any', call)]);
+  if (anyOf.length === 0 || all.includes(undefined)) return respondWithFiltered(call, fromRows([]));
+  const filter = { anyOf, allOf: keysOf(all), noneOf: keysOf(none), scope: parseScope(call), onlyMedia: wantsOnlyMedia(call) };
+  const needsSearch = filter.allOf.length + filter.noneOf.length > 0;
+  return respondWithFiltered(call, (needsSearch ? searchingReader : hashtagReader)(call.context, filter));
+}
+
+function hashtagReader(context: Context, filter: HashtagFilter): Reader<PostRow> {
+  const kind = `tag/${filter.anyOf[0]}` as const;
+  return fromConnection(kind, (page) => getFilteredHashtagTimeline(context, kind, filter, page));
+}
+
+/** Searches one window after another. */
+function searchingReader(context: Context, filter: HashtagFilter): Reader<PostRow> {
+  return filterReader(async (range) => {
+    const { source, last } = await getSearchWindow(context, filter, range);
+    const end = last && (range.take === 'first' ? { before: shifted(last, -1) } : { after: shifted(last, 1) });
+    const { rows, continuesAt = last } = await hashtagReader(context, { ...filter, source })({ ...range, ...end });
+    return { rows, continuesAt };
+  });
 }
 
 async function profile(call: Call) {
@@ -65,17 +94,19 @@ async function profile(call: Call) {
     const pinned = params.has('max_id') ? [] : (await listPinnedPosts(context, user.id)).slice(0, parseLimit(call, 20));
     return awaitNonNull(pinned.filter(isWanted).map((post) => toStatus(post, context)));
   }
-  const isOwnOnly = params.flag('exclude_reblogs') || params.flag('only_media') || tags.length > 0;
+  if (tags.includes(undefined)) return respondWithFiltered(call, fromRows([]));
+  const filter = { onlyMedia: wantsOnlyMedia(call), tags: keysOf(tags) };
+  const isOwnOnly = params.flag('exclude_reblogs') || filter.onlyMedia || tags.length > 0;
   const replies = params.flag('exclude_replies') ? 'to-self' : true;
   const backfill = (wantsOlder: boolean) => context.services.fediverse?.backfillProfile(context, user, wantsOlder);
   const latest = await backfill(false);
   let isAtEnd = false;
   const read = fromConnection(`user/${user.id}`, async (page) => {
-    const posts = await getUserTimeline(context, user.id, { ...page, replies, reposts: !isOwnOnly });
+    const posts = await getUserTimeline(context, user.id, { ...page, ...filter, replies, reposts: !isOwnOnly });
     isAtEnd = !page.before && !posts.pageInfo.hasNextPage;
     return posts;
   });
-  const statuses = await respondWithStatuses(call, filterReader(read, isWanted));
+  const statuses = await respondWithFiltered(call, read);
   // The next posts are fetched as soon as the app has the last ones, because most apps take an empty page for the end.
   setAsyncRefreshHeader(call, isAtEnd && !latest?.running ? await backfill(true) : latest);
   return statuses;
@@ -86,6 +117,8 @@ function reactedPosts(kind: 'likes' | 'bookmarks', call: Call) {
   const read = fromConnection(kind, (page) => list(call.context, page));
   return respondWithStatuses(call, read, false);
 }
+
+const wantsOnlyMedia = ({ params }: Call): boolean => params.flag('only_media') ?? false;
 
 function parseScope({ params }: Call): TimelineScope {
   const [local = false, remote = false] = [params.flag('local'), params.flag('remote')];
@@ -99,5 +132,7 @@ function parseTags(name: string, { params }: Call): (Hashtag | undefined)[] {
   if (values.length > extraTagsMax) throw invalid(`"${name}" accepts at most ${extraTagsMax} hashtags.`);
   return values.map(parseHashtag);
 }
+
+const keysOf = (tags: readonly (Hashtag | undefined)[]): string[] => [...new Set(tags.flatMap((tag) => tag?.key ?? []))];
 
 const hasTag = ({ text }: PostRow, tag: Hashtag | undefined) => extractEntities(text).hashtags.some(({ key }) => key === tag?.key);

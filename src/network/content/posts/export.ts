@@ -1,6 +1,7 @@
 import { textParts } from '../../../text/text-parts.ts';
 import { decodeData, type DataJson } from '../../model/data.ts';
 import { live } from '../../model/live-schema.ts';
+import { mergeByPlace } from '../../model/merge-by-place.ts';
 import type { Image } from '../../model/image.ts';
 import { postTime, type PostId } from '../../model/post-id.ts';
 import type { Poll } from '../../model/poll.ts';
@@ -35,6 +36,12 @@ interface Post extends ExportedAction {
   readonly quoted: [handle: string, place: string] | null;
 }
 
+/** The index by author lists history separately. `$2` is the position below which `readBatches` continues. */
+const ownRows = mergeByPlace(
+  ['history', 'not history'].map((part) => `select * from ${live}.posts where author_id = $1 and ${part} and place < $2`),
+  'desc',
+);
+
 const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
     post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json, post.data,
     post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallySql('post.id', '$1')} end as tally,
@@ -42,7 +49,7 @@ const ownPosts = `select post.id, post.place, post.created_at::float8 as time, $
     (select rule from ${live}.answer_rules rules where thread_id = post.id order by rules.place desc limit 1) as reply_rule,
     (select array[author.handle, other.place::text] from ${live}.quotes join ${visiblePosts} on other.id = quotes.quoted_id
       where post.quoted_id is not null and quotes.post_id = post.id) as quoted
-  from ${live}.posts post left join ${visiblePosts} on other.id = post.in_reply_to where post.author_id = $1`;
+  from (${ownRows}) post left join ${visiblePosts} on other.id = post.in_reply_to`;
 
 const publicAudience = 'https://www.w3.org/ns/activitystreams#Public';
 
@@ -57,7 +64,7 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
 }
 
 export async function* images(source: ExportSource): AsyncGenerator<Image> {
-  const withMedia = `select place, media::json from ${live}.posts where author_id = $1 and media is not null`;
+  const withMedia = `select place, media::json from (${ownRows}) post where media is not null`;
   for await (const rows of readBatches<{ media: Image[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
 }
 

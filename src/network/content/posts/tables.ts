@@ -10,6 +10,14 @@ import { changedHandles } from '../edits/events.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import { isRemoteImage, uploadsAmong } from '../../model/image.ts';
 
+/** An SQL condition on a row of `posts`. */
+export const hasMedia = `media <> '[]'`;
+
+function tagKeysOf(text: string): string | null {
+  const keys = extractEntities(text).hashtags.map(({ key }) => key);
+  return keys.length === 0 ? null : keys.join(' ');
+}
+
 /** The current version of every post that has not been deleted. */
 export const posts = readModelTable({
   name: 'posts',
@@ -50,20 +58,27 @@ export const posts = readModelTable({
     repost_count: 'count',
     like_count: 'count',
     quote_count: 'count',
+    // The keys of its hashtags, separated by spaces. Unlike the table `hashtags`, it covers every audience and imported posts.
+    tag_keys: 'text',
   },
   key: ['id'],
   // Free space lets an updated count stay on its page, so that the update writes to none of the indexes.
   fillfactor: 85,
   uniqueIndexes: { posts_by_place: '(place)' },
   indexes: {
-    posts_by_author: '(author_id, place)',
-    // Without these two indexes, a timeline query would have to skip over an imported archive row by row.
+    // These two indexes set history apart. Otherwise a timeline query would have to skip over an imported archive row by row.
+    posts_by_author: '(author_id, history, place)',
     regular_posts_by_place: '(place) where not history and remote is null',
-    regular_posts_by_author: '(author_id, place) where not history',
     remote_posts_by_place: '(place) where remote is not null',
     history_by_author: '(author_id, created_at, place) where history',
     // Lists a profile without skipping over its replies to other users.
     profile_posts_by_author: '(author_id, place) where not history and (in_reply_to is null or parent_author_id = author_id)',
+    // For filtered timelines. A post without media and hashtags enters none of these.
+    tagged_posts_by_author: '(author_id, place) where not history and tag_keys is not null',
+    media_posts_by_author: `(author_id, place) where not history and ${hasMedia}`,
+    media_history_by_author: `(author_id, created_at, place) where history and ${hasMedia}`,
+    local_media_posts_by_place: `(place) where not history and remote is null and ${hasMedia}`,
+    remote_media_posts_by_place: `(place) where not history and remote is not null and ${hasMedia}`,
   },
   addedBy: {
     PostCreated: ({ postId, text, inReplyTo, details, history }, { user, time }) => ({
@@ -90,6 +105,7 @@ export const posts = readModelTable({
       quote_policy: details?.quotePolicy ?? null,
       edited_at: editedElsewhereAt({ details, history }, time) ?? null,
       edit_count: (history?.editedAt ?? details?.remote?.updatedAt) === undefined ? null : 0,
+      tag_keys: tagKeysOf(text),
     }),
   },
   changedBy: {
@@ -111,6 +127,7 @@ export const posts = readModelTable({
       remote: details?.remote ? JSON.stringify(details.remote) : null,
       edited_at: editedElsewhereAt({ details, history }, time) ?? time,
       edit_count: number,
+      tag_keys: tagKeysOf(text),
       ...(details?.poll && { poll: JSON.stringify(details.poll) }),
     }),
   },
@@ -198,8 +215,10 @@ export const imageUses = readModelTable({
   onAccountDeletion: 'by-feature',
 });
 
-const toHashtagRows = ({ postId, text, details }: PostContent) =>
-  isPublic(details) ? extractEntities(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })) : [];
+function toHashtagRows({ postId, text, details }: PostContent) {
+  const [is_remote, has_media] = [details?.remote !== undefined, Boolean(details?.media?.length)];
+  return isPublic(details) ? extractEntities(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId, is_remote, has_media })) : [];
+}
 
 /** Hashtags of public posts. Unlisted and imported posts appear in no hashtag timeline. */
 export const hashtags = readModelTable({
@@ -208,12 +227,19 @@ export const hashtags = readModelTable({
     tag: 'text collate "C" not null',
     post_id: 'uuid not null',
     place: 'bigint not null',
+    is_remote: 'boolean not null',
+    has_media: 'boolean not null',
   },
   key: ['post_id', 'tag'],
-  indexes: { hashtags_by_tag: '(tag, place) include (post_id)' },
+  // Local and remote posts are kept apart, so that a timeline of either never skips over the other. See tagged-sql.ts.
+  indexes: {
+    hashtags_by_tag: '(tag, is_remote, place) include (post_id)',
+    media_hashtags_by_tag: '(tag, is_remote, place) include (post_id) where has_media',
+  },
   addedBy: { PostCreated: (post) => (post.history ? [] : toHashtagRows(post)), PostEdited: toHashtagRows },
   // The hashtags of an edit get the position of the original post.
-  completedBy: 'select tag, post_id, posts.place from batch join schema.posts on posts.id = post_id where not posts.history',
+  completedBy:
+    'select tag, post_id, posts.place, is_remote, has_media from batch join schema.posts on posts.id = post_id where not posts.history',
   completedAfterLoad: 'place in (select place from schema.post_edits)',
   removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,

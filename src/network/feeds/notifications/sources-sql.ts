@@ -18,7 +18,9 @@ export function selectSources(recipient: UserSql, within: string, { kinds, actor
   };
   return [
     ...storedKinds.map(ofKind),
-    `${selectStored(recipient, true)} and kind = any('{${storedKinds.join()}}') and actor = ${actor} and ${actor} is not null`,
+    // Without the subquery, PostgreSQL could prefer the index that has the order, and skip everyone else's notifications.
+    `select * from (${selectStored(recipient, true)} and kind = any('{${storedKinds.join()}}') and actor = ${actor} offset 0) of_actor
+      where ${actor} is not null`,
     `${selectMentions(recipient)} and ${wants('MENTION')}`,
     `${selectRequests(recipient)} and ${wants('FOLLOW_REQUEST')}`,
     `${selectPostUpdates(recipient)} and ${kinds} && '{EDIT,POLL}'`,

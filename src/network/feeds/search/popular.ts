@@ -4,6 +4,7 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { lifetimeOfRanking, rankTrends, type Ranking } from '../trends/ranking.ts';
 import { CachedValue } from '../../../platform/cached-value.ts';
+import { findRecentAuthors, type RecentAuthors } from '../directory/queries.ts';
 import { countedTags, type CountedTag } from './search-hashtags.ts';
 import { allUserWordsSql } from './tables.ts';
 
@@ -23,11 +24,12 @@ const mostFollowed = `
 
 const mostUsed = `${countedTags('true')} order by post_count desc, tag limit ${cachedMax}`;
 
-/** Caches the site-wide rankings: the trends, and the most followed users and most used hashtags for searches with too many matches. */
+/** Caches the site-wide rankings: the trends, the recent authors, and the most followed users and most used hashtags for searches with too many matches. */
 export class PopularityCache {
   readonly #users: CachedValue<{ readonly id: UserId; readonly words: string }[]>;
   readonly #hashtags: CachedValue<CountedTag[]>;
   readonly #trends: CachedValue<Ranking>;
+  readonly #recentAuthors: CachedValue<RecentAuthors>;
 
   constructor(db: Queryable, clock: Clock) {
     this.#users = new CachedValue(
@@ -41,6 +43,7 @@ export class PopularityCache {
       () => ({ ttlMs: cacheTtlMs, staleMsMax }),
     );
     this.#trends = new CachedValue(() => rankTrends(db, clock.now()), clock, lifetimeOfRanking);
+    this.#recentAuthors = new CachedValue(() => findRecentAuthors(db), clock, lifetimeOfRanking);
   }
 
   /** Fills the cache so that the first search does not have to wait. Never rejects. */
@@ -60,6 +63,10 @@ export class PopularityCache {
 
   trends(): Promise<Ranking> {
     return this.#trends.get();
+  }
+
+  recentAuthors(): Promise<RecentAuthors> {
+    return this.#recentAuthors.get();
   }
 
   /** Most used first. */

@@ -2,6 +2,7 @@ import type { LogId } from '../../../events/ids.ts';
 import { plainArray, textArray, type Queryable, type Statement } from '../../../projections/postgres/database.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import { isInactive, isLimited } from '../../visibility/accounts-sql.ts';
+import { mergeTagUses } from '../../content/posts/tagged-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { rankedResultsMax, toRankedResults, selectWithCheckpoint, type RankedResults, type HashtagRow } from './queries.ts';
 
@@ -56,9 +57,9 @@ export const countedTags = (condition: string): string => `
 const rankHashtags = (counted: string) => `
   ${selectWithCheckpoint} left join (
     select best.*, (
-      select text from ${live}.hashtags, lateral (
+      select text from (${mergeTagUses(['best.tag'], 'desc')}) uses, lateral (
         select text from ${live}.posts where id = post_id and not ${isInactive('posts.author_id')} and not ${isLimited('posts.author_id')} offset 0) shown
-      where hashtags.tag = best.tag order by place desc limit 1) as newest
+      order by place desc limit 1) as newest
     from (${counted} order by post_count desc, tag limit ${rankedResultsMax}) best
   ) rows on true order by post_count desc, tag`;
 

@@ -2,6 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { positionParameter } from '../../../events/position.ts';
 import { toConnection, type Connection } from '../../../gateway/connections.ts';
 import type { PageRange } from '../../../projections/pages.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
 import { selectGroupPosts } from '../../content/group-posts/queries.ts';
 import { lastPositionBefore } from '../../content/posts/service/positions.ts';
 import { getRepostTime } from '../../content/reactions/service.ts';
@@ -9,7 +10,7 @@ import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/edges.ts';
 import { live } from '../../model/live-schema.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
-import { isMutedOrBlocked } from '../../visibility/accounts-sql.ts';
+import { doesFollow, isInactive, isMutedOrBlocked } from '../../visibility/accounts-sql.ts';
 import { isWithheld, passesFeedRules } from '../../visibility/sql.ts';
 import { homeCtes, isWantedInHome } from './home.ts';
 
@@ -40,8 +41,10 @@ export async function withFetchedPosts(
   read: (range: PageRange) => Promise<Connection<PostRow>>,
 ): Promise<Connection<PostRow>> {
   const { services } = context;
-  const newest = services.fediverse && range.count > 0 ? await services.timelinePages.newestFetched(viewer) : undefined;
-  if (newest === undefined) return read(range);
+  if (!services.fediverse || range.count === 0) return read(range);
+  const dates = await services.timelinePages.fetchedDates();
+  const followees = dates?.followeesOf(viewer);
+  if (dates && !followees) return read(range);
 
   const [upper = top, lower = bottom] = await Promise.all([findBound(context, range, 'after'), findBound(context, range, 'before')]);
   const [after, before] = await Promise.all(
@@ -51,9 +54,10 @@ export async function withFetchedPosts(
   const { hasNextPage, hasPreviousPage, position } = page.pageInfo;
   const isFirst = range.take === 'first';
   const reachesDownTo = isFirst && hasNextPage && page.edges.length > 0 ? await timeOf(context, page.edges.at(-1)!) : lower.time;
-  if (newest < reachesDownTo) return page;
+  const owners = followees?.since(reachesDownTo);
+  if (owners?.length === 0) return page;
 
-  const fetched = await readFetched(context, viewer, range, upper, lower);
+  const fetched = await readFetched(context, viewer, owners, range, [upper, lower]);
   if (fetched.length === 0) return page;
   const edges = merge(page.edges, await Promise.all(page.edges.map((edge) => timeOf(context, edge))), fetched);
   const hasMore = edges.length > range.count;
@@ -97,15 +101,24 @@ async function findBound({ services }: Context, range: PageRange, side: 'after' 
   return regular === null ? undefined : { time: regular, place: lastPlace, isFetched: false };
 }
 
-/** Returns up to one post more than the page has room for, newest first. */
-async function readFetched({ services }: Context, viewer: UserId, range: PageRange, upper: Bound, lower: Bound): Promise<PostRow[]> {
+/** Returns up to one post more than the page has room for, newest first. Without `owners`, it reads those of all followees. */
+async function readFetched(
+  { services }: Context,
+  viewer: UserId,
+  owners: readonly UserId[] | undefined,
+  range: PageRange,
+  [upper, lower]: readonly [Bound, Bound],
+): Promise<PostRow[]> {
   const order = range.take === 'first' ? 'desc' : 'asc';
   const within = '(created_at, place) < ($2::bigint, $3::bigint) and (created_at, place) > ($4::bigint, $5::bigint)';
   const nearest = `order by created_at ${order}, place ${order} limit $6::int`;
   const found = await services.database.query<PostColumns>({
     name: `home-fetched ${order}`,
-    text: `with ${homeCtes('$1')}, page as (
-        select distinct fetched.* from present owner cross join lateral (
+    text: `with ${homeCtes('$1')}, owners as (
+        select id from unnest($7::uuid[]) chosen (id) where ${doesFollow('$1', 'chosen.id')} and not ${isInactive('chosen.id')}
+        union all select id from present where $7 is null
+      ), page as (
+        select distinct fetched.* from owners owner cross join lateral (
           (select id, created_at, place from ${live}.posts
             where author_id = owner.id and owner.id <> $1 and history and remote is not null and ${isWantedInHome('$1')} and ${within} ${nearest})
           union all
@@ -115,7 +128,7 @@ async function readFetched({ services }: Context, viewer: UserId, range: PageRan
         ) fetched ${nearest})
       select ${postColumns} from page join ${live}.posts post using (id) join ${live}.users on users.id = post.author_id
       order by page.created_at desc, page.place desc`,
-    values: [viewer, upper.time, upper.place, lower.time, lower.place, range.count + 1],
+    values: [viewer, upper.time, upper.place, lower.time, lower.place, range.count + 1, owners ? plainArray(owners) : null],
   });
   return found.map((columns) => postRow(services.logId, columns));
 }

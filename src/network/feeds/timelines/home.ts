@@ -6,6 +6,7 @@ import { allHiddenFrom, isMutedOrBlocked, isInactive } from '../../visibility/ac
 import { passesMutesAndBlocks, passesFeedRules, isWithheld, isListedFor } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { live } from '../../model/live-schema.ts';
+import { selectTaggedEntries } from '../../content/posts/tagged-sql.ts';
 import { selectHiddenReposters } from '../../graph/follow-options/queries.ts';
 
 // The home timeline in SQL. rules.ts selects the same entries for memory and subscriptions. Whether an entry appears depends on the
@@ -67,10 +68,8 @@ export function homeEntries(viewer: string, condition: string, from?: string): s
   const shows = `${isListedFor(viewer)} and not (posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `${ownerEntries(viewer, condition, from)}
     union all
-    select distinct tagged.* from ${live}.followed_tags followed cross join lateral (
-      select place, post_id, null::uuid from ${live}.hashtags
-      where tag = followed.tag and exists (select from ${live}.posts where posts.id = post_id and ${shows} offset 0) and ${condition}
-    ) tagged where followed.user_id = ${viewer}`;
+    select distinct tagged.* from ${live}.followed_tags followed cross join lateral (${selectTaggedEntries('followed.tag', shows, condition)}) tagged
+    where followed.user_id = ${viewer}`;
 }
 
 function homeList(name: string, from?: string): List {

@@ -10,6 +10,7 @@ import type { Entry } from './entry.ts';
 import { IndexedHydrationCache } from './hydration/cache.ts';
 import type { IndexUpdater } from './log/index-updater.ts';
 import type { TimelinePorts } from './log/ports.ts';
+import type { FetchedDates } from './memory/fetched-dates.ts';
 import type { TimelineIndex } from './memory/timeline-index.ts';
 import { findCheckpoint, type Checkpoint } from '../../../projections/runner/checkpoints.ts';
 import { live } from '../../model/live-schema.ts';
@@ -70,10 +71,9 @@ export class TimelinePages implements Hydration {
     return found?.[0] ?? toConnection(await readModel.homeTimeline(viewer, range, own), log.id, (row) => postEdge('home', row));
   }
 
-  /** No fetched post of the viewer's followees has a later date than this. Undefined if they have none. */
-  async newestFetched(viewer: UserId): Promise<number | undefined> {
-    const index = await this.#currentIndex();
-    return index ? index.newestFetched(viewer) : Infinity;
+  /** Undefined if the caller has to query the database. */
+  async fetchedDates(): Promise<FetchedDates | undefined> {
+    return (await this.#currentIndex())?.fetchedDates;
   }
 
   async list(viewer: UserId, id: ListId, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {

@@ -4,9 +4,11 @@ import { hiddenFrom, isBlocked } from '../../visibility/accounts-sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
 import { live } from '../../model/live-schema.ts';
-import { isMeantFor, canViewPost, isListedFor } from '../../visibility/sql.ts';
-import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
+import { isMeantFor, canViewPost } from '../../visibility/sql.ts';
+import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { selectGroupPosts } from '../../content/group-posts/queries.ts';
+import { hasMedia } from '../../content/posts/tables.ts';
+import { postTagKeys } from '../../content/posts/tagged-sql.ts';
 import { readPagesWithHistory } from './history-pages.ts';
 import { publicEntriesSql, type TimelineScope } from './scope.ts';
 
@@ -17,14 +19,18 @@ export interface ProfileFilter {
   /** `to-self`: only replies to the user's own posts. */
   readonly replies: boolean | 'to-self';
   readonly reposts: boolean;
+  /** This and `tags` apply only to the user's own posts. */
+  readonly onlyMedia?: boolean;
+  /** The keys of the hashtags that a post must all have. */
+  readonly tags?: readonly string[];
 }
 
 /** `$3` is the viewer, or null for an anonymous one. */
-const publicTimeline = (scope: TimelineScope): List => ({
-  name: `public-timeline ${scope}`,
+const publicTimeline = (scope: TimelineScope, onlyMedia: boolean): List => ({
+  name: `public-timeline ${scope} ${onlyMedia}`,
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
-  entries: (condition) => publicEntriesSql(scope, '$3::uuid', condition),
+  entries: (condition) => publicEntriesSql(scope, '$3::uuid', condition, onlyMedia),
 });
 
 export function readPublicTimeline(
@@ -33,48 +39,33 @@ export function readPublicTimeline(
   viewer: UserId | null,
   range: PageRange,
   scope: TimelineScope = 'LOCAL',
+  onlyMedia = false,
 ): Promise<Page<PostRow>> {
-  return readPage(db, logId, publicTimeline(scope), entryRows, range, [viewer]);
+  return readPage(db, logId, publicTimeline(scope, onlyMedia), entryRows, range, [viewer]);
 }
 
-/** `$4` is the tag. */
-const hashtagTimeline: List = {
-  name: 'hashtag-timeline',
-  schema: live,
-  with: `${hiddenFrom('$3::uuid')},`,
-  entries: (condition) => `
-    select place, post_id, null::uuid as reposted_by from ${live}.hashtags
-    where tag = $4 and exists (select from ${live}.posts where posts.id = post_id and ${isListedFor('$3::uuid')}) and ${condition}`,
-};
-
-export function readHashtagTimeline(
-  db: Queryable,
-  logId: LogId,
-  viewer: UserId | null,
-  tag: string,
-  range: PageRange,
-): Promise<Page<PostRow>> {
-  return readPage(db, logId, hashtagTimeline, entryRows, range, [viewer, tag]);
-}
-
-/** An SQL condition on a row of `posts`: the viewer `$4` sees it on the profile of `owner`. */
-function isOnProfile(replies: ProfileFilter['replies']): string {
+/** An SQL condition on a row of `posts`: the viewer `$4` sees it on the profile of `owner`. `$5` has the filter's tags, if any. */
+function isOnProfile({ replies, onlyMedia, tags }: ProfileFilter): string {
   const isTopLevel = 'in_reply_to is null and not parent_unavailable';
   const isWanted = replies === 'to-self' ? `(${isTopLevel} or parent_author_id = author_id)` : replies ? 'true' : isTopLevel;
-  return `author_id = owner.id and ${isMeantFor('$4::uuid')} and ${isWanted}`;
+  const hasTags = tags?.length ? `tag_keys is not null and ${postTagKeys} @> $5::text[]` : 'true';
+  return `author_id = owner.id and ${isMeantFor('$4::uuid')} and ${isWanted} and ${onlyMedia ? hasMedia : true} and ${hasTags}`;
 }
 
+const variantOf = ({ replies, reposts, onlyMedia, tags }: ProfileFilter): string =>
+  `${replies}${reposts ? ' reposts' : ''}${onlyMedia ? ' media' : ''}${tags?.length ? ' tags' : ''}`;
+
 /** The posts and reposts of `owner` that the viewer `$4` may see. */
-const profile = ({ replies, reposts }: ProfileFilter): List => ({
-  name: `user-timelines ${replies}${reposts ? ' reposts' : ''}`,
+const profile = (filter: ProfileFilter): List => ({
+  name: `user-timelines ${variantOf(filter)}`,
   schema: live,
   entries(condition) {
     const own = `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-      where not history and ${isOnProfile(replies)} and ${condition}`;
+      where not history and ${isOnProfile(filter)} and ${condition}`;
     const reposted = `select place, post_id, user_id from ${live}.reposts
       where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost('$4::uuid')})
         and ${condition}`;
-    const all = reposts ? `(${own}) union all (${reposted})` : own;
+    const all = filter.reposts ? `(${own}) union all (${reposted})` : own;
     return `select * from (${all}) entries where not ${isBlocked('$4::uuid', 'owner.id')} and ${condition}`;
   },
 });
@@ -88,22 +79,23 @@ export function readUserTimelines(
   filter: ProfileFilter,
   range: PageRange,
 ): Promise<Page<PostRow>[]> {
+  const ownValues = filter.tags?.length ? [viewer, textArray(filter.tags)] : [viewer];
   return readPagesWithHistory(db, logId, range, {
     listCount: users.length,
-    regular: (part) => readPages(db, logId, profile(filter), entryRows, part, users, [viewer]),
+    regular: (part) => readPages(db, logId, profile(filter), entryRows, part, users, ownValues),
     async history({ variant, within, orderBy, limit, values }) {
       const found = await db.query<PostColumns & { owner_id: UserId }>({
-        name: `user-history ${filter.replies} ${filter.reposts} ${variant}`,
+        name: `user-history ${variantOf(filter)} ${variant}`,
         text: `
           select ${postColumns}, post.created_at, post.place, owner.id as owner_id
           from (select distinct unnest($3::uuid[]) as id) owner cross join lateral (
-            (select * from ${live}.posts where history and ${isOnProfile(filter.replies)} and ${within} order by ${orderBy} limit ${limit})
+            (select * from ${live}.posts where history and ${isOnProfile(filter)} and ${within} order by ${orderBy} limit ${limit})
             union all
             (select * from (${selectGroupPosts('owner.id', within)}) posts
               where author_id <> owner.id and ${filter.reposts} and ${canViewPost('$4::uuid')} order by ${orderBy} limit ${limit})
           ) post join ${live}.users on users.id = post.author_id
           where not ${isBlocked('$4::uuid', 'owner.id')} order by ${orderBy}`,
-        values: [...values, plainArray(users), viewer],
+        values: [...values, plainArray(users), ...ownValues],
       });
       return users.map((user) => found.filter(({ owner_id }) => owner_id === user).map((columns) => postRow(logId, columns)));
     },

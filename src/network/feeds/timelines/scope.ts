@@ -1,4 +1,5 @@
 import { isListedFor } from '../../visibility/sql.ts';
+import { hasMedia } from '../../content/posts/tables.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
@@ -11,9 +12,10 @@ export function isInScope({ remote }: Pick<PostRow, 'remote'>, scope: TimelineSc
 }
 
 /** Selects the entries of a public timeline. `condition` ends with the order and the limit. */
-export function publicEntriesSql(scope: TimelineScope, viewer: UserSql, condition: string): string {
+export function publicEntriesSql(scope: TimelineScope, viewer: UserSql, condition: string, onlyMedia = false): string {
   const select = (origin: string): string =>
-    `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and ${origin} and ${isListedFor(viewer)} and ${condition}`;
+    `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
+      where not history and ${origin} and ${onlyMedia ? hasMedia : true} and ${isListedFor(viewer)} and ${condition}`;
   const [local, remote] = [select('remote is null'), select('remote is not null')];
   // Local and remote posts have separate indexes.
   return { LOCAL: local, REMOTE: remote, ALL: `select * from ((${local}) union all (${remote})) entries where ${condition}` }[scope];

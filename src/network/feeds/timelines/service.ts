@@ -11,7 +11,9 @@ import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
 import { findUserId } from '../../model/lookups.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { parseHashtag, type Hashtag } from '../../../text/entities.ts';
-import { readHashtagTimeline, readPublicTimeline, type ProfileFilter } from './queries.ts';
+import type { PageRange } from '../../../projections/pages.ts';
+import { findSearchWindow, readHashtagTimeline, type HashtagFilter, type SearchWindow } from './hashtags.ts';
+import { readPublicTimeline, type ProfileFilter } from './queries.ts';
 import { createPageLoader } from '../../model/page-loader.ts';
 import type { PostStream } from './subscriptions/live-feed.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
@@ -37,7 +39,7 @@ interface ScopeInput {
   readonly scope?: TimelineScope | null;
 }
 
-export interface ProfileInput extends PageArguments {
+export interface ProfileInput extends PageArguments, Pick<ProfileFilter, 'onlyMedia' | 'tags'> {
   readonly replies?: ProfileFilter['replies'] | null;
   readonly reposts?: boolean | null;
 }
@@ -64,19 +66,21 @@ export async function getHomeTimeline(
 
 export async function getPublicTimeline(
   context: Context,
-  input: PageInput & ScopeInput,
+  input: PageInput & ScopeInput & { readonly onlyMedia?: boolean },
   { counts = true }: CountsOption = {},
 ): Promise<Connection<PostRow>> {
   const { services, loaders, viewerId } = context;
   const range = pageRange(input, 'public', services.logId);
   await waitForAtLeast(context, ['network'], input.atLeast);
   const scope = scopeOf(input, services);
-  if (scope === 'LOCAL')
+  if (scope === 'LOCAL' && !input.onlyMedia)
     return withoutMutedWords(context, 'public', range, (part) => services.timelinePages.public(viewerId, part, counts && loaders));
   const { database, logId, hydration } = services;
   await hydration.attachCache(loaders);
   return withoutMutedWords(context, 'public', range, async (part) =>
-    toConnection(await readPublicTimeline(database, logId, viewerId, part, scope), logId, (row) => postEdge('public', row)),
+    toConnection(await readPublicTimeline(database, logId, viewerId, part, scope, input.onlyMedia), logId, (row) =>
+      postEdge('public', row),
+    ),
   );
 }
 
@@ -86,15 +90,27 @@ function scopeOf({ scope }: ScopeInput, { fediverse }: NetworkServices): Timelin
 }
 
 export async function getHashtagTimeline(context: Context, input: PageInput & { readonly tag: string }): Promise<Connection<PostRow>> {
-  const { database, logId } = context.services;
   const { key, name } = requireHashtag(input.tag);
-  const kind: CursorKind = `tag/${name}`;
+  return getFilteredHashtagTimeline(context, `tag/${name}`, { anyOf: [key] }, input);
+}
+
+export async function getFilteredHashtagTimeline(
+  context: Context,
+  kind: CursorKind,
+  filter: HashtagFilter,
+  input: PageInput,
+): Promise<Connection<PostRow>> {
+  const { database, logId } = context.services;
   const range = pageRange(input, kind, logId);
   await waitForAtLeast(context, ['network'], input.atLeast);
   await context.services.hydration.attachCache(context.loaders);
   return withoutMutedWords(context, 'public', range, async (part) =>
-    toConnection(await readHashtagTimeline(database, logId, context.viewerId, key, part), logId, (row) => postEdge(kind, row)),
+    toConnection(await readHashtagTimeline(database, logId, context.viewerId, filter, part), logId, (row) => postEdge(kind, row)),
   );
+}
+
+export function getSearchWindow({ services }: Context, filter: HashtagFilter, range: PageRange): Promise<SearchWindow> {
+  return findSearchWindow(services.database, services.logId, filter, range);
 }
 
 /** A user's posts and reposts. Calls for several users in one request are batched. */
@@ -104,8 +120,9 @@ export function getUserTimeline(
   input: ProfileInput,
   { counts = true }: CountsOption = {},
 ): Promise<Connection<PostRow>> {
-  const filter = { replies: input.replies ?? true, reposts: input.reposts ?? true };
-  const pages = loaders.once(`posts ${filter.replies} ${filter.reposts} ${counts}`, () =>
+  const { onlyMedia = false, tags = [] } = input;
+  const filter = { replies: input.replies ?? true, reposts: input.reposts ?? true, onlyMedia, tags };
+  const pages = loaders.once(`posts ${filter.replies} ${filter.reposts} ${counts} ${onlyMedia} ${tags.join()}`, () =>
     createPageLoader((users: readonly UserId[], range) =>
       services.timelinePages.profiles(viewerId, users, filter, range, counts && loaders),
     ),

@@ -88,7 +88,7 @@ export async function rankTrends(db: Queryable, now: number): Promise<Ranking> {
 }
 
 /** A ranking is cached in proportion to its cost: for a second on a new site, and for a few minutes on a large one. */
-export function lifetimeOfRanking({ postsRead }: Ranking): Lifetime {
+export function lifetimeOfRanking({ postsRead }: Pick<Ranking, 'postsRead'>): Lifetime {
   const ttlMs = Math.max(1_000, 10 * postsRead);
   return { ttlMs, staleMsMax: 2 * ttlMs };
 }

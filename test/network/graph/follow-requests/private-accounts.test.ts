@@ -194,6 +194,8 @@ test('follows and requests are the same for any batch size, for duplicate batche
   expect(await verify()).toMatchObject({ sound: true });
   expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, context))).not.toMatch(/"outcome":"(?!equal)/);
 
-  await database.query({ text: `insert into ${live}.hashtags select 'so', id, place from ${live}.posts where closed limit 1` });
+  await database.query({
+    text: `insert into ${live}.hashtags select 'so', id, place, false, false from ${live}.posts where closed limit 1`,
+  });
   expect(JSON.stringify(await verify())).toContain('is followers-only, but public in hashtags');
 });

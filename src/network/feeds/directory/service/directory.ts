@@ -19,13 +19,14 @@ export interface DirectoryInput extends PageArguments, AtLeast {
  * @throws FORBIDDEN
  */
 export async function listDirectory(context: Context, input: DirectoryInput): Promise<Connection<UserRow>> {
-  const { database, logId } = context.services;
+  const { database, logId, popular } = context.services;
   const viewerId = viewerOf(context);
   if (!revealsMembers(context))
     throw apiError('FORBIDDEN', 'With --backend-only, the member directory requires a server key that acts for a user.');
   const kind = `directory/${input.order}`;
   const range = pageRange(input, kind, logId);
   await waitForAtLeast(context, ['network'], input.atLeast);
-  const page = await readDirectory(database, logId, viewerId, input.order, range, input.offset ?? 0);
+  const authors = input.order === 'ACTIVE' ? await popular.recentAuthors() : undefined;
+  const page = await readDirectory(database, logId, viewerId, authors, range, input.offset ?? 0);
   return toConnection(page, logId, ({ user, position }) => new Edge(kind, position, user.id, user));
 }

@@ -56,9 +56,11 @@ export function profilePage(
   index: TimelineIndex,
   viewer: UserId | null,
   user: UserId,
-  { replies, reposts }: ProfileFilter,
+  { replies, reposts, onlyMedia, tags }: ProfileFilter,
   range: IndexedRange,
 ): IndexedPage | undefined {
+  // PostgreSQL has indexes for these filters, whereas memory would have to decode every post.
+  if (onlyMedia || tags?.length) return undefined;
   const view = index.relations.viewer(viewer);
   const isWanted = ({ row, repost }: Entry) =>
     repost === null ? replies === true || row.inReplyTo === null || (replies === 'to-self' && row.parentAuthorId === user) : reposts;

@@ -40,6 +40,10 @@ export class Relations {
     return this.#numbers.of(user);
   }
 
+  idOf(user: number): UserId {
+    return this.#numbers.idOf(user);
+  }
+
   /** Returns user numbers, not ids. */
   followees(user: UserId): Int32Array {
     return this.#followees.of(this.numberOf(user));

@@ -7,6 +7,7 @@ import { rowAfterEdit, type PostEdited } from '../../../content/edits/events.ts'
 import type { LinkPreviewAttached } from '../../../content/link-previews/events.ts';
 import { Entry, profileChanges } from '../entry.ts';
 import { EntryStore } from './entry-store.ts';
+import { FetchedDates } from './fetched-dates.ts';
 import { Relations } from './relations.ts';
 import { positionToNumber, EntryLists } from './entry-lists.ts';
 import { noMentions, type ResolvedPost } from '../../../model/resolved-post.ts';
@@ -26,8 +27,7 @@ export class TimelineIndex {
   readonly publicEntries = new EntryLists(this.#store);
   /** Imported history is not kept in memory, so PostgreSQL serves the later pages of these users' profiles. */
   readonly authorsWithHistory = new Set<UserId>();
-  /** The date of each remote user's newest fetched post, by user number. It is unknown, and therefore infinite, for a group. */
-  readonly #newestFetched = new Map<number, number>();
+  readonly fetchedDates = new FetchedDates(this.relations);
   /** The generation of the tables that it was loaded from. A replay starts a new one. */
   readonly generation: string | undefined;
   /** The last event applied, or null before the first. */
@@ -80,6 +80,7 @@ export class TimelineIndex {
   /** Applies any change other than a new post or repost. */
   apply(event: DomainEvent, user: UserId, position: Position): void {
     this.#changedAt = positionToNumber(position);
+    if (event.type === 'UserFollowed' || event.type === 'UserUnfollowed') this.fetchedDates.forget(user);
     if (event.type === 'PostDeleted') {
       this.entries.removePost(event.postId);
       this.publicEntries.removePost(event.postId);
@@ -106,15 +107,7 @@ export class TimelineIndex {
   /** `fetchedUpTo` is undefined for imported history. */
   addHistory(user: UserId, fetchedUpTo: number | undefined): void {
     this.authorsWithHistory.add(user);
-    if (fetchedUpTo === undefined) return;
-    const number = this.relations.numberOf(user);
-    this.#newestFetched.set(number, Math.max(fetchedUpTo, this.#newestFetched.get(number) ?? 0));
-  }
-
-  newestFetched(viewer: UserId): number | undefined {
-    let newest = -1;
-    for (const followee of this.relations.followees(viewer)) newest = Math.max(newest, this.#newestFetched.get(followee) ?? -1);
-    return newest < 0 ? undefined : newest;
+    if (fetchedUpTo !== undefined) this.fetchedDates.add(user, fetchedUpTo);
   }
 
   /** An entry that was read from the read model may already be a later version. */

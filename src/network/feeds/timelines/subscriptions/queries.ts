@@ -3,6 +3,7 @@ import type { PostId } from '../../../model/post-id.ts';
 import { positionParameter, unpackPosition, positionOrNull, type Position } from '../../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { hiddenFrom, isMutedOrBlocked, isBlocked } from '../../../visibility/accounts-sql.ts';
+import { selectTaggedEntries } from '../../../content/posts/tagged-sql.ts';
 import { homeEntries, homeCtes } from '../home.ts';
 import { entryRows, type EntryColumns } from '../../../model/entry-row.ts';
 import { live } from '../../../model/live-schema.ts';
@@ -110,9 +111,7 @@ const publicTimeline = (scope: TimelineScope): CatchUpQuery => ({
 const hashtagTimeline: CatchUpQuery = {
   name: 'hashtag-hand-over',
   with: hiddenFrom('$1::uuid'),
-  entries: `
-    select place, post_id, null::uuid as reposted_by from ${live}.hashtags
-    where tag = $4 and exists (select from ${live}.posts where posts.id = post_id and ${isListedFor('$1::uuid')}) and ${afterCursor}`,
+  entries: `${selectTaggedEntries('$4', isListedFor('$1::uuid'), afterCursor)} order by place limit $3`,
 };
 
 export async function readHomeCatchUp(

@@ -15,15 +15,35 @@ export interface TrendsInput extends AtLeast {
 export async function listTrendingHashtags(context: Context, input: TrendsInput): Promise<TrendingHashtag[]> {
   const { database, clock } = context.services;
   const { ranking, rules, start, end } = await prepare(context, input);
-  const hashtags = await filterHashtags(database, context.viewerId, ranking.hashtags);
-  return hashtags.filter(({ tag }) => !hidesIn('public', matchRules(rules, toPattern(`#${tag}`), clock.now()))).slice(start, end);
+  return takeShown(ranking.hashtags, start, end, async (ranked) => {
+    const hashtags = await filterHashtags(database, context.viewerId, ranked);
+    return hashtags.filter(({ tag }) => !hidesIn('public', matchRules(rules, toPattern(`#${tag}`), clock.now())));
+  });
 }
 
 export async function listTrendingPosts(context: Context, input: TrendsInput): Promise<PostRow[]> {
   const { database, logId, mutedWords } = context.services;
   const { ranking, rules, start, end } = await prepare(context, input);
-  const posts = await filterPosts(database, logId, context.viewerId, ranking.postIds);
-  return posts.filter((post) => !hidesIn('public', mutedWords.match(post, context.viewerId, rules))).slice(start, end);
+  return takeShown(ranking.postIds, start, end, async (ids) => {
+    const posts = await filterPosts(database, logId, context.viewerId, ids);
+    return posts.filter((post) => !hidesIn('public', mutedWords.match(post, context.viewerId, rules)));
+  });
+}
+
+/** Checks only as much of a ranking as the page needs. If that leaves a gap, it checks as much again. */
+async function takeShown<Ranked, Shown>(
+  ranking: readonly Ranked[],
+  start: number,
+  end: number,
+  keepShown: (part: readonly Ranked[]) => Promise<Shown[]>,
+): Promise<Shown[]> {
+  const shown: Shown[] = [];
+  for (let checked = 0; shown.length < end && checked < ranking.length;) {
+    const part = ranking.slice(checked, Math.max(end, 2 * checked));
+    shown.push(...(await keepShown(part)));
+    checked += part.length;
+  }
+  return shown.slice(start, end);
 }
 
 async function prepare(context: Context, input: TrendsInput) {

@@ -1,0 +1,47 @@
+import { randomBytes } from 'node:crypto';
+import type { Command } from '../../src/actors/decider.ts';
+import { userIdOf } from '../../src/events/ids.ts';
+import { newPostId, type PostId } from '../../src/network/model/post-id.ts';
+import type { Node } from '../../src/node/node.ts';
+import { systemClock } from '../../src/platform/clock.ts';
+import type { Handle } from '../../src/platform/handle.ts';
+import { storeRemoteActor } from './federation/remote-account.ts';
+
+export interface DirectPost {
+  readonly text?: string;
+  /** The image has no files. */
+  readonly hasMedia?: boolean;
+  /** Makes it a post that was fetched or imported, with this date. */
+  readonly historyAt?: number;
+  readonly details?: object;
+  readonly inReplyTo?: { readonly postId: string; readonly authorId: string };
+}
+
+/** Sends commands without a gateway, which is cheaper, and needs no peer for a remote user. Users are named by their handles. */
+export function directWrites(node: Node) {
+  const idOf = (handle: string) => userIdOf(handle as Handle, node.log.namespace);
+
+  async function send(handle: string, command: object): Promise<void> {
+    const { reply } = await node.commands.send(idOf(handle), command as Command);
+    if (reply.outcome !== 'accepted') throw new Error(`${JSON.stringify(command)} by ${handle}: ${JSON.stringify(reply)}`);
+  }
+
+  return {
+    idOf,
+    send,
+    /** Creates `NAME@remote.example`. */
+    addRemoteUser: (name: string) => send(`${name}@remote.example`, storeRemoteActor(name)),
+    async post(handle: string, { text = 'Hello', hasMedia, historyAt, inReplyTo, ...more }: DirectPost = {}): Promise<PostId> {
+      const postId = newPostId(systemClock, node.random);
+      const uri = `https://remote.example/posts/${postId}`;
+      const details = {
+        ...more.details,
+        ...(handle.includes('@') && { remote: { uri, url: uri } }),
+        ...(hasMedia && { media: [{ id: randomBytes(16).toString('hex'), width: 1, height: 1, animated: false, blurhash: '000000' }] }),
+      };
+      const origin = historyAt === undefined ? { type: 'CreatePost' } : { type: 'ImportPost', history: { publishedAt: historyAt } };
+      await send(handle, { ...origin, postId, text, inReplyTo, closed: false, ...(Object.keys(details).length > 0 && { details }) });
+      return postId;
+    },
+  };
+}
