@@ -9,7 +9,7 @@ export const smallShare = 0.4;
 /** There is one remote user for this many fans. */
 const fansPerRemoteUser = 4;
 
-const concurrency = 64;
+const concurrency = 32;
 
 /** Has a page of posts. Everything since then has been fetched, and is older. */
 export const veteran = 'veteran@remote.example';
