@@ -11,6 +11,7 @@ import { createServerKey } from '../../src/network/federation/server/identity.ts
 import { rewinds } from '../../src/network/instance/rewinds/setting.ts';
 import { backUpCluster } from '../../src/operations/backup/back-up-cluster.ts';
 import { restoreCluster } from '../../src/operations/backup/restore-cluster.ts';
+import { restoreBackup } from '../../src/operations/backup/restore.ts';
 import { configuredLog, openLogToRead } from '../../src/operations/log-copy/log-address.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
@@ -222,8 +223,8 @@ describe('backing up a cluster', () => {
     await load.stop();
     const lost = await writers[0].post('after the backup');
     expect(await erasure.ended, erasure.output()).toBe(0);
-    // The log is now in another stream, and has redacted commits.
-    await run(['backup', at('erased.tar.gz')]);
+    // The log is now in another stream, and has redacted commits. Without the settings, the node makes the backup.
+    await run(['backup', at('erased.tar.gz'), '--data', at('node')], {});
 
     // The actors' snapshots survive the loss, although they belong to the lost log.
     await stopNodes();
@@ -270,8 +271,7 @@ test("mark-restored prepares a copy of a cluster's stores, with the settings tha
   const { database, target } = await postgres.createDatabase({ template });
   await database.query({ text: 'delete from starling.sweeper_rests' });
   const copy = { DATABASE_URL: env['DATABASE_URL']!.replace(template, target.database), STARLING_SPACE: 'copy' };
-  await run(['log', 'copy', 'jetstream:starling', at('log-saved'), '--log-only']);
-  await run(['log', 'copy', at('log-saved'), 'jetstream:copy', '--log-only']);
+  await run(['log', 'copy', 'jetstream:starling', 'jetstream:copy', '--log-only']);
 
   const local = { STARLING_DATA: at('container'), STARLING_HOST: '127.0.0.1' };
   await run(['mark-restored'], { ...(Object.fromEntries(constants) as Environment), ...env, ...copy, ...local });
@@ -304,7 +304,7 @@ test('a site in EventStoreDB is restored and backed up without what refers to po
   const saved = await backUp(settings);
   expect(saved).toMatchObject({ hasNewPositions: true, sessions: 0, pictures: 5 });
   expect(saved).not.toHaveProperty('readModels');
-  await run(['restore', at('other.tar.gz'), '--data', at('from-esdb')], {});
+  await restoreBackup(at('other.tar.gz'), readConfig({ data: at('from-esdb'), logLevel: 'silent' }, {}, false), systemClock);
 });
 
 const postIntervalMs = 40;
