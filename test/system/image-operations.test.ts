@@ -12,6 +12,7 @@ import { download, formOf, postImages, sample, upload } from '../support/images.
 import { s3Missing, startS3Server } from '../support/s3-server.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
+import { eventually } from '../support/wait-for.ts';
 
 function systemAt(data: string, bucket?: string) {
   const env: Record<string, string> = bucket ? { STARLING_MEDIA: bucket } : {};
@@ -62,6 +63,7 @@ test.for(['files', 'S3'])('backup, restore, verify and status handle images stor
   // Copying a template is faster than initializing PostgreSQL.
   await rename(join(await freshData('second'), 'postgres'), join(second.data, 'postgres'));
   const { url } = await second.start();
+  await eventually(async () => (await fetch(`${url}/readyz`)).ok, 'the read models are loaded', 60_000);
   expect((await postImages(url, token, [{ id: unused.id }])).userErrors).toEqual([]);
   expect((await download(`${url}/media/${posted.id}/original`)).bytes.equals(bytes)).toBe(true);
   expect(await second.run(0, 'verify', '--media')).toContain('3 in use, 3 stored, 6 files compared');
