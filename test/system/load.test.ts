@@ -79,6 +79,21 @@ describe('a custom scenario', () => {
     expect(replies.filter(({ text: message, author }) => message.endsWith(` ${author.handle}`))).toEqual([]);
   });
 
+  test('warms up without measuring, and skips actions while too many are in flight', async () => {
+    const text = `let inFlight = 0;
+      export async function act(user) {
+        if (++inFlight > 2) throw new Error('too many actions');
+        await user.ask('ping', '{ __typename }');
+        inFlight--;
+      }`;
+    const limits = ['--rate', '5000', '--in-flight', '2', '--warm-up', '30', '--duration', '1'];
+    const { exitCode, output } = await runFile('limited.js', text, ...limits);
+    expect(exitCode, output).toBe(0);
+    const { beginning, leftOut } = JSON.parse(output.slice(output.indexOf('{')));
+    expect(beginning.operations.ping.count).toBe(30);
+    expect(leftOut).toBeGreaterThan(0);
+  });
+
   test.each([
     ['wrong.js', 'export const act = async (user) => {\n  await user.pots();\n};', /pots is not a function.*wrong\.js:2/],
     ['wrong.ts', 'const one: number = 1;\nexport const act = async () => {\n  nothing(one);\n};', /nothing is not defined.*wrong\.ts:3/],

@@ -1,7 +1,14 @@
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
-import { ScenarioFailed, runLoad, type LoadOptions, type LoadResult, type Second } from '../../operations/load/run-load.ts';
+import {
+  ScenarioFailed,
+  actionsInFlightMax,
+  runLoad,
+  type LoadOptions,
+  type LoadResult,
+  type Second,
+} from '../../operations/load/run-load.ts';
 import { loadScenario, scenarios } from '../../operations/load/load-scenario.ts';
 import { messageWithLocation } from '../../platform/module-errors.ts';
 import { checkReachable } from '../../operations/load/target.ts';
@@ -26,6 +33,11 @@ export const spec: CommandSpec = {
     rate: { placeholder: 'NUMBER', description: 'total actions per second (default: one per user)' },
     duration: { placeholder: 'SECONDS', description: 'length of the test, starting when all users have signed up (default 30)' },
     ramp: { placeholder: 'SECONDS', description: 'time to ramp up to the full rate (default: a fifth of the duration)' },
+    'warm-up': { placeholder: 'NUMBER', description: 'total actions to run before the test, without measuring them (default 0)' },
+    'in-flight': {
+      placeholder: 'NUMBER',
+      description: `skip new actions while this many are unfinished in total (default ${actionsInFlightMax} in each part)`,
+    },
     seed: { placeholder: 'NUMBER', description: 'random seed; the same seed produces the same users and actions (default 1)' },
     out: { placeholder: 'FILE', description: 'write the results to this JSON file' },
     records: {
@@ -73,6 +85,8 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     part: { first, count: Math.floor((users * part) / parts) - first },
     durationMs: seconds * 1_000,
     rampMs: wholeNumber(args, 'ramp', Math.ceil(seconds / 5), 0, seconds) * 1_000,
+    warmUpActions: wholeNumber(args, 'warm-up', 0, 0, 10_000_000) / parts,
+    inFlightMax: wholeNumber(args, 'in-flight', actionsInFlightMax * parts, 1, actionsInFlightMax * parts) / parts,
   };
   const display = createProgressDisplay(terminal, clock);
   const onSignUp = (done: number) => display.show({ phase: 'signing up', done, total: options.part.count, unit: 'users' });

@@ -61,7 +61,7 @@ async function readResponse(response: IncomingMessage): Promise<GraphqlResponse>
   for await (const chunk of response) chunks.push(chunk as Buffer);
   try {
     const parsed: unknown = JSON.parse(Buffer.concat(chunks).toString());
-    if (isRecord(parsed)) return parsed;
+    if (isRecord(parsed) && ('data' in parsed || 'errors' in parsed)) return parsed;
   } catch {
     // The body is not JSON, as with a proxy's error page.
   }

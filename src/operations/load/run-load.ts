@@ -11,8 +11,8 @@ import { createScenarioUser } from './user.ts';
 
 /** Concurrent sign-ups across all load processes. */
 const concurrentSignUps = 16;
-/** Further actions are dropped, so that an overloaded server cannot exhaust this process's memory. */
-const actionsInFlightMax = 20_000;
+/** The default of `inFlightMax`, so that an overloaded server cannot exhaust this process's memory. */
+export const actionsInFlightMax = 20_000;
 /** How long subscribers wait for outstanding events at the end. */
 const drainMs = 30_000;
 
@@ -28,6 +28,10 @@ export interface LoadOptions {
   readonly durationMs: number;
   /** The ramp-up time to the full rate. */
   readonly rampMs: number;
+  /** How many actions this process runs before the measurement. A count leaves servers equally warm on fast and slow machines. */
+  readonly warmUpActions: number;
+  /** While this many actions of this process are unfinished, further ones are skipped. */
+  readonly inFlightMax: number;
   readonly records: Records | undefined;
 }
 
@@ -40,7 +44,7 @@ export interface Second {
 export interface LoadResult {
   readonly startedAt: string;
   readonly seconds: number;
-  /** The setup phase: sign-ups and the scenario's `begin`. */
+  /** The setup phase: sign-ups, the scenario's `begin` and the warm-up. */
   readonly beginning: Figures;
   readonly whole: Figures;
   readonly perSecond: readonly Second[];
@@ -101,12 +105,14 @@ export async function runLoad(
   const startedAt = new Date(clock.now()).toISOString();
   try {
     await runSetupPhase(users, options.scenario, shared, ports);
+    const warmUp = { ...options, durationMs: Infinity, rampMs: 0, actionsMax: options.warmUpActions };
+    await runActions(users, warmUp, shared, { ...ports, onSecond: () => undefined });
     await ports.waitForSetup();
     const beginning = measurements.takeTotals();
     const loopDelay = monitorEventLoopDelay({ resolution: 5 });
     loopDelay.enable();
     const startMs = clock.monotonicMs();
-    const { perSecond, leftOut } = signal.aborted ? { perSecond: [], leftOut: 0 } : await runMeasuredPhase(users, options, shared, ports);
+    const { perSecond, leftOut } = signal.aborted ? { perSecond: [], leftOut: 0 } : await runActions(users, options, shared, ports);
     loopDelay.disable();
     const seconds = Math.round((clock.monotonicMs() - startMs) / 100) / 10;
     const whole = measurements.totals();
@@ -135,14 +141,19 @@ async function runSetupPhase(users: readonly VirtualUser[], { begin }: Scenario,
 }
 
 /** Starts actions as a Poisson process at the given rate, each for a random user. */
-async function runMeasuredPhase(users: readonly VirtualUser[], options: LoadOptions, run: Run, { clock, signal, onSecond }: Ports) {
-  const { scenario, durationMs, seed } = options;
+async function runActions(
+  users: readonly VirtualUser[],
+  options: LoadOptions & { readonly actionsMax?: number },
+  run: Run,
+  { clock, signal, onSecond }: Ports,
+) {
+  const { scenario, durationMs, seed, actionsMax = Infinity } = options;
   const random = seededRandom(seed + options.part.first);
   const perSecond: Second[] = [];
   const inFlight = new Set<Promise<void>>();
   const failed = new AbortController();
   let failure: unknown;
-  let leftOut = 0;
+  let [started, leftOut] = [0, 0];
   const startMs = clock.monotonicMs();
   const finished = new AbortController();
   const stop = AbortSignal.any([signal, failed.signal]);
@@ -153,14 +164,19 @@ async function runMeasuredPhase(users: readonly VirtualUser[], options: LoadOpti
     onSecond: (second) => (perSecond.push(second), onSecond(second)),
   });
   try {
-    for (let due = nextDue(0, options, random); due < durationMs && !stop.aborted; due = nextDue(due, options, random)) {
+    for (
+      let due = nextDue(0, options, random);
+      due < durationMs && started < actionsMax && !stop.aborted;
+      due = nextDue(due, options, random)
+    ) {
       const wait = startMs + due - clock.monotonicMs();
       if (wait > 0) await clock.sleep(wait, stop);
       if (stop.aborted) break;
-      if (inFlight.size >= actionsInFlightMax) {
+      if (inFlight.size >= options.inFlightMax) {
         leftOut += 1;
         continue;
       }
+      started += 1;
       const user = users[Math.floor(random.float() * users.length)]!;
       const action = runAction(() => scenario.act?.(createScenarioUser(user, run, startMs + due)))
         .catch((error: unknown) => {
