@@ -11,7 +11,9 @@ export interface Band {
 }
 
 const [width, height] = [860, 240];
-const [left, right, top, bottom] = [56, 12, 32, 38];
+const [left, right, top, bottom] = [56, 16, 42, 38];
+/** An upper estimate for the labels' font. */
+const characterWidth = 7;
 /** Readable on light and dark backgrounds, and with red-green color blindness. */
 export const colors = ['#3f7fd0', '#d9822b', '#8a5cc2', '#2c9c8a'];
 
@@ -24,18 +26,18 @@ export interface Chart {
 }
 
 export const chartStyle = `text { font: 11px system-ui, sans-serif; fill: #7a8496 } .title { font-size: 14px; font-weight: 600 } .grid { stroke: #8a94a6; stroke-opacity: .3; fill: none }
-.line { fill: none; stroke-width: 1.8; stroke-linejoin: round } .fault { fill: #d9822b; opacity: .18 }`;
+.line { fill: none; stroke-width: 1.8; stroke-linejoin: round; stroke-linecap: round } .fault { fill: #d9822b; opacity: .18 }`;
 
-/** Draws stacked time series charts as one self-contained SVG. */
+/** Draws stacked time series charts, which share their time axis, as one self-contained SVG. */
 export function drawCharts(charts: readonly Chart[]): string {
-  const drawn = charts.map((chart, index) => `<g transform="translate(0 ${index * height})">${drawChart(chart)}</g>`);
+  const seconds = Math.max(1, ...charts.flatMap(({ lines }) => lines.map(({ values }) => values.length)));
+  const drawn = charts.map((chart, index) => `<g transform="translate(0 ${index * height})">${drawChart(chart, seconds)}</g>`);
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${charts.length * height}" role="img" aria-label="${escaped(charts.map(({ title }) => title).join(', '))}"><style>${chartStyle}</style>
 ${drawn.join('\n')}
 </svg>`;
 }
 
-function drawChart({ title, unit, lines, bands }: Chart): string {
-  const seconds = Math.max(1, ...lines.map(({ values }) => values.length));
+function drawChart({ title, unit, lines, bands }: Chart, seconds: number): string {
   const highest = Math.max(1, ...lines.flatMap(({ values }) => values.map((value) => value ?? 0)));
   const step = niceStep(highest / 4);
   const axisMax = Math.ceil(highest / step) * step;
@@ -49,7 +51,10 @@ function drawChart({ title, unit, lines, bands }: Chart): string {
     `<text x="${left}" y="18" class="title">${escaped(title)}<tspan dx="8" font-weight="400">${escaped(unit)}</tspan>${names.join('')}</text>`,
     ...bands.map(({ name, from, to }) => {
       const bandWidth = Math.max(2, x(Math.min(to, seconds)) - x(from));
-      return `<rect class="fault" x="${round(x(from))}" y="${top}" width="${round(bandWidth)}" height="${height - top - bottom}"><title>${escaped(name)}</title></rect>`;
+      const band = `<rect class="fault" x="${round(x(from))}" y="${top}" width="${round(bandWidth)}" height="${height - top - bottom}"/>`;
+      // The label of a late fault ends at the edge of the chart.
+      const center = Math.min(x(from) + bandWidth / 2, width - (name.length * characterWidth) / 2);
+      return `${band}<text x="${round(center)}" y="${top - 5}" text-anchor="middle">${escaped(name)}</text>`;
     }),
     ...ticks.map(
       (value) =>
@@ -65,7 +70,9 @@ function pathOf(values: Line['values'], x: (second: number) => number, y: (value
   return values
     .flatMap((value, index) => {
       if (value === undefined) return ((pen = 'M'), []);
-      const point = `${pen}${round(x(index + 0.5))} ${round(y(value))}`;
+      // A value without neighbors is drawn as a short dash.
+      const dash = pen === 'M' && values[index + 1] === undefined ? 'm-2 0h4' : '';
+      const point = `${pen}${round(x(index + 0.5))} ${round(y(value))}${dash}`;
       pen = 'L';
       return [point];
     })

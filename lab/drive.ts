@@ -21,6 +21,8 @@ import { meanOfStages, readStages, type Stage } from './stages.ts';
 const concurrentStarts = 12;
 /** The timeout for all sign-ups. Hashing one password takes a server about 50 ms. */
 const signUpMs = 600_000;
+/** Determines the timeout of the warm-up. */
+const warmUpActionMsMax = 20;
 const drainMs = 120_000;
 const progressIntervalMs = 5_000;
 
@@ -125,6 +127,8 @@ async function startClients(hosts: readonly LabHost[], { options, scenario, port
           rate: options.rate,
           duration: options.seconds,
           ...(options.ramp !== undefined && { ramp: options.ramp }),
+          ...(options.warmUp !== undefined && { 'warm-up': options.warmUp * options.gateways }),
+          ...(options.inFlight !== undefined && { 'in-flight': options.inFlight * options.gateways }),
           seed: options.seed,
           part: `${index + 1}/${hosts.length}`,
           out: resultOf(host, folder),
@@ -141,9 +145,11 @@ async function startClients(hosts: readonly LabHost[], { options, scenario, port
   );
   allSignedUp.abort();
   await progress;
+  if (options.warmUp) ports.log(`warming up with ${options.warmUp} actions per gateway`);
+  const warmUpMs = (options.warmUp ?? 0) * options.gateways * warmUpActionMsMax;
   // All accounts exist now, so users can follow each other.
   for (const client of clients) client.writeLine('go on');
-  await Promise.all(clients.map((client) => client.waitForOutput(/Everybody is there/, signUpMs)));
+  await Promise.all(clients.map((client) => client.waitForOutput(/Everybody is there/, signUpMs + warmUpMs)));
   return clients;
 }
 

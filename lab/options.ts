@@ -12,6 +12,10 @@ export interface LabOptions {
   readonly seconds: number;
   /** The ramp-up time, in seconds. */
   readonly ramp: number | undefined;
+  /** The actions for each gateway before the measurement, during which `cpu` does not apply. */
+  readonly warmUp: number | undefined;
+  /** The most unfinished actions for each gateway. */
+  readonly inFlight: number | undefined;
   readonly seed: number;
   readonly gateways: number;
   readonly actors: number;
@@ -37,6 +41,8 @@ const options = {
   rate: { type: 'string' },
   duration: { type: 'string', default: '40' },
   ramp: { type: 'string' },
+  'warm-up': { type: 'string' },
+  'in-flight': { type: 'string' },
   seed: { type: 'string', default: '1' },
   nodes: { type: 'string', default: '2' },
   gateways: { type: 'string' },
@@ -69,6 +75,8 @@ ${Object.entries(labScenarios)
   --rate NUMBER        total actions per second (default one per user)
   --duration SECONDS   default 40
   --ramp SECONDS       time to reach the full rate (default a fifth of the duration)
+  --warm-up NUMBER     actions per gateway to run before the measurement, without the limit of --cpu (default 0)
+  --in-flight NUMBER   skip new actions while this many per gateway are unfinished; with a high --rate, this measures capacity
   --seed NUMBER        the same seed gives the same users, actions and faults (default 1)
   --nodes NUMBER       number of gateways and of actor nodes (default 2); or set --gateways and --actors
   --nats NUMBER        NATS servers (default 1)
@@ -113,6 +121,8 @@ export function readOptions(argv: readonly string[]): LabOptions | undefined {
     rate: values.rate === undefined ? clients : number('rate', 1, 100_000),
     seconds,
     ramp: optionalNumber('ramp', seconds),
+    warmUp: optionalNumber('warm-up', 100_000),
+    inFlight: values['in-flight'] === undefined ? undefined : number('in-flight', 1, 1_000),
     seed: number('seed', 0, 1_000_000),
     gateways: number(values.gateways === undefined ? 'nodes' : 'gateways', 1, 16),
     actors: number(values.actors === undefined ? 'nodes' : 'actors', 1, 16),

@@ -62,10 +62,12 @@ export function deliveryChart(result: LabResult): Chart {
 }
 
 export function cpuChart(result: LabResult): Chart {
-  const busiest = Object.entries(meanCpu(result.cpu))
+  // The meter keeps running while the clients exit, which the other charts do not show.
+  const cpu = result.cpu.slice(0, result.load.perSecond.length);
+  const busiest = Object.entries(meanCpu(cpu))
     .toSorted(([, one], [, other]) => other - one)
     .slice(0, partsMax);
-  const lines = busiest.map(([part]) => ({ name: part, values: result.cpu.map((second) => second[part] ?? 0) }));
+  const lines = busiest.map(([part]) => ({ name: part, values: cpu.map((second) => second[part] ?? 0) }));
   return { title: 'CPU', unit: 'cores', lines, bands: bandsOf(result) };
 }
 

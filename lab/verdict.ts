@@ -56,7 +56,7 @@ function starvedBy(result: Pick<LabResult, 'cpu' | 'about'>): string | undefined
 const duringLoad = ({ cpu, about }: Pick<LabResult, 'cpu' | 'about'>) => cpu.slice(0, about.seconds);
 
 /** The machine description starts with the number of cores. */
-function coresOf({ about }: Pick<LabResult, 'about'>): number {
+export function coresOf({ about }: Pick<LabResult, 'about'>): number {
   return Number.parseInt(about.machine, 10);
 }
 

@@ -19,6 +19,9 @@ export interface LabPage {
   /** Returns an SVG. */
   chart(results: PageResults): string;
   readonly altText: string;
+  /** A small table that the page itself shows. */
+  overview?(results: PageResults): PageTable;
+  /** All figures, for the CSV file. */
   table(results: PageResults): PageTable;
   readonly lessons: readonly string[];
 }
@@ -49,12 +52,17 @@ export function writeLabPage(
     '',
     `![${page.altText}](${name}.svg)`,
     '',
+    ...(page.overview ? [...markdownRows(page.overview(results)), ''] : []),
     ...page.lessons.map((lesson) => `- ${lesson}`),
     '',
     [`[All figures](${name}.csv).`, ...conditionsOf(results.map(({ result }) => result))].join(' '),
     '',
   ].join('\n');
   return { text, chart: page.chart(results), table: Papa.unparse([head, ...rows], { newline: '\n' }) };
+}
+
+function markdownRows({ head, rows }: PageTable): string[] {
+  return [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |`);
 }
 
 /** Describes the conditions of the measurement. */

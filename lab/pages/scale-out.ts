@@ -1,68 +1,103 @@
+import { counted } from '../../src/text/counted.ts';
 import { drawBars } from '../bars.ts';
-import { findBusiest } from '../busiest.ts';
 import { meanCpu, parts } from '../cpu-meter.ts';
 import { mergeLatencies } from '../merge-results.ts';
+import { operationsOf } from '../run-charts.ts';
+import { judgeSaturation } from '../saturation.ts';
 import { countErrors, ms, thousands } from './figures.ts';
 import type { LabPage, PageResults } from './page.ts';
 
-const servers = [parts.gateway, parts.actors, parts.projector, parts.nats, parts.db];
-
 export const scaleOut: LabPage = {
   title: 'Scaling out',
-  command: 'mix --nodes 1,2,4 --cpu 10 --clients 40 --hosts 8 --rate 200 --duration 12',
+  command:
+    'mix --gateways 1,4 --actors 1,4 --cpu 10 --network none --clients 120 --hosts 4 --rate 1500 --in-flight 16 --warm-up 8000 --ramp 0 --duration 20',
   setting:
-    'Forty users are served by one, two and then four pairs of a gateway and an actor node. Each of these is limited to a tenth of a core. The projection node, NATS and PostgreSQL have no limit, and their CPU use is compared with one core.',
+    'One or four gateways and one or four actor nodes serve 120 users over loopback. The users are spread evenly over the gateways. After a warm-up of 8,000 actions per gateway at full speed, each of these servers is limited to a tenth of a core, and the users keep 16 actions in flight per gateway. The projection node, NATS and PostgreSQL have no limit. A run is saturated if the gateways or the actor nodes use at least 90% of their limit, while the machine and every other part use at most 80% of their cores.',
   summary(results) {
     const all = figuresOf(results);
-    const each = (of: (one: (typeof all)[number]) => string) => new Intl.ListFormat('en-GB').format(all.map(of));
-    const isSamePart = all.every(({ busiest }) => busiest.part === all[0]!.busiest.part);
-    const part = isSamePart ? all[0]!.busiest.part : each(({ busiest }) => busiest.part);
-    return `With ${each(({ nodes }) => String(nodes))} servers of each role, throughput was ${each(({ rate }) => thousands(rate))} responses per second, and median latency was ${each(({ latency }) => ms(latency.p50))}. The busiest part (${part}) used ${each(({ busiest }) => `${busiest.percent}%`)} of its CPU.`;
+    const [smallest, largest] = [all[0]!, all.at(-1)!];
+    const unsaturated = all.filter(({ saturation }) => !saturation.isSaturated).length;
+    const saturation =
+      unsaturated === 0
+        ? 'Every run was saturated.'
+        : `${unsaturated} of ${all.length} runs ${unsaturated === 1 ? 'was' : 'were'} not saturated, so these figures do not show the servers' capacity.`;
+    const ratio = `${largest.name} served ${(largest.rate / smallest.rate).toFixed(1)} times as many responses as ${smallest.name}.`;
+    return [ratio, ...gainOf(all, 'gateways', 'gateway'), ...gainOf(all, 'actors', 'actor node'), saturation].join(' ');
   },
-  altText: 'Throughput with one, two and four servers of each role',
+  altText: 'Throughput with one and four servers of each role',
   chart: (results) =>
     drawBars({
       title: 'Responses',
       unit: 'per second',
       names: ['responses'],
-      groups: figuresOf(results).map(({ nodes, rate }) => ({ name: `${nodes} of each`, values: [rate] })),
+      groups: figuresOf(results).map(({ name, rate }) => ({ name, values: [rate] })),
     }),
+  overview: (results) => ({
+    head: ['Servers', 'Responses per second', 'CPU of the gateways', 'CPU of the actor nodes', 'Saturated'],
+    rows: figuresOf(results).map(({ name, rate, saturation: { gatewayPercent, actorPercent, isSaturated, reason } }) => [
+      name,
+      thousands(rate),
+      `${gatewayPercent}%`,
+      `${actorPercent}%`,
+      isSaturated ? 'Yes' : `No: ${reason}`,
+    ]),
+  }),
   table: (results) => ({
     head: [
-      'gateways and actor nodes',
+      'gateways',
+      'actor nodes',
       'responses per second',
       'p50',
       'p99',
       'errors',
-      'busiest part',
-      ...servers.map((part) => `cores: ${part}`),
+      'saturated',
+      ...Object.values(parts).map((part) => `cores: ${part}`),
     ],
-    rows: figuresOf(results).map(({ nodes, rate, latency, errors, busiest, cpu }) => [
-      `${nodes} and ${nodes}`,
+    rows: figuresOf(results).map(({ gateways, actors, rate, latency, errors, saturation, cpu }) => [
+      gateways,
+      actors,
       thousands(rate),
       ms(latency.p50),
       ms(latency.p99),
       errors,
-      `${busiest.part} (${busiest.percent}%)`,
-      ...servers.map((part) => (cpu[part] ?? 0).toFixed(2)),
+      `${saturation.isSaturated ? 'yes' : 'no'} (${saturation.reason})`,
+      ...Object.values(parts).map((part) => (cpu[part] ?? 0).toFixed(2)),
     ]),
   }),
   lessons: [
-    'Gateways share no state, and each user belongs to one actor node. More servers therefore add throughput until the database, the log or the machine is saturated.',
-    'On overloaded servers, latency mostly measures the growing queue, so compare throughput first.',
+    'An extra gateway takes its share of the requests. It adds less than the first one served, because every gateway also follows the whole log and fills its own caches.',
+    'An extra actor node takes its share of the writes, which adds throughput only if the actor nodes are saturated. Otherwise it adds availability: when a node fails, fewer users wait.',
+    'The runs take place one after another, so any change in the speed of the machine affects their ratios.',
   ],
 };
 
+type RunFigures = ReturnType<typeof figuresOf>[number];
+
 function figuresOf(results: PageResults) {
-  return results.map(({ result: { about, load, cpu } }) => {
+  return results.map(({ result }) => {
+    const { about, load, cpu } = result;
+    const { gateways, actors } = about;
     const latency = mergeLatencies(Object.values(load.whole.operations));
+    // The last actions finish after the load, when the servers are no longer saturated.
+    const seconds = operationsOf(result).slice(0, about.seconds);
     return {
-      nodes: about.gateways,
-      rate: latency.count / load.seconds,
+      name: `${counted(gateways, 'gateway')} and ${counted(actors, 'actor node')}`,
+      gateways,
+      actors,
+      rate: seconds.reduce((sum, { count }) => sum + count, 0) / seconds.length,
       latency,
       errors: countErrors(load.whole),
-      busiest: findBusiest({ about, cpu }),
+      saturation: judgeSaturation(result),
       cpu: meanCpu(cpu.slice(0, about.seconds)),
     };
   });
+}
+
+/** Compares the largest cluster with the one that differs only in having the fewest servers of a role. */
+function gainOf(all: readonly RunFigures[], role: 'gateways' | 'actors', server: string): string[] {
+  const [largest, other] = [all.at(-1)!, role === 'gateways' ? 'actors' : 'gateways'] as const;
+  const fewer = all.find((run) => run[other] === largest[other] && run[role] < largest[role]);
+  if (fewer === undefined) return [];
+  const gain = Math.round((largest.rate - fewer.rate) / (largest[role] - fewer[role]));
+  return [`Each extra ${server} ${gain < 0 ? 'cost' : 'added'} ${thousands(Math.abs(gain))} responses per second.`];
 }

@@ -34,6 +34,8 @@ export function labResult(run: Run = {}): LabResult {
       rate: 20,
       seconds: latencies.length,
       ramp: 0,
+      warmUp: undefined,
+      inFlight: undefined,
       seed: 1,
     },
     ...{ gateways: 2, actors: 2, nats: 1, delay: undefined, jitter: undefined, loss: undefined, clientMbit: undefined, cpu: undefined },

@@ -2,6 +2,7 @@ import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../src/platform/random.ts';
+import { drawCharts } from '../../lab/chart.ts';
 import { compareRuns } from '../../lab/compare.ts';
 import { signedUp } from '../../lab/drive.ts';
 import { ownerName, removeLeftOvers } from '../../lab/own-process.ts';
@@ -81,6 +82,20 @@ test('the report separates read and write latencies, and nests the stages', () =
     expect([bar.from >= outer.from, bar.from + bar.ms <= outer.from + outer.ms]).toEqual([true, true]);
   }
   expect(pageOf(result)).toContain('appending to the log');
+});
+
+test("the report's charts label each fault, and share their time axis", () => {
+  const faults = [{ kind: 'silent cut', at: 'actors2', from: 2, to: 4 }] as const;
+  const run = labResult({ latencies: Array.from({ length: 6 }, () => ({ home: [5] })), faults });
+  // The CPU meter runs until the clients have exited.
+  const charts = chartsOfRun({ ...run, cpu: [...run.cpu, ...run.cpu] });
+  const short = { ...charts[0]!, lines: [{ name: 'short', values: [1] }] };
+  const drawn = drawCharts([...charts, short])
+    .split('<g ')
+    .slice(1);
+  for (const chart of drawn) expect(chart).toContain('>silent cut: actors2</text>');
+  const axes = drawn.map((chart) => chart.match(/<text[^>]*>[\d.]+ s</g)!.join());
+  expect([...new Set(axes)]).toEqual([expect.stringMatching(/>6 s<$/)]);
 });
 
 describe('compare', () => {

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import type { CpuSecond } from '../../lab/cpu-meter.ts';
 import { placeFaults } from '../../lab/faults.ts';
 import type { LabHost } from '../../lab/network.ts';
 import { readOptions } from '../../lab/options.ts';
 import { labPages } from '../../lab/pages/make-pages.ts';
+import { writeLabPage } from '../../lab/pages/page.ts';
 import { labScenarios } from '../../lab/scenarios.ts';
 import { variantsOf } from '../../lab/sweep.ts';
 import { labResult } from '../support/lab-result.ts';
@@ -19,12 +21,29 @@ describe.each(Object.entries(labPages))('the lab page %s', (name, { title, comma
   test('is listed in the index', () => expect(readPage('docs/lab/README.md')).toContain(`| [${title}](${name}.md) |`));
 });
 
-test('the scale-out page names the part that is closest to its CPU limit', () => {
-  const run = (gateways: number) => ({
-    name: `nodes ${gateways}`,
-    result: { ...labResult({ about: { gateways, cpu: 10 } }), cpu: [{ gateways: 0.09, PostgreSQL: 0.5, clients: 1 }] },
+describe('the scale-out page', () => {
+  const page = labPages['scale-out']!;
+  const run = (gateways: number, actors: number, responses: number, cpu: CpuSecond = {}) => {
+    const latencies = [{ home: Array.from({ length: responses }, () => 10) }];
+    const result = labResult({ latencies, about: { gateways, actors, cpu: 10, hosts: 1 } });
+    return { name: '', result: { ...result, cpu: [{ gateways: gateways / 10, ...cpu }] } };
+  };
+
+  test('states the ratio, and what an extra server of each role adds', () =>
+    expect(page.summary([run(1, 1, 100), run(1, 4, 100), run(4, 1, 310), run(4, 4, 340)])).toBe(
+      '4 gateways and 4 actor nodes served 3.4 times as many responses as 1 gateway and 1 actor node. Each extra gateway added 80 responses per second. Each extra actor node added 10 responses per second. Every run was saturated.',
+    ));
+
+  test.each([
+    ['gateways at only 50% CPU', { gateways: 0.2 }],
+    ['PostgreSQL at 90% CPU', { PostgreSQL: 0.9 }],
+    ['clients at 90% CPU', { clients: 0.9 }],
+    ['machine at 95% CPU', { 'other programs': 1.5 }],
+  ])('does not call a run saturated with %s', (reason, cpu) => {
+    const results = [run(1, 1, 100), run(4, 4, 340, cpu)] as const;
+    expect(page.summary(results)).toContain('1 of 2 runs was not saturated');
+    expect(writeLabPage('scale-out', { page, changes: '', results }).text).toContain(`| No: ${reason} |`);
   });
-  expect(labPages['scale-out']!.summary([run(1), run(2)])).toContain('(gateways and PostgreSQL) used 90% and 50% of its CPU');
 });
 
 test('faults are scheduled in sequence, with time to recover after each', () => {
