@@ -26,6 +26,10 @@ import type * as timelineReads from '../src/network/feeds/timelines/reads.ts';
 import type * as timelinesEntry from '../src/network/model/edges.ts';
 import type * as memoryLoad from '../src/network/feeds/timelines/memory/load.ts';
 import type * as postgresDatabase from '../src/projections/postgres/database.ts';
+import type * as pgDatabase from '../src/projections/postgres/pg-database.ts';
+import type * as runnerApply from '../src/projections/runner/apply.ts';
+import type * as runnerCheckpoints from '../src/projections/runner/checkpoints.ts';
+import type * as networkTables from '../src/network/tables.ts';
 import type * as random from '../src/platform/random.ts';
 import type * as transportNatsTransport from '../src/transport/nats-transport.ts';
 
@@ -56,6 +60,10 @@ interface Modules {
   'dist/network/model/edges.js': typeof timelinesEntry;
   'dist/network/feeds/timelines/memory/load.js': typeof memoryLoad;
   'dist/projections/postgres/database.js': typeof postgresDatabase;
+  'dist/projections/postgres/pg-database.js': typeof pgDatabase;
+  'dist/projections/runner/apply.js': typeof runnerApply;
+  'dist/projections/runner/checkpoints.js': typeof runnerCheckpoints;
+  'dist/network/tables.js': typeof networkTables;
   'dist/platform/random.js': typeof random;
   'dist/transport/nats-transport.js': typeof transportNatsTransport;
 }

@@ -1,4 +1,4 @@
-import { openCopyTarget } from '../src/operations/log-copy/log-address.ts';
+import { openCopyTarget, type LogAddress } from '../src/operations/log-copy/log-address.ts';
 import { systemClock } from '../src/platform/clock.ts';
 import type { RecordedCommit } from '../src/events/event-log.ts';
 import type { DomainEvent } from '../src/events/event-types.ts';
@@ -36,9 +36,9 @@ export type History = (
   newId: () => PostId,
 ) => Iterable<[number, DomainEvent]>;
 
-/** Creates a data directory whose log contains the history. */
+/** Creates a log that contains the history. `target` is its address, or a new data directory. */
 export async function writeHistory(
-  directory: string,
+  target: LogAddress | string,
   userCount: number,
   seed: number,
   history: History,
@@ -52,7 +52,8 @@ export async function writeHistory(
   const batch: RecordedCommit[] = [];
   let commit = 0;
   const clock = { ...systemClock, now: () => begin + commit * msBetweenCommits };
-  const log = await openCopyTarget({ engine: 'lmdb', directory }, source, { clock, random, logger: silentLogger });
+  const address: LogAddress = typeof target === 'string' ? { engine: 'lmdb', directory: target } : target;
+  const log = await openCopyTarget(address, source, { clock, random, logger: silentLogger });
   try {
     await log.begin();
     for (const [user, event] of history(ids, passwordHash, random, () => newPostId(clock, random))) {

@@ -2,6 +2,7 @@ import type { Result } from './harness.ts';
 import { measureBusyDay } from './scenarios/busy-day.ts';
 import { measureCluster } from './scenarios/cluster.ts';
 import { measureCores } from './scenarios/cores.ts';
+import { measureDisk } from './scenarios/disk.ts';
 import { measureErasure } from './scenarios/erasure.ts';
 import { measureEvents } from './scenarios/events.ts';
 import { measureFanOut } from './scenarios/fan-out.ts';
@@ -18,6 +19,7 @@ import { measureImages } from './scenarios/pictures.ts';
 import { measurePosts } from './scenarios/posts.ts';
 import { measureReplay } from './scenarios/replay.ts';
 import { measureRestore } from './scenarios/restore.ts';
+import { measureReturning } from './scenarios/returning.ts';
 import { measureScaling } from './scenarios/scaling.ts';
 import { measureSearch } from './scenarios/search.ts';
 import { measureSocial } from './scenarios/social.ts';
@@ -49,6 +51,8 @@ const scenarios = {
   million: measureMillion,
   cores: measureCores,
   cluster: measureCluster,
+  returning: measureReturning,
+  disk: measureDisk,
   growth: measureWorstGrowth,
   erasure: measureErasure,
   federation: measureFederation,
@@ -63,7 +67,7 @@ export type ScenarioName = keyof typeof scenarios;
 export const scenarioNames = Object.keys(scenarios) as readonly ScenarioName[];
 
 /** These run only when named explicitly. */
-const long = new Set<string>(['million', 'erasure', 'federation', 'compare', 'tracing', 'small-site', 'idle', 'busy-day']);
+const long = new Set<string>(['million', 'disk', 'erasure', 'federation', 'compare', 'tracing', 'small-site', 'idle', 'busy-day']);
 export const defaultScenarios = scenarioNames.filter((name) => !long.has(name));
 
 export const runScenario = (name: ScenarioName, testbed: Testbed): Results => scenarios[name](testbed);

@@ -1,5 +1,7 @@
 import { users } from '../src/network/identity/accounts/table.ts';
 import { follows } from '../src/network/graph/follows/table.ts';
+import { likes } from '../src/network/content/reactions/tables.ts';
+import { notifications } from '../src/network/feeds/notifications/table.ts';
 import { live } from '../src/network/model/live-schema.ts';
 import { hashtags, posts } from '../src/network/content/posts/tables.ts';
 import { searchSchema } from '../src/network/feeds/search/projection.ts';
@@ -7,7 +9,7 @@ import { postWords, userWords } from '../src/network/feeds/search/tables.ts';
 import { inSchema } from '../src/projections/tables/table-sql.ts';
 import { toTableSql, type Table } from '../src/projections/tables/table.ts';
 
-// Seeds the tables for timelines and search directly with SQL. There is no event log, so commands, imports and replays cannot be measured
+// Seeds the read models directly with SQL. There is no event log, so commands, imports and replays cannot be measured
 // on this data.
 
 export interface SeedSize {
@@ -21,20 +23,39 @@ export interface SeedSize {
 /** In a real log, follows and other events occur between posts. */
 const commitsPerPost = 9;
 
-/** Statements for one connection. Names, words, followers and authors follow power laws. */
-export function seedStatements(size: SeedSize): string[] {
+/** Likes are placed after all other seeded rows, and before this commit. */
+export const firstFreeCommit = 2 ** 31;
+
+/** Statements for one connection, which fill the tables for timelines and search. */
+export function seedWithSearch(size: SeedSize): string[] {
+  return seedStatements(size, [
+    fill(userWords, `select id, n, array[handle], '{}', array[given, family] from people`),
+    inSchema(fill(postWords, `select id, place, ('@' || author) || words, '{}', ${dateTerms}, 0 from written`), searchSchema),
+    `vacuum (analyze) schema.${userWords.name}, ${searchSchema}.${postWords.name}`,
+  ]);
+}
+
+/** Statements for one connection, which fill the tables that posts, likes and follows write to. */
+export function seedWithReactions(size: SeedSize): string[] {
+  return seedStatements(size, [
+    fill(likes, likeRows(size)),
+    fill(notifications, notificationRows),
+    `vacuum (analyze) schema.${likes.name}, schema.${notifications.name}`,
+  ]);
+}
+
+/** Names, words, followers and authors follow power laws. */
+function seedStatements(size: SeedSize, more: readonly string[]): string[] {
   return [
     `set work_mem = '256MB'; set maintenance_work_mem = '512MB'; set temp_buffers = '512MB'; select setseed(0.5)`,
     createUsersSql(size),
     createPostsSql(size),
     fill(follows, followRows(size)),
     fill(users, userRows),
-    fill(userWords, `select id, n, array[handle], '{}', array[given, family] from people`),
     fill(posts, postRows),
-    inSchema(fill(postWords, `select id, place, ('@' || author) || words, '{}', ${dateTerms}, 0 from written`), searchSchema),
     fill(hashtags, `select words[1], id, place from written where tagged`),
-    ...[follows, users, userWords, posts, hashtags].map(({ name }) => `vacuum (analyze) schema.${name}`),
-    `vacuum (analyze) ${searchSchema}.${postWords.name}`,
+    ...[follows, users, posts, hashtags].map(({ name }) => `vacuum (analyze) schema.${name}`),
+    ...more,
     'drop table people, written; checkpoint',
   ].map((sql) => inSchema(sql, live));
 }
@@ -83,6 +104,14 @@ const followRows = ({ people }: SeedSize) => `
   select id, ${idOf('other + (other >= n)::int')}, n::bigint * 8192 + stratum, 1795000000000 from (
     select id, n, stratum, 1 + stratum + floor((${people - 1} - degree) * ((stratum + random()) / degree) ^ 3)::int as other
     from (select id, n, degree, generate_series(0, degree - 1) as stratum from people order by id) strata) drawn`;
+
+/** Each post has one like. */
+const likeRows = ({ people }: SeedSize) =>
+  `select ${idOf(`1 + floor(${people} * random())::int`)}, id, place + ${(firstFreeCommit / 2) * 1_024}, at from written`;
+
+const notificationRows = `
+  select followee, 'FOLLOW', follower, follower, place, followed_at, false from schema.follows
+  union all select author, 'LIKE', user_id, post_id, likes.place, at, false from schema.likes join written on written.id = post_id`;
 
 const userRows = `
   (id, place, created_at, post_count, follower_count, following_count, handle, name, bio, bot, password_hash, sessions_from)

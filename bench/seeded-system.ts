@@ -10,7 +10,7 @@ import { startChild } from './calls.ts';
 import { cpuSecondsOf } from './cpu.ts';
 import type { Testbed } from './testbed.ts';
 import type { SystemCalls } from './system-process.ts';
-import { seedStatements, type SeedSize } from './seeded-network.ts';
+import { seedWithSearch, type SeedSize } from './seeded-network.ts';
 
 const program = fileURLToPath(new URL('../bin/starling.js', import.meta.url));
 const loadedWithinMs = 15 * 60_000;
@@ -23,7 +23,7 @@ export type SeededSystem = Awaited<ReturnType<typeof startSeeded>>;
 /** Runs `starling start` as one process on a network seeded by SQL. Resolves when the timelines are loaded into memory. */
 export async function startSeeded(testbed: Testbed, size: SeedSize) {
   const directory = join(testbed.folder, `written-${size.people}`);
-  const seeded = await seed(testbed, directory, size);
+  const seeded = await seedDirectory(testbed, directory, size, seedWithSearch(size));
   testbed.progress('loading timelines');
   const startedAt = performance.now();
   const env = {
@@ -66,14 +66,14 @@ export async function startSeeded(testbed: Testbed, size: SeedSize) {
   }
 }
 
-async function seed(testbed: Testbed, directory: string, size: SeedSize) {
+/** Creates a data directory, and fills its read models with the statements. */
+export async function seedDirectory(testbed: Testbed, directory: string, size: SeedSize, statements: readonly string[]) {
   const system = startChild<SystemCalls>(new URL('system-process.ts', import.meta.url));
   let client: Client | undefined;
   try {
     await system.call('start', { directory });
     client = new Client({ ...(await system.call('findDatabase', undefined)), port: 5432 });
     await client.connect();
-    const statements = seedStatements(size);
     for (const [at, sql] of statements.entries()) {
       testbed.progress(`seeding ${size.people.toLocaleString('en-US')} users: step ${at + 1} of ${statements.length}`);
       await client.query(sql);

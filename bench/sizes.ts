@@ -1,5 +1,7 @@
 import type { FollowsSize } from './generated-follows.ts';
 import type { Schedule } from './measure/sides.ts';
+import type { DiskSizes } from './scenarios/disk.ts';
+import type { ReturningSizes } from './scenarios/returning.ts';
 import type { SeedSize } from './seeded-network.ts';
 import type { SocialSizes } from './social-load.ts';
 
@@ -46,6 +48,8 @@ export interface Sizes {
   /** `pairs` of systems are compared in turn. */
   readonly overhead: { readonly pairs: number; readonly schedule: Schedule };
   readonly million: SeedSize;
+  readonly disk: DiskSizes;
+  readonly returning: ReturningSizes;
   readonly cluster: {
     readonly users: number;
     /** Per round. */
@@ -79,6 +83,17 @@ export const fullSizes: Sizes = {
   scaling: { users: { small: 10, large: 100_000 }, connections: 8, sessionsMax: 10_000 },
   overhead: { pairs: 3, schedule: { warmUpRoundMs: 2_000, warmUpRoundsMax: 12, roundMs: 3_000, rounds: 8 } },
   million: { people: 1_000_000, posts: 1_000_000, readers: 1_000, followed: 500 },
+  disk: {
+    network: { people: 150_000, posts: 600_000, readers: 0, followed: 0 },
+    limitMb: 256,
+    eventsPerBatch: 4_096,
+    schedule: { warmUpRoundMs: 0, warmUpRoundsMax: 8, roundMs: 0, rounds: 8 },
+  },
+  returning: {
+    groups: { short: { events: 5, users: 96 }, typical: { events: 500, users: 96 }, long: { events: 5_000, users: 16 } },
+    warmUpRounds: 2,
+    rounds: 4,
+  },
   cluster: { users: 2_000, commands: 6_000, inFlight: 256, roundTrips: 300, steadyPerSecond: 500, steadyMs: 12_000 },
 };
 
@@ -106,5 +121,11 @@ export const quickSizes: Sizes = {
   scaling: { users: { small: 10, large: 100 }, connections: 4, sessionsMax: 100 },
   overhead: { pairs: 1, schedule: quickSchedule },
   million: { people: 2_000, posts: 2_000, readers: 10, followed: 500 },
+  disk: { network: { people: 2_000, posts: 2_000, readers: 0, followed: 0 }, limitMb: 256, eventsPerBatch: 256, schedule: quickSchedule },
+  returning: {
+    groups: { short: { events: 5, users: 4 }, typical: { events: 20, users: 4 }, long: { events: 50, users: 2 } },
+    warmUpRounds: 0,
+    rounds: 1,
+  },
   cluster: { users: 100, commands: 500, inFlight: 32, roundTrips: 20, steadyPerSecond: 50, steadyMs: 6_000 },
 };

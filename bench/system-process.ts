@@ -63,7 +63,7 @@ const handlers = {
     // The OpenTelemetry SDK reads the environment of the process.
     Object.assign(process.env, env);
     const config = readConfig({ data: directory, port: env['STARLING_PORT'] ?? '0', label: 'bench' }, env);
-    own = await runNode(config, ['gateway', 'actors', 'projections'], createLogger('warn'));
+    own = await runNode(config, config.roles, createLogger('warn'));
     constant = await startConstantGateway(own.node);
     return { port: Number(new URL(own.node.url!).port), baselinePort: constant.port };
   },

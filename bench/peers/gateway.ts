@@ -6,7 +6,7 @@ import type { Peer, Post } from './peer.ts';
 const schema = `
   type Query { homeTimeline(first: Int = 20): PostConnection! }
   type Mutation { createPost(input: CreatePostInput!): PostPayload! }
-  input CreatePostInput { text: String! }
+  input CreatePostInput { text: String! commandId: String }
   type PostPayload { commandId: String! position: String! userErrors: [UserError!]! }
   type UserError { code: String! message: String! }
   type PostConnection { edges: [PostEdge!]! pageInfo: PageInfo! }
@@ -49,8 +49,8 @@ export async function servePeer(peer: Peer): Promise<{ readonly port: number; cl
           connectionOf(await peer.homeTimeline((context as Viewer).viewer, first + 1), first),
       },
       Mutation: {
-        async createPost(_: unknown, { input }: { input: { text: string } }, context: unknown) {
-          const id = await peer.createPost((context as Viewer).viewer, input.text);
+        async createPost(_: unknown, { input }: { input: { text: string; commandId?: string } }, context: unknown) {
+          const id = await peer.createPost((context as Viewer).viewer, input.text, input.commandId);
           return { commandId: id, position: id, userErrors: [] };
         },
       },

@@ -1,6 +1,7 @@
 import { serveCalls } from '../calls.ts';
 import type { UserSession } from '../testbed.ts';
 import type { DatabaseAddress } from '../system-process.ts';
+import { startFullSql } from './full-sql.ts';
 import { servePeer } from './gateway.ts';
 import { readNetwork, type Peer } from './peer.ts';
 import { startPlainSql } from './plain-sql.ts';
@@ -8,7 +9,7 @@ import { startRedisFanOut } from './redis-fan-out.ts';
 
 // Runs one peer with its gateway and database in a separate process, like the system under test.
 
-const peers = { 'plain-sql': startPlainSql, redis: startRedisFanOut };
+const peers = { 'plain-sql': startPlainSql, 'full-sql': startFullSql, redis: startRedisFanOut };
 export type PeerName = keyof typeof peers;
 
 interface StartOptions {

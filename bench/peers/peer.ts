@@ -10,8 +10,8 @@ export interface Peer {
   findSession(token: string): Promise<string | undefined>;
   /** Returns the posts of the viewer and their followees, newest first. */
   homeTimeline(viewer: string, count: number): Promise<readonly Post[]>;
-  /** Resolves with the id when the post is on disk. */
-  createPost(author: string, text: string): Promise<string>;
+  /** Resolves with the id when the post is on disk. A peer may ignore the idempotency key. */
+  createPost(author: string, text: string, idempotencyKey?: string): Promise<string>;
   close(): Promise<void>;
 }
 

@@ -1,9 +1,6 @@
 import { Pool } from 'pg';
 import { v7 as newId } from 'uuid';
-import { systemClock } from '../../src/platform/clock.ts';
-import { readProgramSearch } from '../../src/config/config.ts';
-import { createLogger } from '../../src/platform/logger.ts';
-import { startEmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
+import { startPostgres } from '../postgres.ts';
 import type { Network, Peer, Post } from './peer.ts';
 
 const tables = `
@@ -29,20 +26,17 @@ interface Row {
   readonly name: string;
 }
 
-/** Uses four tables and builds the home timeline with a join. PostgreSQL has the same binaries and settings as Starling's. */
-export async function startPlainSql(directory: string): Promise<Peer> {
-  const server = await startEmbeddedPostgres({
-    directory,
-    clock: systemClock,
-    logger: createLogger('warn'),
-    environment: readProgramSearch(),
-  });
+/** Uses four tables and builds the home timeline with a join. */
+export async function startPlainSql(directory: string): Promise<Peer & { readonly pool: Pool }> {
+  const server = await startPostgres(directory);
   const pool = new Pool({ ...server.connection, max: 10 });
   // At shutdown, the server stops before the last idle connections close.
   pool.on('error', () => {});
   await pool.query(tables);
 
   return {
+    pool,
+
     async load({ users, follows, posts, sessions }: Network) {
       const insert = (table: string, types: readonly string[], ...columns: unknown[][]) =>
         pool.query(

@@ -7,11 +7,11 @@ import type { HttpServer } from '../measure/server.ts';
 import type { UserSession, Testbed } from '../testbed.ts';
 import type { PeerCalls, PeerName } from './peer-process.ts';
 
-/** Starts both peers with the loaded system's data and these users' sessions. */
+/** Starts all peers with the loaded system's data and these users' sessions. */
 export async function startPeers(
   testbed: Testbed,
   sessions: readonly UserSession[],
-): Promise<{ sql: HttpServer; redis: HttpServer; stop(): Promise<void> }> {
+): Promise<{ sql: HttpServer; fullSql: HttpServer; redis: HttpServer; stop(): Promise<void> }> {
   const database = await (await testbed.loaded()).call('findDatabase', undefined);
   const children: Child<PeerCalls>[] = [];
   const stop = async () => {
@@ -27,7 +27,7 @@ export async function startPeers(
     return { port, cpuSeconds: () => cpuSecondsOf(child.pid) };
   };
   try {
-    return { redis: await start('redis'), sql: await start('plain-sql'), stop };
+    return { redis: await start('redis'), sql: await start('plain-sql'), fullSql: await start('full-sql'), stop };
   } catch (cause) {
     await stop();
     throw cause;

@@ -14,20 +14,20 @@ const scenario = 'peers';
 
 type Servers = Readonly<Record<'starling' | 'sql' | 'redis', HttpServer>>;
 
-/** Compares Starling with two conventional designs on the same data: a PostgreSQL join and Redis lists. */
+/** Compares Starling with conventional designs on the same data: PostgreSQL, with and without the features of a post, and Redis lists. */
 export async function* measurePeers(testbed: Testbed): AsyncGenerator<Result> {
   const sessions = await testbed.sessions();
   const readers = await addReaders(testbed, sessions);
   const starling = await testbed.loaded();
-  const { sql, redis, stop } = await startPeers(testbed, [...sessions, ...readers.few, ...readers.many]);
+  const { sql, fullSql, redis, stop } = await startPeers(testbed, [...sessions, ...readers.few, ...readers.many]);
   try {
-    const servers = { starling, sql, redis };
+    const servers = { sql, starling, redis };
     yield* await comparePages(testbed, servers);
     yield compareReaders(testbed, 'CPU per page', starling, readers, atMost(1.5));
     yield compareReaders(testbed, 'Redis fan-out: CPU per page', redis, readers);
     yield compareReaders(testbed, 'plain SQL: CPU per page', sql, readers);
     yield compareArrival(testbed, servers);
-    yield* await comparePosts(testbed, servers);
+    yield* await comparePosts(testbed, servers, fullSql);
   } finally {
     await stop();
   }
@@ -64,15 +64,15 @@ async function addReaders(testbed: Testbed, sessions: readonly UserSession[]): P
   };
 }
 
-/** Sends the same requests to all three. Starling runs between the peers, so that its rounds are adjacent to those of both. */
-async function measureAll(
+/** Sends the same requests to the servers, in the given order. List Starling between the peers whose rounds should be adjacent to its own. */
+async function measureAll<Name extends string>(
   testbed: Testbed,
-  servers: Servers,
+  servers: Readonly<Record<Name, HttpServer>>,
   requests: Omit<Requests, 'tokens'>,
-): Promise<Record<keyof Servers, Measurement>> {
+): Promise<Record<Name, Measurement>> {
   const tokens = await testbed.tokens();
-  const on = (server: HttpServer) => httpSide(testbed, server, { ...requests, tokens });
-  return measureSides(testbed.sizes.longSchedule, { sql: on(servers.sql), starling: on(servers.starling), redis: on(servers.redis) });
+  const sides = Object.entries<HttpServer>(servers).map(([name, server]) => [name, httpSide(testbed, server, { ...requests, tokens })]);
+  return measureSides(testbed.sizes.longSchedule, Object.fromEntries(sides) as Record<Name, Side>);
 }
 
 async function comparePages(testbed: Testbed, servers: Servers): Promise<readonly Result[]> {
@@ -137,13 +137,28 @@ async function compareArrival(testbed: Testbed, { starling, sql }: Servers): Pro
   );
 }
 
-async function comparePosts(testbed: Testbed, servers: Servers): Promise<readonly Result[]> {
+async function comparePosts(testbed: Testbed, servers: Servers, fullSql: HttpServer): Promise<readonly Result[]> {
   testbed.progress('peers: posts');
-  const { starling, sql, redis } = await measureAll(testbed, servers, { bodies: testbed.texts.map(createPost), expect: expected.mutation });
+  const requests = { bodies: testbed.texts.map(createPost), expect: expected.mutation };
+  const { full, starling, sql, redis } = await measureAll(
+    testbed,
+    { full: fullSql, starling: servers.starling, sql: servers.sql, redis: servers.redis },
+    requests,
+  );
   const about = { scenario, unit: 'posts/s' };
+  const aboutFull = {
+    ...about,
+    baselineDescription: 'one statement that also writes the search index, hashtags, mentions, a count and an outbox',
+  };
   return [
     comparisonResult(
-      { ...about, title: 'durable posts vs. plain SQL', target: atLeast(1), baselineDescription: 'an INSERT' },
+      { ...aboutFull, title: 'CPU per post vs. SQL with the same features', unit: 'µs', target: atMost(0.85) },
+      { baseline: full, subject: starling },
+      cpuMicrosOf,
+    ),
+    comparisonResult({ ...aboutFull, title: 'durable posts vs. SQL with the same features' }, { baseline: full, subject: starling }),
+    comparisonResult(
+      { ...about, title: 'durable posts vs. plain SQL', baselineDescription: 'an INSERT' },
       { baseline: sql, subject: starling },
     ),
     comparisonResult(

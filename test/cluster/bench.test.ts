@@ -6,4 +6,6 @@ test.runIf(soakMinutes > 0)('the cluster benchmark runs at a small scale and rep
   expectFigures('cluster'),
 );
 
+test.runIf(soakMinutes > 0)('the benchmark of returning users runs at a small scale', () => expectFigures('returning'));
+
 test.runIf(soakMinutes > 0)('the erasure benchmark runs at a small scale', () => expectFigures('erasure'));

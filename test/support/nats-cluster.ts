@@ -20,6 +20,8 @@ export interface NatsCluster {
   isolate(server: number): void;
   /** Ends all partitions. */
   heal(): void;
+  /** Returns how many messages all clients have sent and received so far, including those that have disconnected. */
+  clientMessages(): Promise<number>;
   /** Connects a plain NATS client to the cluster. */
   client(): Promise<NatsConnection>;
   remove(): Promise<void>;
@@ -101,6 +103,15 @@ export async function startNatsCluster(
       async metaLeader() {
         const response = await fetch(`http://127.0.0.1:${monitors[0]}/jsz`);
         return Number(((await response.json()) as { meta_cluster: { leader: string } }).meta_cluster.leader.slice(1));
+      },
+      async clientMessages() {
+        let messages = 0;
+        for (const monitor of monitors) {
+          const response = await fetch(`http://127.0.0.1:${monitor}/connz?state=all`);
+          const { connections } = (await response.json()) as { connections: { in_msgs: number; out_msgs: number }[] };
+          for (const connection of connections) messages += connection.in_msgs + connection.out_msgs;
+        }
+        return messages;
       },
       readByAll: (stream) =>
         eventually(

@@ -1,5 +1,8 @@
 import { spawnSync } from 'node:child_process';
+import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
+import { isInMemory } from '../../bench/disk/reads.ts';
+import { canLimitMemory } from '../../lab/memory-limit.ts';
 import { bench, expectFigures } from '../support/bench-process.ts';
 import { soakMinutes } from '../support/soak.ts';
 
@@ -28,6 +31,11 @@ test.runIf(soakMinutes > 0)('every single-machine scenario runs at a small scale
     'scaling',
   ),
 );
+
+test.runIf(soakMinutes > 0)('the disk scenario runs at a small scale', async ({ skip }) => {
+  if (!canLimitMemory() || isInMemory(tmpdir())) skip('it needs root, the cgroup memory controller, and a TMPDIR on a disk');
+  await expectFigures('disk');
+});
 
 test('rejects an unknown scenario and lists the valid names', async () => {
   const failed = await bench('hoem').catch((cause: unknown) => cause as { code: number; stderr: string });

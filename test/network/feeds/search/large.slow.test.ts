@@ -5,7 +5,7 @@ import type { Position } from '../../../../src/events/position.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { PopularityCache } from '../../../../src/network/feeds/search/popular.ts';
 import { searchPosts } from '../../../../src/network/feeds/search/queries.ts';
-import { seedStatements } from '../../../../bench/seeded-network.ts';
+import { seedWithSearch } from '../../../../bench/seeded-network.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 import { usePostgres } from '../../../integration/projections/setup.ts';
 import { createWriter } from '../../../integration/projections/writer.ts';
@@ -18,7 +18,7 @@ test('searching span by span finds all posts in order, and reads few rows per pa
   await reach(await writer.register(0));
   // The first thousand posts are 50,000 commits apart, and the others 100.
   const spread = `update written set place = 1024 * (least(place / 9216, 1000) * 50000 + place / 9216 * 100)`;
-  const statements = seedStatements({ people: 10, posts: 6_000, readers: 1, followed: 1 }).toSpliced(3, 0, spread);
+  const statements = seedWithSearch({ people: 10, posts: 6_000, readers: 1, followed: 1 }).toSpliced(3, 0, spread);
   await database.transaction({}, async (session) => {
     for (const sql of statements.slice(1, -1)) await session.query({ text: sql.replace('vacuum (analyze)', 'analyze') });
   });
