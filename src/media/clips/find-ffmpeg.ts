@@ -31,6 +31,7 @@ export async function findFfmpeg(paths: readonly string[], clock: Clock): Promis
     );
     if (ffmpeg) return ffprobe ? examine(ffmpeg, ffprobe, clock) : `there is no ffprobe next to ${path}`;
   }
+  if (paths.length === 0) return '--ffmpeg is off, which is its default on a machine with too little memory';
   return 'ffmpeg was not found; install it, or set --ffmpeg to its path';
 }
 

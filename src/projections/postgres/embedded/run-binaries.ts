@@ -1,4 +1,5 @@
 import { spawn, type ChildProcess } from 'node:child_process';
+import { memoryScale } from '../../../platform/machine-memory.ts';
 
 export interface PostgresBinaries {
   readonly major: number;
@@ -14,6 +15,9 @@ const postgresOutputCharsMax = 4_096;
 // The server must not inherit the locale, time zone or PG* variables, so that it produces the same data on every machine.
 export const neutralEnvironment = { LC_ALL: 'C', TZ: 'UTC', PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' };
 
+/** By default, glibc keeps the memory that a connection has used to plan its largest statement. Returning it costs some CPU time. */
+const frugalMalloc = { MALLOC_MMAP_THRESHOLD_: String(128 * 1024) };
+
 /**
  * Spawns a binary in its own process group, so that Ctrl-C reaches only Starling, which controls the shutdown order.
  * PostgreSQL refuses to run as root, so root is mapped to an unprivileged user in a user namespace. The files still belong to root, so a
@@ -28,7 +32,7 @@ export function spawnUnprivileged(
   const root = process.getuid?.() === 0;
   const command = root ? 'unshare' : binary;
   const all = root ? ['--user', '--map-user=1000', '--map-group=1000', '--', binary, ...args] : args;
-  const env = libraryPath === undefined ? neutralEnvironment : { ...neutralEnvironment, LD_LIBRARY_PATH: libraryPath };
+  const env = { ...neutralEnvironment, ...(memoryScale() < 1 && frugalMalloc), ...(libraryPath !== undefined && { LD_LIBRARY_PATH: libraryPath }) };
   return spawn(command, all, { env, stdio: ['ignore', 'ignore', 'pipe', ...inherited], detached: true, cwd: '/' });
 }
 
