@@ -9,8 +9,11 @@ export interface WebhookRow extends Checkpoint {
 }
 
 const fromNow = (ms: number): string => `now() + interval '${ms} ms'`;
+/** Each renewal syncs the disk, and the gateways of a standalone node never take over from each other: they exit together. */
+export const standaloneLeaseMs = 300_000;
 /** An expiry far in the future was written while the clock was ahead, or was restored from another machine. */
-const isLeased = `(leased_until between now() and ${fromNow(2 * limits.webhookLeaseMs)})`;
+const endsWithin = (leaseMs: number): string => `(leased_until between now() and ${fromNow(2 * leaseMs)})`;
+const isLeased = endsWithin(standaloneLeaseMs);
 const nextRecordAt = fromNow(limits.webhookRecordIntervalMs);
 const columns = `cursor, epoch, pending, skipped, (record_at <= now()) is true as "isRecordDue", case when ${isLeased} then origin end as origin`;
 
@@ -58,13 +61,17 @@ export async function markRecorded(db: Queryable, { epoch, cursor }: Checkpoint)
   });
 }
 
-/** Acquires or renews the lease. Returns undefined if another gateway holds it, or the row is missing. */
-export async function takeLease(db: Queryable, holder: string, origin: string): Promise<WebhookRow | undefined> {
+/**
+ * Acquires or renews the lease. Returns undefined if another gateway holds it, or the row is missing. `holder` starts with the node's id
+ * and a slash. A long lease of another node does not count, because that was this standalone node before it was killed.
+ */
+export async function takeLease(db: Queryable, holder: string, origin: string, leaseMs: number): Promise<WebhookRow | undefined> {
   const [row] = await db.query<WebhookRow>({
     name: 'take-webhook-lease',
-    text: `update starling.webhook set holder = $1, origin = $2, leased_until = ${fromNow(limits.webhookLeaseMs)}
-      where holder = $1 or not ${isLeased} returning ${columns}`,
-    values: [holder, origin],
+    text: `update starling.webhook set holder = $1, origin = $2, leased_until = now() + $3 * interval '1 ms'
+      where holder = $1 or not case when split_part(holder, '/', 1) = split_part($1, '/', 1) then ${isLeased} else ${endsWithin(limits.webhookLeaseMs)} end
+      returning ${columns}`,
+    values: [holder, origin, leaseMs],
   });
   return row;
 }

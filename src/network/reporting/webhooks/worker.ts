@@ -4,14 +4,17 @@ import { settlesWithin } from '../../../platform/clock.ts';
 import type { Random } from '../../../platform/random.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { ensureCheckpoint, recordCheckpoint } from './checkpoint.ts';
-import { releaseLease, takeLease } from './queries.ts';
+import { readWebhookRow, releaseLease, standaloneLeaseMs, takeLease, type WebhookRow } from './queries.ts';
 import { startSender, type Sender, type SenderPorts } from './sender.ts';
+import type { ClusterView } from '../../../gateway/context.ts';
 
 // Gateways compete for a lease, and its holder runs the sender. This is not a projection, because a replay would resend everything. Nor does
 // it use the delivery queue, whose jobs are unordered: the event log already is the queue.
 
 export interface WebhookPorts extends SenderPorts {
   readonly random: Random;
+  readonly nodeId: string;
+  readonly cluster: Pick<ClusterView, 'transport' | 'eventLog'>;
 }
 
 const renewMs = 1_000;
@@ -21,16 +24,27 @@ const stopGraceMs = 2_000;
 /** Returns a function that stops it. `knownCursor` is where delivery resumes if the database is emptied. */
 export function startWebhook(ports: WebhookPorts, settings: WebhookSettings, knownCursor: string): () => Promise<void> {
   const { database, log, clock, random } = ports;
-  const holder = Buffer.from(random.bytes(8)).toString('hex');
+  const holder = `${ports.nodeId}/${Buffer.from(random.bytes(8)).toString('hex')}`;
+  const isStandalone = ports.cluster.transport === 'local' && ports.cluster.eventLog === 'lmdb';
+  const leaseMs = isStandalone ? standaloneLeaseMs : limits.webhookLeaseMs;
   const { origin } = new URL(settings.url);
   let sender: Sender | undefined;
   let cancelExpiry: (() => void) | undefined;
+  let expiresAt = -Infinity;
+
+  async function holdLease(): Promise<WebhookRow | undefined> {
+    const now = clock.monotonicMs();
+    const current = isStandalone && expiresAt - now > leaseMs / 2 ? await readWebhookRow(database) : undefined;
+    if (current?.origin) return current;
+    const row = await takeLease(database, holder, origin, leaseMs);
+    expiresAt = row === undefined ? -Infinity : now + leaseMs;
+    return row;
+  }
 
   async function renew(): Promise<void> {
     // A gateway that is cut off from the log must leave the lease to one that can read it.
     await log.tail();
-    const expiresAt = clock.monotonicMs() + limits.webhookLeaseMs;
-    const row = await takeLease(database, holder, origin);
+    const row = await holdLease();
     cancelExpiry?.();
     if (row === undefined) {
       await sender?.stop(0);

@@ -32,7 +32,11 @@ export function spawnUnprivileged(
   const root = process.getuid?.() === 0;
   const command = root ? 'unshare' : binary;
   const all = root ? ['--user', '--map-user=1000', '--map-group=1000', '--', binary, ...args] : args;
-  const env = { ...neutralEnvironment, ...(memoryScale() < 1 && frugalMalloc), ...(libraryPath !== undefined && { LD_LIBRARY_PATH: libraryPath }) };
+  const env = {
+    ...neutralEnvironment,
+    ...(memoryScale() < 1 && frugalMalloc),
+    ...(libraryPath !== undefined && { LD_LIBRARY_PATH: libraryPath }),
+  };
   return spawn(command, all, { env, stdio: ['ignore', 'ignore', 'pipe', ...inherited], detached: true, cwd: '/' });
 }
 

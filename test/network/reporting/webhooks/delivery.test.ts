@@ -46,7 +46,7 @@ async function post(...texts: string[]): Promise<void> {
 }
 
 /** Starts a worker whose backoffs and request timeouts end only when the test says so. Its lease uses real time. */
-async function startWorker(settings: RawSettings = {}, offsetMs = 0) {
+async function startWorker(settings: RawSettings = {}, offsetMs = 0, transport = 'nats') {
   const warnings: { readonly reason?: string }[] = [];
   let backoff: { readonly ms: number; readonly end: () => void } | undefined;
   let isBackoffNext = false;
@@ -75,7 +75,8 @@ async function startWorker(settings: RawSettings = {}, offsetMs = 0) {
   const shared = { ...node, ...node.readSide! };
   const [eventFeed, health] = [openEventFeed(shared), startDependencyHealth(shared)];
   const systemStreams = { ...system.services.systemStreams, database };
-  const services = { ...system.services, database, eventFeed, health, clock, systemStreams, logger: { ...silentLogger, warn } };
+  const cluster = { ...system.services.cluster, transport };
+  const services = { ...system.services, cluster, database, eventFeed, health, clock, systemStreams, logger: { ...silentLogger, warn } };
   const stack = createShutdownStack(silentLogger);
   await startJobs(await jobs(services, readConfig({ ...receiver.settings, ...settings }, {})), node, stack);
   const { stop } = stack;
@@ -224,6 +225,18 @@ test('a worker that loses the database abandons its request, and another one rep
   expect(await receiver.until('second')).toEqual(['first', 'second']);
   expect(held.response.closed).toBe(true);
   expect(receiver.accepted[0]).toMatchObject({ id: held.id, body: held.body });
+});
+
+test('the worker of a standalone node does not renew its lease for each round', async () => {
+  const { database } = await startWorker({}, 0, 'local');
+  const readLease = () => database.query({ text: 'select leased_until from starling.webhook' });
+  await post('first');
+  await receiver.until('first');
+  const lease = await readLease();
+  // Only the next round notices the seek.
+  await seek('start');
+  await eventually(() => receiver.texts().filter((text) => text === 'first').length > 1, 'the post is sent again');
+  expect(await readLease()).toEqual(lease);
 });
 
 test('a worker that is stopping lets its request finish', async () => {
