@@ -32,7 +32,7 @@ export interface Sizes {
   /** Users in the smaller log of the events scenario. */
   readonly feedUsers: number;
   readonly subscribers: number;
-  readonly smallSiteYears: number;
+  readonly smallSite: { readonly years: number; readonly visitors: number };
   readonly federation: { readonly hosts: number; readonly followers: number };
   readonly peers: PeerSizes;
   readonly photo: { readonly width: number; readonly height: number };
@@ -73,7 +73,7 @@ export const fullSizes: Sizes = {
   generatedUsers: 13_688,
   feedUsers: 4_000,
   subscribers: 3_469,
-  smallSiteYears: 1,
+  smallSite: { years: 1, visitors: 50 },
   federation: { hosts: 1_000, followers: 10_000 },
   peers: { few: 50, many: 5_000, readers: 5 },
   photo: { width: 4_000, height: 3_000 },
@@ -111,7 +111,7 @@ export const quickSizes: Sizes = {
   generatedUsers: 300,
   feedUsers: 300,
   subscribers: 100,
-  smallSiteYears: 0.01,
+  smallSite: { years: 0.01, visitors: 8 },
   federation: { hosts: 20, followers: 100 },
   peers: { few: 5, many: 200, readers: 2 },
   photo: { width: 800, height: 600 },

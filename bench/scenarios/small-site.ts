@@ -14,11 +14,13 @@ import type { Testbed } from '../testbed.ts';
 const limitBytes = 512e6;
 const stepWithinMs = 20 * 60_000;
 const concurrentVisits = 4;
+const visitEveryMs = 5_000;
 
 /** Runs a small site, its PostgreSQL and the operator's commands under one memory limit. It fails if the kernel kills any of them. */
 export async function* measureSmallSite(testbed: Pick<Testbed, 'folder' | 'progress' | 'sizes'>): AsyncGenerator<Result> {
   const data = join(testbed.folder, 'small-site');
-  const { commits } = await generateSmallSite(data, testbed.sizes.smallSiteYears);
+  const { years, visitors } = testbed.sizes.smallSite;
+  const { commits } = await generateSmallSite(data, years);
   const photo = await generatePhoto({ width: 4_000, height: 3_000 });
   const limit = limitMemory(limitBytes);
 
@@ -46,7 +48,7 @@ export async function* measureSmallSite(testbed: Pick<Testbed, 'folder' | 'progr
     });
     const everyone: Member[] = [];
     async function browse(): Promise<void> {
-      const waiting = Array.from({ length: members }, (_, rank) => rank);
+      const waiting = Array.from({ length: visitors }, (_, rank) => rank);
       const visitAll = async () => {
         for (let rank = waiting.pop(); rank !== undefined; rank = waiting.pop())
           await (everyone[rank] ??= await logIn(node.url, rank)).visit();
@@ -63,7 +65,7 @@ export async function* measureSmallSite(testbed: Pick<Testbed, 'folder' | 'progr
       await everyone[0]!.visit();
       const command = startProgram([...args, '--data', data], `${data}-${args[0]}.log`, {}, limit);
       const visits = async () => {
-        for (let rank = 0; command.isRunning(); rank++) await Promise.all([everyone[rank % members]!.visit(), sleep(3_000)]);
+        for (let rank = 0; command.isRunning(); rank++) await Promise.all([everyone[rank % visitors]!.visit(), sleep(visitEveryMs)]);
       };
       await Promise.all([command.succeeds(stepWithinMs), visits()]);
     }

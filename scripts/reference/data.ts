@@ -48,7 +48,7 @@ const stores = [
     '`snapshots/`',
     'NATS JetStream, if available',
     'No',
-    'Actors load their state from the log.',
+    'An actor node builds them again from the log.',
   ],
   [
     '[Settings](settings.md)',

@@ -87,7 +87,7 @@ export interface ReadSidePorts {
   /** Called with the number of events in each applied batch. */
   readonly onApplied: (events: number) => void;
   /** True if the log is in this node's data directory, and it has no connection to other nodes. */
-  readonly isStandalone: boolean;
+  readonly isStandalone?: boolean;
   /** Returns whether this node is partitioned from the cluster. */
   readonly isPartitioned: () => boolean;
   /** Returns whether every node uses this read model version or a later one. */

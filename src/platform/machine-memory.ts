@@ -13,21 +13,22 @@ export interface MachineMemory {
 
 /** Caches and buffers have their full size on a machine with this much memory. */
 const fullSizeBytes = 2e9;
-/** Below this, smaller caches would save little next to the program itself. */
-const scaleMin = 1 / 4;
+/** What Node and PostgreSQL need whatever the size of their caches. */
+const fixedBytes = 256e6;
+const scaleMin = 1 / 8;
 
 /** The memory of the machine, or of the container if that is less. */
 export function availableMemory({ total, constrained }: MachineMemory = readMachineMemory()): number {
   return Math.min(total, constrained || total);
 }
 
-/** The factor by which caches and buffers shrink on this machine, from a quarter with 512 MB to 1 with 2 GB. */
+/** The factor by which caches and buffers shrink on this machine, from about a seventh with 512 MB to 1 with 2 GB. */
 export function memoryScale(machine?: MachineMemory): number {
-  return Math.max(scaleMin, Math.min(1, availableMemory(machine) / fullSizeBytes));
+  return Math.max(scaleMin, Math.min(1, (availableMemory(machine) - fixedBytes) / (fullSizeBytes - fixedBytes)));
 }
 
 /** Scales the full size of a cache or a buffer to this machine. */
-export const scaledToMemory = (size: number): number => Math.round(size * memoryScale());
+export const scaledToMemory = (size: number): number => Math.ceil(size * memoryScale());
 
 /**
  * The default timeline memory for all of a node's gateways combined. It is an eighth of the machine's memory, which leaves room for

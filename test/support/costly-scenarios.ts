@@ -23,6 +23,7 @@ const groups = [
     'network/growth.slow',
     'cluster/move-system',
     'cluster/erase-failures',
+    'lab/small-site',
   ],
   [
     'system/background-jobs',

@@ -9,14 +9,14 @@ export interface TempDir {
 }
 
 /** Creates a temporary directory that the caller must remove. Its name is short because socket paths are limited to 107 bytes. */
-export async function createTempDir(name = 'test'): Promise<TempDir> {
-  const path = await mkdtemp(join(tmpdir(), `st-${name}-`));
+export async function createTempDir(name = 'test', parent = tmpdir()): Promise<TempDir> {
+  const path = await mkdtemp(join(parent, `st-${name}-`));
   return { path, remove: () => rm(path, { recursive: true, force: true, maxRetries: 3 }) };
 }
 
 /** Creates a temporary directory that is removed when the current test ends. */
-export async function tempDir(name?: string): Promise<string> {
-  const directory = await createTempDir(name);
+export async function tempDir(name?: string, parent?: string): Promise<string> {
+  const directory = await createTempDir(name, parent);
   onTestFinished(() => directory.remove());
   return directory.path;
 }
