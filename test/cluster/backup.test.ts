@@ -92,7 +92,12 @@ const configWith = (changes: Environment) => readConfig({}, { ...env, ...changes
 const restore = (name: string, changes: Environment = {}) =>
   restoreCluster({ file: at(name), config: configWith(changes), withoutReadModels: false, ports, job });
 
-function backUp(changes: Environment, { withoutMedia = false, report = job.report as (progress: { phase: string }) => void } = {}) {
+interface BackupChoices {
+  readonly withoutMedia?: boolean;
+  readonly report?: (progress: { readonly phase: string }) => void;
+}
+
+function backUp(changes: Environment, { withoutMedia = false, report = job.report }: BackupChoices = {}) {
   const config = configWith(changes);
   const options = { file: at('other.tar.gz'), force: true, withoutMedia, withoutReadModels: false };
   return backUpCluster({ ...config, databaseUrl: config.databaseUrl! }, options, ports, { ...job, report });
