@@ -179,7 +179,9 @@ describe('the Kubernetes manifests', () => {
 
     const pods = await Promise.all(nodes.map(start));
     await register(pods[1]!.urlOf('http'), 'ada');
-    expect(await run('starling-backup')).toMatch(/1 session[^]*network, statistics, search/);
+    const backupOutput = await run('starling-backup');
+    expect(backupOutput).toContain('1 session');
+    expect(backupOutput).toContain('network, statistics, search');
     expect(await run('starling-gateway', ['starling', 'status'])).toContain('all is well');
     expect(await Promise.all(pods.map((pod) => pod.terminate()))).toEqual([0, 0, 0]);
 

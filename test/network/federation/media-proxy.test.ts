@@ -248,7 +248,10 @@ test('previews a link after a delay, but no mention, hashtag, direct message or 
   await linkPreviewsSetting.change(systemStreams, () => [{ type: 'LinkPreviewsSet', enabled: true }]);
   await bob.send(system, 'Create', bob.note(link(`${news.origin}/direct`), { ...mentioning(adaUri), to: [adaUri] }));
   const content = link(`${news.origin}/ann`, 'class="mention"') + link(`${news.origin}/tag`, 'rel="tag"') + link(`${news.origin}/story`);
-  const posts = [await receive({ content }), await receive({ content }), await receive({ content: link(`${intranet.origin}/secret`) })];
+  const posts = [await receive({ content })];
+  // Otherwise the two gateways could each fetch the page, before either has stored it.
+  await runTasks();
+  posts.push(await receive({ content }), await receive({ content: link(`${intranet.origin}/secret`) }));
   await runTasks();
   const [first, second, third] = await Promise.all(
     posts.map(async ({ id }) => (await readPost(ada, id, 'linkPreview { title image { url } }'))['linkPreview']),

@@ -42,6 +42,8 @@ export async function startFederatedSystem(
     ...settings,
   });
   const services = system.services as FederatingJobServices;
+  // A site with a new database checks all remote accounts a few seconds after its start, which would be in the middle of some test.
+  if (settings.data === undefined) await services.database.query({ text: 'update starling.federation_checkpoints set active_at = now()' });
 
   return { ...system, origin, host, services, settled: (options) => untilSettled(services, options) };
 }
