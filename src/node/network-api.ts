@@ -145,6 +145,7 @@ async function start(
   stack.push("members' imports", () => imports.close());
   const services: JobServices = {
     ...engineServices,
+    nodeId: ports.nodeId,
     log: ports.log,
     outbound,
     health,

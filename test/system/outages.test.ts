@@ -183,6 +183,8 @@ test('a thousand subscribers catch up after a restart without reading the log', 
 
   const node = await startNode(data);
   const missed = [await post(node.url, 'missed 1'), await post(node.url, 'missed 2')];
+  const hasAllSnapshots = async () => (await readdir(join(data, 'snapshots'), { recursive: true })).join().includes('complete.snapshot');
+  await eventually(hasAllSnapshots, 'the node has built the actor snapshots from the log', 30_000);
   const read = await commitsRead(node);
   const subscribers = Array.from({ length: 1_000 }, () =>
     subscribeLive<Edge>(node.webSocketUrl, 'homeTimeline', { query: homeSubscription, variables: { since } }, token),

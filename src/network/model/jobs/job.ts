@@ -29,6 +29,7 @@ export interface WorkerJob extends AnyJob {
 
 /** What jobs may use in addition to the services of use cases. Features add their own with `declare module`. */
 export interface JobServices extends NetworkServices {
+  readonly nodeId: string;
   readonly log: EventLog;
 }
 
