@@ -53,7 +53,7 @@ function seedStatements(size: SeedSize, more: readonly string[]): string[] {
     fill(follows, followRows(size)),
     fill(users, userRows),
     fill(posts, postRows),
-    fill(hashtags, `select words[1], id, place from written where tagged`),
+    fill(hashtags, `select words[1], id, place, false, false from written where tagged`),
     ...[follows, users, posts, hashtags].map(({ name }) => `vacuum (analyze) schema.${name}`),
     ...more,
     'drop table people, written; checkpoint',

@@ -58,7 +58,7 @@ test('counts of popular hashtags are cached, but new and deleted hashtags take e
   await reach(await writer.post(0, 3, '#birds'));
   await database.query({
     text: `insert into ${live}.hashtags select 'birds', md5(n::text)::uuid, 0, false, false from generate_series(1, 20000) n
-      union all select 'other' || n, md5('')::uuid, 0 from generate_series(1, 10000) n`,
+      union all select 'other' || n, md5('')::uuid, 0, false, false from generate_series(1, 10000) n`,
   });
   const clock = createManualClock();
   const popular = new PopularityCache(database, clock);
