@@ -43,6 +43,7 @@ import { traceTransport } from '../transport/traced-transport.ts';
 import { startTracing } from './start-tracing.ts';
 import type { Decider } from '../actors/decider.ts';
 import { scaledToMemory } from '../platform/machine-memory.ts';
+import { isStandalone } from '../projections/runner/lease.ts';
 
 // A node is one Starling process, plus its worker processes if the machine has enough cores. This file wires its components together, in
 // the order below. A single node runs all of them. In a cluster, a node's roles select which of the last three it runs.
@@ -220,7 +221,7 @@ export async function startNode(application: Application, config: Config, option
       databaseConnections: workers?.plan.connections.main ?? databaseConnections,
       snapshotDirectory: directory.inside(snapshotFolder),
       onApplied,
-      isStandalone: embeddedLog !== undefined && transport.name === 'local',
+      isStandalone: isStandalone({ transport: transport.name, eventLog: config.logEngine }),
       isPartitioned: () => membership.isPartitioned(),
       isClusterUpToDate,
     };

@@ -47,17 +47,17 @@ const stream = userStreamOf(userIdOf(parseHandle('ada')!, 'b3b8a3a0-6b0c-4f6e-9c
 test('shares snapshots between nodes, but not between spaces', async () => {
   const server = await start();
   const [mine, theirs, others] = [await openStore(server), await openStore(server), await openStore(server, 'other')];
-  expect(await mine.load(stream, mine.epoch)).toBeUndefined();
+  expect(await mine.load(stream)).toBeUndefined();
   await mine.save(stream, 1_000, Buffer.from('first'), mine.epoch);
   await mine.save(stream, 2_000, Buffer.from('second'), mine.epoch);
-  expect(Buffer.from((await theirs.load(stream, theirs.epoch))!).toString()).toBe('second');
-  expect(await others.load(stream, others.epoch)).toBeUndefined();
+  expect(Buffer.from((await theirs.load(stream))!).toString()).toBe('second');
+  expect(await others.load(stream)).toBeUndefined();
 });
 
 test('stores a snapshot that exceeds the message size limit in parts, and never returns half of one', async () => {
   const server = await start({ jetStream: true, maxPayloadBytes: 8_192 });
   const [writer, reader] = [await openStore(server), await openStore(server)];
-  const load = async () => Buffer.from((await reader.load(stream, reader.epoch)) ?? []);
+  const load = async () => Buffer.from((await reader.load(stream)) ?? []);
   const versions = [50_000, 30_000, 5, 70_000, 70_000].map((bytes, version) => Buffer.alloc(bytes, version));
   for (const [version, bytes] of versions.entries()) {
     const before = await load();
@@ -77,7 +77,7 @@ test('finds the snapshots that another node has saved after an erasure', async (
   const [eraser, unaware] = [await openStore(server), await openStore(server)];
   await eraser.erase();
   await eraser.save(stream, 1, Buffer.from('rebuilt'), eraser.epoch);
-  expect(Buffer.from((await unaware.load(stream, unaware.epoch))!).toString()).toBe('rebuilt');
+  expect(Buffer.from((await unaware.load(stream))!).toString()).toBe('rebuilt');
 });
 
 test("a node that takes over an account with 100,000 posts starts from the previous node's snapshot", async () => {
@@ -125,7 +125,7 @@ test('reads the bucket of an earlier version, and refuses saves for it once it i
   const bucket = await client.jetstream().views.kv('starling_snapshots_test');
   await bucket.put(stream, secret);
   const store = await openStore(server);
-  expect(Buffer.from((await store.load(stream, store.epoch))!).toString()).toBe(secret);
+  expect(Buffer.from((await store.load(stream))!).toString()).toBe(secret);
   await store.erase();
   await expect(bucket.put(stream, secret)).rejects.toThrow('503');
   await expect.poll(() => findMarkers([server.store], [secret])).toEqual({});
@@ -155,8 +155,8 @@ test('erases all replicas, and fences a node that missed the erasure', async () 
 
   await save(secret, epoch);
   expect(unaware.epoch).toBe(eraser.epoch);
-  expect(await eraser.load(stream, eraser.epoch)).toBeUndefined();
+  expect(await eraser.load(stream)).toBeUndefined();
   await expect.poll(() => findMarkers(folders, [secret]), { timeout: 10_000 }).toEqual({});
   await save('new', unaware.epoch);
-  await expect.poll(() => eraser.load(stream, eraser.epoch)).toHaveLength(3);
+  await expect.poll(() => eraser.load(stream)).toHaveLength(3);
 });

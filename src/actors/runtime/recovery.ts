@@ -27,7 +27,7 @@ export async function recover(userId: UserId, ports: RecoveryPorts, known?: Cach
   const { epoch } = snapshots;
   const head = await log.head(stream, { allowStale: true });
   const mayHaveSnapshot = known === undefined && versionOf(head) + 1 >= Math.min(snapshots.eventsMin, ports.snapshotEveryEvents);
-  const restored = mayHaveSnapshot ? await recoverFromSnapshot(userId, epoch, ports) : undefined;
+  const restored = mayHaveSnapshot ? await recoverFromSnapshot(userId, ports) : undefined;
   const cached = known ?? restored ?? emptyCachedStream(userId, decider);
   if (known === undefined) cached.snapshotEpoch = epoch;
   if (head === 'no-stream') return cached;
@@ -40,10 +40,10 @@ export async function recover(userId: UserId, ports: RecoveryPorts, known?: Cach
 }
 
 /** Returns undefined if the user has no usable snapshot. */
-async function recoverFromSnapshot(userId: UserId, epoch: string, ports: RecoveryPorts): Promise<CachedStream | undefined> {
+async function recoverFromSnapshot(userId: UserId, ports: RecoveryPorts): Promise<CachedStream | undefined> {
   const stream = userStreamOf(userId);
   try {
-    const bytes = await ports.snapshots.load(stream, epoch);
+    const bytes = await ports.snapshots.load(stream);
     if (bytes === undefined) return undefined;
     const cached = decodeSnapshot(bytes, userId, ports.log, ports.decider);
     if (cached !== undefined && (await applyLaterCommits(cached, stream, ports))) return cached;

@@ -12,8 +12,8 @@ export interface SnapshotStore {
    * cannot be saved. A shared store may report a former epoch until a load has missed or a save has been refused.
    */
   readonly epoch: string;
-  /** Never returns a snapshot from before `epoch`. */
-  load(stream: StreamName, epoch: string): Promise<Uint8Array | undefined>;
+  /** Never returns a snapshot from an epoch that has ended. */
+  load(stream: StreamName): Promise<Uint8Array | undefined>;
   /**
    * Replaces a stream's snapshot, or does nothing if `epoch` has ended. `version` is the version of the last event that it includes, and
    * `epoch` is the one in which the state began to load.

@@ -25,7 +25,7 @@ const describeBuild = ({ log, decider }: BuildPorts): Buffer => Buffer.from(`${l
 
 export async function hasAllSnapshots(ports: BuildPorts): Promise<boolean> {
   const store = await ports.openSnapshots();
-  return describeBuild(ports).equals((await store.load(completion, store.epoch)) ?? new Uint8Array());
+  return describeBuild(ports).equals((await store.load(completion)) ?? new Uint8Array());
 }
 
 /** Saves a snapshot of every user whose stream is long enough, and returns their number. */

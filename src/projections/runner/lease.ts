@@ -135,6 +135,10 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
   };
 }
 
+/** Whether no other node can share this node's log and database. */
+export const isStandalone = ({ transport, eventLog }: { readonly transport: string; readonly eventLog: string }): boolean =>
+  transport === 'local' && eventLog === 'lmdb';
+
 /** Ends the long leases that a killed standalone node has left, so that no job waits for their holder. */
 export async function endAbandonedLeases(database: Database, nodeId: string): Promise<void> {
   await database.query({

@@ -48,7 +48,7 @@ async function start(snapshots: SnapshotStore = createMemorySnapshots(eventsMin)
       return commitsRead;
     },
     async savedEventsOf(user: UserId): Promise<number> {
-      const bytes = await snapshots.load(userStreamOf(user), snapshots.epoch);
+      const bytes = await snapshots.load(userStreamOf(user));
       return bytes ? decodeSnapshot(bytes, user, node.realLog, decider)!.snapshotVersion + 1 : 0;
     },
   };
@@ -131,7 +131,7 @@ describe('building all snapshots from the log', () => {
     expect(await buildSnapshots(portsOf(log, snapshots), job)).toBe(users.size);
     const replaying = { log, decider, snapshots: createMemorySnapshots(), logger: silentLogger, snapshotEveryEvents: Infinity };
     for (const user of users)
-      expect(await snapshots.load(userStreamOf(user), snapshots.epoch)).toEqual(encodeSnapshot(await recover(user, replaying), decider));
+      expect(await snapshots.load(userStreamOf(user))).toEqual(encodeSnapshot(await recover(user, replaying), decider));
   });
 
   test('happens by itself when they are missing, and again when the state has a new field', async () => {

@@ -163,9 +163,9 @@ test('an actor saves a snapshot every snapshotEveryEvents events, and recovers f
   const user = await node.register('ann');
   const follow = (n: number) => node.send(user, { type: 'FollowUser', followeeId: userIds[n]! }, { commandId: `c${n}` });
   for (let n = 0; n < 8; n++) await follow(n);
-  expect(await node.snapshots.load(userStreamOf(user), node.snapshots.epoch)).toBeUndefined();
+  expect(await node.snapshots.load(userStreamOf(user))).toBeUndefined();
   await follow(8);
-  const stored = decodeSnapshot((await node.snapshots.load(userStreamOf(user), node.snapshots.epoch))!, user, node.realLog, decider);
+  const stored = decodeSnapshot((await node.snapshots.load(userStreamOf(user)))!, user, node.realLog, decider);
   expect(stored).toMatchObject({ snapshotVersion: 9, state: { registered: true } });
   expect((stored!.state as UserState).followees?.size).toBe(9);
   await node.register('ben');
@@ -199,7 +199,7 @@ test('after an erasure, the snapshots of resident actors are rebuilt from the lo
   gate.open();
   await node.clock.advance(1);
   for (const user of users) {
-    const bytes = await node.snapshots.load(userStreamOf(user), node.snapshots.epoch);
+    const bytes = await node.snapshots.load(userStreamOf(user));
     expect(decodeSnapshot(bytes!, user, node.realLog, decider)).toMatchObject({ snapshotVersion: 3, recentCommands: { size: 2 } });
   }
 });
@@ -215,11 +215,11 @@ describe('the file snapshot store', () => {
     const directory = await folder();
     const log = await logOf([]);
     const before = await openFileSnapshots(join(directory, 'new'));
-    expect(await before.load(stream, before.epoch)).toBeUndefined();
+    expect(await before.load(stream)).toBeUndefined();
     await before.save(stream, 1, Buffer.from('old'), before.epoch);
     await before.save(stream, 2, await bytesOf(log), before.epoch);
     const after = await openFileSnapshots(join(directory, 'new'));
-    expect(Buffer.from((await after.load(stream, after.epoch))!)).toEqual(Buffer.from(await bytesOf(log)));
+    expect(Buffer.from((await after.load(stream))!)).toEqual(Buffer.from(await bytesOf(log)));
     expect(await readdir(join(directory, 'new', stream.slice(-2)))).toEqual([`${stream}.snapshot`]);
   });
 
@@ -243,7 +243,7 @@ describe('the file snapshot store', () => {
     await saveOld(4);
     expect(await readdir(directory)).toEqual([]);
     await store.save(stream, 5, Buffer.from('new'), store.epoch);
-    expect(await store.load(stream, store.epoch)).toEqual(Buffer.from('new'));
+    expect(await store.load(stream)).toEqual(Buffer.from('new'));
   });
 
   test('ignores a truncated snapshot during recovery', async () => {

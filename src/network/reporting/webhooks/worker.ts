@@ -7,6 +7,7 @@ import { ensureCheckpoint, recordCheckpoint } from './checkpoint.ts';
 import { readWebhookRow, releaseLease, standaloneLeaseMs, takeLease, type WebhookRow } from './queries.ts';
 import { startSender, type Sender, type SenderPorts } from './sender.ts';
 import type { ClusterView } from '../../../gateway/context.ts';
+import { isStandalone } from '../../../projections/runner/lease.ts';
 
 // Gateways compete for a lease, and its holder runs the sender. This is not a projection, because a replay would resend everything. Nor does
 // it use the delivery queue, whose jobs are unordered: the event log already is the queue.
@@ -25,8 +26,7 @@ const stopGraceMs = 2_000;
 export function startWebhook(ports: WebhookPorts, settings: WebhookSettings, knownCursor: string): () => Promise<void> {
   const { database, log, clock, random } = ports;
   const holder = `${ports.nodeId}/${Buffer.from(random.bytes(8)).toString('hex')}`;
-  const isStandalone = ports.cluster.transport === 'local' && ports.cluster.eventLog === 'lmdb';
-  const leaseMs = isStandalone ? standaloneLeaseMs : limits.webhookLeaseMs;
+  const leaseMs = isStandalone(ports.cluster) ? standaloneLeaseMs : limits.webhookLeaseMs;
   const { origin } = new URL(settings.url);
   let sender: Sender | undefined;
   let cancelExpiry: (() => void) | undefined;
@@ -34,7 +34,7 @@ export function startWebhook(ports: WebhookPorts, settings: WebhookSettings, kno
 
   async function holdLease(): Promise<WebhookRow | undefined> {
     const now = clock.monotonicMs();
-    const current = isStandalone && expiresAt - now > leaseMs / 2 ? await readWebhookRow(database) : undefined;
+    const current = isStandalone(ports.cluster) && expiresAt - now > leaseMs / 2 ? await readWebhookRow(database) : undefined;
     if (current?.origin) return current;
     const row = await takeLease(database, holder, origin, leaseMs);
     expiresAt = row === undefined ? -Infinity : now + leaseMs;
