@@ -3,7 +3,7 @@ import type { LabResult } from './run.ts';
 import { coresOf } from './verdict.ts';
 
 /** Servers that use this much of their CPU limit have none to spare. */
-const saturatedPercent = 90;
+export const saturatedPercent = 90;
 /** Above this, anything else may have held the load back too. */
 const sparePercentMax = 80;
 

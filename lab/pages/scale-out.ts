@@ -3,7 +3,7 @@ import { drawBars } from '../bars.ts';
 import { meanCpu, parts } from '../cpu-meter.ts';
 import { mergeLatencies } from '../merge-results.ts';
 import { operationsOf } from '../run-charts.ts';
-import { judgeSaturation } from '../saturation.ts';
+import { judgeSaturation, saturatedPercent } from '../saturation.ts';
 import { countErrors, ms, thousands } from './figures.ts';
 import type { LabPage, PageResults } from './page.ts';
 
@@ -65,9 +65,9 @@ export const scaleOut: LabPage = {
     ]),
   }),
   lessons: [
-    'An extra gateway takes its share of the requests. It adds less than the first one served, because every gateway also follows the whole log and fills its own caches.',
+    'An extra gateway takes its share of the requests. Every gateway also follows the whole log and fills its own caches, and that part of the work is not shared.',
     'An extra actor node takes its share of the writes, which adds throughput only if the actor nodes are saturated. Otherwise it adds availability: when a node fails, fewer users wait.',
-    'The runs take place one after another, so any change in the speed of the machine affects their ratios.',
+    'The runs take place one after another, so any change in the speed of the machine affects their ratios. On a shared machine, that can be a third or more.',
   ],
 };
 
@@ -93,11 +93,17 @@ function figuresOf(results: PageResults) {
   });
 }
 
-/** Compares the largest cluster with the one that differs only in having the fewest servers of a role. */
+/** Averages over every size of the other role, because a single pair of runs also shows changes in the machine's speed. */
 function gainOf(all: readonly RunFigures[], role: 'gateways' | 'actors', server: string): string[] {
-  const [largest, other] = [all.at(-1)!, role === 'gateways' ? 'actors' : 'gateways'] as const;
-  const fewer = all.find((run) => run[other] === largest[other] && run[role] < largest[role]);
-  if (fewer === undefined) return [];
-  const gain = Math.round((largest.rate - fewer.rate) / (largest[role] - fewer[role]));
+  const [fewest, most] = [all[0]![role], all.at(-1)![role]];
+  if (fewest === most) return [];
+  const runsWith = (servers: number) => all.filter((run) => run[role] === servers);
+  const busiest = Math.max(
+    ...runsWith(fewest).map(({ saturation }) => saturation[role === 'gateways' ? 'gatewayPercent' : 'actorPercent']),
+  );
+  if (busiest < saturatedPercent)
+    return [`Extra ${server}s were not needed: ${counted(fewest, server)} used at most ${busiest}% of the CPU limit.`];
+  const meanRate = (servers: number) => runsWith(servers).reduce((sum, { rate }) => sum + rate, 0) / runsWith(servers).length;
+  const gain = Math.round((meanRate(most) - meanRate(fewest)) / (most - fewest));
   return [`Each extra ${server} ${gain < 0 ? 'cost' : 'added'} ${thousands(Math.abs(gain))} responses per second.`];
 }

@@ -30,8 +30,13 @@ describe('the scale-out page', () => {
   };
 
   test('states the ratio, and what an extra server of each role adds', () =>
-    expect(page.summary([run(1, 1, 100), run(1, 4, 100), run(4, 1, 310), run(4, 4, 340)])).toBe(
-      '4 gateways and 4 actor nodes served 3.4 times as many responses as 1 gateway and 1 actor node. Each extra gateway added 80 responses per second. Each extra actor node added 10 responses per second. Every run was saturated.',
+    expect(page.summary([run(1, 1, 100), run(1, 4, 100), run(4, 1, 280, { 'actor nodes': 0.1 }), run(4, 4, 340)])).toBe(
+      '4 gateways and 4 actor nodes served 3.4 times as many responses as 1 gateway and 1 actor node. Each extra gateway added 70 responses per second. Each extra actor node added 10 responses per second. Every run was saturated.',
+    ));
+
+  test('does not attribute a difference to servers that were not saturated', () =>
+    expect(page.summary([run(4, 1, 400, { 'actor nodes': 0.05 }), run(4, 4, 300)])).toContain(
+      'Extra actor nodes were not needed: 1 actor node used at most 50% of the CPU limit.',
     ));
 
   test.each([
