@@ -32,7 +32,9 @@ export function openSystemStreams(
     if (findSystemStream(event) !== stream)
       throw new Error(`no feature declares ${event.type} for the stream "${stream}": list its setting under "settings" in feature.ts`);
     if (!cluster.understands(generationOf(event, eventTypes)))
-      throw new LogUnavailable('a node in the cluster runs an older version that does not support this change: upgrade all nodes first');
+      throw new LogUnavailable(
+        'a node has not been heard from yet, or runs an older version that does not support this change: if this persists, upgrade all nodes first',
+      );
   }
   return { log, database, clock, projections, assertAppendable };
 }

@@ -147,7 +147,7 @@ test('an interrupted recovery cannot start, and a finished one shares nothing wi
 test.for(sweep(['v2', 'v4']))('a released backup (%s) is recovered up to an event', slow, async (set) => {
   const file = join(import.meta.dirname, `../released/backup-${set}.tar.gz`);
   const readEventIds = async (name: string) => (await runScripted(['events', '--data', at(name)])).results.match(/(?<=^\{"id":")\w+/gm)!;
-  expect(await run(['restore', file, '--data', at(`whole-${set}`)])).toContain('is undone, including deletions');
+  expect(await run(['restore', file, '--data', at(`whole-${set}`)])).toContain('may be undone, including deletions');
   const events = await readEventIds(`whole-${set}`);
   const kept = events.slice(0, Math.floor(events.length * 0.8));
   expect(await run(['recover', file, at(set), '--until', kept.at(-1)!])).toContain('since the backup of');

@@ -34,7 +34,7 @@ export const spec: CommandSpec = {
     'To restore into a cluster, stop all its nodes, and run the command with the settings of its gateways. It unpacks the backup in TMPDIR, and loads the snapshot of the read models itself. No node starts on a log whose restore has not finished.',
     'The restored system sends email, Web Push notifications and webhooks as soon as it starts, and federates if you start it with --federation. To test a backup, or to restore it only up to a certain time, use "starling recover".',
     'Scheduled posts that are overdue at the first start are not published, and wait for their authors. New posts never get the URLs of lost ones.',
-    'If a restore is interrupted, run it again. The next start loads the snapshot of the read models, or rebuilds them from the event log if it is missing, damaged or from another version. /readyz returns 503 until they have caught up.',
+    'If a restore is interrupted, run it again. On a single server, the next start loads the snapshot of the read models, or rebuilds them from the event log if it is missing, damaged or from another version. /readyz returns 503 until they have caught up.',
     "The restored event log gets a new id. Starling rejects positions and cursors from before the restore, because they could refer to events that were lost. It also rejects a DATABASE_URL that contains the old log's read models: use a different database, or drop the schemas that the error message lists.",
   ],
 };

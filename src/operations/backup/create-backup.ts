@@ -81,6 +81,7 @@ async function save(
   const write = (path: string, writing: Promise<void>) =>
     throttle.isThrottling() ? syncWhileWriting(writing, () => syncPath(path), clock) : writing;
 
+  const createdAt = new Date(clock.now()).toISOString();
   step('saving sessions');
   const images = withoutMedia ? null : (await readMediaStatus(database, undefined, clock)).stored;
   if (images?.count && !source.media) throw new MediaStoreUnavailable('STARLING_MEDIA is not set');
@@ -118,7 +119,7 @@ async function save(
   const manifest = await (background?.createManifest ?? createManifest)(
     {
       format: formatFor(others, rows + pictures, siteKey.isSaved, readModels.length),
-      createdAt: new Date(clock.now()).toISOString(),
+      createdAt,
       ...logInfo,
       sessions,
       ...(pictures > 0 && { pictures }),

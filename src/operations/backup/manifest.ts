@@ -21,7 +21,7 @@ export function formatFor(stateTableRows: number, images: number, hasSiteKey: bo
 /** The contents of a backup, with checksums to detect corruption. */
 export interface Manifest {
   readonly format: number;
-  /** RFC 3339. */
+  /** When the backup began, in RFC 3339. It has every write that was acknowledged before. Up to 0.3.0, this is when the log had been copied. */
   readonly createdAt: string;
   readonly logId: string;
   readonly commits: number;
