@@ -149,7 +149,7 @@ export interface ReadContext {
 /** The context of a mutation. */
 export interface Context extends ReadContext {
   /** Stores a record as the viewer, who can have one for each collection and key. */
-  readonly createRecord: (input: RecordKey & { readonly postId?: string | null; readonly data?: Data | null }) => Promise<RecordPayload>;
+  readonly createRecord: (input: NewRecord) => Promise<RecordPayload>;
   /** Deletes one of the viewer's records. */
   readonly deleteRecord: (input: RecordKey) => Promise<RecordPayload>;
 }
@@ -159,6 +159,13 @@ export interface RecordKey {
   readonly key: string;
   /** Makes the change idempotent. Take it from an argument of your mutation. */
   readonly commandId?: string | null;
+}
+
+export interface NewRecord extends RecordKey {
+  readonly postId?: string | null;
+  readonly data?: Data | null;
+  /** The id of a user to notify, who can then read the collection, key and data. Each key notifies them only once. */
+  readonly notify?: string | null | undefined;
 }
 
 /** Return it from a field of type `RecordPayload`. */

@@ -5,11 +5,12 @@ import { iterate } from './iterate.ts';
 import { checkOptions, toGraphqlUrl } from './options.ts';
 import { PositionTracker, isPosition } from './position.ts';
 import { printDocument } from './print.ts';
-import { readEvents } from './read-events.ts';
+import { migrate, type MigrateOptions, type MigrationRow } from './migrate.ts';
+import { readEvents, readNotifications } from './read-feed.ts';
 import { request } from './request.ts';
 import { createSharedSocket, type OpenWebSocket } from './socket.ts';
 import { runSubscription } from './subscribe.ts';
-import type { Client, ClientOptions, CreateClient, EventsOptions, ServerClientOptions } from './types.ts';
+import type { Client, ClientOptions, CreateClient, EventsOptions, ServerClientOptions, FeedOptions } from './types.ts';
 import { upload } from './upload.ts';
 
 /** Returns `createClient` for a platform's WebSocket implementation. */
@@ -31,6 +32,8 @@ export function createClientFactory(openWebSocket: OpenWebSocket): CreateClient 
     if (serverKey === undefined) return client;
     return Object.assign(client, {
       events: (selection?: EventsOptions<string>) => readEvents(context, selection),
+      notifications: (selection?: FeedOptions) => readNotifications(context, selection),
+      migrate: (rows: Iterable<MigrationRow> | AsyncIterable<MigrationRow>, settings?: MigrateOptions) => migrate(context, rows, settings),
       asUser(externalId: string | number): Client {
         if (typeof externalId === 'string' ? externalId === '' : !Number.isSafeInteger(externalId))
           throw new TypeError("asUser takes the user's external id, as a non-empty string or an integer.");

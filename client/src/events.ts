@@ -44,6 +44,8 @@ interface EventData {
   'follow.created': {
     /** The user who is followed. */
     readonly followeeId: string;
+    /** When it happened in your product. Present only if you migrated it. */
+    readonly originalTime?: string;
   };
   /** The user unfollowed someone, or withdrew a follow request. The follow may already have ended for another reason. */
   'follow.deleted': {
@@ -66,6 +68,8 @@ interface EventData {
     readonly postId: string;
     /** The author of the post. */
     readonly authorId: string;
+    /** When it happened in your product. Present only if you migrated it. */
+    readonly originalTime?: string;
   };
   /** The user removed their like, if there was one. */
   'like.deleted': {
@@ -102,6 +106,8 @@ interface EventData {
     readonly createdAt: string;
     /** Null unless the post was edited before it was imported or received. */
     readonly editedAt: string | null;
+    /** Your id of a post that you migrated. Absent for any other post. */
+    readonly externalId?: string;
   };
   /** One of the user's posts was deleted permanently. This also deletes its likes and reposts. The replies, quotes and records that refer to it remain. */
   'post.deleted': {
@@ -150,6 +156,8 @@ interface EventData {
     readonly postId: string | null;
     /** The record's structured data. */
     readonly data: Record<string, unknown> | null;
+    /** The user in `notify`, if there is one. A block or a mute may hide the notification. */
+    readonly notifiedId?: string;
   };
   /** One of the user's records was deleted. Find it by `recordId`, because erasure empties the key. */
   'record.deleted': {
@@ -239,6 +247,8 @@ interface EventData {
     readonly fields?: { name: string; value: string }[];
     /** Whether the account is marked as automated. */
     readonly bot?: boolean;
+    /** Your product's data, or null if it was removed. */
+    readonly data?: Record<string, unknown> | null;
     /** The id of the avatar, or null if it was removed. */
     readonly avatarId?: string | null;
     /** The id of the header image, or null if it was removed. */

@@ -4,10 +4,13 @@ import type { CreateClient } from './types.ts';
 export { StarlingError } from './error.ts';
 export type { GraphqlError, UserError } from './error.ts';
 export type { FeedEvent, FeedPage } from './events.ts';
+export type { MigrateOptions, MigrationRow, MigrationTotals } from './migrate.ts';
+export type { FeedNotification } from './notifications.ts';
 export type {
   Client,
   ClientOptions,
   EventsOptions,
+  FeedOptions,
   RequestOptions,
   ServerClient,
   ServerClientOptions,

@@ -24,5 +24,11 @@ export const bufferedEventsMax = 1_000;
 /** How long a request for the event feed waits for an event. Many proxies close a silent connection after 30 seconds. */
 export const feedWaitSeconds = 20;
 
+/** The server's limits for one batch of a migration. */
+export const migrationRowsMax = 1_000;
+export const migrationBytesMax = 1024 * 1024;
+/** Posts whose dates are far apart are written one at a time. */
+export const migrationTimeoutMs = 300_000;
+
 /** Timers with a longer delay fire immediately. */
 export const timerMsMax = 2 ** 31 - 1;

@@ -1,5 +1,7 @@
 import type { StarlingError } from './error.ts';
 import type { FeedEvent } from './events.ts';
+import type { MigrateOptions, MigrationRow, MigrationTotals } from './migrate.ts';
+import type { FeedNotification } from './notifications.ts';
 
 /** Returns a user's token, or null if nobody is logged in. It is called on first use, and again when Starling rejects the token. */
 export type TokenProvider = () => string | null | Promise<string | null>;
@@ -89,13 +91,16 @@ export interface UploadedImage {
   readonly focus: { readonly x: number; readonly y: number } | null;
 }
 
-export interface EventsOptions<Type> {
-  /** The `id` of the last event that you handled, or `now`. By default, the feed starts at the beginning. */
-  readonly after?: string | null | undefined;
+export interface EventsOptions<Type> extends FeedOptions {
   readonly types?: readonly Type[] | undefined;
   /** Selects the events of the user with this id. */
   readonly user?: string | undefined;
-  /** Set this to false to stop at the end of the feed, instead of waiting for new events. */
+}
+
+export interface FeedOptions {
+  /** The `id` of the last item that you handled, or `now`. By default, the feed starts at the beginning. */
+  readonly after?: string | null | undefined;
+  /** Set this to false to stop at the end of the feed, instead of waiting for new items. */
   readonly follow?: boolean | undefined;
   /** Aborting ends the iteration without an error. */
   readonly signal?: AbortSignal | undefined;
@@ -139,6 +144,10 @@ export interface ServerClient extends Client {
   events<Type extends FeedEvent['type'] = FeedEvent['type']>(
     options?: EventsOptions<Type>,
   ): AsyncIterableIterator<Extract<FeedEvent, { readonly type: Type }>>;
+  /** Reads every user's notifications in order, with blocks, mutes and filters applied. */
+  notifications(options?: FeedOptions): AsyncIterableIterator<FeedNotification>;
+  /** Imports your existing data. Pass the users first, and the posts oldest first. It is safe to repeat, also after an error. */
+  migrate(rows: Iterable<MigrationRow> | AsyncIterable<MigrationRow>, options?: MigrateOptions): Promise<MigrationTotals>;
 }
 
 export interface CreateClient {

@@ -19,6 +19,7 @@ import { mastodonRoutes } from './mastodon/routes.ts';
 import { mediaRoutes } from './media/routes.ts';
 import type { FederatingServices } from '../network/federation/server/services.ts';
 import { addPausedInbox } from './activitypub/paused-inbox.ts';
+import { migrationRoutes } from './migrate/routes.ts';
 
 /** All routes other than the GraphQL endpoint. `site` is the folder of the built web client. */
 export function networkRoutes(services: NetworkServices, site?: string, mediaUrl?: string): Routes {
@@ -32,6 +33,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     addGraphiqlRoutes(app);
     await app.register(exportRoutes(services, clientInfoOf));
     await app.register(importRoutes(services, clientInfoOf));
+    await app.register(migrationRoutes(services, clientInfoOf));
     await app.register(eventRoutes(services, clientInfoOf));
     addManifestRoute(app, services.about);
     await app.register(unsubscribeRoutes(services, gateway));

@@ -4,6 +4,7 @@ import { limits } from '../config/limits.ts';
 import { serverMessage } from '../i18n/server-message.ts';
 import { apiError, badUserInput, retryAfterMs } from './errors.ts';
 import { viewerOf, type GatewayContext, type CommandResult } from './context.ts';
+import type { CommandReply } from '../actors/messages.ts';
 
 /**
  * Sends a command to a user's actor, by default the viewer's.
@@ -28,14 +29,19 @@ async function sendToActor(
   userId: UserId,
 ): Promise<CommandResult> {
   const { reply, commandId } = await context.services.commands.send(userId, command, parseClientCommandId(clientCommandId));
+  const result = toCommandResult(reply, commandId);
+  if (result.accepted) context.recorder?.recordWrite(result.position);
+  // Resolvers have already checked that other users exist, so the missing user is the viewer. This can happen after restoring an older backup.
+  else if (result.rejection === 'user-not-found') throw apiError('UNAUTHENTICATED');
+  return result;
+}
+
+/** @throws TIMEOUT or OVERLOADED, as `sendCommand` does. */
+export function toCommandResult(reply: CommandReply, commandId: CommandId): CommandResult {
   switch (reply.outcome) {
     case 'accepted':
-      context.recorder?.recordWrite(reply.position);
       return { accepted: true, ...reply, commandId };
     case 'rejected':
-      // Resolvers have already checked that other users exist, so the missing user is the viewer. This can happen after restoring an older
-      // backup.
-      if (reply.rejection === 'user-not-found') throw apiError('UNAUTHENTICATED');
       return { accepted: false, rejection: reply.rejection, commandId };
     case 'overloaded':
       throw apiError('OVERLOADED', serverMessage('error.accountOverloaded'), { commandId, retryAfterMs: reply.retryAfterMs });

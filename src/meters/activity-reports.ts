@@ -34,7 +34,7 @@ export interface Activity {
 }
 
 /** These do not count as user traffic. A waiting request to the event feed would otherwise throttle background jobs. */
-const backgroundRoutes: ReadonlySet<unknown> = new Set(['/healthz', '/readyz', '/metrics', '/events']);
+const backgroundRoutes: ReadonlySet<unknown> = new Set(['/healthz', '/readyz', '/metrics', '/events', '/events/notifications']);
 
 const reportIntervalMs = 1_000;
 const type = 'ActivityReport';

@@ -64,6 +64,9 @@ import { loadGatewayJobs } from '../network/jobs.ts';
 import { describeRefusedOperators, screenOperators } from '../network/identity/external-users/operators.ts';
 import { NumericIds } from '../events/numeric-ids.ts';
 import { rewinds } from '../network/instance/rewinds/setting.ts';
+import { ReadWatchers } from '../network/feeds/notifications/read-watchers.ts';
+import { NotificationFeed } from '../network/reporting/notification-feed/feed.ts';
+import { guardScopes } from '../api/access/scopes.ts';
 
 /** The build output of the web client. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -75,7 +78,7 @@ export async function loadNetworkApiModule(extension?: LoadedExtension): Promise
     isSessionEnded: isRevoked,
     start: async (services, ports, config, stack) => ({
       ...(await start(services, ports, config, stack, extension)),
-      api: guardFields(api, config.backendOnly),
+      api: guardFields(guardScopes(api), config.backendOnly),
     }),
   };
 }
@@ -123,7 +126,9 @@ async function start(
   const mailPorts = { ...ports, outbound, about, health, addressBook: createAddressBook(ports) };
   const mail = startMail(mailPorts, config);
   stack.push('mail', () => mail.close());
-  const readMarkers = createReadMarkers(database);
+  const readMarkers = createReadMarkers(database, logId);
+  const readWatchers = new ReadWatchers(ports);
+  stack.push('watchers of read notifications', () => readWatchers.close());
   const webPush = startWebPush(
     { ...ports, outbound, about, health, siteKey, readMarkers, numericIds },
     { internet: internetFor('push'), privateOrigins: config.pushServices },
@@ -139,6 +144,8 @@ async function start(
   stack.push('link previews', () => linkPreviews.close());
   const eventFeed = openEventFeed(ports);
   stack.push('event feed', () => eventFeed.close());
+  const notificationFeed = new NotificationFeed({ ...ports, numericIds });
+  stack.push('notification feed', () => notificationFeed.close());
   const imports = startImportRunner(ports, config, async (task) =>
     (await import('../import/member/importer.ts')).importAsMember(task, ports, config),
   );
@@ -185,9 +192,11 @@ async function start(
     popular: new PopularityCache(database, ports.clock),
     dashboard,
     eventFeed,
+    notificationFeed,
     imports,
     evidenceLog: ports.log,
     readMarkers,
+    readWatchers,
     siteKey,
     webPush,
     pushNotifier: webPush,

@@ -1,4 +1,4 @@
-import { createCipheriv, createDecipheriv, hkdfSync } from 'node:crypto';
+import { createCipheriv, createDecipheriv, hkdfSync, createHmac } from 'node:crypto';
 import type { Random } from './random.ts';
 
 /**
@@ -12,6 +12,8 @@ export interface SiteKey {
   seal(purpose: string, secret: string): string;
   /** Returns undefined if the value was altered, or was sealed with another key or purpose. */
   open(purpose: string, sealed: string): string | undefined;
+  /** Returns a hash in hexadecimal, with which nobody can test a guess unless they have the key. */
+  digest(purpose: string, text: string): string;
 }
 
 const keyBytes = 32;
@@ -25,6 +27,7 @@ export function createSiteKey(hex: string, random: Random): SiteKey {
   const keyFor = (purpose: string): Buffer => Buffer.from(hkdfSync('sha256', Buffer.from(hex, 'hex'), 'starling', purpose, keyBytes));
 
   return {
+    digest: (purpose, text) => createHmac('sha256', keyFor(purpose)).update(text).digest('hex'),
     seal(purpose, secret) {
       const nonce = random.bytes(nonceBytes);
       const cipher = createCipheriv('aes-256-gcm', keyFor(purpose), nonce);

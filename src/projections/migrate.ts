@@ -35,6 +35,12 @@ const sessionApps: StateTableSql = {
   sql: 'alter table starling.sessions add column if not exists app jsonb',
 };
 
+const sessionScopes: StateTableSql = {
+  name: 'scopes of sessions',
+  schema: 'starling',
+  sql: 'alter table starling.sessions add column if not exists scopes jsonb',
+};
+
 const initialBuilds: StateTableSql = {
   name: 'initial builds of read models',
   schema: 'starling',
@@ -54,7 +60,7 @@ const projectionCandidates: StateTableSql = {
     primary key (projection, node_id))`,
 };
 
-const engineMigrations = [sessionDetails, sessionApps, initialBuilds, projectionCandidates];
+const engineMigrations = [sessionDetails, sessionApps, initialBuilds, projectionCandidates, sessionScopes];
 
 /**
  * Migrates the shared `starling` schema in one transaction, one process at a time.

@@ -33,6 +33,7 @@ import { serverIdentityStream } from '../../src/network/federation/server/events
 import { systemStreamsOf } from '../../src/operations/jobs/system-streams.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
 import { deliveryProgressStream } from '../../src/network/federation/outbox/events.ts';
+import { postLength } from '../../src/network/content/post-length/setting.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -54,6 +55,7 @@ const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
   [rewindsStream, { type: 'SiteResumed' }],
   [deliveryProgressStream, { type: 'RetractionsDelivered', until: 2, behind: [['down.example', 1]] }],
   [linkPreviewsStream, { type: 'LinkPreviewsSet', enabled: false }],
+  [postLength.stream, { type: 'PostLengthSet', length: 2_000 }],
 ];
 
 test('data from every feature stays consistent through a backup, a restore and log copy --forget', async () => {
@@ -289,7 +291,15 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
     collection: 'kudos',
     key: secret,
     data: JSON.stringify({ secret }),
+    notify: other,
   });
+  const migrated = `${handle}_before`;
+  const profile = { joinedAt: 1 };
+  await execute('RegisterUser', { handle: migrated, name: 'Migrated', passwordHash: '!', externalId: migrated, profile }, migrated);
+  await execute('UpdateProfile', { data: JSON.stringify({ publicText }) });
+  await execute('MigrateFollow', { followeeId: me, originalTime: 2 }, migrated);
+  await execute('MigrateLike', { ...question.post, originalTime: 3 }, migrated);
+  await execute('CreatePost', { postId: newId(), text: publicText, details: { migratedId: secret } });
   await execute('ImportPost', { postId: newId(), text: publicText, history: { parentUnavailable: true } });
   const messageIds = [newId(), newId()];
   for (const messageId of messageIds) await execute('SendMessage', { messageId, to: [other], text: secret, standing: 'answered' });

@@ -17,7 +17,19 @@ const newFields: Readonly<Record<string, Command>> = {
   'RemoveFollower.byOperator': { type: 'RemoveFollower', byOperator: true } as Command,
   'UnfollowUser.byOperator': { type: 'UnfollowUser', byOperator: true } as Command,
   'EditPost.replacesPoll': { type: 'EditPost', replacesPoll: true } as Command,
+  ...examples(['CreatePost', 'ImportPost', 'PublishScheduledPost'], 'details.migratedId', { details: { migratedId: '7' } }),
+  ...examples(['CreatePost', 'ImportPost', 'PublishScheduledPost', 'EditPost'], 'lengthMax', { lengthMax: 140 }),
+  ...examples(['UpdateProfile', 'ChangeFaces'], 'data', { data: null }),
+  ...examples(['CreateRecord'], 'notify', { notify: 'id' }),
+  ...examples(['RegisterUser'], 'profile.bio', { profile: { bio: 'Hi' } }),
+  ...examples(['RegisterUser'], 'profile.data', { profile: { data: '{}' } }),
+  ...examples(['RegisterUser'], 'profile.joinedAt', { profile: { joinedAt: 0 } }),
+  ...examples(['RegisterUser'], 'profile.locked', { profile: { locked: true } }),
 };
+
+function examples(types: readonly Command['type'][], field: string, fields: object): Record<string, Command> {
+  return Object.fromEntries(types.map((type) => [`${type}.${field}`, { type, ...fields } as Command]));
+}
 
 test('no event, command or table was added or changed under a released number', { timeout: 120_000 }, async () => {
   const released = JSON.parse(readReleased(`formats-${releasedSets.at(-1)!.name}.json`)) as Formats;

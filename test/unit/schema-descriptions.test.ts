@@ -13,7 +13,9 @@ const documentedCodes = [...Object.keys(recordErrors), ...commonErrorCodes, ...o
 test('every operation states its purpose, who can use it and its errors', () => {
   for (const { name, purpose, access, errors } of operations) {
     expect.soft(purpose, name).toMatch(/^[A-Z].+\.$/s);
-    expect.soft(access, name).toMatch(/^(?:anyone|server keys|logged-in users|suspended users|moderators and operators|operators)\./);
+    expect
+      .soft(access, name)
+      .toMatch(/^(?:anyone|server keys|logged-in users|suspended users|moderators and operators|operators|operators and server keys)\./);
     if (errorCodesIn(errors).length === 0) expect.soft(errors, name).toBe('only the common errors.');
   }
 });

@@ -10,6 +10,8 @@ export const identity = signal({
 
 /** Whether only logged-in users can read the site. */
 export const isMembersOnly = signal(metaContent('name="members-only"') !== undefined);
+/** The most graphemes in a post. */
+export const postLength = signal(Number(metaContent('name="post-length"') ?? 500));
 /** Null if the site has no logo of its own. */
 export const logoUrl = signal(document.querySelector<HTMLLinkElement>('link[rel=icon][type="image/webp"]')?.href ?? null);
 

@@ -51,6 +51,8 @@ export const anonymousRoutes: ReadonlySet<string> = new Set([
   // These check each field, or a credential of their own.
   ...everyMethod('/graphql'),
   'GET /events',
+  'GET /events/notifications',
+  'POST /migrate',
   'GET /media/:id/:variant',
   'GET /unsubscribe',
   'POST /unsubscribe',

@@ -4,10 +4,19 @@ import type { EventsInput } from '../../network/reporting/event-feed/service.ts'
 
 export type QueryString = Readonly<Record<string, string | string[]>>;
 
-const names = ['after', 'types', 'user', 'limit', 'wait'];
+interface Accepted {
+  readonly names: readonly string[];
+  readonly limitMax: number;
+}
+
+export const eventParameters: Accepted = { names: ['after', 'types', 'user', 'limit', 'wait'], limitMax: limits.feedPageSizeMax };
+export const notificationParameters: Accepted = { names: ['after', 'limit', 'wait'], limitMax: limits.notificationFeedPageSizeMax };
 
 /** @throws BAD_USER_INPUT for an unknown parameter too, because ignoring a mistyped `after` would return the whole log again. */
-export function parseParameters(query: QueryString): EventsInput & { readonly limit: number; readonly waitMs: number } {
+export function parseParameters(
+  query: QueryString,
+  { names, limitMax }: Accepted,
+): EventsInput & { readonly limit: number; readonly waitMs: number } {
   for (const [name, value] of Object.entries(query)) {
     if (!names.includes(name)) throw badUserInput(`Unknown parameter "${name.slice(0, 50)}". The parameters are ${names.join(', ')}.`);
     if (Array.isArray(value))
@@ -18,7 +27,7 @@ export function parseParameters(query: QueryString): EventsInput & { readonly li
     after,
     types: types?.split(',').map((type) => type.trim()),
     user,
-    limit: limit === undefined ? limits.feedPageSizeDefault : parseCount('limit', limit, 'events', 1, limits.feedPageSizeMax),
+    limit: limit === undefined ? limits.feedPageSizeDefault : parseCount('limit', limit, 'events', 1, limitMax),
     waitMs: wait === undefined ? 0 : parseCount('wait', wait, 'seconds', 0, limits.feedWaitSecondsMax) * 1_000,
   };
 }

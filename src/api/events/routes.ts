@@ -1,14 +1,15 @@
 import type { IncomingMessage } from 'node:http';
-import type { FastifyPluginAsync } from 'fastify';
+import type { FastifyPluginAsync, FastifyReply, FastifyRequest } from 'fastify';
 import type { ClientInfo } from '../../gateway/context.ts';
-import { httpStatusOf, retryAfterMs } from '../../gateway/errors.ts';
 import { findCredentials } from '../../gateway/sessions/credentials.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
 import { listEvents } from '../../network/reporting/event-feed/service.ts';
 import { createNetworkContext } from '../context.ts';
-import { parseParameters, type QueryString } from './parameters.ts';
+import { parseParameters, type QueryString, eventParameters, notificationParameters } from './parameters.ts';
+import { listAllNotifications } from '../../network/reporting/notification-feed/service.ts';
+import { sendServerApiError } from '../server-api-error.ts';
 
-/** `GET /events` has its own limit instead of admission control, where waiting requests would occupy the slots of all others. */
+/** The feeds have their own limit instead of admission control, where waiting requests would occupy the slots of all others. */
 export function eventRoutes(services: NetworkServices, clientInfoOf: (request: IncomingMessage) => ClientInfo): FastifyPluginAsync {
   return async (app) => {
     const openRequests = new Set<() => void>();
@@ -19,7 +20,8 @@ export function eventRoutes(services: NetworkServices, clientInfoOf: (request: I
       for (const end of openRequests) end();
     });
 
-    app.get<{ Querystring: QueryString }>('/events', { exposeHeadRoute: false }, async ({ raw, query }, reply) => {
+    /** The signal aborts when the client has received the response or has gone, or when the gateway stops. */
+    async function open({ raw }: FastifyRequest, reply: FastifyReply) {
       const { session, hasServerKey } = await findCredentials(services, raw.headers);
       const context = createNetworkContext(services, session, clientInfoOf(raw), hasServerKey);
       const { socket } = raw;
@@ -34,15 +36,22 @@ export function eventRoutes(services: NetworkServices, clientInfoOf: (request: I
       // With HTTP pipelining, only the first response emits `close` when the connection drops.
       socket.once('close', end);
       if (isClosing || socket.destroyed) end();
-      const page = await listEvents(context, { ...parseParameters(query), signal: ending.signal });
-      return reply.header('cache-control', 'no-store').type('application/json; charset=utf-8').send(page.body);
+      void reply.header('cache-control', 'no-store');
+      return { context, signal: ending.signal };
+    }
+
+    app.get<{ Querystring: QueryString }>('/events', { exposeHeadRoute: false }, async (request, reply) => {
+      const { context, signal } = await open(request, reply);
+      const page = await listEvents(context, { ...parseParameters(request.query, eventParameters), signal });
+      return reply.type('application/json; charset=utf-8').send(page.body);
     });
 
-    app.setErrorHandler((error: Error, _, reply) => {
-      const { message, extensions = {} } = services.maskError(error);
-      const { code, errorId } = extensions;
-      if ('retryAfterMs' in extensions) reply.header('retry-after', retryAfterMs / 1_000);
-      return reply.code(httpStatusOf(code)).send({ error: { code, message, errorId } });
+    // The path `/notifications` is a page of the website.
+    app.get<{ Querystring: QueryString }>('/events/notifications', { exposeHeadRoute: false }, async (request, reply) => {
+      const { context, signal } = await open(request, reply);
+      return listAllNotifications(context, { ...parseParameters(request.query, notificationParameters), signal });
     });
+
+    app.setErrorHandler((error: Error, _, reply) => sendServerApiError(services, error, reply));
   };
 }

@@ -26,7 +26,7 @@ export const node = {
       if (postId === undefined) {
         const userId = parseUserId(id);
         await waitForAtLeast(context, ['network'], atLeast);
-        if (userId === undefined) return (await getNotification(context, id)) ?? findTracked(context, id);
+        if (userId === undefined) return (await getNotification(context, id, true)) ?? findTracked(context, id);
         return (await context.loaders.users.load(userId)) ?? findTracked(context, id);
       }
       const required = requiredProjections(info);

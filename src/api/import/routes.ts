@@ -9,6 +9,7 @@ import { failureMessages } from '../../network/reporting/import/failures.ts';
 import { cancelImport, checkImport, getLatestImport, startImport } from '../../network/reporting/import/service.ts';
 import type { ImportRow } from '../../network/reporting/import/table.ts';
 import { createNetworkContext } from '../context.ts';
+import { requireScope } from '../../network/identity/external-users/scopes.ts';
 
 type WithOptions = { Querystring: { visibility?: unknown; server?: unknown; bytes?: unknown } };
 
@@ -16,8 +17,9 @@ const rawBodyRequired = 'Send the file itself as the request body, with "Content
 
 /** `POST /import` uploads the authenticated user's archive, `GET /import` reports the progress, and `DELETE /import` cancels. */
 export function importRoutes(services: NetworkServices, clientInfoOf: (request: IncomingMessage) => ClientInfo): FastifyPluginAsync {
-  async function contextOf({ raw, headers }: FastifyRequest): Promise<Context> {
+  async function contextOf({ raw, headers, method }: FastifyRequest): Promise<Context> {
     const { session, hasServerKey } = await findCredentials(services, headers);
+    if (method !== 'GET') requireScope({ session });
     return createNetworkContext(services, session, clientInfoOf(raw), hasServerKey);
   }
 

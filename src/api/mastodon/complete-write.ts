@@ -3,7 +3,7 @@ import { hasCode } from '../../gateway/errors.ts';
 import { limits } from '../../config/limits.ts';
 import type { Context } from '../../network/model/context.ts';
 import type { UserError, UserErrorCode } from '../../network/model/user-errors.ts';
-import { messageOf } from '../../network/errors.ts';
+import { messageOf, describeUserError } from '../../network/errors.ts';
 import type { Failure, Success } from '../../network/model/result.ts';
 import type { Call } from './route.ts';
 import { invalid, notFound, MastodonError } from './transport/errors.ts';
@@ -52,10 +52,10 @@ function fromUserError(error: UserError): MastodonError {
   if (code === 'not-the-author' || (code.endsWith('-not-found') && code !== 'media-not-found')) return notFound();
   if (code === 'post-empty') return invalid("Text can't be blank");
   // Apps count each link as 23 characters.
-  if (code === 'post-too-long')
-    return invalid(
-      `Text character limit of ${limits.postGraphemesMax} exceeded. With links in full, the limit is ${limits.postBytesMax} bytes.`,
-    );
+  if (code === 'post-too-long') {
+    const { max, bytes } = Object.fromEntries(describeUserError(error).messageParameters!.map(({ name, value }) => [name, value]));
+    return invalid(`Text character limit of ${max} exceeded. With links in full, the limit is ${bytes} bytes.`);
+  }
   return statuses[code] ? new MastodonError(statuses[code], message) : invalid(message);
 }
 

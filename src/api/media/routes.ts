@@ -25,6 +25,7 @@ import { createDownloadAuthorizer } from '../../network/instance/media/service/d
 import type { ServerMessage } from '../../i18n/server-message.ts';
 import { findCredentials } from '../../gateway/sessions/credentials.ts';
 import { formatMedia } from '../rest/media.ts';
+import { requireScope } from '../../network/identity/external-users/scopes.ts';
 
 type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];
 
@@ -49,6 +50,7 @@ function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf
     const { session, hasServerKey } = await findCredentials(services, headers);
     const context = createNetworkContext(services, session, clientInfoOf(raw), hasServerKey);
     viewerOf(context);
+    requireScope(context, 'POSTS', 'EDITS', 'PROFILE', 'MESSAGES');
     return context;
   }
 

@@ -18,6 +18,7 @@ import { createNetworkContext } from '../context.ts';
 import { postPage } from './post.ts';
 import { profilePage } from './profile.ts';
 import { readPrivacyFacts } from '../../network/instance/about/privacy-facts.ts';
+import { postLength } from '../../network/content/post-length/setting.ts';
 
 /** Allows scripts and styles only from our own origin. */
 const contentSecurityPolicy = (mediaUrl: string | undefined) =>
@@ -174,7 +175,13 @@ export async function addSiteRoutes(
     return sendPage(
       reply,
       status,
-      renderPage(pathOf(request), renderContent(site), publicUrlOf(request.raw, publicUrl), { ...site, logoId }, membersOnly.isOn),
+      renderPage(
+        pathOf(request),
+        renderContent(site),
+        publicUrlOf(request.raw, publicUrl),
+        { ...site, logoId, postLength: services.settings.current(postLength) },
+        membersOnly.isOn,
+      ),
       policy,
     );
   }

@@ -42,7 +42,7 @@ export function createSitePage(
   path: string,
   content: PageContent,
   publicUrl: string,
-  site: About & { readonly logoId: string | null },
+  site: About & { readonly logoId: string | null; readonly postLength: number },
   isMembersOnly: boolean,
 ) => string {
   const title = /<title>[^<]*<\/title>/;
@@ -55,6 +55,7 @@ export function createSitePage(
     // Without `<base>`, relative URLs such as the icon's would change with client-side navigation.
     const base = html`<base href="${'../'.repeat(depth) || './'}" />`.markup;
     const noscript = html`<noscript><main class="plain">${content.body}${renderFooter(site)}</main></noscript>`.markup;
+    const postLength = html`<meta name="post-length" content="${site.postLength}" />`.markup;
     const logo = site.logoId === null ? undefined : { url: `${publicUrl}/logo/${site.logoId}`, description: site.name };
     const image = content.image ??
       logo ?? {
@@ -64,7 +65,7 @@ export function createSitePage(
     return (logo ? index.replace(icons, `<link rel="$1" href="./logo/${site.logoId}" type="image/webp" />`) : index)
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
       .replace(title, () => renderHead(content, image, site).markup)
-      .replace('<head>', (head) => head + base + mode + federation + (isMembersOnly ? membersOnlyTags : ''))
+      .replace('<head>', (head) => head + base + mode + federation + postLength + (isMembersOnly ? membersOnlyTags : ''))
       .replace('<body>', (body) => body + noscript);
   };
 }

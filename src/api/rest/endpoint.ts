@@ -1,5 +1,6 @@
 import type { Connection } from '../../gateway/connections.ts';
 import type { Context } from '../../network/model/context.ts';
+import type { TokenScope } from '../../network/identity/external-users/scopes.ts';
 
 /** The routes, the OpenAPI document and the documentation page are all generated from these definitions. */
 export interface Endpoint {
@@ -9,6 +10,8 @@ export interface Endpoint {
   readonly description: string;
   /** Whether the endpoint requires a token. This is only documentation: the use case enforces it. */
   readonly requiresLogin: boolean;
+  /** What a user token with scopes needs to write here. Without it, such a token can call only GET endpoints. */
+  readonly scope?: TokenScope | 'any';
   /** Clients may still send their old token when they log in or register. */
   readonly createsSession?: true;
   readonly input?: Inputs;

@@ -16,6 +16,7 @@ import { parseForm, tooManyFields } from '../../gateway/http/forms.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { createNetworkContext } from '../context.ts';
 import { anonymous, findCredentials, type Credentials } from '../../gateway/sessions/credentials.ts';
+import { requireScope } from '../../network/identity/external-users/scopes.ts';
 
 /** The REST API, for scripts. It accepts JSON and forms, and responds with JSON. */
 export async function addRestRoutes(
@@ -28,6 +29,7 @@ export async function addRestRoutes(
     try {
       const { session, hasServerKey } = await authenticate(services, endpoint, request);
       const context = createNetworkContext(services, session, clientInfoOf(request.raw), hasServerKey);
+      if (endpoint.method !== 'GET' && endpoint.scope !== 'any') requireScope(context, ...(endpoint.scope ? [endpoint.scope] : []));
       return await endpoint.run(context, call);
     } catch (error) {
       throw fromThrown(error, services.maskError, call.commandId);

@@ -1,4 +1,3 @@
-import { parseUserId } from '../../events/ids.ts';
 import { apiError } from '../../gateway/errors.ts';
 import { getSuspendedAccount } from '../../network/graph/blocks/service.ts';
 import { getUser, getViewer } from '../../network/identity/accounts/service/profile.ts';
@@ -19,8 +18,7 @@ export function formatUser(context: Context, { id, handle, avatar }: Account): o
 
 /** @throws {RestError} if there is no such active user. */
 export async function requireUser(context: Context, idOrHandle: string): Promise<UserRow> {
-  const id = parseUserId(idOrHandle);
-  const user = await (id ? context.loaders.users.load(id) : getUser(context, { handle: idOrHandle }));
+  const user = await getUser(context, { handle: idOrHandle });
   if (user === null) throw fromUserError({ code: 'user-not-found' });
   return user;
 }

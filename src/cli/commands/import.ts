@@ -11,10 +11,11 @@ import { wholeNumber } from '../terminal/whole-number.ts';
 import { previewLines, summaryLines } from '../output/import-summary.ts';
 import { importJob, parseImportArguments } from '../../operations/import/job.ts';
 import { previewImport } from '../../import/import-network.ts';
+import { importRows } from './import-rows.ts';
 
 export const spec: CommandSpec = {
   name: 'import',
-  summary: 'Import archives from Twitter/X, Mastodon or Starling, or tables of follows and posts.',
+  summary: "Import archives from Twitter/X, Mastodon or Starling, tables of follows and posts, or a product's data.",
   options: {
     follows: {
       placeholder: 'FILE',
@@ -24,6 +25,10 @@ export const spec: CommandSpec = {
       placeholder: 'FILE',
       description:
         'posts to import: an archive (ZIP or folder), a folder of archives, a table with a "text" column, or a text file with one post per line',
+    },
+    rows: {
+      placeholder: 'FILE',
+      description: "a product's users, posts, follows and likes as JSON Lines, with its own ids and dates; see docs/building/migration.md",
     },
     author: { placeholder: 'HANDLE', description: 'author of the posts, if the file names no author or you want a different handle' },
     'followers-only': {
@@ -79,9 +84,9 @@ export const spec: CommandSpec = {
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  const { follows, posts, author, reactions, messages, password } = given.text;
-  if (follows === undefined && posts === undefined && messages === undefined)
-    throw new UsageError('nothing to import: pass --follows FILE, --posts FILE or --messages FOLDER');
+  const { follows, posts, author, reactions, messages, rows, password } = given.text;
+  if ((follows ?? posts ?? messages ?? rows) === undefined)
+    throw new UsageError('nothing to import: pass --follows FILE, --posts FILE, --rows FILE or --messages FOLDER');
   const seed = wholeNumber(given, 'seed', 1, 0, 2 ** 32 - 1);
   const inFlight = wholeNumber(given, 'in-flight', limits.importInFlightDefault, 1, limits.importInFlightMax);
   const length = password === undefined ? undefined : [...password].length;
@@ -94,6 +99,12 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const isDryRun = given.switches.has('dry-run');
   if (isDryRun && given.text['report'] !== undefined) throw new UsageError('--dry-run writes no file: omit --report');
   const config = readConfig(given.flags);
+  if (rows !== undefined) {
+    const isGiven = (name: string) => given.text[name] !== undefined || given.switches.has(name);
+    const other = Object.keys(spec.options!).find((name) => isGiven(name) && !['rows', 'dry-run', 'report'].includes(name));
+    if (other !== undefined) throw new UsageError(`--rows cannot be combined with --${other}`);
+    return importRows(given, context, config, await isEmpty(config.dataDirectory));
+  }
   const path = (file: string | undefined) => (file === undefined ? undefined : resolve(file));
   const files = { follows: path(follows), posts: path(posts), reactions: path(reactions), messages: path(messages) };
   // Options that were not given are not sent, because a node of an older release refuses unknown ones.

@@ -6,6 +6,16 @@ export const backendLimits = {
   externalIdBytesMax: 255,
   /** Longest lifetime of a token from `createUserToken`. */
   userTokenMsMax: 24 * 3_600_000,
+  /** Size of a user's data, as JSON without whitespace. Gateways keep it in memory for every author. */
+  userDataBytesMax: 1024,
+
+  // ---- Migration
+  /** Rows in one request to `POST /migrate`. */
+  migrationRowsMax: 1_000,
+  /** Size of one request to `POST /migrate`. This is the default limit of nginx. */
+  migrationBytesMax: 1024 * 1024,
+  /** How far in the future a row's date can be, because clocks differ. */
+  migrationClockSkewMs: 5 * 60_000,
 
   // ---- Post data and records
   /** Edits per post, for an edit that changes its data. An author who uses up the ordinary limit cannot prevent a correction. */
@@ -26,6 +36,8 @@ export const backendLimits = {
   feedPageSizeDefault: 100,
   /** Events per page of the event feed. */
   feedPageSizeMax: 5_000,
+  /** Notifications per page of the notification feed. */
+  notificationFeedPageSizeMax: 1_000,
   /** Size of the events in a page of the event feed. */
   feedPageBytesMax: 1024 * 1024,
   /** Commits after which a request to the event feed stops scanning, even if no event has matched. */

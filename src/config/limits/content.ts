@@ -2,8 +2,12 @@ export const contentLimits = {
   // ---- User content
   /** Characters in a handle. This fits every client and a NATS subject. */
   handleLengthMax: 30,
-  /** Graphemes in a post. A link counts as at most 23. */
+  /** Graphemes in a post, unless the site sets another length, and in a content warning. A link counts as at most 23. */
   postGraphemesMax: 500,
+  /** The longest post length that a site can set. */
+  postLengthSettingMax: 10_000,
+  /** Bytes of UTF-8 that a post can have for each grapheme of the site's post length, if that is more than the next limit. */
+  postBytesPerGrapheme: 8,
   /**
    * Size of a post in UTF-8, with its links in full. A grapheme can contain any number of combining marks, so texts also have a byte
    * limit.
@@ -14,6 +18,10 @@ export const contentLimits = {
    * four bytes.
    */
   historyPostBytesMax: 128 * 1024,
+  /** Users that a post can mention in `mentions`. As many are recognized in its text. */
+  mentionsMax: 50,
+  /** Notifications beyond the read marker that a user can mark as read one by one. After that, the marker moves up to the oldest of them. */
+  readNotificationsMax: 500,
   /** Muted words per user. */
   mutedWordsMax: 200,
   /** Characters in a muted word, filter title or filter keyword. */

@@ -13,19 +13,32 @@ type Columns = { token_hash: Buffer; app: AppGrant | null; used_at: string };
 /** Queries on `starling.sessions`. The table stores only token hashes, which also serve as session ids. */
 export function createSessionTable(database: Database, isRevoked = 'false') {
   return {
-    async insert({ sessionId, userId, expiresAt }: Session, createdAt: number, { place, device, app }: SessionOptions): Promise<void> {
+    async insert(
+      { sessionId, userId, expiresAt }: Session,
+      createdAt: number,
+      { place, device, app, scopes }: SessionOptions,
+    ): Promise<void> {
       await database.query({
         name: 'open-session',
-        text: 'insert into starling.sessions (token_hash, user_id, created_at, expires_at, place, device, app) values ($1, $2, $3, $4, $5, $6, $7)',
-        values: [toTokenHash(sessionId), userId, createdAt, expiresAt, place ?? null, device ?? null, app ? JSON.stringify(app) : null],
+        text: 'insert into starling.sessions (token_hash, user_id, created_at, expires_at, place, device, app, scopes) values ($1, $2, $3, $4, $5, $6, $7, $8)',
+        values: [
+          toTokenHash(sessionId),
+          userId,
+          createdAt,
+          expiresAt,
+          place ?? null,
+          device ?? null,
+          app ? JSON.stringify(app) : null,
+          scopes ? JSON.stringify(scopes) : null,
+        ],
       });
     },
 
     /** Returns one result per id, in order, with null for ended sessions. */
     async find(sessionIds: readonly string[]): Promise<(FoundSession | null)[]> {
-      const rows = await database.query<Columns & { user_id: UserId; expires_at: string; place: string | null }>({
+      const rows = await database.query<Columns & { user_id: UserId; expires_at: string; place: string | null; scopes: string[] | null }>({
         name: 'find-session',
-        text: `select token_hash, user_id, expires_at, place, app, coalesce(last_used_at, created_at) as used_at from starling.sessions
+        text: `select token_hash, user_id, expires_at, place, app, scopes, coalesce(last_used_at, created_at) as used_at from starling.sessions
           where token_hash = any($1::bytea[]) and not ${isRevoked}`,
         values: [sessionIds.map((sessionId) => toTokenHash(sessionId))],
       });
@@ -34,7 +47,14 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
         const row = found.get(sessionId);
         if (row === undefined) return null;
         const times = { expiresAt: Number(row.expires_at), usedAt: Number(row.used_at) };
-        return { userId: row.user_id, sessionId, place: row.place ?? undefined, app: row.app ?? undefined, ...times };
+        return {
+          userId: row.user_id,
+          sessionId,
+          place: row.place ?? undefined,
+          app: row.app ?? undefined,
+          scopes: row.scopes ?? undefined,
+          ...times,
+        };
       });
     },
 

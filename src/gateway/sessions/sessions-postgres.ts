@@ -19,8 +19,11 @@ const cacheIdleMs = 60_000;
 /** The precision of a session's last-used time. Higher precision would need more writes. */
 const lastUsedResolutionMs = 3_600_000;
 
-/** App tokens start with `sa_` and delegated ones with `su_`. The stored hash covers the prefix, so a client cannot change it. */
-const tokenPattern = /^s[tau]_[A-Za-z0-9_-]{43}$/;
+/**
+ * App tokens start with `sa_` and delegated ones with `su_`. One with scopes starts with `ss_`, so that a gateway of a release that would
+ * ignore its scopes rejects it. The stored hash covers the prefix, so a client cannot change it.
+ */
+const tokenPattern = /^s[taus]_[A-Za-z0-9_-]{43}$/;
 
 const never = Number.MAX_SAFE_INTEGER;
 
@@ -90,8 +93,8 @@ export function createPostgresSessions(ports: {
 
   return {
     async open(userId, options = {}) {
-      const { app, delegatedForMs } = options;
-      const token = `${app ? 'sa' : delegatedForMs ? 'su' : 'st'}_${Buffer.from(random.bytes(32)).toString('base64url')}`;
+      const { app, delegatedForMs, scopes } = options;
+      const token = `${app ? 'sa' : scopes ? 'ss' : delegatedForMs ? 'su' : 'st'}_${Buffer.from(random.bytes(32)).toString('base64url')}`;
       const now = clock.now();
       const session = { userId, sessionId: sessionIdOf(token), expiresAt: app ? never : now + (delegatedForMs ?? limits.sessionMs), app };
       await table.insert(session, now, options);
@@ -110,6 +113,7 @@ export function createPostgresSessions(ports: {
       const now = clock.now();
       if (session === null || session.expiresAt <= now) return null;
       if (now - session.usedAt > lastUsedResolutionMs) recordUse(session, now);
+      if (token.startsWith('ss_')) return { ...session, isDelegated: true, scopes: session.scopes ?? [] };
       return token.startsWith('su_') ? { ...session, isDelegated: true } : session;
     },
 

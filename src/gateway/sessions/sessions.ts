@@ -12,6 +12,8 @@ export interface Session {
   readonly app?: AppGrant | undefined;
   /** A server key granted the session, without a login. */
   readonly isDelegated?: boolean;
+  /** The areas in which a delegated session can write. Undefined if it is not restricted. */
+  readonly scopes?: readonly string[] | undefined;
 }
 
 /** The OAuth app that holds a session, and the scopes that the user granted. */
@@ -28,6 +30,7 @@ export interface SessionOptions {
   readonly device?: string | null;
   /** Creates a delegated session with this lifetime. */
   readonly delegatedForMs?: number;
+  readonly scopes?: readonly string[] | undefined;
   /** App sessions never expire, because apps do not refresh their tokens. */
   readonly app?: AppGrant | undefined;
 }

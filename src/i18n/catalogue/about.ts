@@ -85,6 +85,14 @@ export const aboutTexts = {
     ja: 'プライバシーポリシー',
     ar: 'سياسة الخصوصية',
   },
+  'about.postLength': {
+    en: 'Maximum characters in a post',
+    de: 'Maximale Zeichenzahl eines Beitrags',
+    es: 'Máximo de caracteres por publicación',
+    fr: 'Nombre maximal de caractères par publication',
+    ja: '投稿の最大文字数',
+    ar: 'الحد الأقصى لعدد أحرف المنشور',
+  },
   'about.defaultLanguage': {
     en: 'Default language',
     de: 'Standardsprache',

@@ -1,24 +1,41 @@
 import { limits } from '../../config/limits.ts';
-import { badUserInput } from '../../gateway/errors.ts';
+import { badUserInput, apiError } from '../../gateway/errors.ts';
 import { isRecord, isPlainObject } from '../../platform/json.ts';
 import type { Data, DataJson } from './data.ts';
 import { checkStorable } from './storable.ts';
+import type { Credentials } from '../../gateway/sessions/credentials.ts';
 
 /**
  * Validates data and returns its canonical form. It stops as soon as it reaches a limit, so a huge or circular value is never traversed.
  * The result is part of stored fingerprints, so it must never change for a given input.
  * @throws BAD_USER_INPUT
  */
-export function encodeData(input: unknown): DataJson {
+export function encodeData(input: unknown, bytesMax: number = limits.dataBytesMax): DataJson {
   if (!isPlainObject(input)) throw badUserInput('"data" must be a JSON object, such as {"meters": 5000}. Do not encode it as a string.');
-  const writer = new CanonicalWriter();
+  const writer = new CanonicalWriter(bytesMax);
   writer.value(input, 'data', 1);
   return writer.parts.join('');
 }
 
+/**
+ * For the data of a post or a user. Only the product's server may write it, so that readers can trust it. Passes null and undefined through.
+ * @throws FORBIDDEN, BAD_USER_INPUT
+ */
+export function parseServerData({ hasServerKey }: Credentials, input: unknown, bytesMax?: number): DataJson | null | undefined {
+  if (input === undefined) return undefined;
+  if (!hasServerKey)
+    throw apiError('FORBIDDEN', 'Writing "data" requires a server key. Send this request from your server, or omit "data".');
+  return input === null ? null : encodeData(input, bytesMax);
+}
+
 class CanonicalWriter {
   readonly parts: string[] = [];
+  readonly #bytesMax: number;
   #bytes = 0;
+
+  constructor(bytesMax: number) {
+    this.#bytesMax = bytesMax;
+  }
 
   value(value: unknown, path: string, depth: number): void {
     if (value === null || typeof value === 'boolean') return this.#write(String(value));
@@ -65,10 +82,8 @@ class CanonicalWriter {
 
   #write(text: string): void {
     this.#bytes += Buffer.byteLength(text);
-    if (this.#bytes > limits.dataBytesMax)
-      throw badUserInput(
-        `"data" can have at most ${limits.dataBytesMax} bytes as JSON. Store larger content elsewhere, and refer to it by id.`,
-      );
+    if (this.#bytes > this.#bytesMax)
+      throw badUserInput(`"data" can have at most ${this.#bytesMax} bytes as JSON. Store larger content elsewhere, and refer to it by id.`);
     this.parts.push(text);
   }
 }

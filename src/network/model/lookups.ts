@@ -1,11 +1,12 @@
 import type { Handle } from '../../platform/handle.ts';
 import { normalizeHandle } from '../../text/handles.ts';
 import { parsePostId } from './post-id.ts';
-import { userIdOf, type UserId } from '../../events/ids.ts';
+import { userIdOf, type UserId, parseUserId } from '../../events/ids.ts';
 import type { PostRow } from './post-row.ts';
-import type { Context } from './context.ts';
-import { loadOrWait } from './read-your-writes.ts';
+import type { Context, NetworkServices } from './context.ts';
+import { loadOrWait, waitForLogTail } from './read-your-writes.ts';
 import { normalizeAddress, isRemoteHandle } from '../../text/addresses.ts';
+import { live } from './live-schema.ts';
 
 /** Parses a local handle leniently, in the forms that users type or paste. */
 export function parseHandleInput(input: string): Handle | undefined {
@@ -19,13 +20,40 @@ export function parseAccountInput(input: string, publicUrl?: string): Handle | u
   return host && publicUrl && host === new URL(publicUrl).host ? parseHandleInput(name!) : (handle as Handle | undefined);
 }
 
+/** The id of the account that an id, a handle or a `name@host` names. The account may not exist. No handle looks like an id. */
+export function parseUserInput(
+  input: string,
+  { namespace, publicUrl }: Pick<NetworkServices, 'namespace' | 'publicUrl'>,
+): UserId | undefined {
+  const handle = parseAccountInput(input, publicUrl);
+  return handle ? userIdOf(handle, namespace) : parseUserId(input);
+}
+
 // An actor has no data about other users, so the gateway looks up a command's target before sending the command.
 
-/** Returns undefined if no active account has the handle. */
+/** Returns undefined if no active account has the handle or id. */
 export async function findUserId(input: string, context: Context): Promise<UserId | undefined> {
-  const handle = parseAccountInput(input, context.services.publicUrl);
-  const userId = handle && userIdOf(handle, context.services.namespace);
+  const userId = parseUserInput(input, context.services);
   return userId && (await loadOrWait(context, context.loaders.users, userId))?.id;
+}
+
+/** Returns the handles of those users who have ever had an account here, in the same order. It includes suspended and deleted users. */
+export async function findRegistered(services: NetworkServices, ids: readonly UserId[]): Promise<Handle[]> {
+  if (ids.length === 0) return [];
+  const find = () =>
+    services.database.query<{ handle: Handle }>({
+      name: 'registered handles',
+      text: `select handle from unnest($1::uuid[]) with ordinality as wanted (id, number) join ${live}.users using (id) order by number`,
+      values: [ids],
+    });
+  const rows = await find();
+  return (rows.length < ids.length ? await waitForLogTail(services).then(find) : rows).map(({ handle }) => handle);
+}
+
+/** The handle of a local user who is named by handle or id. */
+export async function findHandle(input: string, context: Context): Promise<Handle | undefined> {
+  const userId = parseUserId(input);
+  return userId ? (await loadOrWait(context, context.loaders.users, userId))?.handle : parseHandleInput(input);
 }
 
 /** Like `findUserId`, but also looks for an unknown `name@host` on its server. */

@@ -19,10 +19,11 @@ export const undatedPostTime = Date.UTC(2020, 0, 1);
 
 /**
  * When a post was written, in milliseconds since the epoch. This is the commit time, unless the id's timestamp is much older, which means
- * that the post was imported.
+ * that the post was imported. A migrated post always has the time of its id.
  */
-export function postTime(id: PostId, committedAt: number): number {
+export function postTime(id: PostId, committedAt: number, migratedId?: string | null): number {
   const idTime = idTimestamp(id);
+  if (migratedId) return Math.min(idTime, committedAt);
   return idTime === undatedPostTime || committedAt - idTime < clockSkewMsMax ? committedAt : idTime;
 }
 

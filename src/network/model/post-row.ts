@@ -41,6 +41,8 @@ export interface PostRow extends PostCounts {
   /** As in `PostDetails`. */
   readonly mentions?: readonly string[];
   readonly remote?: RemoteContent;
+  /** As in `PostDetails`. */
+  readonly migratedId?: string;
   /** The author's account is limited. Set only in rows that are read for subscriptions. */
   readonly limited?: true;
   /** The repost, like or bookmark that put the post into the list that was read. */
@@ -64,7 +66,8 @@ export function isReply({ inReplyTo, history }: PostRow): boolean {
 }
 
 /** The time to show. A remote post is ordered by its arrival, but shows its own date. */
-export const writtenAt = ({ id, createdAt, remote }: PostRow): number => remote?.publishedAt ?? postTime(id, createdAt);
+export const writtenAt = ({ id, createdAt, remote, migratedId }: PostRow): number =>
+  remote?.publishedAt ?? postTime(id, createdAt, migratedId);
 
 const countSelection = {
   reply_count: column<string>('post.reply_count'),
@@ -94,6 +97,7 @@ const selection = {
   link_preview: column<string | null>('post.link_preview'),
   listed_mentions: column<string | null>('post.listed_mentions'),
   remote: column<string | null>('post.remote'),
+  migrated_id: column<string | null>('post.migrated_id'),
   history: column<boolean>('post.history'),
   parent_unavailable: column<boolean>('post.parent_unavailable'),
   ...countSelection,
@@ -134,6 +138,7 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     ...(found.link_preview !== null && { linkPreview: JSON.parse(found.link_preview) as LinkPreview }),
     ...(found.listed_mentions !== null && { mentions: JSON.parse(found.listed_mentions) as string[] }),
     ...(found.remote !== null && { remote: JSON.parse(found.remote) as RemoteContent }),
+    ...(found.migrated_id !== null && { migratedId: found.migrated_id }),
     ...(found.media !== null && { media: JSON.parse(found.media) as Image[] }),
   } satisfies PostRow;
   return row satisfies Complete<typeof row, Omit<PostRow, 'limited' | 'entry'>>;
@@ -164,6 +169,7 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
     linkPreview: row.linkPreview,
     mentions: row.mentions,
     remote: row.remote,
+    migratedId: row.migratedId,
     limited: row.limited,
     entry: row.entry,
     replyCount,

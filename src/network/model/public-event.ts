@@ -39,6 +39,7 @@ interface FieldTypes {
   '{ name: string; value: string }[] | undefined': readonly { readonly name: string; readonly value: string }[] | undefined;
   'string[]': readonly string[];
   'Record<string, unknown> | null': object | null;
+  'Record<string, unknown> | null | undefined': object | null | undefined;
   "'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'": 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
   "'ACTED' | 'DISMISSED'": 'ACTED' | 'DISMISSED';
 }

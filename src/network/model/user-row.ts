@@ -4,6 +4,7 @@ import type { Image } from './image.ts';
 import { column, selectList, type Complete, type Selected } from './selection.ts';
 import type { RemoteProfile } from './remote.ts';
 import { addressOfHandle } from '../../text/addresses.ts';
+import type { DataJson } from './data.ts';
 
 /** A labeled line of plain text in a profile, such as a website or pronouns. */
 export type ProfileField = { readonly name: string; readonly value: string };
@@ -17,6 +18,7 @@ export interface UserRow extends UserCounts {
   readonly header?: Image | null;
   readonly fields?: readonly ProfileField[];
   readonly bot?: boolean;
+  readonly data?: DataJson | null;
   /** Set if the account is on another server. */
   readonly remote?: RemoteProfile;
   /** The user's new account, which may have been suspended or deleted since. */
@@ -45,6 +47,7 @@ const selection = {
   header: column<string | null>('users.header'),
   profile_fields: column<string | null>('users.profile_fields'),
   bot: column<boolean>('users.bot'),
+  user_data: column<DataJson | null>('users.user_data'),
   user_remote: column<string | null>('users.remote_profile'),
   moved_to: column<UserId | null>('users.moved_to'),
   user_created_at: column<string>('users.created_at'),
@@ -77,6 +80,7 @@ export function userRow(found: UserColumns): UserRow {
     ...(found.header !== null && { header: JSON.parse(found.header) as Image }),
     ...(found.profile_fields !== null && { fields: JSON.parse(found.profile_fields) as ProfileField[] }),
     ...(found.bot && { bot: true }),
+    ...(found.user_data !== null && { data: found.user_data }),
     ...(found.user_remote !== null && { remote: JSON.parse(found.user_remote) as RemoteProfile }),
     ...(found.moved_to !== null && { movedTo: found.moved_to }),
   };

@@ -7,6 +7,7 @@ import type { RunJob } from './server.ts';
 const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
   status: async () => (await import('../status/node-status.ts')).statusJob,
   import: async () => (await import('../import/job.ts')).importJob,
+  migrate: async () => (await import('../migrate/job.ts')).migrateJob,
   replay: async () => (await import('../replay/jobs.ts')).replayJob,
   rollback: async () => (await import('../replay/jobs.ts')).rollbackJob,
   backup: async () => (await import('../backup/job.ts')).backupJob,

@@ -8,6 +8,7 @@ import { JobFailed } from '../jobs/job-failed.ts';
 export const jobNames = [
   'status',
   'import',
+  'migrate',
   'replay',
   'rollback',
   'backup',

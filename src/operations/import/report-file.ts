@@ -13,11 +13,13 @@ export async function withReport<Result>(
     const why = cause.code === 'EEXIST' ? 'already exists' : `cannot be created (${cause.code})`;
     throw new ImportFileError(path, undefined, `${why}: choose another file for --report`, { cause });
   });
+  const write = (leftOut: readonly Skipped[]) =>
+    file.appendFile(leftOut.flatMap(({ what, count, item = '' }) => (count > 0 ? csvLine([what, String(count), item]) : [])).join(''));
   try {
-    return await run((leftOut) => {
-      const rows = leftOut.filter(({ count }) => count > 0).map(({ what, count, item = '' }) => csvLine([what, String(count), item]));
-      return file.writeFile(`\uFEFF${csvLine(['reason', 'count', 'item'])}${rows.join('')}`);
-    }).finally(() => file.close());
+    return await file
+      .appendFile(`\uFEFF${csvLine(['reason', 'count', 'item'])}`)
+      .then(() => run(write))
+      .finally(() => file.close());
   } catch (error) {
     await rm(path, { force: true });
     throw error;

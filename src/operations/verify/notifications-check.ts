@@ -1,7 +1,7 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { userIdOf, streamOwner, type UserId } from '../../events/ids.ts';
 import type { Handle } from '../../platform/handle.ts';
-import { isPublicOrUnlisted, mentionedHandles } from '../../network/content/posts/details.ts';
+import { isPublicOrUnlisted, mentionedHandles, isSilent } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import { comparePositions, packPosition, packEventPosition, unpackPosition, type Position } from '../../events/position.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
@@ -144,9 +144,10 @@ function isSubscribedAt({ since, until, notified }: Subscriber, position: Positi
 }
 
 function recipientsOf(event: DomainEvent, namespace: string): UserId[] {
+  if ('originalTime' in event) return [];
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
-  if (event.type !== 'PostCreated' || event.history) return [];
+  if (event.type !== 'PostCreated' || isSilent(event)) return [];
   const mentioned = mentionedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
   return [event.inReplyTo?.authorId, event.details?.quote?.authorId, ...(event.details?.to ?? []), ...mentioned].filter(
     (id) => id !== undefined,

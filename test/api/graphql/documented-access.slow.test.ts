@@ -15,6 +15,7 @@ const allowedRoles: Readonly<Record<string, readonly Role[]>> = {
   'logged-in users': ['member', 'moderator', 'operator', 'user token', 'acting server'],
   'moderators and operators': ['moderator', 'operator'],
   operators: ['operator'],
+  'operators and server keys': ['operator', 'server', 'acting server'],
   'server keys': ['server', 'acting server'],
   'suspended users': [],
 };

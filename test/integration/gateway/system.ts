@@ -57,6 +57,7 @@ import { CurrentSettings } from '../../../src/network/model/current-settings.ts'
 import { followedSettings, openSystemStreams } from '../../../src/network/system-streams.ts';
 import { membersOnlyOf } from '../../../src/network/instance/members-only/setting.ts';
 import { NumericIds } from '../../../src/events/numeric-ids.ts';
+import { ReadWatchers } from '../../../src/network/feeds/notifications/read-watchers.ts';
 
 const operator = 'olga' as Handle;
 
@@ -158,7 +159,9 @@ export async function startSystem(
     accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],
     pushNotifier: { push: async () => undefined },
     webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], wake() {}, async close() {} },
-    readMarkers: createReadMarkers(counted),
+    readMarkers: createReadMarkers(counted, log.id),
+    readWatchers: new ReadWatchers({ ...ports, transport, space: 'test' }),
+    notificationFeed: {} as NetworkServices['notificationFeed'],
     trackers: createTrackerStore(counted),
     systemStreams,
     trackerSources: sources,

@@ -72,7 +72,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   }),
   StoreRemoteActor: (turn) => ({ ...newRemoteActor(turn), ...(turn.oneIn(4) && { isSuspended: true }) }),
   ApplyDomainMeasure: ({ pick }) => ({ measure: pick(['suspend', 'limit', 'none', 'none']) }),
-  UpdateProfile: profile,
+  UpdateProfile: (turn) => ({ ...profile(turn), data: turn.pick([undefined, null, JSON.stringify({ username: turn.marker() })]) }),
   ChangeFaces: (turn) => ({
     ...profile(turn),
     faces: turn.pick([{ avatar: turn.image(), header: turn.image() }, { header: turn.image() }, { avatar: null }]),
@@ -174,6 +174,8 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   PinPost: ownPost,
   UnpinPost: ({ own }) => own('PostPinned'),
   LikePost: anyPost,
+  MigrateLike: (turn) => ({ ...anyPost(turn), originalTime: 1_000 }),
+  MigrateFollow: ({ otherId }) => ({ followeeId: otherId, originalTime: 1_000 }),
   UnlikePost: ({ own }) => own('PostLiked'),
   Repost: anyPost,
   UndoRepost: ({ own }) => own('PostReposted'),
@@ -214,12 +216,13 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   UnhideAnswer: ({ own }) => own('AnswerHidden'),
   LeaveThread: anyPost,
   RejoinThread: ({ own }) => own('ThreadLeft'),
-  CreateRecord: ({ id, marker, pick, own, any }) => ({
+  CreateRecord: ({ id, otherId, marker, pick, own, any }) => ({
     recordId: id(),
     collection: 'kudos',
     key: pick([marker(), own('RecordDeleted')?.key]),
     postId: pick([undefined, any('PostCreated')?.postId]),
     data: JSON.stringify({ note: marker() }),
+    notify: pick([undefined, otherId]),
   }),
   DeleteRecord: ({ own }) => own('RecordCreated'),
 

@@ -40,6 +40,7 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
     ...['', '/:id', '/:id/keywords', '/keywords/:id'].map((path) => `/api/v2/filters${path}`),
   ),
   ...because('It grows only by one row for each start of the system.', 'Statistics.runs'),
+  ...because('It is the same query as Query.unreadNotifications.', 'ReadNotifications.unread'),
   ...because('It is the same query as Query.search.', 'Hashtag.postCount', ...v1('accounts/search')),
   ...because(
     'It is the same query as Query.suggestions.',

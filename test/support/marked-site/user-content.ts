@@ -3,6 +3,7 @@ import { createAuthenticator } from '../authenticator.ts';
 import { gqlAs, serverKey } from '../server-api.ts';
 import { eventually } from '../wait-for.ts';
 import { clientOf, password, toLiteral, type Client, type Site } from './site.ts';
+import { createClient } from '../../../client/src/node.ts';
 
 export interface MarkedUser extends Client {
   readonly handle: string;
@@ -76,7 +77,14 @@ export const writers: Readonly<Record<string, Writer>> = {
     const input = toLiteral({ text: 'With data', data: { [mark('data key')]: mark('data value') } });
     const { data, errors } = await gqlAs(site.url, externalId, `mutation { createPost(input: ${input}) { post { id } } }`);
     expect(errors).toEqual([]);
-    return () => send('deletePost', data.createPost.post);
+    const setData = (value: object | null) =>
+      gqlAs(site.url, externalId, 'mutation ($value: JSON) { updateProfile(input: { data: $value }) { position } }', { value });
+    expect((await setData({ username: mark('user data') })).errors).toEqual([]);
+    const server = createClient({ url: site.url, serverKey });
+    const row = { type: 'post', id: mark('migrated id'), author: externalId, text: 'Migrated', createdAt: '2019-03-04' } as const;
+    await server.migrate([row]);
+    const { postByExternalId } = await server.asUser(externalId).request(`{ postByExternalId(externalId: "${row.id}") { id } }`);
+    return () => Promise.all([setData(null), send('deletePost', data.createPost.post), send('deletePost', postByExternalId)]);
   },
 
   async record({ mutate, mark }) {

@@ -4,10 +4,11 @@ import { buildSchema, parse, validate } from 'graphql';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
 import { codeBlocksOf, findExample, runShell } from '../../support/code-blocks.ts';
-import { gql, register } from '../../support/graphql-client.ts';
+import { gql, register, gqlResponse } from '../../support/graphql-client.ts';
 import { findPages, readPage } from '../../support/page-links.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
+import { ensureUser, gqlAs, serverKey } from '../../support/server-api.ts';
 
 const schema = buildSchema(readSchemaText());
 const operations = findPages('docs/building').flatMap((page) =>
@@ -20,10 +21,11 @@ const operations = findPages('docs/building').flatMap((page) =>
 let system: WholeSystem;
 let token: string;
 beforeAll(async () => {
-  system = await startWholeSystem();
+  system = await startWholeSystem({ serverKeys: serverKey });
   const signUp = 'mutation { register(input: { handle: "ada", password: "correct horse" }) { token } }';
   ({ token } = (await gql(system.urls[0], signUp)).register);
   await register(system.urls[0], 'ben');
+  await ensureUser(system.urls[0], '42');
 });
 afterAll(() => system.stop());
 
@@ -34,7 +36,9 @@ test.each(operations)('operation %# in $page is valid', ({ code }) => {
 const runnable = operations.filter(({ code }) => !/^subscription|\$\w+: \[?\w+!/.test(code));
 
 test.each(runnable)('operation %# in $page succeeds, or returns the documented response', async ({ code, response }) => {
-  const data = await gql(system.urls[0], code, {}, token);
+  const [url] = system.urls;
+  const { data, errors } = await (code.startsWith('# With the server key') ? gqlAs(url, '42', code) : gqlResponse(url, code, {}, token));
+  expect(errors).toEqual([]);
   expect(JSON.stringify({ data })).toEqual(response?.trim() ?? expect.not.stringContaining('"userErrors":[{'));
 });
 

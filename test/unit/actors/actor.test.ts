@@ -247,7 +247,7 @@ describe('when the log fails, an actor', () => {
   test('reports an unknown outcome if an older node joins after a lost append', async () => {
     let supported = 100;
     const node = await startNode({
-      eventTypes: { ...eventTypes, UserFollowed: { ...eventTypes.UserFollowed, generation: supported } },
+      eventTypes: { ...eventTypes, UserFollowed: { ...eventTypes.UserFollowed, oldest: () => ({ version: 1, generation: 100 }) } },
       wrapLog: failing(1, new AppendOutcomeUnknown('lost'), async () => (supported -= 1)),
     });
     const versions = node.membership.supportedVersions();

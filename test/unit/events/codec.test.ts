@@ -446,6 +446,8 @@ const version1: Record<
     code: 'blocked',
   }),
   AliasAdded: written(`["AliasAdded",1,"you","a@b","uri"]`, { type: 'AliasAdded', aliasId: 'you' as never, handle: 'a@b', uri: 'uri' }),
+  JoinDateSet: written('["JoinDateSet",1,9]', { type: 'JoinDateSet', joinedAt: 9 }),
+  PostLengthSet: written('["PostLengthSet",1,140]', { type: 'PostLengthSet', length: 140 }),
   AliasRemoved: written(`["AliasRemoved",1,"you"]`, { type: 'AliasRemoved', aliasId: 'you' as never }),
   AccountMoved: written(`["AccountMoved",1,"you"]`, { type: 'AccountMoved', targetId: 'you' as never }),
   AccountMoveCanceled: written(`["AccountMoveCanceled",1]`, { type: 'AccountMoveCanceled' }),
@@ -750,6 +752,24 @@ test.each<[json: string, event: DomainEvent]>([
   expect(decodeCommit(Buffer.from(json), 9, eventTypes)).toEqual(recordedOf(event));
 });
 
+test.each<[json: string, event: DomainEvent]>([
+  [`["UserFollowed",2,"${otherId}",9]`, { type: 'UserFollowed', followeeId: otherId, originalTime: 9 }],
+  [`["PostLiked",2,"${postId}","${otherId}",9]`, { type: 'PostLiked', postId, authorId: otherId, originalTime: 9 }],
+  [
+    `["PostCreated",5,"${postId}","hi",null,null,{"migratedId":"7"}]`,
+    { type: 'PostCreated', postId, text: 'hi', details: { migratedId: '7' } },
+  ],
+  ['["ProfileChanged",4,null,null,{},{"data":"{}"}]', { type: 'ProfileChanged', data: '{}' }],
+  [
+    `["RecordCreated",2,"id","kudos","key",null,null,{"userId":"${otherId}","subject":"ab"}]`,
+    { type: 'RecordCreated', recordId: 'id' as never, collection: 'kudos', key: 'key', notifies: { userId: otherId, subject: 'ab' } },
+  ],
+])("stores a product's additions in a new version: %s", (row, event) => {
+  const [json, commit] = written(row, event);
+  expect(encodeCommit(commit, eventTypes).toString()).toBe(json);
+  expect(decodeCommit(Buffer.from(json), 9, eventTypes)).toEqual(commit);
+});
+
 describe('version 1 fixtures', () => {
   it.each(Object.entries(version1))('decodes %s', (_, [json, commit]) => {
     expect(decodeCommit(Buffer.from(json), commit.commit, eventTypes)).toEqual(commit);
@@ -858,7 +878,7 @@ describe('the codec', () => {
     const personal = Object.fromEntries(Object.entries(eventTypes).map(([type, { personal: fields }]) => [type, fields]));
     expect(personal).toEqual({
       ExternalIdLinked: ['externalId'],
-      ProfileChanged: ['name', 'bio', 'avatar', 'header', 'fields'],
+      ProfileChanged: ['name', 'bio', 'avatar', 'header', 'fields', 'data'],
       ReportMade: ['reason'],
       RateLimitExemptionSet: [],
       ModerationDecided: ['words'],
@@ -1002,6 +1022,8 @@ describe('the codec', () => {
       PrivateNoteCleared: [],
       AliasAdded: ['handle', 'uri'],
       AliasRemoved: [],
+      JoinDateSet: [],
+      PostLengthSet: [],
       AccountMoved: [],
       AccountMoveCanceled: [],
       RecordCreated: ['key', 'data'],

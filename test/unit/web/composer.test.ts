@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
 import { completionTokenAt } from '../../../web/site/content/posts/composer/completion-token.ts';
 import { overflowIndex, graphemesLeft, splitIntoPosts } from '../../../web/site/content/posts/composer/post-length.ts';
+import { postTextRejection } from '../../../src/network/content/posts/text-rules.ts';
 
 test.each([
   ['Hello @ad|', '@ad'],
@@ -22,7 +23,9 @@ test.each([
 
 test('counts post length as the server does', () => {
   const full = ` ${'👩‍👧'.repeat(limits.postGraphemesMax)}`;
-  expect([overflowIndex(`${full}\n`), graphemesLeft(full), overflowIndex(`${full}x`)]).toEqual([undefined, 0, full.length]);
+  expect([overflowIndex(`${full}\n`, 500), graphemesLeft(full, 500), overflowIndex(`${full}x`, 500)]).toEqual([undefined, 0, full.length]);
+  for (const text of ['李'.repeat(5_000), '李'.repeat(5_001), full.trim().repeat(7), full.trim().repeat(8)])
+    expect(overflowIndex(text, 5_000) === undefined).toBe(postTextRejection(text, 5_000) === undefined);
 });
 
 test.each([
@@ -33,9 +36,9 @@ test.each([
   ['the start of a link', ' ', ['x'.repeat(490), `https://example.org/${'a-b/'.repeat(120)}`]],
   ['the start of a mention', '', ['港'.repeat(499), '@ada']],
 ])('a long text is cut at %s', (_, gap, posts) => {
-  expect(splitIntoPosts(posts.join(gap))).toEqual(posts);
+  expect(splitIntoPosts(posts.join(gap), 500)).toEqual(posts);
 });
 
 test('a link that is longer than a post is not cut', () => {
-  expect(splitIntoPosts(`See https://example.org/${'a/'.repeat(limits.postBytesMax / 2)}`)).toBeUndefined();
+  expect(splitIntoPosts(`See https://example.org/${'a/'.repeat(limits.postBytesMax / 2)}`, 500)).toBeUndefined();
 });

@@ -9,6 +9,7 @@ export type CreatePostInput = {
   readonly inReplyTo?: string | null;
   readonly language?: string | null;
   readonly media?: ReadonlyArray<MediaInput> | null;
+  readonly mentions?: ReadonlyArray<string> | null;
   readonly poll?: PollInput | null;
   readonly quote?: string | null;
   readonly quotePolicy?: QuotePolicy | null;

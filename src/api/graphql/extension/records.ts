@@ -25,7 +25,7 @@ export function createRecordMethods(context: Context, guard: Guard, isMutation: 
     return toPublicPayload(await useCase(context, input));
   }
   return {
-    createRecord: (input) => guard(write('createRecord', input, [...keyProperties, 'postId', 'data'], createRecord)),
+    createRecord: (input) => guard(write('createRecord', input, [...keyProperties, 'postId', 'data', 'notify'], createRecord)),
     deleteRecord: (input) => guard(write('deleteRecord', input, keyProperties, deleteRecord)),
   };
 }

@@ -80,7 +80,7 @@ function instanceV1(site: SiteInfo, contact: Account | null, servers: readonly s
   };
 }
 
-function commonFields({ about, root, version, isMembersOnly, hasAllowList, pushKey, uploadLimits }: SiteInfo) {
+function commonFields({ about, root, version, isMembersOnly, hasAllowList, pushKey, uploadLimits, postLength }: SiteInfo) {
   const pages = { about: `${root}/about`, privacy_policy: `${root}/privacy`, status: null, terms_of_service: null };
   return {
     title: about.name,
@@ -94,6 +94,7 @@ function commonFields({ about, root, version, isMembersOnly, hasAllowList, pushK
       timelines_access: timelinesAccess(isMembersOnly ? 'authenticated' : 'public'),
       media_attachments: toMediaLimits(uploadLimits),
       limited_federation: hasAllowList,
+      statuses: { max_characters: postLength, max_media_attachments: limits.mediaPerPostMax, characters_reserved_per_url: linkLengthMax },
       ...capabilities,
     },
   };
@@ -105,11 +106,6 @@ function timelinesAccess(level: 'public' | 'authenticated') {
 }
 
 const capabilities = {
-  statuses: {
-    max_characters: limits.postGraphemesMax,
-    max_media_attachments: limits.mediaPerPostMax,
-    characters_reserved_per_url: linkLengthMax,
-  },
   accounts: {
     max_display_name_length: limits.nameGraphemesMax,
     max_note_length: limits.bioGraphemesMax,

@@ -4,6 +4,7 @@ import type { Context } from '../../../network/model/context.ts';
 import { getSiteCounts } from '../../../network/reporting/statistics/site-counts.ts';
 import { readVersion } from '../../../platform/version.ts';
 import { getUploadLimits } from '../../../network/instance/media/service/upload-limits.ts';
+import { postLength } from '../../../network/content/post-length/setting.ts';
 
 export type SiteInfo = Awaited<ReturnType<typeof readSiteInfo>>;
 let version: string | undefined;
@@ -24,6 +25,7 @@ export async function readSiteInfo(context: Context) {
   return {
     about,
     logoUrl,
+    postLength: services.settings.current(postLength),
     counts,
     pushKey,
     uploadLimits,

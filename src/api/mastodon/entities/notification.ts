@@ -1,7 +1,7 @@
 import type { Context } from '../../../network/model/context.ts';
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { toAccount } from './account.ts';
-import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
+import { mastodonTypeOf } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { toPostStatus } from './status.ts';
 import { formatTime } from './time.ts';
 import { toDirectNotification } from './direct.ts';
@@ -19,7 +19,7 @@ export async function toNotification(row: NotificationRow, context: Context) {
     ? null
     : {
         id,
-        type: mastodonTypeByKind[kind],
+        type: mastodonTypeOf(kind),
         created_at: formatTime(createdAt),
         group_key: groupKeyOf(row, context.services.numericIds),
         account,

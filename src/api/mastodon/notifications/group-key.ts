@@ -1,6 +1,6 @@
 import { groupPeriodMs, type ReactionGroup } from '../../../network/feeds/notifications/filter.ts';
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
-import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
+import { mastodonTypeByKind, mastodonTypeOf } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import { parsePostId } from '../../../network/model/post-id.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
@@ -9,7 +9,7 @@ import type { NumericIds } from '../../../events/numeric-ids.ts';
 export type NotificationSource = NotificationRow | MessageRow;
 
 export const actorOf = (row: NotificationSource) => ('sender' in row ? row.sender : row.actor);
-export const typeOf = (row: NotificationSource) => ('sender' in row ? 'mention' : mastodonTypeByKind[row.kind]);
+export const typeOf = (row: NotificationSource) => ('sender' in row ? 'mention' : mastodonTypeOf(row.kind));
 
 export const groupedKinds = ['LIKE', 'REPOST', 'FOLLOW'] as const;
 

@@ -18,12 +18,16 @@ export async function authenticate(
   if (scope === null) return null;
   const session = await findScopedSession(sessions, authorization);
   if (session === null && !allowsAnonymous) throw invalidToken();
+  // Mastodon's scopes divide the writes differently: one of them covers both posts and direct messages.
+  if (session?.scopes && !hasScope(session, scope))
+    throw new MastodonError(403, 'A user token with scopes can only read through the Mastodon API.');
   if (session !== null && !hasScope(session, scope))
     throw new MastodonError(403, `This action is outside the authorized scopes: it needs "${scope}".`);
   return session;
 }
 
 /** First-party sessions are not limited by scopes. */
-export function hasScope({ app }: Session, needed: Scope): boolean {
+export function hasScope({ app, scopes }: Session, needed: Scope): boolean {
+  if (scopes) return covers(['read'], needed);
   return app === undefined || covers(app.scopes, needed);
 }

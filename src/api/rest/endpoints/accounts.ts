@@ -17,6 +17,7 @@ export const accountEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/session',
+    scope: 'any',
     description: 'Logs in and returns a token. Send it with other requests in the header "Authorization: Bearer TOKEN".',
     ignoresIdempotencyKey: true,
     requiresLogin: false,
@@ -32,6 +33,7 @@ export const accountEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'DELETE',
     path: '/session',
+    scope: 'any',
     description: 'Logs out and revokes the token.',
     ignoresIdempotencyKey: true,
     requiresLogin: true,

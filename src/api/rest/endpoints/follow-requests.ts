@@ -29,6 +29,7 @@ function changeLock(method: 'POST' | 'DELETE', description: string): Endpoint {
   return defineEndpoint({
     method,
     path: '/lock',
+    scope: 'PROFILE',
     description,
     requiresLogin: true,
     example: { locked },
@@ -44,6 +45,7 @@ function changeFollower(method: 'POST' | 'DELETE', change: ChangeRelationship, d
   return defineEndpoint({
     method,
     path: '/followers',
+    scope: 'FOLLOWS',
     description,
     requiresLogin: true,
     input: { user_id: userInput },

@@ -30,6 +30,7 @@ function changeFollow(method: 'POST' | 'DELETE', change: ChangeRelationship, des
   return defineEndpoint({
     method,
     path: '/follow/:follower_id',
+    scope: 'FOLLOWS',
     description,
     requiresLogin: true,
     input: { followee_id: userInput },

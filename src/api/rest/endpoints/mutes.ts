@@ -12,6 +12,7 @@ export const muteEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/mutes',
+    scope: 'SAFETY',
     description: 'Mutes a user, which hides their posts from your timeline.',
     requiresLogin: true,
     input: { user_id: userInput, seconds },
@@ -26,6 +27,7 @@ export const muteEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'DELETE',
     path: '/mutes',
+    scope: 'SAFETY',
     description: 'Unmutes a user.',
     requiresLogin: true,
     input: { user_id: userInput },
@@ -40,6 +42,7 @@ export const muteEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/muted_words',
+    scope: 'SAFETY',
     description: 'Mutes a word, which hides posts that contain it from your timeline.',
     requiresLogin: true,
     input: { word, seconds: { ...seconds, check: readSeconds } },
@@ -53,6 +56,7 @@ export const muteEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'DELETE',
     path: '/muted_words',
+    scope: 'SAFETY',
     description: 'Unmutes a word.',
     requiresLogin: true,
     input: { word },

@@ -29,12 +29,14 @@ export const postEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/tweet/:user_id',
+    scope: 'POSTS',
     description:
       'Creates a post. The text is optional if "media_ids" is set. Responses include "visibility" only for followers-only posts.',
     requiresLogin: true,
     input: {
       tweet: {
-        description: 'The text, up to 500 characters. Required unless "media_ids" is set. A link counts as at most 23 characters.',
+        description:
+          'The text, up to the site\'s post length, which is 500 characters by default. Required unless "media_ids" is set. A link counts as at most 23 characters.',
         required: true,
         unless: 'media_ids',
         example: 'Hello, sky',
@@ -72,6 +74,7 @@ export const postEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'DELETE',
     path: '/tweet/:user_id',
+    scope: 'POSTS',
     description: 'Deletes one of your posts.',
     requiresLogin: true,
     input: { tweet_id: { description: 'The id of the post.', required: true, example: '0196a2…' } },

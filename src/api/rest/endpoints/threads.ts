@@ -35,6 +35,7 @@ export const threadEndpoints: readonly Endpoint[] = [
   defineEndpoint({
     method: 'POST',
     path: '/answers/:tweet_id',
+    scope: 'POSTS',
     description: 'Changes who can reply in a thread that you started.',
     requiresLogin: true,
     input: { who_may_answer: { ...replyRuleInput, required: true, check: readReplyRule } },
@@ -60,6 +61,7 @@ function changeHidden(method: 'POST' | 'DELETE', change: typeof hideReply, descr
   return defineEndpoint({
     method,
     path: '/hidden_answer/:tweet_id',
+    scope: 'POSTS',
     description,
     requiresLogin: true,
     example: { tweet_id: '0196a2…' },

@@ -31,7 +31,7 @@ const rejections = [
 const editPost = defineCommand('EditPost', {
   rateLimit: { charges: postCharges },
   format: 6,
-  requiredFormat: ({ replacesPoll }) => replacesPoll && 8,
+  requiredFormat: ({ replacesPoll, lengthMax }) => ((replacesPoll ?? lengthMax) === undefined ? undefined : 8),
   fields: {
     postId: field.id(parsePostId),
     number: field.anyNumber,
@@ -51,6 +51,8 @@ const editPost = defineCommand('EditPost', {
     changesData: field.flag,
     /** The product's rule did not accept the edit, so only a retry is accepted. */
     refused: field.flag,
+    /** The site's post length, unless it is the default. */
+    lengthMax: field.integer.optional(),
     history: field.matching<NonNullable<PostEdited['history']>>(isPostHistory).optional(),
     /** The preview of the previous version, if its link is unchanged. */
     preview: field.matching(isLinkPreview).orAbsent(),
@@ -70,6 +72,7 @@ const editPost = defineCommand('EditPost', {
       keepsText,
       changesData,
       refused,
+      lengthMax,
       history,
       preview,
     },
@@ -79,7 +82,7 @@ const editPost = defineCommand('EditPost', {
     if (number !== (state.editCounts?.[postId] ?? 0) + 1) return reject('edited-meanwhile');
     if (changesNothing) return accept();
     if (details.poll && !replacesPoll && (isPollOver || !state.openPolls?.has(postId))) return reject('poll-ended');
-    const rejection = history || keepsText || details.remote ? importedTextRejection(text) : postTextRejection(text);
+    const rejection = history || keepsText || details.remote ? importedTextRejection(text) : postTextRejection(text, lengthMax);
     if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);
     if (number > (changesData || details.remote ? limits.dataEditsMax : limits.editsMax)) return reject('too-many-edits');
     if (refused) return reject('post-rejected');

@@ -27,7 +27,10 @@ export type PostEdited = {
 };
 
 export const editEvents = {
-  PostEdited: defineEvent<PostEdited, [PostId, number, string, PostDetails | null, readonly string[] | null, PostHistory?]>({
+  PostEdited: defineEvent<
+    PostEdited,
+    [PostId, number, string, Omit<PostDetails, 'migratedId'> | null, readonly string[] | null, PostHistory?]
+  >({
     version: 2,
     generation: 5,
     // Version 1 could not change a poll, and had no history or data.

@@ -48,7 +48,7 @@ async function readVersionAt({ evidenceLog: log }: Sources, place: string): Prom
     createdAt:
       event.type === 'PostEdited'
         ? (editedElsewhereAt(event, commit.time) ?? commit.time)
-        : (event.details?.remote?.publishedAt ?? postTime(event.postId, commit.time)),
+        : (event.details?.remote?.publishedAt ?? postTime(event.postId, commit.time, event.details?.migratedId)),
   };
 }
 

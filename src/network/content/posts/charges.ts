@@ -1,8 +1,8 @@
-import { limits } from '../../../config/limits.ts';
 import { userIdOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { bystanderCharge, createCharge, directCharge, type Charge } from '../../instance/rate-limits/charges.ts';
 import { mentionedHandles, type PostDetails } from './details.ts';
+import { longestPostText } from './text-rules.ts';
 
 interface ChargedPost {
   readonly text: string;
@@ -15,7 +15,7 @@ interface ChargedPost {
 /** The rate limit charges for a post: one for the post itself, and one for each user it notifies. */
 export function postCharges({ text, inReplyTo, details, formerHandles = [] }: ChargedPost, author: UserId, namespace: string): Charge[] {
   // A longer text is rejected anyway.
-  const handles = mentionedHandles({ text: text.slice(0, limits.postBytesMax), details });
+  const handles = mentionedHandles({ text: text.slice(0, longestPostText), details });
   const addressed = new Set(handles.map((handle) => userIdOf(handle as Handle, namespace)));
   for (const handle of formerHandles) addressed.delete(userIdOf(handle as Handle, namespace));
   for (const other of [inReplyTo, details?.quote]) if (other?.authorId) addressed.add(other.authorId);

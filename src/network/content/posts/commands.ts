@@ -59,7 +59,13 @@ export const postFields = {
   refused: field.flag,
   /** The quote is not shown until the quoted author's server has approved it. */
   holdsQuote: field.flag,
+  /** The site's post length, unless it is the default. */
+  lengthMax: field.integer.optional(),
 };
+
+/** An older node would ignore or reject these parts of a post. */
+export const postFormat = ({ holdsQuote, lengthMax, details }: ValuesOf<typeof postFields>): 8 | undefined =>
+  (holdsQuote ?? lengthMax ?? details?.migratedId) === undefined ? undefined : 8;
 
 export type CreatePost = Typed<'CreatePost', typeof postFields>;
 
@@ -67,7 +73,7 @@ export type CreatePost = Typed<'CreatePost', typeof postFields>;
 export const createPost = defineCommand('CreatePost', {
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
-  requiredFormat: ({ holdsQuote }) => holdsQuote && 8,
+  requiredFormat: postFormat,
   fields: postFields,
   fingerprint({ text, inReplyTo, details, quotePolicy }) {
     const baseFields = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
@@ -96,7 +102,7 @@ export const createPost = defineCommand('CreatePost', {
 /** Creates a post from a personal archive: see `PostHistory`. */
 const importPost = defineCommand('ImportPost', {
   format: 7,
-  requiredFormat: ({ holdsQuote }) => holdsQuote && 8,
+  requiredFormat: postFormat,
   fields: { ...postFields, history: field.matching(isPostHistory) },
   isValid: ({ history, inReplyTo }) => !(history.parentUnavailable && inReplyTo),
   fingerprint: ['postId'],
@@ -118,6 +124,7 @@ function decidePost(
     quotesNothing,
     refused,
     holdsQuote,
+    lengthMax,
   }: ValuesOf<typeof postFields>,
   state: PostingState,
   history?: PostHistory,
@@ -128,7 +135,7 @@ function decidePost(
   const policy = quotePolicy ?? requestedDetails?.quotePolicy ?? state.defaultQuotePolicy;
   const details = isQuoteRestriction(policy) && isPublicOrUnlisted(withAudience) ? { ...withAudience, quotePolicy: policy } : withAudience;
   if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
-  const rejection = history || details?.remote ? importedTextRejection(text) : postTextRejection(text);
+  const rejection = history || details?.remote || details?.migratedId ? importedTextRejection(text) : postTextRejection(text, lengthMax);
   if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);
   // A restarted import sends the same post ids again, possibly after the actor's deduplication window has passed.
   if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
@@ -167,6 +174,7 @@ export function parseDetails(details: unknown): PostDetails | undefined {
   if (details.remote) return details;
   if (data !== undefined && !isDataJson(data)) return undefined;
   if ((quote && !postReference.rules.parse(quote)) || (poll && !isValidPoll(poll))) return undefined;
+  if ((details.mentions?.length ?? 0) > limits.mentionsMax) return undefined;
   if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;
   if (contentWarning.length > limits.postBytesMax || language.length > languageLengthMax) return undefined;
   return isStorable(contentWarning) && isStorable(language) && (!media || isWithinMediaLimits(media)) ? details : undefined;

@@ -25,9 +25,11 @@ export interface PostDetails {
   readonly data?: DataJson;
   /** Participants of the thread who are notified although the text does not mention them. */
   readonly to?: readonly UserId[];
-  /** Replaces the mentions in the text. Only remote posts and posts that mention remote users have it. Use `mentionedHandles`. */
+  /** Replaces the mentions in the text. A post has it if it is remote, mentions remote users, or lists its mentions. Use `mentionedHandles`. */
   readonly mentions?: readonly string[];
   readonly remote?: RemoteContent;
+  /** The product's id of a post that it has migrated. Such a post notifies nobody, and its `postId` has the time when it was written. */
+  readonly migratedId?: string;
   /** Reply controls. Absent if everyone can reply. */
   readonly answers?: 'followed' | 'mentioned' | 'nobody';
 }
@@ -52,6 +54,15 @@ export function mentionedHandles(
   return post.details?.mentions ?? post.mentions ?? extractEntities(post.text).handles;
 }
 
+/** Whether a new post notifies nobody, because it was written elsewhere before. */
+export const isSilent = ({
+  history,
+  details,
+}: {
+  readonly history?: object | undefined;
+  readonly details?: PostDetails | undefined;
+}): boolean => (history ?? details?.migratedId) !== undefined;
+
 /** Whether the post may have an empty text. */
 export const hasOtherContent = (details: PostDetails | undefined): boolean => (details?.media ?? details?.data) !== undefined;
 
@@ -69,6 +80,7 @@ const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) =
   data: isText,
   mentions: (handles) => Array.isArray(handles) && handles.every(isId),
   remote: isRemoteOrigin,
+  migratedId: isId,
   to: (to) => isListOf(to, isId),
   answers: (answers) => answers === 'followed' || answers === 'mentioned' || answers === 'nobody',
 };

@@ -30,8 +30,8 @@ type PostCreatedFields =
 
 export const postEvents = {
   PostCreated: defineEvent<PostCreated, PostCreatedFields>({
-    version: 4,
-    generation: 5,
+    version: 5,
+    generation: 6,
     personal: ['text', 'details'],
     affects: ['cache', 'timelines'],
     ifUndone: 'harmless',
@@ -47,6 +47,7 @@ export const postEvents = {
       ],
     },
     oldest({ details, history }) {
+      if (details?.migratedId !== undefined) return { version: 5, generation: 6 };
       if (history !== undefined || details?.data !== undefined) return { version: 4, generation: 5 };
       if (details?.quotePolicy || isFederated(details) || hasClips(details?.media)) return { version: 4, generation: 5 };
       if (details === undefined) return { version: 1, generation: 1 };
@@ -75,8 +76,9 @@ export const postEvents = {
       const detailed = details ? { ...reply, details } : reply;
       return history ? { ...detailed, history } : detailed;
     },
-    // Version 1 had no details, version 2 had fewer, and version 3 had no history, data or quote policy. The other fields are the same.
-    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields },
+    // Version 1 had no details, version 2 had fewer, version 3 had no history, data or quote policy, and version 4 had no `migratedId`.
+    // The other fields are the same.
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields, 4: (fields) => fields },
   }),
 
   PostDeleted: defineEvent<PostDeleted, [PostId, true?]>({

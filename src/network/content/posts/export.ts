@@ -19,6 +19,7 @@ import { visiblePosts, otherColumns, selectActions, exportedPostUrl, targetPostU
 
 interface Post extends ExportedAction {
   readonly id: PostId;
+  readonly migrated_id: string | null;
   readonly text: string;
   readonly content_warning: string | null;
   readonly sensitive: boolean;
@@ -43,7 +44,7 @@ const ownRows = mergeByPlace(
 );
 
 const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
-    post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json, post.data,
+    post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json, post.data, post.migrated_id,
     post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallySql('post.id', '$1')} end as tally,
     post.in_reply_to is not null or post.parent_unavailable as is_reply, post.quote_policy,
     (select rule from ${live}.answer_rules rules where thread_id = post.id order by rules.place desc limit 1) as reply_rule,
@@ -70,7 +71,8 @@ export async function* images(source: ExportSource): AsyncGenerator<Image> {
 
 /** Imported posts are exported with their original date. */
 async function* readPosts(source: ExportSource): AsyncGenerator<Post[]> {
-  for await (const rows of readBatches<Post>(source, ownPosts)) yield rows.map((post) => ({ ...post, time: postTime(post.id, post.time) }));
+  for await (const rows of readBatches<Post>(source, ownPosts))
+    yield rows.map((post) => ({ ...post, time: postTime(post.id, post.time, post.migrated_id) }));
 }
 
 function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat): Content {

@@ -24,7 +24,7 @@ export function createdAtOf(postId: PostId, history: PostHistory | undefined, co
 
 /** The time to show for a new post, as in `Post.createdAt`. */
 export function writtenAtOf({ postId, details, history }: PostOrigin, committedAt: number): number {
-  return details?.remote?.publishedAt ?? postTime(postId, createdAtOf(postId, history, committedAt));
+  return details?.remote?.publishedAt ?? postTime(postId, createdAtOf(postId, history, committedAt), details?.migratedId);
 }
 
 /** The time of the edit that produced this version elsewhere: before an import, or on another server. */

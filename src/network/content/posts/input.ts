@@ -2,13 +2,12 @@ import { shortenLocalMentions } from '../../../text/local-mentions.ts';
 import type { Context } from '../../model/context.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
-import { apiError, badUserInput } from '../../../gateway/errors.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { checkStorable } from '../../model/storable.ts';
 import type { IdempotentInput } from '../../model/result.ts';
 import type { PostDetails } from './details.ts';
-import type { DataJson } from '../../model/data.ts';
-import { encodeData } from '../../model/data-input.ts';
+import { longestPostText } from './text-rules.ts';
 
 export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
 
@@ -56,21 +55,9 @@ function parseLanguage(input: string): string {
   throw badUserInput('The language must be a BCP 47 tag, such as "en" or "pt-BR".');
 }
 
-/**
- * Passes null and undefined through. Only the product's server may write data, so that readers can trust it.
- * @throws FORBIDDEN, BAD_USER_INPUT
- */
-export function parsePostData({ hasServerKey }: Context, input: unknown): DataJson | null | undefined {
-  if (input === undefined) return undefined;
-  if (!hasServerKey)
-    throw apiError('FORBIDDEN', 'Writing "data" requires a server key. Send this request from your server, or omit "data".');
-  return input === null ? null : encodeData(input);
-}
-
 /** Converts what a user typed into a post, an edit or a direct message to the text that is stored. */
 export function normalizeText(input: string, { clientInfo }: Pick<Context, 'clientInfo'>): string {
-  // A longer text is rejected, so it is not worth parsing.
-  return input.length > limits.postBytesMax ? input : shortenLocalMentions(input, clientInfo.publicUrl);
+  return input.length > longestPostText ? input : shortenLocalMentions(input, clientInfo.publicUrl);
 }
 
 /** The input of a use case that acts on an existing post. */

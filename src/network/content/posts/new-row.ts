@@ -40,6 +40,7 @@ export function toNewPostRow(
     ...(details?.data && { data: details.data }),
     ...(details?.mentions && { mentions: details.mentions }),
     ...(details?.remote && { remote: details.remote }),
+    ...(details?.migratedId && { migratedId: details.migratedId }),
     ...(editedAt !== undefined && { edited: { at: editedAt, count: 0 } }),
   } satisfies PostRow;
   return row satisfies Complete<typeof row, Omit<PostRow, 'history' | 'linkPreview' | 'limited' | 'entry'>>;

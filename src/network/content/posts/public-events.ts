@@ -43,6 +43,7 @@ export const postPublicEvents = [
       quotedPostId: ['string | null', 'The post that it quotes.'],
       createdAt: ['string', "When it was written. For an imported or remote post, this can be long before the event's `time`."],
       editedAt: ['string | null', 'Null unless the post was edited before it was imported or received.'],
+      externalId: ['string | undefined', 'Your id of a post that you migrated. Absent for any other post.'],
     },
     toData(event, { time }) {
       const { inReplyTo, details } = event;
@@ -52,6 +53,7 @@ export const postPublicEvents = [
         quotedPostId: details?.quote?.postId ?? null,
         createdAt: toIsoTime(writtenAtOf(event, time)),
         editedAt: editedAt === undefined ? null : toIsoTime(editedAt),
+        externalId: details?.migratedId,
       });
     },
   }),

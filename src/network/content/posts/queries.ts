@@ -1,7 +1,7 @@
 import type { PostId } from '../../model/post-id.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { isBlocked } from '../../visibility/accounts-sql.ts';
+import { isBlocked, hiddenFrom } from '../../visibility/accounts-sql.ts';
 import {
   postColumns,
   postCountColumns,
@@ -22,7 +22,7 @@ import {
   type UserRow,
 } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
-import { canViewPost } from '../../visibility/sql.ts';
+import { canViewPost, passesMutesAndBlocks } from '../../visibility/sql.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { PostLookup } from '../../model/viewer-state.ts';
 
@@ -68,3 +68,13 @@ const readMentions = sharedStatement<UserColumns & { number: string }, 'posts'>(
     where not ${isBlocked('asked.viewer', 'users.id')}
     order by post.number, mentions.number`,
 );
+
+/** Returns those of the posts whose author, parent's author and mentioned users the viewer has neither muted nor blocked. */
+export async function findUnmuted(db: Queryable, viewer: UserId, ids: readonly PostId[]): Promise<Set<PostId>> {
+  const found = await db.query<{ id: PostId }>({
+    name: 'unmuted-posts',
+    text: `with ${hiddenFrom('$1')} select id from ${live}.posts where id = any($2::uuid[]) and ${passesMutesAndBlocks('$1')}`,
+    values: [viewer, ids],
+  });
+  return new Set(found.map(({ id }) => id));
+}

@@ -8,6 +8,10 @@ import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
 import type { Command } from '../../../actors/decider.ts';
 import type { PostRow } from '../../model/post-row.ts';
+import { postLength } from '../post-length/setting.ts';
+import { limits } from '../../../config/limits.ts';
+import { postBytesFor } from './text-rules.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 
 /** A post as it would be published. For an edit, this includes the fields that stay unchanged. */
 export interface PostDraft {
@@ -59,7 +63,7 @@ declare module '../../model/context.ts' {
 }
 
 /**
- * Sends a new or scheduled post, or an edit, subject to the product's rule. Every API writes posts through this function. A member's import applies the rule itself.
+ * Sends a new or scheduled post, or an edit, subject to the site's post length and the product's rule. Every API writes posts through this function. A member's import applies the rule itself.
  *
  * The retry of an accepted post must succeed even if the rule has changed or is failing, and only the actor can recognize a retry. So a
  * refused command is still sent, with a flag that keeps the actor from recording it.
@@ -74,7 +78,13 @@ export async function sendPostCommand(
 ): Promise<Result<{ readonly outcome: CommandResult }>> {
   const { postRule } = context.services;
   const refusal = postRule && draft && (await findRefusal(postRule, context, draft));
-  const outcome = await sendCommand(context, refusal ? { ...command, refused: true } : command, commandId);
+  const lengthMax = context.services.settings.current(postLength);
+  const limited = lengthMax === limits.postGraphemesMax ? command : { ...command, lengthMax };
+  const outcome = await sendCommand(context, refusal ? { ...limited, refused: true } : limited, commandId);
+  if (!outcome.accepted && outcome.rejection === 'post-too-long' && !command.details?.remote) {
+    const message = serverMessage('error.postTooLong', { max: lengthMax, bytes: postBytesFor(lengthMax) });
+    return { ok: false, commandId: outcome.commandId, error: { code: 'post-too-long', message, field: ['text'] } };
+  }
   if (!refusal || outcome.accepted || outcome.rejection !== 'post-rejected') return { ok: true, outcome };
   if ('error' in refusal) throw refusal.error;
   return { ok: false, commandId: outcome.commandId, error: { code: 'post-rejected', message: refusal, field: null } };

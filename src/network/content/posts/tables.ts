@@ -1,7 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 import { profileImageKinds } from '../../identity/accounts/events.ts';
 import { createdAtOf, editedElsewhereAt } from './history.ts';
-import { isPublicOrUnlisted, isPublic, mentionedHandles } from './details.ts';
+import { isPublicOrUnlisted, isPublic, mentionedHandles, isSilent } from './details.ts';
 import type { PostContent } from './events.ts';
 import { isErasedPreview } from '../link-previews/events.ts';
 import { logoOwner } from '../../instance/about/events.ts';
@@ -60,6 +60,7 @@ export const posts = readModelTable({
     quote_count: 'count',
     // The keys of its hashtags, separated by spaces. Unlike the table `hashtags`, it covers every audience and imported posts.
     tag_keys: 'text',
+    migrated_id: 'text collate "C"',
   },
   key: ['id'],
   // Free space lets an updated count stay on its page, so that the update writes to none of the indexes.
@@ -73,6 +74,7 @@ export const posts = readModelTable({
     history_by_author: '(author_id, created_at, place) where history',
     // Lists a profile without skipping over its replies to other users.
     profile_posts_by_author: '(author_id, place) where not history and (in_reply_to is null or parent_author_id = author_id)',
+    posts_by_migrated_id: '(migrated_id) where migrated_id is not null',
     // For filtered timelines. A post without media and hashtags enters none of these.
     tagged_posts_by_author: '(author_id, place) where not history and tag_keys is not null',
     media_posts_by_author: `(author_id, place) where not history and ${hasMedia}`,
@@ -106,6 +108,7 @@ export const posts = readModelTable({
       edited_at: editedElsewhereAt({ details, history }, time) ?? null,
       edit_count: (history?.editedAt ?? details?.remote?.updatedAt) === undefined ? null : 0,
       tag_keys: tagKeysOf(text),
+      migrated_id: details?.migratedId ?? null,
     }),
   },
   changedBy: {
@@ -248,7 +251,7 @@ export const hashtags = readModelTable({
 
 const toMentionRows = (post: PostContent) => mentionedHandles(post).map((handle, number) => ({ post_id: post.postId, handle, number }));
 
-const toNewMentionRows = (post: PostContent) => toMentionRows(post).map((mention) => ({ silent: post.history !== undefined, ...mention }));
+const toNewMentionRows = (post: PostContent) => toMentionRows(post).map((mention) => ({ silent: isSilent(post), ...mention }));
 
 /** The handles that each post mentions. A handle only counts if its account existed when the mention was written. */
 export const mentions = readModelTable({

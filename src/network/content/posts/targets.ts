@@ -4,7 +4,7 @@ import type { Context } from '../../model/context.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { loadOrWait } from '../../model/read-your-writes.ts';
 import { fail, type Failure, type IdempotentInput, type Result } from '../../model/result.ts';
-import { findReplyAddressees } from '../threads/addressees.ts';
+import { findReplyAddressees, type Mentioning } from '../threads/addressees.ts';
 import { loadThreadState } from '../threads/state.ts';
 import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
@@ -36,7 +36,7 @@ interface ReplyInput extends IdempotentInput {
 export async function resolveReplyTarget(
   context: Context,
   { inReplyTo, without, commandId }: ReplyInput,
-  text: string,
+  reply: Mentioning,
 ): Promise<Result<ReplyTarget>> {
   if (typeof inReplyTo !== 'string') return { ok: true };
   const postId = parsePostId(inReplyTo);
@@ -50,7 +50,7 @@ export async function resolveReplyTarget(
   if (unreachable) return unlessRetry(unreachable);
   const [thread, addressees] = await Promise.all([
     loadThreadState(postId, context),
-    findReplyAddressees(parent, text, without ?? [], context),
+    findReplyAddressees(parent, reply, without ?? [], context),
   ]);
   if (!thread.mayReply) return unlessRetry(fail('answers-closed', 'inReplyTo'));
   return {

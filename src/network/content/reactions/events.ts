@@ -1,19 +1,25 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/post-id.ts';
+import { withAddedField } from '../../../events/added-field.ts';
 
 // The log may contain reactions that change nothing, such as a second like of the same post. The read models ignore them.
 
 const fields = { postId: field.id(parsePostId), authorId: field.userId };
 
 export const reactionEvents = {
-  PostLiked: defineEvent('PostLiked', {
-    generation: 2,
-    fields,
-    affects: ['cache', 'subscriptions'],
-    ifUndone: 'harmless',
-    redaction: { placeholder: true },
-  }),
+  /** A migrated like has the time at which it was given in the product, and notifies nobody. */
+  PostLiked: withAddedField(
+    2,
+    defineEvent('PostLiked', {
+      version: 2,
+      generation: 6,
+      fields: { ...fields, originalTime: field.integer.optional() },
+      affects: ['cache', 'subscriptions'],
+      ifUndone: 'harmless',
+      redaction: { placeholder: true },
+    }),
+  ),
   PostUnliked: defineEvent('PostUnliked', {
     generation: 2,
     fields,

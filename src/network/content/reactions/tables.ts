@@ -16,7 +16,9 @@ export const likes = readModelTable({
   columns,
   key: ['user_id', 'post_id'],
   indexes: { likes_by_post: '(post_id, place)', likes_by_user: '(user_id, place)' },
-  addedBy: { PostLiked: ({ postId }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: time }) },
+  addedBy: {
+    PostLiked: ({ postId, originalTime }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: originalTime ?? time }),
+  },
   unless: isPostDeleted,
   removedBy: {
     PostUnliked: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),

@@ -1,11 +1,12 @@
 import { hash } from 'node:crypto';
-import { accept, defineCommand, reject, type CommandOf, type EventHandlers } from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type CommandOf, type EventHandlers, type ActorState } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import { isDataJson } from '../../model/data.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { isCollectionName, isRecordKey, parseRecordId, type RecordKey } from './keys.ts';
+import { createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
 
 /** A record takes 32 bytes, and a deleted one leaves nothing. Erasing the key from both of its events therefore yields the same state. */
 interface RecordsState {
@@ -16,24 +17,41 @@ interface RecordsState {
 const rejections = ['post-not-found', 'record-exists', 'too-many-records'] as const;
 
 const createRecord = defineCommand('CreateRecord', {
+  rateLimit: {
+    charges: ({ notify }, user) => [createCharge('commands', user), ...(notify && notify !== user ? [directCharge(user, notify)] : [])],
+  },
   format: 7,
+  requiredFormat: ({ notify }) => notify && 8,
   fields: {
     recordId: field.id(parseRecordId),
     collection: field.matching(isCollectionName),
     key: field.matching(isRecordKey),
     postId: field.id(parsePostId).optional(),
     data: field.matching(isDataJson).optional(),
+    notify: field.userId.optional(),
     /** The user cannot see the post, so only a retry is accepted. */
     isPostUnavailable: field.flag,
   },
-  fingerprint: ({ collection, key, postId = null, data = null }) => [collection, key, postId, data],
+  fingerprint: ({ collection, key, postId = null, data = null, notify }) => [collection, key, postId, data, ...(notify ? [notify] : [])],
   // All of a user's records share one limit.
   conflictKey: () => 'records',
-  decide({ recordId, collection, key, postId, data, isPostUnavailable }, { recordIds, recordKeyHashes }: RecordsState) {
+  decide(
+    { recordId, collection, key, postId, data, notify, isPostUnavailable },
+    { userId, recordIds, recordKeyHashes }: RecordsState & ActorState,
+  ) {
     if (isPostUnavailable) return reject('post-not-found');
     if (recordKeyHashes?.has(hashKey({ collection, key }))) return reject('record-exists');
     if ((recordIds?.size ?? 0) >= limits.recordsMax) return reject('too-many-records');
-    return accept({ type: 'RecordCreated', recordId, collection, key, ...(postId && { postId }), ...(data && { data }) });
+    const notifies = notify && notify !== userId && { userId: notify, subject: hashKey({ collection, key }) };
+    return accept({
+      type: 'RecordCreated',
+      recordId,
+      collection,
+      key,
+      ...(postId && { postId }),
+      ...(data && { data }),
+      ...(notifies && { notifies }),
+    });
   },
 });
 

@@ -2,34 +2,42 @@ import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseRecordId, type RecordId } from './keys.ts';
+import { withAddedField } from '../../../events/added-field.ts';
 
 const contentKey = ({ recordId }: { readonly recordId: RecordId }) => `record ${recordId}`;
 
 export const recordEvents = {
   /** A record is a product's own kind of fact about a user, such as kudos. It never changes after it is created. */
-  RecordCreated: defineEvent('RecordCreated', {
-    generation: 5,
-    fields: {
-      recordId: field.id(parseRecordId),
-      collection: field.nonEmptyText,
-      key: field.text.personal(),
-      postId: field.id(parsePostId).optional(),
-      data: field.text.optional().personal(),
-    },
-    affects: [],
-    ifUndone: 'harmless',
-    redaction: {
-      rules: [
-        {
-          fields: ['key', 'data'],
-          until: contentKey,
-          repair: ({ data, ...record }) => record.key === '' && data === undefined && { ...record, type: 'RecordDeleted' },
-          redact: ({ data: _data, ...record }) => ({ ...record, key: '' }),
-        },
-      ],
-      placeholder: true,
-    },
-  }),
+  RecordCreated: withAddedField(
+    5,
+    defineEvent('RecordCreated', {
+      version: 2,
+      generation: 6,
+      fields: {
+        recordId: field.id(parseRecordId),
+        collection: field.nonEmptyText,
+        key: field.text.personal(),
+        postId: field.id(parsePostId).optional(),
+        data: field.text.optional().personal(),
+        /** `subject` is a hash of the collection and key. It is not erased with the key, so that a replay still notifies only once. */
+        notifies: field.record({ userId: field.userId, subject: field.nonEmptyText }).optional(),
+      },
+      affects: ['subscriptions'],
+      ifUndone: 'harmless',
+      redaction: {
+        rules: [
+          {
+            fields: ['key', 'data'],
+            until: contentKey,
+            repair: ({ data, notifies: _notifies, ...record }) =>
+              record.key === '' && data === undefined && { ...record, type: 'RecordDeleted' },
+            redact: ({ data: _data, ...record }) => ({ ...record, key: '' }),
+          },
+        ],
+        placeholder: true,
+      },
+    }),
+  ),
 
   RecordDeleted: defineEvent('RecordDeleted', {
     generation: 5,

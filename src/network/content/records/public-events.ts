@@ -16,8 +16,16 @@ export const recordPublicEvents = [
       ...keyFields,
       postId: ['string | null', 'The post that it refers to, which may be deleted or followers-only.'],
       data: ['Record<string, unknown> | null', "The record's structured data."],
+      notifiedId: ['string | undefined', 'The user in `notify`, if there is one. A block or a mute may hide the notification.'],
     },
-    toData: ({ recordId, collection, key, postId = null, data }) => ({ recordId, collection, key, postId, data: decodeData(data) }),
+    toData: ({ recordId, collection, key, postId = null, data, notifies }) => ({
+      recordId,
+      collection,
+      key,
+      postId,
+      data: decodeData(data),
+      notifiedId: notifies?.userId,
+    }),
   }),
   publicEvent({
     type: 'record.deleted',

@@ -1,11 +1,11 @@
 import { limits } from '../../../config/limits.ts';
-import { newTimedId } from '../../../events/ids.ts';
+import { newTimedId, type UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
 import { encodeData } from '../../model/data-input.ts';
-import { findPost } from '../../model/lookups.ts';
+import { findPost, parseUserInput, findRegistered } from '../../model/lookups.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toResult, type IdempotentInput, type Result } from '../../model/result.ts';
@@ -21,6 +21,8 @@ export interface CreateRecordInput extends RecordKey, IdempotentInput {
   /** A post that the viewer can see. */
   readonly postId?: string | null | undefined;
   readonly data?: unknown;
+  /** The id or handle of a user to notify. */
+  readonly notify?: string | null | undefined;
 }
 
 /**
@@ -29,10 +31,12 @@ export interface CreateRecordInput extends RecordKey, IdempotentInput {
  */
 export async function createRecord(context: Context, input: CreateRecordInput): Promise<Result> {
   viewerOf(context);
-  const { postId: postIdInput = null, data = null } = input;
+  const { postId: postIdInput = null, data = null, notify = null } = input;
   const content = { ...parseRecordKey(input), ...(data !== null && { data: encodeData(data) }) };
   const postId = typeof postIdInput === 'string' ? parsePostId(postIdInput) : undefined;
   if (postIdInput !== null && postId === undefined) return fail('post-not-found', 'postId');
+  const recipient = notify === null ? undefined : await findRecipient(context, notify);
+  if (notify !== null && recipient === undefined) return fail('user-not-found', 'notify');
   // The command is sent even if the post is unavailable, because only the actor can recognize a retry.
   const isPostUnavailable = postId !== undefined && (await findPost(postId, context)) === undefined;
   const command: CreateRecord = {
@@ -40,6 +44,7 @@ export async function createRecord(context: Context, input: CreateRecordInput): 
     recordId: newTimedId(context.services.clock, context.services.random) as RecordId,
     ...content,
     ...(postId && { postId }),
+    ...(recipient && { notify: recipient }),
     ...(isPostUnavailable && { isPostUnavailable }),
   };
   return toResult(await sendCommand(context, command, input.commandId), isPostUnavailable ? 'postId' : 'key');
@@ -55,6 +60,12 @@ export async function deleteRecord(context: Context, input: DeleteRecordInput): 
   await waitForLogTail(context.services);
   const recordId = await findRecordId(context.services.database, viewerId, key);
   return toResult(await sendCommand(context, { type: 'DeleteRecord', ...key, ...(recordId && { recordId }) }, input.commandId), 'key');
+}
+
+/** A suspended or deleted user counts too, so that a retry still succeeds. */
+async function findRecipient({ services }: Context, input: unknown): Promise<UserId | undefined> {
+  const userId = typeof input === 'string' ? parseUserInput(input, services) : undefined;
+  return userId && (await findRegistered(services, [userId])).length > 0 ? userId : undefined;
 }
 
 function parseRecordKey({ collection, key }: RecordKey): RecordKey {

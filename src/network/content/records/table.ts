@@ -13,12 +13,18 @@ export const records = readModelTable({
     key: 'text collate "C" not null',
     post_id: 'uuid',
     data: 'text',
+    notified_id: 'uuid',
+    subject: 'uuid',
   },
   key: ['id'],
   // The first index is not unique, because all erased keys are empty.
-  indexes: { records_by_key: '(user_id, collection, key)', records_by_user: '(user_id, place)' },
+  indexes: {
+    records_by_key: '(user_id, collection, key)',
+    records_by_user: '(user_id, place)',
+    records_by_subject: '(user_id, subject) where subject is not null',
+  },
   addedBy: {
-    RecordCreated: ({ recordId, collection, key, postId = null, data = null }, { user, time }) => ({
+    RecordCreated: ({ recordId, collection, key, postId = null, data = null, notifies }, { user, time }) => ({
       id: recordId,
       user_id: user,
       created_at: time,
@@ -26,6 +32,8 @@ export const records = readModelTable({
       key,
       post_id: postId,
       data,
+      notified_id: notifies?.userId ?? null,
+      subject: notifies?.subject ?? null,
     }),
   },
   removedBy: { RecordDeleted: ({ recordId }) => ({ id: recordId }) },

@@ -2,7 +2,7 @@ import { accept, defineCommand, reject, type Decision, type EventHandlers } from
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
 import { postCharges, withoutBystanders } from '../posts/charges.ts';
-import { createPost, postFields, type CreatePost, type postCommands, type PostingState } from '../posts/commands.ts';
+import { createPost, postFields, type CreatePost, type postCommands, type PostingState, postFormat } from '../posts/commands.ts';
 import { parseScheduleId } from './schedule-id.ts';
 import { operatorOnly } from '../../model/operator-flag.ts';
 
@@ -33,7 +33,7 @@ type State = ScheduleState & PostingState;
 /** The sender proposes `scheduleId`. A retry returns the original id. */
 const schedulePost = defineCommand('SchedulePost', {
   format: 8,
-  requiredFormat: ({ withServerKey }) => (withServerKey ? 8 : 7),
+  requiredFormat: (command) => (command.withServerKey ? 8 : (postFormat(command) ?? 7)),
   fields: scheduleFields,
   fingerprint: (command) => [command.scheduledAt, ...createPost.fingerprintFields(asCreatePost(command))],
   decide(command, state: State) {
@@ -48,7 +48,7 @@ const schedulePost = defineCommand('SchedulePost', {
 
 const updateScheduledPost = defineCommand('UpdateScheduledPost', {
   format: 8,
-  requiredFormat: ({ withServerKey }) => (withServerKey ? 8 : 7),
+  requiredFormat: (command) => (command.withServerKey ? 8 : (postFormat(command) ?? 7)),
   fields: scheduleFields,
   fingerprint: ['scheduleId', 'scheduledAt', 'text'],
   decide(command, state: State) {
@@ -86,7 +86,7 @@ const publishScheduledPost = defineCommand('PublishScheduledPost', {
   // Charging at this point keeps an account from saving up posts for one burst.
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 7,
-  requiredFormat: ({ holdsQuote }) => holdsQuote && 8,
+  requiredFormat: postFormat,
   fields: { ...postFields, ...revisionFields },
   fingerprint: ['scheduleId', 'revision'],
   decide(command, state: State) {

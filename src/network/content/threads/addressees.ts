@@ -9,6 +9,7 @@ import type { PostRow } from '../../model/post-row.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
 import { mentionedHandles } from '../posts/details.ts';
 import { handlesIn } from '../../../text/addresses.ts';
+import { longestPostText } from '../posts/text-rules.ts';
 
 // Everyone who was notified about a post is also notified about replies to it. Users who left the thread stay listed, so that leaving is private.
 
@@ -42,12 +43,23 @@ export async function findOtherParticipants(post: PostRow, context: Context): Pr
   return ids.filter((user) => user !== author.id && user !== context.viewerId).slice(0, limits.addresseesMax);
 }
 
+export interface Mentioning {
+  readonly text: string;
+  /** As in `PostDetails`. */
+  readonly mentions?: readonly string[] | undefined;
+}
+
 /** Returns the users for `details.to` of a new reply. It omits mentioned users, because the mention already notifies them. */
-export async function findReplyAddressees(parent: PostRow, text: string, without: readonly string[], context: Context): Promise<UserId[]> {
+export async function findReplyAddressees(
+  parent: PostRow,
+  { text, mentions }: Mentioning,
+  without: readonly string[],
+  context: Context,
+): Promise<UserId[]> {
   const { namespace } = context.services;
   const others = await findOtherParticipants(parent, context);
-  if (others.length === 0 || text.length > limits.postBytesMax) return [];
-  const mentioned = handlesIn(text).map((handle) => userIdOf(handle as Handle, namespace));
+  if (others.length === 0 || text.length > longestPostText) return [];
+  const mentioned = (mentions ?? handlesIn(text)).map((handle) => userIdOf(handle as Handle, namespace));
   return others.filter((user) => !mentioned.includes(user) && !without.includes(user));
 }
 

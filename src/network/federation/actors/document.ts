@@ -14,7 +14,7 @@ export interface ActorDocument {
   /** `name@host` on the actor's own host. */
   readonly address: Handle;
   readonly actor: ActorDetails;
-  readonly profile: Required<Omit<ProfileChanged, 'type'>>;
+  readonly profile: Required<Omit<ProfileChanged, 'type' | 'data'>>;
   /** The actor's own server has suspended it. */
   readonly isSuspended: boolean;
 }

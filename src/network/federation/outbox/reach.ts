@@ -4,8 +4,8 @@ import { limits } from '../../../config/limits.ts';
 import { hostOf } from '../protocol/document.ts';
 import type { Logged } from './publisher.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { addresseesOf } from '../../feeds/timelines/subscriptions/delivery-event.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
+import { addresseesOf } from '../../feeds/notifications/recipients.ts';
 
 // A user's reach is the set of servers that may have a copy of their content, and therefore get their deletions.
 

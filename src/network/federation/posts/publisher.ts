@@ -1,6 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
 import { newlyMentioned } from '../../content/edits/events.ts';
-import { addresseesOf } from '../../feeds/timelines/subscriptions/delivery-event.ts';
 import { wrap } from '../documents/content.ts';
 import { writePost } from '../documents/post.ts';
 import { isWrittenHere, type Outgoing, type Publisher } from '../outbox/publisher.ts';
@@ -12,6 +11,8 @@ import { readQuietUntil } from '../outbox/checkpoint.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { idTimestamp, clockSkewMsMax, type PostId } from '../../model/post-id.ts';
 import { live } from '../../model/live-schema.ts';
+import { isSilent } from '../../content/posts/details.ts';
+import { addresseesOf } from '../../feeds/notifications/recipients.ts';
 
 export interface PostJob {
   readonly type: 'Create' | 'Update' | 'Refresh' | 'Delete' | 'Add' | 'Remove';
@@ -24,7 +25,7 @@ export const postPublisher: Publisher<PostJob> = {
     const about = (type: PostJob['type'], postId: PostId) => ({ sender, job: { type, postId }, topic: postId });
     switch (event.type) {
       case 'PostCreated':
-        if (event.history || !isWrittenHere(event.postId, time)) return undefined;
+        if (isSilent(event) || !isWrittenHere(event.postId, time)) return undefined;
         return { ...about('Create', event.postId), broadcast: 'followers', to: addresseesOf(event, namespace) };
       case 'PostEdited':
         return event.history
@@ -76,11 +77,11 @@ export function postRefresh(sender: UserId, postId: PostId): Outgoing<PostJob> {
 /** Only its author's own edit sends such a post. A retraction must also reach the copies from before a pause or a restore. */
 async function predatesFederation(
   services: FederatingServices,
-  { id, createdAt, history, position }: PostRow,
+  { id, createdAt, history, migratedId, position }: PostRow,
   isRetraction: boolean,
 ): Promise<boolean> {
   const since = Math.max(services.federation.firstCommit, isRetraction ? 0 : await readQuietUntil(services));
-  return history !== undefined || !isWrittenHere(id, createdAt) || position.commit <= since;
+  return (history ?? migratedId) !== undefined || !isWrittenHere(id, createdAt) || position.commit <= since;
 }
 
 /** Its author has kept their account local from before the post until now, so no server knows it. */

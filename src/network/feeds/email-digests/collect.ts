@@ -2,9 +2,9 @@ import { limits } from '../../../config/limits.ts';
 import { packEventPosition } from '../../../events/position.ts';
 import { msFromNow } from '../../instance/mail/tables.ts';
 import { live } from '../../model/live-schema.ts';
-import { recipientsOf } from '../web-push/collect.ts';
 import type { CreateSteps } from '../../model/jobs/log-consumer.ts';
 import type { UserId } from '../../../events/ids.ts';
+import { namedRecipients } from '../notifications/recipients.ts';
 
 type Concerned = readonly { readonly user_id: UserId; readonly place: number; readonly time: number }[];
 
@@ -23,7 +23,8 @@ export const steps: CreateSteps<Concerned> = ({ log, database, clock }) => ({
       .filter(({ time }) => time > clock.now() - limits.mailKeptMs)
       .flatMap(({ commit, time, events }) =>
         events.flatMap((event, index) => {
-          const users = event.type === 'UserFollowed' ? [] : recipientsOf(event, time, log.namespace);
+          const [reason, users] = namedRecipients({ event, time }, log.namespace);
+          if (reason !== 'addressed' && reason !== 'message') return [];
           return users.map((user) => ({ user_id: user, place: packEventPosition(commit, index), time }));
         }),
       ),

@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { unpackPosition } from '../../../events/position.ts';
+import { unpackPosition, positionParameter } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { findConversation } from '../../messaging/direct-messages/queries/conversations.ts';
@@ -32,8 +32,13 @@ const examinedMax = 500;
 /** Returns unread mentions, replies and quotes, newest first. One item beyond the limit shows that there are more. */
 export async function findMissedPosts(ports: Ports, digest: Digest, t: Translate): Promise<MissedItem[]> {
   const { database, logId, readMarkers } = ports;
-  const firstPlace = Math.max(digest.firstPlace, Number(await readMarkers.find(digest.userId)) + 1);
-  const { rows } = await readNotifications(database, logId, digest.userId, rangeOf(logId, { ...digest, firstPlace }), { list: 'MENTIONS' });
+  const read = await readMarkers.find(digest.userId);
+  const firstPlace = Math.max(digest.firstPlace, Number(positionParameter(read.upTo)) + 1);
+  const except = read.singles.map((position) => ({ position }));
+  const { rows } = await readNotifications(database, logId, digest.userId, rangeOf(logId, { ...digest, firstPlace }), {
+    list: 'MENTIONS',
+    except,
+  });
   const missed = rows.filter(({ kind, createdAt }) => ['MENTION', 'REPLY', 'QUOTE'].includes(kind) && createdAt >= digest.since);
   const items: MissedItem[] = [];
   for (const notification of missed.slice(0, limits.digestItemsMax + 1)) {

@@ -1,20 +1,22 @@
 import type { Feature } from '../../model/feature.ts';
 import { pollPatterns, postPatterns } from './pattern-tables.ts';
 import { postUpdates } from './post-updates.ts';
-import { readMarkersTable, type ReadMarkers } from './read-markers.ts';
+import { readMarkersTable, type ReadMarkers, singleMarksTable } from './read-markers.ts';
 import { unfollows } from './repeated-requests.ts';
 import { notifications } from './table.ts';
 import { acceptedSenders } from './accepted-senders.ts';
 import { notificationCommands } from './commands.ts';
 import { notificationEvents } from './events.ts';
 import { clampPositions } from '../../model/recovery.ts';
+import { recordNotifications } from './of-records.ts';
+import type { ReadWatchers } from './read-watchers.ts';
 
 export const notificationsFeature: Feature<'notifications'> = {
   events: notificationEvents,
   commands: [notificationCommands],
-  tables: [postPatterns, pollPatterns, postUpdates, notifications, unfollows, acceptedSenders],
+  tables: [postPatterns, pollPatterns, postUpdates, notifications, recordNotifications, unfollows, acceptedSenders],
   state: {
-    migrations: [readMarkersTable],
+    migrations: [readMarkersTable, singleMarksTable],
     tables: [
       {
         name: 'starling.read_marks',
@@ -22,6 +24,17 @@ export const notificationsFeature: Feature<'notifications'> = {
         notInLogBecause: 'the log should not record when people read',
         backup: 'all',
         onRecovery: clampPositions('place'),
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: 'never',
+        onErasure: { skipBecause: 'it contains only ids and positions' },
+        dependsOnPositions: true,
+      },
+      {
+        name: 'starling.read_notifications',
+        description: 'notifications that were marked as read one by one',
+        notInLogBecause: 'the log should not record when people read',
+        backup: 'all',
+        onRecovery: (row, { place }) => Number(row['place']) <= place,
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
         onErasure: { skipBecause: 'it contains only ids and positions' },
@@ -42,5 +55,6 @@ declare module '../../model/feature.ts' {
 declare module '../../model/context.ts' {
   interface NetworkServices {
     readonly readMarkers: ReadMarkers;
+    readonly readWatchers: ReadWatchers;
   }
 }

@@ -12,6 +12,8 @@ export interface NotificationFilter {
   readonly list?: NotificationList;
   /** Adds the list `STRANGERS`. */
   readonly includesStrangers?: boolean;
+  /** Adds the kind `RECORD`. */
+  readonly includesRecords?: boolean | null | undefined;
   readonly kinds?: readonly NotificationKind[];
   readonly actorId?: UserId | undefined;
   /** Only for likes and reposts. */
@@ -55,9 +57,9 @@ export const filterParameters: FilterSql = {
   excluded: '$9::jsonb',
 };
 
-/** The whole list `ALL`. */
+/** The whole list `ALL`, with records. */
 export const noFilter: FilterSql = {
-  kinds: `'${plainArray(notificationKinds)}'::text[]`,
+  kinds: `'${plainArray([...notificationKinds, 'RECORD'])}'::text[]`,
   includesOrdinary: 'true',
   includesStrangers: 'false',
   actor: 'null::uuid',
@@ -78,9 +80,20 @@ export function withoutCleared<Range extends { readonly before?: Position }>(ran
 }
 
 /** The values of `filterParameters`. */
-export function filterValues({ list = 'ALL', includesStrangers, kinds, actorId, postId, except = [] }: NotificationFilter): unknown[] {
+export function filterValues({
+  list = 'ALL',
+  includesStrangers,
+  includesRecords,
+  kinds,
+  actorId,
+  postId,
+  except = [],
+}: NotificationFilter): unknown[] {
   return [
-    plainArray(kindsByList[list].filter((kind) => kinds?.includes(kind) ?? true)),
+    plainArray([
+      ...kindsByList[list].filter((kind) => kinds?.includes(kind) ?? true),
+      ...(includesRecords && list !== 'MENTIONS' ? ['RECORD'] : []),
+    ]),
     list !== 'STRANGERS',
     list === 'STRANGERS' || includesStrangers === true,
     actorId ?? null,

@@ -1,5 +1,5 @@
 import type { List, Order } from '../../../projections/pages.ts';
-import { isNotificationSuppressed } from '../../content/threads/rules.ts';
+import { hadLeftThread, isNotificationSuppressed } from '../../content/threads/rules.ts';
 import { hasMutedWord } from '../../graph/filters/queries.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { live } from '../../model/live-schema.ts';
@@ -19,6 +19,7 @@ import { filterParameters, matchesFilter, type FilterSql } from './filter.ts';
 import { newPostsFor } from './new-posts.ts';
 import { isRenewedRequest } from './repeated-requests.ts';
 import { selectSources } from './sources-sql.ts';
+import { showsRecordPost } from './of-records.ts';
 
 /** Whose notifications a statement reads, and which of them. */
 export interface ReaderSql {
@@ -72,6 +73,7 @@ export function isFromWantedActor({ recipient, hides, filter }: ReaderSql): stri
 
 const passesRulesOfKind = (recipient: UserSql): string => `case event.kind
   when 'FOLLOW' then true
+  when 'RECORD' then ${showsRecordPost(recipient)} and (event.post_id is null or not ${hadLeftThread(recipient, 'event.post_id', 'event.place')})
   when 'FOLLOW_REQUEST' then event.is_renewal = exists (select from ${live}.follow_requests request
     where (request.follower, request.followee) = (event.actor, ${recipient}) and ${isRenewedRequest} offset 0)
   else (event.kind not in ('REPLY', 'CONVERSATION', 'QUOTE')

@@ -7,13 +7,14 @@ import { live } from '../../model/live-schema.ts';
 import { clockSkewMsMax, idTimestamp } from '../../model/post-id.ts';
 import { isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
 import { wasNotifiedAt } from './table.ts';
+import { isSilent } from '../../content/posts/details.ts';
 
 // Notifications for the follow option `notify`. Like the home timeline, they are merged on read, so a post costs no additional row however
 // many followers it notifies. The audience needs no check, because the recipient follows the author.
 
 /** Whether the event is a post that is neither imported nor a reply to someone else. */
 export function mayNotifyFollowers(event: DomainEvent, author: UserId, committedAt: number): boolean {
-  if (event.type !== 'PostCreated' || event.history) return false;
+  if (event.type !== 'PostCreated' || isSilent(event)) return false;
   if (!event.details?.remote && committedAt - idTimestamp(event.postId) >= clockSkewMsMax) return false;
   return (event.inReplyTo?.authorId ?? author) === author;
 }
@@ -24,7 +25,7 @@ const approvedAt = `(select least(locks.ended, (select yes.place from ${live}.ac
   from ${live}.locks where locks.user_id = follows.followee and locks.place < follows.place and coalesce(locks.ended > follows.place, true) limit 1)`;
 
 /** As in `postTime`, an id that is much older than its commit belongs to an imported post. */
-const isImported = `(posts.remote is null and posts.created_at - ('x' || left(replace(posts.id::text, '-', ''), 12))::bit(48)::bigint >= ${clockSkewMsMax})`;
+const isImported = `(posts.migrated_id is not null or posts.remote is null and posts.created_at - ('x' || left(replace(posts.id::text, '-', ''), 12))::bit(48)::bigint >= ${clockSkewMsMax})`;
 
 /** A post that also mentions, quotes or addresses the recipient counts only as that. `condition` may use `author.id`. */
 export const newPostsFor = (recipient: UserSql, hides: (other: UserSql) => string, condition: string): string => `

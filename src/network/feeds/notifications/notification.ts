@@ -3,13 +3,16 @@ import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { Edge } from '../../../gateway/connections.ts';
+import type { NotifyingRecord } from './of-records.ts';
+import type { NumericIds } from '../../../events/numeric-ids.ts';
 
 /** The kinds that are rows of the table `notifications`. */
 export const storedKinds = ['FOLLOW', 'LIKE', 'REPOST', 'REPLY', 'CONVERSATION', 'QUOTE'] as const;
 
+/** The kinds that every client knows. `RECORD` is returned only to those that ask for it. */
 export const notificationKinds = [...storedKinds, 'FOLLOW_REQUEST', 'MENTION', 'EDIT', 'POLL', 'POST'] as const;
 
-export type NotificationKind = (typeof notificationKinds)[number];
+export type NotificationKind = (typeof notificationKinds)[number] | 'RECORD';
 
 export interface NotificationRow {
   readonly recipient: UserId;
@@ -17,6 +20,7 @@ export interface NotificationRow {
   readonly actor: UserRow;
   /** Null for a follow or a follow request. */
   readonly postId: PostId | null;
+  readonly record?: NotifyingRecord;
   readonly createdAt: number;
   readonly position: Position;
 }
@@ -28,3 +32,6 @@ export type NotificationList = 'ALL' | 'MENTIONS' | 'STRANGERS';
 export function notificationEdge(row: NotificationRow): Edge<NotificationRow> {
   return new Edge('notifications', row.position, row.actor.id, row);
 }
+
+export const notificationId = (numericIds: NumericIds, { recipient, position }: Pick<NotificationRow, 'recipient' | 'position'>): string =>
+  `${numericIds.format(position)}-${recipient}`;

@@ -1,9 +1,5 @@
-import type { UserId } from '../../../events/ids.ts';
-import { positionParameter, type Position } from '../../../events/position.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readModelTable } from '../../model/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
-import { live } from '../../model/live-schema.ts';
 import { selectRewordings } from '../../content/polls/versions.ts';
 import type { PostId } from '../../model/post-id.ts';
 
@@ -58,13 +54,3 @@ export const postUpdates = readModelTable({
   completedAfterLoad: 'true',
   onAccountDeletion: { deleteBy: ['recipient'] },
 });
-
-/** The users who may be notified about the edit or poll end at `position`. */
-export async function findPostUpdateRecipients(db: Queryable, post: PostId, position: Position): Promise<UserId[]> {
-  const found = await db.query<{ recipient: UserId }>({
-    name: 'post-update-recipients',
-    text: `select distinct recipient from ${live}.post_news where post_id = $1 and place = $2`,
-    values: [post, positionParameter(position)],
-  });
-  return found.map(({ recipient }) => recipient);
-}

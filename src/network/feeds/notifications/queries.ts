@@ -6,11 +6,13 @@ import { plainArray, type Queryable } from '../../../projections/postgres/databa
 import { hiddenFrom, isHidden, type UserSql } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow, type UserColumns } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
-import type { NotificationKind, NotificationRow, NotificationList } from './notification.ts';
+import type { NotificationKind, NotificationRow } from './notification.ts';
 import { notificationsSql, notificationList, type ReaderSql } from './list-sql.ts';
 import { filterValues, noFilter, withoutCleared, type NotificationFilter } from './filter.ts';
 import { filterCheckSql, needsFilterCheck, passesFilters, type FilterCheck } from './new-posts.ts';
 import { limits } from '../../../config/limits.ts';
+import { recordSql, type NotifyingRecord } from './of-records.ts';
+import type { ReadState } from './read-markers.ts';
 
 /** Identifies a notification. An event notifies each user at most once. */
 export interface NotificationKey {
@@ -28,12 +30,13 @@ interface Columns extends UserColumns {
   readonly recipient: UserId;
   readonly notified_post: PostId | null;
   readonly notified_at: string;
+  readonly record: NotifyingRecord | null;
   readonly filter_check: FilterCheck | null;
 }
 
 const columnsOf = (recipient: UserSql): string => `
   page.place, page.kind, ${recipient} as recipient, page.post_id as notified_post, page.notified_at, ${userColumns},
-  ${filterCheckSql(recipient)} as filter_check`;
+  ${recordSql(recipient)} as record, ${filterCheckSql(recipient)} as filter_check`;
 
 const rows: Rows<Columns, NotificationRow> = {
   columns: columnsOf('$3::uuid'),
@@ -43,6 +46,7 @@ const rows: Rows<Columns, NotificationRow> = {
     kind: found.kind,
     actor: userRow(found),
     postId: found.notified_post,
+    ...(found.record && { record: found.record }),
     createdAt: Number(found.notified_at),
     position: unpackPosition(logId, found.place),
   }),
@@ -125,22 +129,22 @@ export async function findNotifications(db: Queryable, logId: LogId, keys: reado
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), notifications };
 }
 
-/** Counts the notifications after a position, up to `max`. */
+/** Counts the unread notifications, up to `max`. */
 export async function countNotifications(
   db: Queryable,
-  logId: LogId,
   recipient: UserId,
-  after: Position | null,
+  read: ReadState,
   max: number,
-  list: NotificationList = 'ALL',
+  selection: Pick<NotificationFilter, 'list' | 'includesRecords'> = {},
 ): Promise<number> {
-  const range: PageRange = { take: 'first', count: max, ...(after && { before: after }) };
+  const range: PageRange = { take: 'first', count: max, before: read.upTo };
+  const filter = { ...selection, except: read.singles.map((position) => ({ position })) };
   const [found] = await db.query<{ count: string; needs_check: boolean | null }>({
     name: 'count-notifications',
     text: `with ${hiddenFrom('$3')} select count(*) as count, bool_or(${needsFilterCheck('$3')}) as needs_check
       from (${notificationList.pageOfAnySize('asc', '$10::int')}) page`,
-    values: [...boundsOf(range), recipient, ...filterValues({ list }), max],
+    values: [...boundsOf(range), recipient, ...filterValues(filter), max],
   });
   if (!found?.needs_check) return Number(found?.count ?? 0);
-  return (await readNotifications(db, logId, recipient, range, { list })).rows.length;
+  return (await readNotifications(db, read.upTo.logId, recipient, range, filter)).rows.length;
 }

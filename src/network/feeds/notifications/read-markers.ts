@@ -1,13 +1,23 @@
-import type { UserId } from '../../../events/ids.ts';
+import type { UserId, LogId } from '../../../events/ids.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
+import { type Position, unpackPosition, positionParameter, comparePositions } from '../../../events/position.ts';
+import { limits } from '../../../config/limits.ts';
 
-/** How far each user has read their notifications. Like sessions, read markers are stored in PostgreSQL and not as events. */
+/** What a user has read: everything up to the marker, and some later notifications. */
+export interface ReadState {
+  readonly upTo: Position;
+  /** Oldest first. */
+  readonly singles: readonly Position[];
+}
+
+/** Which notifications each user has read. Like sessions, this is stored in PostgreSQL and not as events. */
 export interface ReadMarkers {
-  /** Returns a log position, or null if the user has no marker yet. */
-  find(user: UserId): Promise<string | null>;
+  find(user: UserId): Promise<ReadState>;
   /** Never moves the marker backward. */
-  set(user: UserId, place: string): Promise<void>;
+  set(user: UserId, upTo: Position): Promise<void>;
+  /** Marks one notification. If there are too many such marks, the marker moves up to the oldest. */
+  add(user: UserId, position: Position): Promise<void>;
 }
 
 export const readMarkersTable: StateTableSql = {
@@ -16,25 +26,49 @@ export const readMarkersTable: StateTableSql = {
   sql: 'create table if not exists starling.read_marks (user_id uuid primary key, place bigint not null)',
 };
 
-export function createReadMarkers(database: Database): ReadMarkers {
+export const singleMarksTable: StateTableSql = {
+  name: 'read notifications',
+  schema: 'starling',
+  sql: 'create table if not exists starling.read_notifications (user_id uuid not null, place bigint not null, primary key (user_id, place))',
+};
+
+export function createReadMarkers(database: Database, logId: LogId): ReadMarkers {
+  async function find(user: UserId): Promise<ReadState> {
+    const [found] = await database.query<{ place: string; singles: string[] }>({
+      name: 'find-read-mark',
+      text: `select place, array(select place::text from starling.read_notifications single
+          where user_id = $1 and single.place > marker.place order by single.place) as singles
+        from (select coalesce(max(place), 0) as place from starling.read_marks where user_id = $1) marker`,
+      values: [user],
+    });
+    return { upTo: unpackPosition(logId, found!.place), singles: found!.singles.map((place) => unpackPosition(logId, place)) };
+  }
+
+  async function set(user: UserId, upTo: Position): Promise<void> {
+    await database.query({
+      name: 'set-read-mark',
+      text: `with covered as (delete from starling.read_notifications where user_id = $1 and place <= $2)
+        insert into starling.read_marks as mark values ($1, $2) on conflict (user_id) do update set place = greatest(mark.place, excluded.place)`,
+      values: [user, positionParameter(upTo)],
+    });
+  }
+
   return {
-    async find(user) {
-      const select = {
-        name: 'find-read-mark',
-        text: 'select place from starling.read_marks where user_id = $1',
-        values: [user],
-      };
-      const [found] = await database.query<{ place: string }>(select);
-      return found?.place ?? null;
-    },
-    async set(user, place) {
-      const upsert = {
-        name: 'set-read-mark',
-        text: `insert into starling.read_marks as mark values ($1, $2)
-          on conflict (user_id) do update set place = greatest(mark.place, excluded.place)`,
-        values: [user, place],
-      };
-      await database.query(upsert);
+    find,
+    set,
+    async add(user, position) {
+      await database.query({
+        name: 'add-read-mark',
+        text: `insert into starling.read_notifications select $1::uuid, $2::bigint
+          where not exists (select from starling.read_marks where user_id = $1 and place >= $2) on conflict do nothing`,
+        values: [user, positionParameter(position)],
+      });
+      const excess = (await find(user)).singles.at(-limits.readNotificationsMax - 1);
+      if (excess) await set(user, excess);
     },
   };
+}
+
+export function isRead({ upTo, singles }: ReadState, position: Position): boolean {
+  return comparePositions(position, upTo) <= 0 || singles.some((single) => comparePositions(single, position) === 0);
 }

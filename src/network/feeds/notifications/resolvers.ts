@@ -1,15 +1,28 @@
-import { comparePositions } from '../../../events/position.ts';
 import { toConnection, pageRange } from '../../../gateway/connections.ts';
 import { parseCursor, resumePosition } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { notificationEdge, type NotificationRow } from './notification.ts';
-import { countUnreadNotifications, getReadMarker, listNotifications, markNotificationsRead, watchNotifications } from './service.ts';
+import { notificationEdge, type NotificationRow, notificationId } from './notification.ts';
+import {
+  countUnreadNotifications,
+  getReadMarker,
+  listNotifications,
+  markNotificationsRead,
+  watchNotifications,
+  getReadState,
+  markNotificationRead,
+} from './service.ts';
+import { isRead } from './read-markers.ts';
+import type { NotifyingRecord } from './of-records.ts';
+import { decodeData } from '../../model/data.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
     Notification: NotificationRow;
+    NotificationRecord: NotifyingRecord;
+    /** Each field has its own resolver. */
+    ReadNotifications: object;
   }
 }
 
@@ -30,17 +43,34 @@ export const resolvers = {
       viewerOf(context);
       return toPayload(markNotificationsRead(context, parseCursor('notifications', upTo, context.services.logId)));
     },
+    markNotificationRead: (_, { id }, context) => toPayload(markNotificationRead(context, id), []),
   },
 
   Subscription: {
     notifications: (_, args, context) => watchNotifications(context, args),
+    readNotifications: (_, __, context) => context.services.readWatchers.watch(viewerOf(context)),
   },
 
   Notification: {
-    id: ({ recipient, position }, _, { services }) => `${services.numericIds.format(position)}-${recipient}`,
+    id: (notification, _, { services }) => notificationId(services.numericIds, notification),
     post: ({ postId }, _, { loaders }) => (postId === null ? null : loaders.posts.load(postId)),
     group: ({ kind, postId }) => (kind === 'LIKE' || kind === 'REPOST' ? `${kind}-${postId}` : null),
-    isNew: async ({ position }, { since = null }, context) =>
-      comparePositions(position, resumePosition({ since }, 'notifications', context.services) ?? (await getReadMarker(context))) > 0,
+    async isNew({ position }, { since = null }, context) {
+      const read = await getReadState(context);
+      return !isRead({ ...read, upTo: resumePosition({ since }, 'notifications', context.services) ?? read.upTo }, position);
+    },
+  },
+
+  NotificationRecord: {
+    data: ({ data }) => decodeData(data),
+  },
+
+  ReadNotifications: {
+    upTo: (_, __, context) => getReadMarker(context),
+    async ids(_, __, context) {
+      const recipient = viewerOf(context);
+      return (await getReadState(context)).singles.map((position) => notificationId(context.services.numericIds, { recipient, position }));
+    },
+    unread: (_, args, context) => countUnreadNotifications(context, args),
   },
 } satisfies Resolvers;

@@ -1,7 +1,6 @@
 import { limits } from '../../../config/limits.ts';
-import { shifted, unpackPosition, positionParameter, type Position } from '../../../events/position.ts';
+import { shifted, type Position } from '../../../events/position.ts';
 import { resumePosition, type ResumeArguments } from '../../../gateway/cursors.ts';
-import { startOfLog } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
@@ -15,24 +14,28 @@ import type { NotificationFilter, ReactionGroup } from './filter.ts';
 import { findGroupBounds, findSkippingBound, summarizeGroups, type Bounds, type GroupSummary } from './group-queries.ts';
 import type { NotificationList, NotificationRow } from './notification.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../../graph/relationships/service.ts';
+import type { ReadState } from './read-markers.ts';
 
 /** The unread count is capped at this number. */
 const unreadMax = 100;
 
+const notificationIdPattern = /^(\d{18})-(.+)$/;
+
 interface ListSelection {
   readonly only?: NotificationList | null;
+  readonly includeRecords?: boolean | null;
 }
 
 export async function listNotifications(
   context: Context,
   range: PageRange,
-  { only, exceptGroups, atLeast }: ListSelection & AtLeast & { readonly exceptGroups?: readonly string[] | null },
+  { only, includeRecords, exceptGroups, atLeast }: ListSelection & AtLeast & { readonly exceptGroups?: readonly string[] | null },
 ): Promise<Page<NotificationRow>> {
   const { database, logId } = context.services;
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
   const except = checkGroups(exceptGroups ?? []).map((group) => ({ group }));
-  return readNotifications(database, logId, viewerId, range, { list: only ?? 'ALL', except });
+  return readNotifications(database, logId, viewerId, range, { list: only ?? 'ALL', includesRecords: includeRecords, except });
 }
 
 export function filterNotifications(context: Context, range: PageRange, filter: NotificationFilter): Promise<Page<NotificationRow>> {
@@ -40,12 +43,19 @@ export function filterNotifications(context: Context, range: PageRange, filter: 
 }
 
 /** Returns null unless the id belongs to one of the viewer's notifications. */
-export async function getNotification({ services, viewerId }: Context, id: string): Promise<NotificationRow | null> {
-  const [, number = '', recipient] = /^(\d{18})-(.+)$/.exec(id) ?? [];
+export async function getNotification(
+  { services, viewerId }: Context,
+  id: string,
+  includesRecords = false,
+): Promise<NotificationRow | null> {
+  const [, number = '', recipient] = notificationIdPattern.exec(id) ?? [];
   const position = services.numericIds.parse(number);
   if (position === undefined || viewerId === null || recipient !== viewerId) return null;
   const range = { take: 'first', count: 1, after: shifted(position, 1), before: shifted(position, -1), isOneWay: true } as const;
-  return (await readNotifications(services.database, services.logId, viewerId, range, { includesStrangers: true })).rows[0] ?? null;
+  return (
+    (await readNotifications(services.database, services.logId, viewerId, range, { includesStrangers: true, includesRecords })).rows[0] ??
+    null
+  );
 }
 
 export function getGroupSummaries(
@@ -70,30 +80,47 @@ export function acceptNotificationSender(context: Context, input: OtherUserInput
   return changeRelationship(context, input, (senderId) => ({ type: 'AcceptNotificationSender', senderId }));
 }
 
-export async function countUnreadNotifications(context: Context, { only, atLeast }: ListSelection & AtLeast): Promise<number> {
+export async function countUnreadNotifications(
+  context: Context,
+  { only, includeRecords, atLeast }: ListSelection & AtLeast,
+): Promise<number> {
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  const { database, logId } = context.services;
-  return countNotifications(database, logId, viewerId, await getReadMarker(context), unreadMax, only ?? 'ALL');
+  const selection = { list: only ?? 'ALL', includesRecords: includeRecords };
+  return countNotifications(context.services.database, viewerId, await getReadState(context), unreadMax, selection);
 }
 
-export function watchNotifications(context: Context, args: ResumeArguments): LiveStream<NotificationItem> {
+export function watchNotifications(context: Context, args: ResumeArguments & ListSelection): LiveStream<NotificationItem> {
   const { services } = context;
-  return services.liveFeed.notifications(viewerOf(context), resumePosition(args, 'notifications', services));
+  return services.liveFeed.notifications(viewerOf(context), resumePosition(args, 'notifications', services), args.includeRecords === true);
 }
 
-/** The position up to which the viewer has read their notifications. */
-export function getReadMarker(context: Context): Promise<Position> {
-  const { readMarkers, logId } = context.services;
-  return context.loaders.once('read mark', async () => {
-    const place = await readMarkers.find(viewerOf(context));
-    return place === null ? startOfLog(logId) : unpackPosition(logId, place);
-  });
+export function getReadState(context: Context): Promise<ReadState> {
+  return context.loaders.once('read state', () => context.services.readMarkers.find(viewerOf(context)));
+}
+
+/** The position up to which the viewer has read all notifications. */
+export async function getReadMarker(context: Context): Promise<Position> {
+  return (await getReadState(context)).upTo;
 }
 
 /** The marker never moves back. */
 export async function markNotificationsRead(context: Context, upTo: Position): Promise<Result> {
-  await context.services.readMarkers.set(viewerOf(context), positionParameter(upTo));
+  const { readMarkers, readWatchers } = context.services;
+  await readMarkers.set(viewerOf(context), upTo);
+  readWatchers.publish(viewerOf(context));
+  return { ok: true };
+}
+
+/** Does nothing unless the viewer has this notification, which may have been undone since a device showed it. */
+export async function markNotificationRead(context: Context, id: string): Promise<Result> {
+  const viewerId = viewerOf(context);
+  const { readMarkers, readWatchers } = context.services;
+  if (!notificationIdPattern.test(id)) throw badUserInput('"id" must be the id of a notification.');
+  const notification = await getNotification(context, id, true);
+  if (notification === null) return { ok: true };
+  await readMarkers.add(viewerId, notification.position);
+  readWatchers.publish(viewerId);
   return { ok: true };
 }
 

@@ -5,6 +5,7 @@ import { isMeantFor } from '../../visibility/sql.ts';
 import type { FilterSql } from './filter.ts';
 import { storedKinds } from './notification.ts';
 import { wasNotifiedAt } from './table.ts';
+import { selectRecords } from './of-records.ts';
 
 // Each source selects (place, kind, actor, post_id, notified_at, is_valid, is_renewal). It flags a row as invalid instead of skipping it,
 // because a search for its next valid row could read far beyond the end of the page.
@@ -22,6 +23,7 @@ export function selectSources(recipient: UserSql, within: string, { kinds, actor
     `select * from (${selectStored(recipient, true)} and kind = any('{${storedKinds.join()}}') and actor = ${actor} offset 0) of_actor
       where ${actor} is not null`,
     `${selectMentions(recipient)} and ${wants('MENTION')}`,
+    `${selectRecords(recipient)} and ${wants('RECORD')}`,
     `${selectRequests(recipient)} and ${wants('FOLLOW_REQUEST')}`,
     `${selectPostUpdates(recipient)} and ${kinds} && '{EDIT,POLL}'`,
   ].map((source) => `${source} and ${within}`);

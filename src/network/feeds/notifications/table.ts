@@ -3,6 +3,7 @@ import { readModelTable } from '../../model/table.ts';
 import { notifiedParticipantsOf, rowsIfPostHas } from '../../content/posts/parts.ts';
 import { live } from '../../model/live-schema.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
+import { isSilent } from '../../content/posts/details.ts';
 
 /** An SQL condition. A like or repost refers to the recipient's own post, and a follow has no post. */
 const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
@@ -39,13 +40,14 @@ export const notifications = readModelTable({
     notifications_of_posts: `(place, recipient) where ${isAboutActorsPost}`,
   },
   addedBy: {
-    UserFollowed: ({ followeeId }, { user, time }) => ({ notified_at: time, undone: false, ...keyOf(followeeId, 'FOLLOW', user, user) }),
-    PostLiked: ({ postId, authorId }, { user, time }) =>
-      authorId === user ? [] : { notified_at: time, undone: false, ...keyOf(authorId, 'LIKE', user, postId) },
+    UserFollowed: ({ followeeId, originalTime }, { user, time }) =>
+      originalTime === undefined ? { notified_at: time, undone: false, ...keyOf(followeeId, 'FOLLOW', user, user) } : [],
+    PostLiked: ({ postId, authorId, originalTime }, { user, time }) =>
+      authorId === user || originalTime !== undefined ? [] : { notified_at: time, undone: false, ...keyOf(authorId, 'LIKE', user, postId) },
     PostReposted: ({ postId, authorId }, { user, time }) =>
       authorId === user ? [] : { notified_at: time, undone: false, ...keyOf(authorId, 'REPOST', user, postId) },
     PostCreated: rowsIfPostHas(['parent', 'quote'], (event, { user, time }) => {
-      if (event.history) return [];
+      if (isSilent(event)) return [];
       const { postId, inReplyTo, details } = event;
       // An event notifies each user only once: REPLY takes precedence over QUOTE, and QUOTE over CONVERSATION.
       const kinds = new Map(notifiedParticipantsOf(event, user).map((other) => [other, 'CONVERSATION']));

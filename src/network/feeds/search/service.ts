@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { userIdOf, type UserId, type LogId } from '../../../events/ids.ts';
+import type { UserId, LogId } from '../../../events/ids.ts';
 import { Edge, toConnection, pageRange, type PageArguments, type Connection } from '../../../gateway/connections.ts';
 import type { CursorKind } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
@@ -13,7 +13,7 @@ import { toPattern } from '../../graph/filters/patterns.ts';
 import { hidesIn, matchRules } from '../../graph/filters/rules.ts';
 import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/edges.ts';
-import { parseAccountInput } from '../../model/lookups.ts';
+import { parseAccountInput, parseUserInput } from '../../model/lookups.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { UserRow } from '../../model/user-row.ts';
@@ -70,8 +70,7 @@ async function prepareSearch(context: Context, type: SearchType, args: SearchInp
 /** `from:me` is the viewer, and `from:@me` is the user with the handle "me". Returns null for an invalid handle. */
 function resolveAuthor(handleInput: string, context: Context): UserId | null {
   if (handleInput.toLowerCase() === 'me') return viewerOf(context);
-  const handle = parseAccountInput(handleInput);
-  return handle === undefined ? null : userIdOf(handle, context.services.namespace);
+  return parseUserInput(handleInput, context.services) ?? null;
 }
 
 /** Ranked results have no log position, so a cursor holds the rank. */

@@ -125,7 +125,9 @@ function toWordRows(post: PostCreated, eventContext: EventContext) {
   const { postId, inReplyTo, details, history } = post;
   const isReply = Boolean(inReplyTo ?? history?.parentUnavailable);
   const properties = propertyTerms({ isReply, hasPoll: Boolean(details?.poll), hasQuote: Boolean(details?.quote) });
-  const fixed = [...dateTerms(postTime(postId, createdAtOf(postId, history, eventContext.time))), ...properties].join(' ');
+  const fixed = [...dateTerms(postTime(postId, createdAtOf(postId, history, eventContext.time), details?.migratedId)), ...properties].join(
+    ' ',
+  );
   return editableWords(post, 0, eventContext).map((row) => ({ fixed_terms: fixed, poll_words: '', ...row }));
 }
 

@@ -1,4 +1,4 @@
-import type { LogId } from '../../../events/ids.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
 import { readListCatchUp, readListTimeline } from '../lists/timeline.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import {
@@ -15,10 +15,9 @@ import { findPostCounts } from '../../content/posts/queries.ts';
 import { findNewFollowers } from '../../graph/follow-requests/queries.ts';
 import { readPublicTimeline, readUserTimelines } from './queries.ts';
 import { findViewersWithPostInHome, findLastEdited } from '../../content/edits/queries.ts';
-import { findPostUpdateRecipients } from '../notifications/post-updates.ts';
 import { comparePositions, type Position } from '../../../events/position.ts';
 import { findPostsToDeliver, findPostsToIndex } from './log/queries.ts';
-import { findFollowersToNotify } from '../../graph/follow-options/queries.ts';
+import { findRecipients, type Cause } from '../notifications/recipients.ts';
 
 /** The queries behind timeline pages and the live feed. Tests replace them to control their results and timing. */
 export type TimelineReads = ReturnType<typeof bindQueries>;
@@ -50,8 +49,8 @@ function bindQueries(database: Database, logId: LogId) {
     newFollowers: findNewFollowers.bind(null, database, logId),
     removedEntries: findRemovedEntries.bind(null, database, logId),
     notificationsAt: findNotifications.bind(null, database, logId),
-    postUpdateRecipients: findPostUpdateRecipients.bind(null, database),
-    followersToNotify: findFollowersToNotify.bind(null, database),
+    notificationRecipients: <Source extends Cause>(namespace: string, causes: readonly Source[], among: readonly UserId[]) =>
+      findRecipients({ database, namespace }, causes, { among }),
     lastEdited: findLastEdited.bind(null, database),
     homesWith: findViewersWithPostInHome.bind(null, database),
   };

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { positionOrNull, type Position } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import { directionOf, type Language } from '../../../i18n/text.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
@@ -35,10 +35,9 @@ export async function buildPushMessage(
   { mentions, answers }: Pick<Subscription, 'mentions' | 'answers'>,
   t: Translate,
 ): Promise<PushMessage | undefined> {
-  const { recipient, position } = key;
+  const { recipient } = key;
   const [notification] = (await findNotifications(database, key.position.logId, [key])).notifications;
-  const countUnread = async () =>
-    countNotifications(database, position.logId, recipient, positionOrNull(position.logId, await readMarkers.find(recipient)), unreadMax);
+  const countUnread = async () => countNotifications(database, recipient, await readMarkers.find(recipient), unreadMax);
   if (notification?.kind === 'FOLLOW_REQUEST' && mentions) {
     const { actor } = notification;
     const title = t('push.followRequest', { name: actor.name });

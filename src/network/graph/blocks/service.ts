@@ -1,5 +1,5 @@
 import DataLoader from 'dataloader';
-import { parseUserId, type UserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { pageRange } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
@@ -8,13 +8,7 @@ import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { parseDuration } from '../relationships/mute-duration.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../relationships/service.ts';
-import {
-  findSuspended,
-  findSuspendedByHandle,
-  listSuspended,
-  type SuspendedAccount,
-  type SuspendedRelation,
-} from '../relationships/suspended.ts';
+import { findSuspendedByHandle, listSuspended, type SuspendedAccount, type SuspendedRelation } from '../relationships/suspended.ts';
 import { findMuteExpiries } from './queries.ts';
 
 export function blockUser(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
@@ -50,8 +44,7 @@ export async function getSuspendedAccount(
 ): Promise<SuspendedAccount | undefined> {
   viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  const id = parseUserId(idOrHandle);
-  return id ? findSuspended(context.services.database, id) : findSuspendedByHandle(idOrHandle, context);
+  return findSuspendedByHandle(idOrHandle, context);
 }
 
 interface SuspendedList extends AtLeast {

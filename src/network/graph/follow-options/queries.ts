@@ -25,18 +25,3 @@ export async function findFollowOptions(db: Queryable, follower: UserId, followe
   });
   return found.map(({ applies, ...options }) => (applies ? options : null));
 }
-
-/** For each author, those of the `candidates` who have asked to be notified about new posts. */
-export async function findFollowersToNotify(
-  db: Queryable,
-  authors: readonly UserId[],
-  candidates: readonly UserId[],
-): Promise<ReadonlyMap<UserId, readonly UserId[]>> {
-  const found = await db.query<{ followee: UserId; followers: UserId[] }>({
-    // Unnamed, because the best plan depends on the number of candidates.
-    text: `select followee, json_agg(follower) as followers from ${live}.follow_options
-      where followee = any($1::uuid[]) and option = 'notify' and follower = any($2::uuid[]) group by followee`,
-    values: [plainArray(authors), plainArray(candidates)],
-  });
-  return new Map(found.map(({ followee, followers }) => [followee, followers]));
-}

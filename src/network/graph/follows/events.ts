@@ -1,15 +1,20 @@
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { withAddedField } from '../../../events/added-field.ts';
 
 export const followEvents = {
-  UserFollowed: defineEvent('UserFollowed', {
-    generation: 1,
-    fields: { followeeId: field.userId },
-    affects: ['cache', 'timelines'],
-    ifUndone: 'harmless',
-    redaction: { placeholder: true },
-  }),
-
+  /** A migrated follow has the time at which it began in the product, and notifies nobody. */
+  UserFollowed: withAddedField(
+    1,
+    defineEvent('UserFollowed', {
+      version: 2,
+      generation: 6,
+      fields: { followeeId: field.userId, originalTime: field.integer.optional() },
+      affects: ['cache', 'timelines'],
+      ifUndone: 'harmless',
+      redaction: { placeholder: true },
+    }),
+  ),
   UserUnfollowed: defineEvent('UserUnfollowed', {
     generation: 1,
     fields: { followeeId: field.userId },

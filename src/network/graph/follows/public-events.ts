@@ -1,4 +1,5 @@
 import { publicEvent } from '../../model/public-event.ts';
+import { toIsoTime } from '../../../platform/iso-time.ts';
 
 export const followPublicEvents = [
   publicEvent({
@@ -6,8 +7,14 @@ export const followPublicEvents = [
     from: 'UserFollowed',
     description:
       "The user followed someone. If the followee's account is private at this point (`user.privacy_changed`), the follow is only a request until `follower.accepted`, or until the account becomes public. It has no effect if either user blocks the other, or if the followee is deleted.",
-    fields: { followeeId: ['string', 'The user who is followed.'] },
-    toData: ({ followeeId }) => ({ followeeId }),
+    fields: {
+      followeeId: ['string', 'The user who is followed.'],
+      originalTime: ['string | undefined', 'When it happened in your product. Present only if you migrated it.'],
+    },
+    toData: ({ followeeId, originalTime }) => ({
+      followeeId,
+      originalTime: originalTime === undefined ? undefined : toIsoTime(originalTime),
+    }),
   }),
   publicEvent({
     type: 'follow.deleted',

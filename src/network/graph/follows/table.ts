@@ -21,7 +21,11 @@ export const follows = readModelTable({
     following_by_place: '(follower, place)',
   },
   addedBy: {
-    UserFollowed: ({ followeeId }, { user, time }) => ({ follower: user, followee: followeeId, followed_at: time }),
+    UserFollowed: ({ followeeId, originalTime }, { user, time }) => ({
+      follower: user,
+      followee: followeeId,
+      followed_at: originalTime ?? time,
+    }),
   },
   unless: [
     wasDeleted('new.followee'),

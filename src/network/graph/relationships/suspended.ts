@@ -1,7 +1,7 @@
-import { userIdOf, type UserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { findUserId, parseAccountInput } from '../../model/lookups.ts';
+import { findUserId, parseUserInput } from '../../model/lookups.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../follow-requests/queries.ts';
@@ -31,8 +31,8 @@ export async function findActiveOrSuspended(handle: string, context: Context): P
 }
 
 export async function findSuspendedByHandle(input: string, { services }: Context): Promise<SuspendedAccount | undefined> {
-  const handle = parseAccountInput(input);
-  return handle && findSuspended(services.database, userIdOf(handle, services.namespace));
+  const userId = parseUserInput(input, services);
+  return userId && findSuspended(services.database, userId);
 }
 
 export async function findSuspended(db: Queryable, id: UserId): Promise<SuspendedAccount | undefined> {

@@ -9,12 +9,14 @@ import {
   type CommandOf,
   type EventHandlers,
 } from '../../../actors/decider.ts';
-import { field } from '../../../events/fields.ts';
+import { field, type ValuesOf } from '../../../events/fields.ts';
 import { hasValidDetails, profileDetailsOf, type ProfileDetails } from './profile-details.ts';
 import { operatorOnly, type OperatorFlag } from '../../model/operator-flag.ts';
 import { areProfileImages, type ProfileImages } from './events.ts';
 import { parseExternalId } from '../external-users/external-id.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
+import { isDataJson } from '../../model/data.ts';
+import type { UserEvent } from '../../../events/event-types.ts';
 
 /** Wire limits in UTF-16 code units. They cover everything that the gateway accepts, and leave room for longer argon2id hashes. */
 const nameLengthMax = 4_096;
@@ -44,9 +46,27 @@ export const parseDigest = (text: string): string | undefined => (/^[\w-]{43}$/.
 export const parsePasswordHash = (text: string): string | undefined =>
   text.length <= passwordHashLengthMax ? storableText(text) : undefined;
 
+const productProfile = {
+  bio: field.text.where((bio) => bio.length <= bioLengthMax).optional(),
+  data: field.matching(isDataJson).optional(),
+  locked: field.flag,
+  joinedAt: field.integer.optional(),
+};
+
+export type ProductProfile = ValuesOf<typeof productProfile>;
+
+function toProfileEvents({ bio, data, locked, joinedAt }: ProductProfile = {}): UserEvent[] {
+  const events: UserEvent[] = [];
+  if (bio || data) events.push({ type: 'ProfileChanged', ...(bio && { bio }), ...(data && { data }) });
+  if (locked) events.push({ type: 'AccountLocked' });
+  if (joinedAt !== undefined) events.push({ type: 'JoinDateSet', joinedAt });
+  return events;
+}
+
 const registerUser = defineCommand('RegisterUser', {
   rateLimit: 'unlimited',
   format: 3,
+  requiredFormat: ({ profile }) => profile && 8,
   fields: {
     handle: field.id(parseHandle),
     name: field.text.where((name) => name.length <= nameLengthMax),
@@ -55,16 +75,18 @@ const registerUser = defineCommand('RegisterUser', {
     identity: field.id(parseDigest).optional(),
     /** It is linked in the same commit, so that a crash cannot leave an account that the product cannot find. */
     externalId: field.id(parseExternalId).optional(),
+    /** What else the product knows about its user. With one commit, an interrupted migration leaves no account incomplete or public. */
+    profile: field.record(productProfile).optional(),
     /** The staff member whose invitation was used. */
     inviterId: field.userId.optional(),
   },
   // Handles are unique only if each is registered in the stream derived from it.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
   fingerprint: ['handle', 'name'],
-  decide({ handle, name, passwordHash, identity, externalId, inviterId }, state: AccountState) {
+  decide({ handle, name, passwordHash, identity, externalId, profile, inviterId }, state: AccountState) {
     if (state.registered) return reject('handle-taken');
     const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
-    if (externalId !== undefined) return accept(registered, { type: 'ExternalIdLinked', externalId });
+    if (externalId !== undefined) return accept(registered, { type: 'ExternalIdLinked', externalId }, ...toProfileEvents(profile));
     const linked = identity === undefined ? [] : [{ type: 'IdentityLinked', identity } as const];
     const invited = inviterId === undefined ? [] : [{ type: 'InviterRecorded', inviterId } as const];
     return accept(registered, ...linked, ...invited);
@@ -79,10 +101,13 @@ function detailsFingerprint(command: ProfileDetails): string[] {
   return details ? [JSON.stringify(details)] : [];
 }
 
+const formatOfDetails = ({ data }: ProfileDetails) => (data === undefined ? undefined : 8);
+
 const updateProfile: CommandDefinition<UpdateProfile, object, never> = {
   type: 'UpdateProfile',
   rateLimit: 'profile',
   format: 4,
+  requiredFormat: formatOfDetails,
   parse(body) {
     const name = body['name'] === undefined ? undefined : parseString(body['name'], storableText);
     const bio = body['bio'] === undefined ? undefined : parseString(body['bio'], storableText);
@@ -103,6 +128,7 @@ const changeProfileImages: CommandDefinition<ChangeFaces, object, never> = {
   type: 'ChangeFaces',
   rateLimit: 'profile',
   format: 6,
+  requiredFormat: formatOfDetails,
   parse(body) {
     const texts = updateProfile.parse(body);
     return texts && areProfileImages(body['faces']) ? { ...texts, type: 'ChangeFaces', faces: body['faces'] } : undefined;

@@ -25,9 +25,11 @@ export type AccountDeleted = { readonly type: 'AccountDeleted' } & OperatorFlag;
 /** The parts of a profile that contain the user's own words or images. */
 export const profileParts = ['name', 'bio', ...profileImageKinds, 'fields'] as const;
 
+const erasableParts = [...profileParts, 'data'] as const;
+
 const passwordKey = () => 'password';
 const recoveryCodeKey = () => 'recovery code';
-const profileKey = (part: (typeof profileParts)[number]) => `profile ${part}`;
+const profileKey = (part: (typeof erasableParts)[number]) => `profile ${part}`;
 
 const passwordRule = {
   fields: ['passwordHash'],
@@ -39,7 +41,7 @@ const passwordRule = {
 const repairName = ({ name }: { readonly name?: string }) => name === '' && { type: 'ProfileChanged', name };
 
 /** An erased field stays present, because `profile_changes` records which fields each event changed. */
-const profileRules = profileParts.map((part): RedactionRule<ProfileChanged> => ({
+const profileRules = erasableParts.map((part): RedactionRule<ProfileChanged> => ({
   fields: [part],
   until: () => profileKey(part),
   repair: (event) => {
@@ -48,6 +50,7 @@ const profileRules = profileParts.map((part): RedactionRule<ProfileChanged> => (
     return !!image && isErasedImage(image) && { type: 'ProfileChanged', [part]: null };
   },
   redact(event) {
+    if (part === 'data') return event.data ? { ...event, data: null } : event;
     if (part === 'fields') return event.fields?.length ? { ...event, fields: [] } : event;
     const value = event[part];
     return value ? { ...event, [part]: typeof value === 'string' ? '' : eraseImage(value) } : event;
@@ -66,13 +69,14 @@ export const accountEvents = {
   }),
 
   ProfileChanged: defineEvent<ProfileChanged, [string | null, string | null, ProfileImages?, ProfileDetails?]>({
-    version: 3,
-    generation: 5,
-    personal: profileParts,
+    version: 4,
+    generation: 6,
+    personal: erasableParts,
     affects: ['cache', 'timelines'],
     ifUndone: { warn: 'profile change' },
-    redaction: { ends: (event) => profileParts.filter((part) => event[part] !== undefined).map(profileKey), rules: profileRules },
+    redaction: { ends: (event) => erasableParts.filter((part) => event[part] !== undefined).map(profileKey), rules: profileRules },
     oldest(event) {
+      if (event.data !== undefined) return { version: 4, generation: 6 };
       if (profileDetailsOf(event)) return { version: 3, generation: 5 };
       return profileImagesOf(event) ? { version: 2, generation: 4 } : { version: 1, generation: 2 };
     },
@@ -94,10 +98,12 @@ export const accountEvents = {
       ...changed,
       ...(details && profileDetailsOf(details)),
     }),
-    // Version 1 had no images, and version 2 had no profile fields or bot flag.
-    upcasters: { 1: (fields) => fields, 2: (fields) => fields },
+    // Version 1 had no images, version 2 had no profile fields or bot flag, and version 3 had no data.
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields },
   }),
 
+  /** The time at which a migrated user joined the product. */
+  JoinDateSet: defineEvent('JoinDateSet', { generation: 6, fields: { joinedAt: field.integer }, affects: [], ifUndone: 'harmless' }),
   PasswordChanged: defineEvent<PasswordChanged, [string, (true | string)?]>({
     version: 2,
     generation: 3,

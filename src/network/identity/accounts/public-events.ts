@@ -1,5 +1,6 @@
 import { emptyPublicEvent, publicEvent } from '../../model/public-event.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
+import { decodeData } from '../../model/data.ts';
 
 export const accountPublicEvents = [
   publicEvent({
@@ -28,14 +29,16 @@ export const accountPublicEvents = [
       bio: ['string | undefined', 'The bio.'],
       fields: ['{ name: string; value: string }[] | undefined', 'All profile fields.'],
       bot: ['boolean | undefined', 'Whether the account is marked as automated.'],
+      data: ['Record<string, unknown> | null | undefined', "Your product's data, or null if it was removed."],
       avatarId: ['string | null | undefined', 'The id of the avatar, or null if it was removed.'],
       headerId: ['string | null | undefined', 'The id of the header image, or null if it was removed.'],
     },
-    toData: ({ name, bio, fields, bot, avatar, header }) => ({
+    toData: ({ name, bio, fields, bot, data, avatar, header }) => ({
       name,
       bio,
       fields,
       bot,
+      data: data === undefined ? undefined : decodeData(data),
       avatarId: avatar && avatar.id,
       headerId: header && header.id,
     }),

@@ -12,6 +12,7 @@ import { changePassword, hasPassword, reauthenticateByPassword, removePassword }
 import { getUser, getViewer, updateProfile } from './service/profile.ts';
 import { createRecoveryCode, getRecoveryCodeDate, recoverAccount } from './service/recovery.ts';
 import { endSession, listSessions, login, logout, logoutEverywhere } from './service/sessions.ts';
+import { decodeData } from '../../model/data.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -55,6 +56,7 @@ export const resolvers = {
   User: {
     fields: ({ fields }) => fields ?? [],
     bot: ({ bot }) => bot ?? false,
+    data: ({ data }) => decodeData(data),
     createdAt: joinedAt,
     url: (user, _, { clientInfo }) => profileUrl(clientInfo.publicUrl, user),
   },

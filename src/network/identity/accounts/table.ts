@@ -30,6 +30,8 @@ export const users = readModelTable({
     // Sessions created before this log position are revoked, except `kept_session` (a token hash).
     sessions_from: 'bigint not null',
     kept_session: 'text collate "C"',
+    // The product's JSON.
+    user_data: 'text',
   },
   key: ['id'],
   uniqueIndexes: { users_by_handle: '(handle)', users_by_place: '(place)' },
@@ -57,6 +59,7 @@ export const users = readModelTable({
       password_hash: passwordHash,
       sessions_from: place,
       kept_session: null,
+      user_data: null,
     }),
   },
   changedBy: {
@@ -80,11 +83,13 @@ export const users = readModelTable({
       remote_profile: null,
       moved_to: null,
       password_hash: '',
+      user_data: null,
     }),
     RemoteActorChanged: ({ actor }, { user }) => ({ id: user, remote_profile: actor ? JSON.stringify(actor.shown) : null }),
+    JoinDateSet: ({ joinedAt }, { user }) => ({ id: user, created_at: joinedAt }),
     AccountMoved: ({ targetId }, { user }) => ({ id: user, moved_to: targetId }),
     AccountMoveCanceled: (_, { user }) => ({ id: user, moved_to: null }),
-    ProfileChanged: ({ name, bio, avatar, header, fields, bot }, { user }) => ({
+    ProfileChanged: ({ name, bio, avatar, header, fields, bot, data }, { user }) => ({
       id: user,
       ...(name !== undefined && { name }),
       ...(bio !== undefined && { bio }),
@@ -92,6 +97,7 @@ export const users = readModelTable({
       ...(header !== undefined && { header: header && JSON.stringify(header) }),
       ...(fields !== undefined && { profile_fields: fields.length > 0 ? JSON.stringify(fields) : null }),
       ...(bot !== undefined && { bot }),
+      ...(data !== undefined && { user_data: data }),
     }),
   },
   onAccountDeletion: 'by-feature',

@@ -8,13 +8,16 @@ export interface ExternalUser {
   readonly isSuspended: boolean;
   /** The log position from which the user's sessions are valid. */
   readonly sessionsValidFrom: string;
+  /** The position of the read model. */
+  readonly readAt: string;
 }
 
 /** If a reservation was ever lost and two accounts have the id, the first link in the log wins. */
 export async function findExternalUser(db: Queryable, externalId: string): Promise<ExternalUser | undefined> {
   const [user] = await db.query<ExternalUser>({
     name: 'external user',
-    text: `select users.id as "userId", ${isInactive('users.id')} as "isSuspended", users.sessions_from as "sessionsValidFrom"
+    text: `select users.id as "userId", ${isInactive('users.id')} as "isSuspended", users.sessions_from as "sessionsValidFrom",
+        (select place from starling.checkpoints where projection = '${live}') as "readAt"
       from ${live}.external_users link join ${live}.users on users.id = link.user_id
       where link.external_id = $1 order by link.place limit 1`,
     values: [externalId],

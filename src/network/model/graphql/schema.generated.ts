@@ -36,7 +36,7 @@ export type MemberState = 'ACTIVE' | 'LIMITED' | 'SUSPENDED';
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
-export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST';
+export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST' | 'RECORD';
 
 export type PlaybackType = 'VIDEO' | 'AUDIO';
 
@@ -65,6 +65,8 @@ export type SuggestionSource = 'INVITER' | 'FRIENDS' | 'CHOSEN' | 'POPULAR' | 'N
 export type SuspendedRelation = 'FOLLOWERS' | 'FOLLOWING' | 'REQUESTS';
 
 export type TimelineScope = 'LOCAL' | 'REMOTE' | 'ALL';
+
+export type TokenScope = 'POSTS' | 'EDITS' | 'REACTIONS' | 'FOLLOWS' | 'PROFILE' | 'MESSAGES' | 'NOTIFICATIONS' | 'SAFETY' | 'MODERATION' | 'EXTENSION';
 
 export type TrackerSource = 'STARLING' | 'BLUESKY_JETSTREAM' | 'MASTODON_STREAMING' | 'NDJSON_FILE';
 
@@ -213,11 +215,13 @@ export interface CreatePostInput {
   readonly quotePolicy?: QuotePolicy | null;
   readonly poll?: PollInput | null;
   readonly data?: object | string | number | boolean | null;
+  readonly mentions?: ReadonlyArray<string> | null;
 }
 
 export interface CreateUserTokenInput {
   readonly externalId: string;
   readonly expiresInSeconds: number;
+  readonly scopes?: ReadonlyArray<TokenScope> | null;
 }
 
 export interface DecideInput {
@@ -304,6 +308,7 @@ export interface EditPostInput {
   readonly media?: ReadonlyArray<MediaInput> | null;
   readonly poll?: PollEditInput | null;
   readonly data?: object | string | number | boolean | null;
+  readonly mentions?: ReadonlyArray<string> | null;
   readonly commandId?: string | null;
 }
 
@@ -315,6 +320,7 @@ export interface EnsureUserInput {
   readonly externalId: string;
   readonly handle?: string | null;
   readonly name?: string | null;
+  readonly data?: object | string | number | boolean | null;
 }
 
 export interface FilterKeywordInput {
@@ -654,6 +660,7 @@ export interface UpdateProfileInput {
   readonly bio?: string | null;
   readonly fields?: ReadonlyArray<ProfileFieldInput> | null;
   readonly bot?: boolean | null;
+  readonly data?: object | string | number | boolean | null;
   readonly commandId?: string | null;
   readonly avatar?: string | null;
   readonly header?: string | null;
@@ -700,6 +707,7 @@ export interface ObjectTypes {
     readonly logoUrl?: string | null;
     readonly membersOnly: boolean;
     readonly name: string;
+    readonly postLength: number;
     readonly privacy: string;
     readonly rules: ReadonlyArray<string>;
     readonly version: number;
@@ -1177,6 +1185,9 @@ export interface ObjectTypes {
   MailPayload: {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  MarkNotificationReadPayload: {
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   Media: {
     readonly animated: boolean;
     readonly blurhash: string;
@@ -1358,6 +1369,7 @@ export interface ObjectTypes {
     readonly makeNote: Source<'ModerationPayload'>;
     readonly makeRecoveryCode: Source<'RecoveryCodePayload'>;
     readonly markConversationRead: Source<'ConversationPayload'>;
+    readonly markNotificationRead: Source<'MarkNotificationReadPayload'>;
     readonly markNotificationsRead: Source<'LogoutPayload'>;
     readonly markStandingRead: Source<'ModerationPayload'>;
     readonly moveAccount: Source<'MovePayload'>;
@@ -1407,6 +1419,7 @@ export interface ObjectTypes {
     readonly setListReplyPolicy: Source<'ListPayload'>;
     readonly setMembersOnly: Source<'MembersOnlyPayload'>;
     readonly setModerator: Source<'ModerationPayload'>;
+    readonly setPostLength: Source<'AboutPayload'>;
     readonly setPrivateNote: Source<'PrivateNotePayload'>;
     readonly setQuotePolicy: Source<'PostPayload'>;
     readonly setSiteLogo: Source<'AboutPayload'>;
@@ -1465,6 +1478,7 @@ export interface ObjectTypes {
     readonly isNew: boolean;
     readonly kind: NotificationKind;
     readonly post?: Source<'Post'> | null;
+    readonly record?: Source<'NotificationRecord'> | null;
   };
   NotificationConnection: {
     readonly edges: ReadonlyArray<Source<'NotificationEdge'>>;
@@ -1473,6 +1487,11 @@ export interface ObjectTypes {
   NotificationEdge: {
     readonly cursor: string;
     readonly node: Source<'Notification'>;
+  };
+  NotificationRecord: {
+    readonly collection: string;
+    readonly data?: object | string | number | boolean | null;
+    readonly key: string;
   };
   OwnReport: {
     readonly at: number;
@@ -1542,6 +1561,7 @@ export interface ObjectTypes {
     readonly data?: object | string | number | boolean | null;
     readonly editedAt?: number | null;
     readonly edits: ReadonlyArray<Source<'PostVersion'>>;
+    readonly externalId?: string | null;
     readonly hashtags: ReadonlyArray<string>;
     readonly id: string;
     readonly inReplyTo?: Source<'Post'> | null;
@@ -1706,6 +1726,7 @@ export interface ObjectTypes {
     readonly notificationsReadUpTo: Position;
     readonly peers: ReadonlyArray<Source<'Peer'>>;
     readonly post?: Source<'Post'> | null;
+    readonly postByExternalId?: Source<'Post'> | null;
     readonly postByUrl?: Source<'Post'> | null;
     readonly posts: ReadonlyArray<Source<'Post'> | null>;
     readonly privacy: Source<'Privacy'>;
@@ -1749,6 +1770,11 @@ export interface ObjectTypes {
   ReadMark: {
     readonly upTo: string;
     readonly user: Source<'User'>;
+  };
+  ReadNotifications: {
+    readonly ids: ReadonlyArray<string>;
+    readonly unread: number;
+    readonly upTo: Position;
   };
   RecordEntry: {
     readonly appeal?: AppealState | null;
@@ -1940,6 +1966,7 @@ export interface ObjectTypes {
     readonly notifications: Source<'NotificationEdge'>;
     readonly postChanges: Source<'Post'>;
     readonly publicTimeline: Source<'PostEdge'>;
+    readonly readNotifications: Source<'ReadNotifications'>;
     readonly standingChanges: Source<'StandingChange'>;
     readonly threadChanges: Source<'ThreadChange'>;
     readonly throughput: Source<'ThroughputSample'>;
@@ -2061,6 +2088,7 @@ export interface ObjectTypes {
     readonly bio: string;
     readonly bot: boolean;
     readonly createdAt: number;
+    readonly data?: object | string | number | boolean | null;
     readonly externalId?: string | null;
     readonly fediverseAddress?: string | null;
     readonly fields: ReadonlyArray<Source<'ProfileField'>>;
@@ -2386,6 +2414,9 @@ export interface FieldArguments {
   'Mutation.markConversationRead': {
     readonly input: ConversationInput;
   };
+  'Mutation.markNotificationRead': {
+    readonly id: string;
+  };
   'Mutation.markNotificationsRead': {
     readonly upTo: string;
   };
@@ -2528,6 +2559,9 @@ export interface FieldArguments {
   };
   'Mutation.setModerator': {
     readonly input: SetModeratorInput;
+  };
+  'Mutation.setPostLength': {
+    readonly length: number;
   };
   'Mutation.setPrivateNote': {
     readonly input: SetPrivateNoteInput;
@@ -2779,6 +2813,7 @@ export interface FieldArguments {
     readonly atLeast?: Position | null;
     readonly only?: NotificationFilter | null;
     readonly exceptGroups?: ReadonlyArray<string> | null;
+    readonly includeRecords: boolean | null;
   };
   'Query.peers': {
     readonly search: string;
@@ -2787,12 +2822,16 @@ export interface FieldArguments {
     readonly id: string;
     readonly atLeast?: Position | null;
   };
+  'Query.postByExternalId': {
+    readonly externalId: string;
+  };
   'Query.postByUrl': {
     readonly url: string;
     readonly atLeast?: Position | null;
   };
   'Query.posts': {
     readonly ids: ReadonlyArray<string>;
+    readonly forFeed: boolean | null;
     readonly atLeast?: Position | null;
   };
   'Query.privacy': {
@@ -2871,6 +2910,7 @@ export interface FieldArguments {
   'Query.unreadNotifications': {
     readonly only?: NotificationFilter | null;
     readonly atLeast?: Position | null;
+    readonly includeRecords: boolean | null;
   };
   'Query.user': {
     readonly handle: string;
@@ -2881,6 +2921,9 @@ export interface FieldArguments {
   };
   'Query.viewer': {
     readonly atLeast?: Position | null;
+  };
+  'ReadNotifications.unread': {
+    readonly includeRecords: boolean | null;
   };
   'Statistics.runs': {
     readonly first?: number | null;
@@ -2911,6 +2954,7 @@ export interface FieldArguments {
   'Subscription.notifications': {
     readonly after?: string | null;
     readonly since?: Position | null;
+    readonly includeRecords: boolean | null;
   };
   'Subscription.postChanges': {
     readonly ids?: ReadonlyArray<string> | null;

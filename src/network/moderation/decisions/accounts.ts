@@ -1,9 +1,9 @@
-import { userIdOf, type UserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import { parseAccountInput } from '../../model/lookups.ts';
+import { parseUserInput } from '../../model/lookups.ts';
 import type { Image } from '../../model/image.ts';
 import { isLimited, isDeleted } from '../../visibility/accounts-sql.ts';
 
@@ -37,9 +37,9 @@ export async function findAccount(db: Queryable, id: UserId): Promise<ModeratedA
 }
 
 export async function findAccountByHandle(
-  { database, namespace }: Pick<NetworkServices, 'database' | 'namespace'>,
+  services: Pick<NetworkServices, 'database' | 'namespace'>,
   text: string,
 ): Promise<ModeratedAccount | undefined> {
-  const handle = parseAccountInput(text);
-  return handle && findAccount(database, userIdOf(handle, namespace));
+  const userId = parseUserInput(text, services);
+  return userId && findAccount(services.database, userId);
 }

@@ -90,7 +90,7 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
     erased,
     quotedId: details?.quote?.postId,
     isPrivate: !isPublicOrUnlisted(details),
-    createdAt: postTime(id, time),
+    createdAt: postTime(id, time, details?.migratedId),
     text,
     contentWarning: shown.contentWarning,
     data: shown.data,

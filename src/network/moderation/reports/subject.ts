@@ -3,7 +3,7 @@ import { findActiveOrSuspended } from '../../graph/relationships/suspended.ts';
 import { asReported, parseMessageId } from '../../messaging/direct-messages/events.ts';
 import { findSentMessage } from '../../messaging/direct-messages/queries/messages.ts';
 import type { Context } from '../../model/context.ts';
-import { findPost, parseAccountInput } from '../../model/lookups.ts';
+import { findPost, parseUserInput } from '../../model/lookups.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { fail, type Failure } from '../../model/result.ts';
 import { findEvidence } from '../evidence/posts.ts';
@@ -49,7 +49,7 @@ async function findPostSubject(id: string, author: string | null, context: Conte
   }
   const postId = parsePostId(id);
   const post = postId && author && (await findEvidence(context.services, postId));
-  if (!post || post.isMessage || post.handle !== parseAccountInput(author)) return undefined;
+  if (!post || post.isMessage || post.authorId !== parseUserInput(author, context.services)) return undefined;
   const subject = { userId: post.authorId, postId };
   const readable = post.isPrivate ? await withReadableVersions(subject, context) : subject;
   const message = readable && post.deleted && (await explainUnreportable(context.services, postId, post.place));

@@ -68,30 +68,39 @@ export class Cursors {
   async resolve(after: string | undefined): Promise<Point> {
     if (after === undefined) return beginning;
     if (after === 'now') return this.endOf((await confirmedEnd(this.#log))?.position.commit ?? 0);
-    const { commit, index } = parseCursor(after);
-    if (!after.startsWith(this.format(beginning).slice(0, siteDigits)))
-      throw new FeedError(
-        'CURSOR_INVALID',
-        'This cursor belongs to a different event log. Check that you are reading from the right server, or start again without the cursor.',
-      );
-    const point = { commit: commit === 0 ? undefined : await this.#find(commit), index };
-    if (this.format(point) === after) return point;
+    const point = await this.find(after);
+    if (point) return point;
     throw new FeedError(
       'CURSOR_INVALID',
       'The event of this cursor is not in the event log, which may have been restored from an earlier backup. Discard what you derived from the lost events, and continue from an earlier cursor or start again without one.',
     );
   }
 
+  /**
+   * Returns undefined if this log does not contain the cursor's event.
+   * @throws {FeedError} if it is not a cursor of this site.
+   */
+  async find(after: string): Promise<Point | undefined> {
+    const { commit, index } = parseCursor(after);
+    if (!after.startsWith(this.format(beginning).slice(0, siteDigits)))
+      throw new FeedError(
+        'CURSOR_INVALID',
+        'This cursor belongs to a different event log. Check that you are reading from the right server, or start again without the cursor.',
+      );
+    const point = { commit: commit === 0 ? undefined : await this.#readCommit(commit), index };
+    return this.format(point) === after ? point : undefined;
+  }
+
   /** Returns the last event of a commit that is known to exist. */
   async endOf(number: number): Promise<Point> {
     if (number === 0) return beginning;
-    const commit = await this.#find(number);
+    const commit = await this.#readCommit(number);
     if (commit === undefined) throw new LogUnavailable(`cannot read commit ${number}`);
     return { commit, index: commit.events.length - 1 };
   }
 
   /** A lagging replica may lack the commit, so only a confirmed leader is trusted to report that it does not exist. */
-  async #find(commit: number): Promise<RecordedCommit | undefined> {
+  async #readCommit(commit: number): Promise<RecordedCommit | undefined> {
     const log = this.#log;
     const position = { logId: log.id, commit, index: 0 };
     const found = await log.commitAt(position);

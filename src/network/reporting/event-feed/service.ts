@@ -30,12 +30,16 @@ type PageInput = EventsInput & Pick<FeedQuery, 'limit' | 'waitMs' | 'signal'>;
 
 /** The request counts as a consumer until `signal` aborts. Abort it once the client has received the page, or has disconnected. */
 export async function listEvents(context: Context, input: PageInput): Promise<EncodedPage> {
-  requireServerKey(context);
-  if (!context.services.eventFeed.admitUntil(input.signal)) {
-    const message = `The event feed already has ${limits.feedConsumersMax} open requests and subscriptions. Share one consumer among your users.`;
-    throw apiError('RATE_LIMITED', message, { retryAfterMs });
-  }
+  admitConsumer(context, input.signal);
   return readPage(context, input);
+}
+
+/** @throws UNAUTHENTICATED, FORBIDDEN, RATE_LIMITED */
+export function admitConsumer(context: Context, signal: AbortSignal): void {
+  requireServerKey(context);
+  if (context.services.eventFeed.admitUntil(signal)) return;
+  const message = `The event feed already has ${limits.feedConsumersMax} open requests and subscriptions. Share one consumer among your users.`;
+  throw apiError('RATE_LIMITED', message, { retryAfterMs });
 }
 
 /** Reads a page only after the previous one was sent, so a slow subscriber holds one page and misses nothing. */

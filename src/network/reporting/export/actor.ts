@@ -4,6 +4,7 @@ import { linkedText } from '../../model/linked-text.ts';
 import { activityStreams } from '../../model/export/activity-streams.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
 import { toImageObject } from '../../model/export/images.ts';
+import { decodeData } from '../../model/data.ts';
 
 /** The profile in ActivityStreams. Users hand it to other networks, so it contains nothing private. */
 export async function buildActorDocument(source: ExportSource): Promise<object> {
@@ -23,6 +24,7 @@ export async function buildActorDocument(source: ExportSource): Promise<object> 
       name,
       value: html`${linkedText(value, publicUrl)}`.markup,
     })),
+    ...(user.data && { data: decodeData(user.data) }),
     published: new Date(user.createdAt).toISOString(),
     icon: toImageObject(source, user.avatar),
     image: toImageObject(source, user.header),

@@ -72,6 +72,8 @@ test.each([
       'MakeReport',
       'MigrateConversation',
       'MigrateFilter',
+      'MigrateFollow',
+      'MigrateLike',
       'MigratePostingDefault',
       'MigrateTracker',
       'PurgeMessage',

@@ -10,6 +10,7 @@ export type EditPostInput = {
   readonly id: string;
   readonly language?: string | null;
   readonly media?: ReadonlyArray<MediaInput> | null;
+  readonly mentions?: ReadonlyArray<string> | null;
   readonly poll?: PollEditInput | null;
   readonly sensitive?: boolean | null;
   readonly text?: string | null;

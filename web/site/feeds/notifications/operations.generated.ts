@@ -5,7 +5,7 @@ import { type UserError, userErrorFragment } from '../../model/operations.genera
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
-export type NotificationKind = 'CONVERSATION' | 'EDIT' | 'FOLLOW' | 'FOLLOW_REQUEST' | 'LIKE' | 'MENTION' | 'POLL' | 'POST' | 'QUOTE' | 'REPLY' | 'REPOST';
+export type NotificationKind = 'CONVERSATION' | 'EDIT' | 'FOLLOW' | 'FOLLOW_REQUEST' | 'LIKE' | 'MENTION' | 'POLL' | 'POST' | 'QUOTE' | 'RECORD' | 'REPLY' | 'REPOST';
 
 export type NotificationFields = {
   readonly id: string;

@@ -21,6 +21,7 @@ export type UpdateProfileInput = {
   readonly bio?: string | null;
   readonly bot?: boolean | null;
   readonly commandId?: string | null;
+  readonly data?: object | string | number | boolean | null;
   readonly fields?: ReadonlyArray<ProfileFieldInput> | null;
   readonly header?: string | null;
   readonly name?: string | null;

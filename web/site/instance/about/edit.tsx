@@ -10,8 +10,9 @@ import { Contact, Paragraph, Rules } from './about.tsx';
 import { LinkPreviewsSetting } from './link-previews.tsx';
 import { LogoField } from './logo-field.tsx';
 import { Query } from '../../components/query.tsx';
-import { identity } from '../../../base/site.ts';
-import { describeSiteMutation, aboutQuery, type About } from './operations.generated.ts';
+import { identity, postLength } from '../../../base/site.ts';
+import { describeSiteMutation, setPostLengthMutation, aboutQuery, type About } from './operations.generated.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 
 export function EditSite() {
   return (
@@ -30,7 +31,9 @@ function Editor({ about }: { readonly about: About }) {
   /** A version that another operator saved concurrently. It is shown below the form, which keeps its input. */
   const [newer, setNewer] = useState<About>();
   const [chosen, choose] = useState(about.version === 0 ? language : about.language);
-  const save = async ({ name = '', description = '', rules = '', contact = '', privacy = '' }: FormValues) => {
+  const save = async ({ name = '', description = '', rules = '', contact = '', privacy = '', length }: FormValues) => {
+    if (Number(length) !== about.postLength) await mutateOnce(setPostLengthMutation, { length: Number(length) });
+    postLength.value = Number(length);
     // Strip the numbers and bullets of pasted lists.
     const lines = rules.split('\n').map((line) => line.replace(/^\s*(?:\d+[.)]|[-*•])\s+/, ''));
     const input = { name, description, contact, privacy, language: chosen, rules: lines, version: (newer ?? about).version };
@@ -81,6 +84,10 @@ function Editor({ about }: { readonly about: About }) {
 
           defaultValue={about.privacy}
         />
+        <label class="field">
+          <span>{t('about.postLength')}</span>
+          <input class="input" name="length" type="number" min={1} max={10_000} required defaultValue={about.postLength} />
+        </label>
         <label class="field">
           <span>{t('about.defaultLanguage')}</span>
           <select class="input" name="language" value={chosen} onChange={(event) => choose(event.currentTarget.value)}>

@@ -26,8 +26,9 @@ export type About = {
   readonly version: number;
   readonly joining: Joining;
   readonly erasedWithinDays: number | null;
+  readonly postLength: number;
 };
-export const aboutFragment = "fragment About on About{name description rules contact privacy language version joining erasedWithinDays}";
+export const aboutFragment = "fragment About on About{name description rules contact privacy language version joining erasedWithinDays postLength}";
 
 export type AboutQuery = { readonly about: About; readonly viewerRole: Role | null };
 export const aboutQuery = (
@@ -40,3 +41,8 @@ export type DescribeSiteMutation = {
 export const describeSiteMutation = (
   "mutation($input:DescribeSiteInput!){result:describeSite(input:$input){about{...About}userErrors{...UserError}}}" + aboutFragment + userErrorFragment
 ) as Operation<DescribeSiteMutation, { readonly input: DescribeSiteInput }>;
+
+export type SetPostLengthMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
+export const setPostLengthMutation = (
+  "mutation($length:Int!){result:setPostLength(length:$length){userErrors{...UserError}}}" + userErrorFragment
+) as Operation<SetPostLengthMutation, { readonly length: number }>;

@@ -14,14 +14,15 @@ import { findPreviewLink } from '../../link-previews/link.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { editPoll, type PollEditInput } from '../../polls/edit.ts';
-import { normalizeText, parsePostData, parsePostOptions, type PostActionInput, type PostOptions } from '../../posts/input.ts';
+import { normalizeText, parsePostOptions, type PostActionInput, type PostOptions } from '../../posts/input.ts';
 import { visibilityOf } from '../../posts/presentation.ts';
 import type { PostResult } from '../../posts/result.ts';
 import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
 import type { EditPost } from '../commands.ts';
 import { rowAfterEdit } from '../events.ts';
 import { mentionedHandles } from '../../posts/details.ts';
-import { resolveMentions } from '../../posts/remote-mentions.ts';
+import { resolveMentions, resolveListedMentions, hasListedMentions } from '../../posts/mentions.ts';
+import { parseServerData } from '../../../model/data-input.ts';
 
 /** An omitted field keeps its value, and null removes it. */
 export interface EditPostInput extends PostActionInput, Omit<PostOptions, 'visibility'> {
@@ -31,6 +32,8 @@ export interface EditPostInput extends PostActionInput, Omit<PostOptions, 'visib
   readonly poll?: PollEditInput | null;
   /** Replaces the whole object. It requires a server key. */
   readonly data?: unknown;
+  /** Replaces the mentions in the text. With null, the text decides again. */
+  readonly mentions?: readonly string[] | null;
 }
 
 interface ParsedInput extends EditPostInput {
@@ -46,7 +49,7 @@ const attemptsMax = 5;
 export async function editPost(context: Context, input: EditPostInput): Promise<PostResult> {
   viewerOf(context);
   checkStorable(input.text ?? '', 'text');
-  const parsed = { ...input, data: parsePostData(context, input.data) };
+  const parsed = { ...input, data: parseServerData(context, input.data) };
   const postId = parsePostId(input.id);
   if (postId === undefined) return fail('post-not-found', 'id');
   for (let attempt = 1; ; attempt += 1) {
@@ -101,7 +104,9 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
   if (input.poll && !post.poll) return fail('no-poll', 'poll');
   const poll = input.poll && post.poll && editPoll(post.poll, input.poll, context.services);
   const newText = text === post.text ? text : normalizeText(text ?? '', context);
-  const { mentions } = newText === post.text ? post : await resolveMentions(context, newText);
+  const mentioned = await mergeMentions(context, post, newText, input.mentions);
+  if (!mentioned.ok) return mentioned;
+  const { mentions } = mentioned;
   return {
     ok: true,
     text: newText,
@@ -113,6 +118,17 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
       ...(media.length > 0 && { media }),
     },
   };
+}
+
+async function mergeMentions(
+  context: Context,
+  post: PostRow,
+  text: string,
+  listed: EditPostInput['mentions'],
+): Promise<Result<{ readonly mentions?: readonly string[] | undefined }>> {
+  if (listed) return resolveListedMentions(context, listed);
+  const isKept = hasListedMentions(post) ? listed === undefined : text === post.text;
+  return { ok: true, mentions: (isKept ? post : await resolveMentions(context, text)).mentions };
 }
 
 export function hasContent(post: PostRow, { text, details }: Content): boolean {
@@ -136,6 +152,7 @@ const hashedKeys = [
   'options',
   'seconds',
   'data',
+  'mentions',
 ];
 
 function hashInput(input: ParsedInput): string {

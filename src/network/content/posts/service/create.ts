@@ -10,12 +10,13 @@ import { requestPreview } from '../../link-previews/request.ts';
 import type { ReplyRule } from '../../threads/events.ts';
 import type { CreatePost } from '../commands.ts';
 import type { PostDetails } from '../details.ts';
-import { normalizeText, parsePostData, parsePostOptions, type PostOptions } from '../input.ts';
+import { normalizeText, parsePostOptions, type PostOptions } from '../input.ts';
 import type { PostResult } from '../result.ts';
 import { draftOfNewPost, findDefaultAudience, sendPostCommand, type PostDraft } from '../rule.ts';
 import { resolveQuoteTarget, resolveReplyTarget } from '../targets.ts';
 import type { QuotePolicy } from '../../../model/quote-policy.ts';
-import { resolveMentions } from '../remote-mentions.ts';
+import { resolveMentions, resolveListedMentions } from '../mentions.ts';
+import { parseServerData } from '../../../model/data-input.ts';
 
 export interface CreatePostInput extends PostOptions, IdempotentInput {
   readonly text: string;
@@ -33,6 +34,8 @@ export interface CreatePostInput extends PostOptions, IdempotentInput {
   readonly media?: readonly MediaInput[] | null;
   /** A JSON object. It requires a server key. */
   readonly data?: unknown;
+  /** The ids or handles of the mentioned users. They replace the mentions in the text. */
+  readonly mentions?: readonly string[] | null;
 }
 
 /**
@@ -75,9 +78,11 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
   const text = normalizeText(input.text, context);
   const replyRestriction = parseReplyRestriction(input);
   const options = parsePostOptions(input);
-  const data = parsePostData(context, input.data ?? undefined);
+  const data = parseServerData(context, input.data ?? undefined);
 
-  const parent = await resolveReplyTarget(context, input, text);
+  const listed = input.mentions && (await resolveListedMentions(context, input.mentions));
+  if (listed && !listed.ok) return listed;
+  const parent = await resolveReplyTarget(context, input, { text, mentions: listed?.mentions });
   if (!parent.ok) return parent;
   const poll = input.poll && parsePoll(input.poll, clock);
   const quoted = await resolveQuoteTarget(context, input.quote);
@@ -87,7 +92,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
 
   const details: PostDetails = {
     ...options,
-    ...(await resolveMentions(context, text)),
+    ...(listed ? { mentions: listed.mentions } : await resolveMentions(context, text)),
     ...(replyRestriction && { answers: replyRestriction }),
     ...(parent.addressees && { to: parent.addressees }),
     ...(poll && { poll }),

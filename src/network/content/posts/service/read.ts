@@ -6,12 +6,13 @@ import { parsePostId, type PostId } from '../../../model/post-id.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
-import { findMentions } from '../queries.ts';
+import { findMentions, findUnmuted } from '../queries.ts';
 import { findPostIdAt } from '../position-queries.ts';
 import { readSummaries } from '../summary-queries.ts';
 import type { PostSummary } from '../../../model/summaries.ts';
 import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { parsePostPath } from '../path.ts';
+import { hidesIn } from '../../../graph/filters/rules.ts';
 
 /** Returns null if the post does not exist or the viewer may not see it. */
 export async function getPost(context: Context, { id, atLeast }: { readonly id: string } & AtLeast): Promise<PostRow | null> {
@@ -28,12 +29,22 @@ export async function getPost(context: Context, { id, atLeast }: { readonly id: 
  */
 export async function getPosts(
   context: Context,
-  { ids, atLeast }: { readonly ids: readonly string[] } & AtLeast,
+  { ids, forFeed, atLeast }: { readonly ids: readonly string[]; readonly forFeed?: boolean | null } & AtLeast,
 ): Promise<(PostRow | null)[]> {
   if (ids.length > limits.pageSizeMax) throw badUserInput(`"ids" can have at most ${limits.pageSizeMax} entries.`);
   await waitForAtLeast(context, ['network'], atLeast);
   await context.services.hydration.attachCache(context.loaders);
-  return Promise.all(ids.map(parsePostId).map(async (postId) => (postId ? context.loaders.shownPost(postId) : null)));
+  const posts = await Promise.all(ids.map(parsePostId).map(async (postId) => (postId ? context.loaders.shownPost(postId) : null)));
+  return forFeed ? withoutMuted(context, posts) : posts;
+}
+
+/** Replaces the posts that a home timeline would hide for the viewer's sake with null. */
+async function withoutMuted({ viewerId, services, loaders }: Context, posts: (PostRow | null)[]): Promise<(PostRow | null)[]> {
+  if (viewerId === null) return posts;
+  const { database, mutedWords } = services;
+  const ids = posts.flatMap((post) => post?.id ?? []);
+  const [unmuted, rules] = await Promise.all([findUnmuted(database, viewerId, ids), mutedWords.rulesFor(viewerId, loaders.minPosition)]);
+  return posts.map((post) => (post && unmuted.has(post.id) && !hidesIn('home', mutedWords.match(post, viewerId, rules)) ? post : null));
 }
 
 /** Accepts the URL of a post's page, or just its path. */

@@ -38,6 +38,6 @@ export async function receivePost(
 async function checkParent(context: Context, { postId, isLocal }: NonNullable<ReceivedPost['parent']>): Promise<Failure | undefined> {
   // Only its own server knows who may see a remote post.
   if (!isLocal) return (await loadThreadState(postId, context)).mayReply ? undefined : fail('answers-closed', 'inReplyTo');
-  const target = await resolveReplyTarget(context, { inReplyTo: postId }, '');
+  const target = await resolveReplyTarget(context, { inReplyTo: postId }, { text: '' });
   return target.ok ? undefined : target;
 }

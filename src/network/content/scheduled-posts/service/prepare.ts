@@ -15,7 +15,7 @@ export async function prepareScheduledPost(context: Context, scheduled: Schedule
   const { text, parentId } = scheduled;
   const { to: chosenAddressees = [], poll, ...unchanged } = scheduled.details;
 
-  const parent = await resolveReplyTarget(context, { inReplyTo: parentId }, text);
+  const parent = await resolveReplyTarget(context, { inReplyTo: parentId }, { text, mentions: unchanged.mentions });
   if (!parent.ok) return parent;
   const quoted = await resolveQuoteTarget(context, unchanged.quote?.postId);
   if (!quoted.ok) return quoted;

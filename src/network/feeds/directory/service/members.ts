@@ -4,7 +4,7 @@ import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { tokenizeQuery } from '../../../../text/search-words.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseHandleInput } from '../../../model/lookups.ts';
+import { parseHandleInput, findHandle } from '../../../model/lookups.ts';
 import { requireReviewer } from '../../../moderation/cases/service/access.ts';
 import type { ModeratedAccount } from '../../../moderation/decisions/accounts.ts';
 import { searchAccounts, type MemberFilter } from '../account-queries.ts';
@@ -27,7 +27,7 @@ export async function searchMembers(context: Context, input: MemberSearch): Prom
     ...input,
     words: text === '' ? undefined : tokenizeQuery(parseHandleInput(text) ?? text),
     // An invalid handle matches nobody.
-    inviterHandle: input.invitedBy ? (parseHandleInput(input.invitedBy) ?? '') : undefined,
+    inviterHandle: input.invitedBy ? ((await findHandle(input.invitedBy, context)) ?? '') : undefined,
     operators: operators.named,
   };
   const page = await searchAccounts(database, logId, search, pageRange(input, cursorKind, logId));

@@ -1,9 +1,9 @@
 import type { Command } from '../../../../actors/decider.ts';
-import { newTimedId, userIdOf, type UserId } from '../../../../events/ids.ts';
+import { newTimedId, type UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { findUserId, parseAccountInput } from '../../../model/lookups.ts';
+import { findUserId, parseUserInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
@@ -57,9 +57,8 @@ export async function addToList(context: Context, input: MemberInput): Promise<L
 /** Also removes suspended members. */
 export async function removeFromList(context: Context, input: MemberInput): Promise<ListResult> {
   viewerOf(context);
-  const handle = parseAccountInput(input.handle);
-  if (handle === undefined) return fail('user-not-found', 'handle');
-  const memberId = userIdOf(handle, context.services.namespace);
+  const memberId = parseUserInput(input.handle, context.services);
+  if (memberId === undefined) return fail('user-not-found', 'handle');
   return send(context, input, 'handle', (listId) => ({ type: 'RemoveFromList', listId, memberId }));
 }
 

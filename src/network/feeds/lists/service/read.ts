@@ -1,5 +1,4 @@
 import DataLoader from 'dataloader';
-import { userIdOf } from '../../../../events/ids.ts';
 import { pageRange, type PageArguments, type Connection } from '../../../../gateway/connections.ts';
 import { resumePosition, type ResumeArguments } from '../../../../gateway/cursors.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
@@ -9,7 +8,7 @@ import type { Page, PageRange } from '../../../../projections/pages.ts';
 import { withoutMutedWords } from '../../../graph/filters/muted-words.ts';
 import type { RelatedUserRow } from '../../../graph/relationships/user-lists.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseAccountInput } from '../../../model/lookups.ts';
+import { parseUserInput } from '../../../model/lookups.ts';
 import { createPageLoader } from '../../../model/page-loader.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
@@ -21,12 +20,12 @@ import type { CountsOption } from '../../timelines/service.ts';
 
 /** The viewer's lists, or only those that contain the user with the handle `with`. */
 export async function getLists(context: Context, args: { readonly with?: string | null } & AtLeast = {}): Promise<ListRow[]> {
-  const { database, namespace } = context.services;
+  const { database } = context.services;
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], args.atLeast);
   if (typeof args.with !== 'string') return findLists(database, viewerId);
-  const handle = parseAccountInput(args.with);
-  return handle ? findLists(database, viewerId, { member: userIdOf(handle, namespace) }) : [];
+  const member = parseUserInput(args.with, context.services);
+  return member ? findLists(database, viewerId, { member }) : [];
 }
 
 export async function getList(context: Context, rawId: string, atLeast?: AtLeast['atLeast']): Promise<ListRow | null> {

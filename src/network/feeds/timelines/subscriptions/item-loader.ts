@@ -7,9 +7,9 @@ import type { EnrichedEvent } from '../log/events.ts';
 import type { TimelinePorts } from '../log/ports.ts';
 import { NotificationItem, toRemovals } from './items.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
-import { newlyMentioned } from '../../../content/edits/events.ts';
 import type { RetryingReader } from '../log/retrying-reader.ts';
 import type { UserId } from '../../../../events/ids.ts';
+import type { PostId } from '../../../model/post-id.ts';
 
 /**
  * A post that arrives later than this may have been deleted or hidden by events that are still unprocessed, so it is loaded from the read
@@ -29,28 +29,20 @@ export class ItemLoader {
     this.#reader = reader;
   }
 
-  /** Only the read model knows who is notified about an edit or the end of a poll. */
-  async addPostNotifications(events: readonly DeliveryEvent[]): Promise<void> {
+  /** Adds a candidate notification for each of the `subscribers` whom an event may concern. `events` correspond to `enriched`. */
+  async addNotifications(
+    events: readonly DeliveryEvent[],
+    enriched: readonly EnrichedEvent[],
+    subscribers: Iterable<UserId>,
+  ): Promise<void> {
+    const among = [...new Set(subscribers)];
+    if (among.length === 0) return;
     const { log, readModel } = this.#ports;
-    for (const { event, user, position, items } of events) {
-      if (event.type !== 'PostEdited' && event.type !== 'PollEnded') continue;
-      const mentioned = event.type === 'PostEdited' ? newlyMentioned(event, log.namespace) : [];
-      for (const recipient of new Set([...mentioned, ...(await readModel.postUpdateRecipients(event.postId, position))]))
-        items.push(new NotificationItem(recipient, user, event.postId, position));
-    }
-  }
-
-  /** Adds notifications about new posts. Only `subscribers` get an item, because an author can have any number of followers. */
-  async addFollowerNotifications(events: readonly DeliveryEvent[], subscribers: Iterable<UserId>): Promise<void> {
-    const posts = events.filter(({ notifiesFollowers }) => notifiesFollowers);
-    const candidates = posts.length > 0 ? [...new Set(subscribers)] : [];
-    if (candidates.length === 0) return;
-    const followers = await this.#ports.readModel.followersToNotify([...new Set(posts.map(({ user }) => user))], candidates);
-    for (const { event, user, position, items } of posts) {
-      if (event.type !== 'PostCreated') continue;
-      const addressed = new Set(items.filter((item) => item instanceof NotificationItem).map(({ recipient }) => recipient));
-      for (const follower of followers.get(user) ?? [])
-        if (!addressed.has(follower)) items.push(new NotificationItem(follower, user, event.postId, position));
+    const causes = enriched.map((each, index) => ({ ...each, event: each.request ?? each.event, items: events[index]!.items }));
+    for (const { cause, recipient, reason } of await readModel.notificationRecipients(log.namespace, causes, among)) {
+      const { event, user, position, items } = cause;
+      const postId = 'postId' in event ? (event.postId as PostId) : null;
+      if (reason !== 'message') items.push(new NotificationItem(recipient, user, postId, position));
     }
   }
 

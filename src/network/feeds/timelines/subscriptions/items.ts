@@ -42,6 +42,10 @@ export class NotificationItem implements FeedItem {
     return this.#row === null;
   }
 
+  get isRecord(): boolean {
+    return this.#row?.kind === 'RECORD';
+  }
+
   /** Call this before the query, and pass the row to the returned function. Null means that there is no notification. */
   startLoading(): (row: NotificationRow | null) => void {
     const changes = this.#changes;

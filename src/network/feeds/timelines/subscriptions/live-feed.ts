@@ -11,7 +11,7 @@ import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { Batch } from '../log/events.ts';
 import type { LogSubscriber } from '../log/subscriber.ts';
 import type { TimelinePorts } from '../log/ports.ts';
-import { resumeTokenOf, type NotificationItem } from './items.ts';
+import { resumeTokenOf, NotificationItem } from './items.ts';
 import { Audiences } from './audiences.ts';
 import { shows, type Timeline } from './timeline.ts';
 import { collectInvalidations } from './invalidations.ts';
@@ -112,8 +112,8 @@ export class LiveFeed implements LiveUpdates {
     return this.#subscribe(tag === null ? 'publicTimeline' : 'hashtagTimeline', { kind: 'public', tag, scope, viewerId }, since, counts);
   }
 
-  notifications(viewerId: UserId, since: Position | undefined): LiveStream<NotificationItem> {
-    return this.#subscribe('notifications', { kind: 'notifications', viewerId }, since, false);
+  notifications(viewerId: UserId, since: Position | undefined, includesRecords = false): LiveStream<NotificationItem> {
+    return this.#subscribe('notifications', { kind: 'notifications', viewerId, includesRecords }, since, false);
   }
 
   async watch(
@@ -173,6 +173,7 @@ export class LiveFeed implements LiveUpdates {
         return this.#items.load(items);
       },
       hides: (item) => {
+        if (timeline.kind === 'notifications') return !timeline.includesRecords && item instanceof NotificationItem && item.isRecord;
         if (!(item instanceof PostItem)) return false;
         const audience = this.#loadedLate.has(item) ? this.#audiences.find(timeline) : undefined;
         if (audience !== undefined && !shows(audience, item)) return true;
@@ -204,18 +205,17 @@ export class LiveFeed implements LiveUpdates {
   }
 
   async #publish(batches: readonly Batch[]): Promise<void> {
-    const { log, clock, metrics, posts } = this.#ports;
+    const { clock, metrics, posts } = this.#ports;
     const { end } = batches.at(-1)!;
     // An earlier attempt failed during delivery. Nothing may be delivered twice.
     if (comparePositions(end, this.#position) <= 0) return;
     const enriched = batches.flatMap((batch) => batch.events);
     const changed = enriched.flatMap(({ event }) => (postChangeEventTypes.includes(event.type) && 'postId' in event && event.postId) || []);
     if (changed.length > 0) await this.posts.publish(changed);
-    const events = this.#streams.size === 0 ? [] : enriched.map((each) => toDeliveryEvent(each, log.namespace));
+    const events = this.#streams.size === 0 ? [] : enriched.map(toDeliveryEvent);
     const invalidations = collectInvalidations(events);
     if (events.length > 0) {
-      await this.#items.addPostNotifications(events);
-      await this.#items.addFollowerNotifications(events, this.#notifiedViewers.values());
+      await this.#items.addNotifications(events, enriched, this.#notifiedViewers.values());
       const needed = events.flatMap(({ items }) => items.filter((item) => this.#audiences.isNeeded(item)));
       await this.#items.reuseIndexEntries(needed, enriched, invalidations, this.#streamsWithCounts > 0);
       await this.#items.load(needed);

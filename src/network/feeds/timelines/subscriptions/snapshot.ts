@@ -61,7 +61,11 @@ export async function readSnapshot(
     case 'public':
       return toSnapshot(await readModel.publicCatchUp(viewerId, timeline.tag, after, limit, timeline.scope), []);
     case 'notifications': {
-      const { position, rows } = await readModel.notifications(timeline.viewerId, { take: 'last', count: limit + 1, before: after });
+      const { position, rows } = await readModel.notifications(
+        timeline.viewerId,
+        { take: 'last', count: limit + 1, before: after },
+        { includesRecords: timeline.includesRecords },
+      );
       return { position, view: createView(viewerId, []), missed: rows.toReversed().map((row) => NotificationItem.of(row)) };
     }
   }

@@ -17,7 +17,7 @@ export type Timeline =
   | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
   /** The public posts with a hashtag or, without one, those in `scope`. */
   | { readonly kind: 'public'; readonly tag: string | null; readonly scope: TimelineScope; readonly viewerId: UserId | null }
-  | { readonly kind: 'notifications'; readonly viewerId: UserId };
+  | { readonly kind: 'notifications'; readonly viewerId: UserId; readonly includesRecords?: boolean };
 
 export type FeedStream = LiveStream<FeedItem>;
 

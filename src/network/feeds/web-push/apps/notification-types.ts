@@ -1,3 +1,6 @@
+import type { NotificationKind } from '../../notifications/notification.ts';
+import assert from 'node:assert/strict';
+
 /** The Mastodon type for each kind of notification. */
 export const mastodonTypeByKind = {
   FOLLOW: 'follow',
@@ -12,3 +15,9 @@ export const mastodonTypeByKind = {
   POLL: 'poll',
   POST: 'status',
 } as const;
+
+/** Mastodon has no type for a record, so its API never asks for those notifications. */
+export function mastodonTypeOf(kind: NotificationKind) {
+  assert(kind !== 'RECORD', 'the notification of a record has reached the Mastodon API');
+  return mastodonTypeByKind[kind];
+}

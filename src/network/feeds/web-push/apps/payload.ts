@@ -64,7 +64,7 @@ export async function buildAppPayload(
 
 async function notificationAlert({ database }: Ports, key: NotificationKey, t: Translate) {
   const [notification] = (await findNotifications(database, key.position.logId, [key])).notifications;
-  if (!notification) return undefined;
+  if (!notification || notification.kind === 'RECORD') return undefined;
   const { kind, actor, postId } = notification;
   const [post] = postId === null ? [] : await findPosts(database, key.position.logId, [{ id: postId, viewer: key.recipient }]);
   if (post === null) return undefined;

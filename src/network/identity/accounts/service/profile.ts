@@ -1,22 +1,25 @@
-import { userIdOf } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import { claimImage } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseAccountInput } from '../../../model/lookups.ts';
+import { parseUserInput } from '../../../model/lookups.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
 import type { ProfileField, UserRow } from '../../../model/user-row.ts';
 import { loadViewer } from '../../../model/viewer.ts';
 import { profileImageKinds, profileImagesOf, type ProfileImages } from '../events.ts';
 import { parseBio, parseName, parseProfileFields } from '../names.ts';
+import { parseServerData } from '../../../model/data-input.ts';
+import { limits } from '../../../../config/limits.ts';
 
 interface UpdateProfileInput {
   readonly name?: string | null;
   readonly bio?: string | null;
   readonly fields?: readonly ProfileField[] | null;
   readonly bot?: boolean | null;
+  /** A JSON object. It requires a server key. */
+  readonly data?: unknown;
   readonly avatar?: string | null;
   readonly header?: string | null;
   readonly commandId?: string | null;
@@ -33,10 +36,10 @@ export async function getViewer(context: Context, { atLeast }: AtLeast = {}): Pr
 
 export async function getUser(context: Context, args: { readonly handle: string } & AtLeast): Promise<UserRow | null> {
   await waitForAtLeast(context, ['network'], args.atLeast);
-  const handle = parseAccountInput(args.handle, context.services.publicUrl);
-  if (handle === undefined) return null;
+  const userId = parseUserInput(args.handle, context.services);
+  if (userId === undefined) return null;
   await context.services.hydration.attachCache(context.loaders);
-  return context.loaders.shownUser(userIdOf(handle, context.services.namespace));
+  return context.loaders.shownUser(userId);
 }
 
 export async function updateProfile(context: Context, input: UpdateProfileInput): Promise<Result> {
@@ -45,7 +48,12 @@ export async function updateProfile(context: Context, input: UpdateProfileInput)
   // An empty name falls back to the handle.
   const name = input.name == null ? undefined : (enteredName ?? (await context.loaders.users.load(viewerId))?.handle);
   const bio = input.bio == null ? undefined : parseBio(input.bio);
-  const details = { ...(input.fields && { fields: parseProfileFields(input.fields) }), ...(input.bot != null && { bot: input.bot }) };
+  const data = parseServerData(context, input.data, limits.userDataBytesMax);
+  const details = {
+    ...(input.fields && { fields: parseProfileFields(input.fields) }),
+    ...(input.bot != null && { bot: input.bot }),
+    ...(data !== undefined && { data }),
+  };
   const changed: ProfileImages = {};
   for (const kind of profileImageKinds) {
     const id = input[kind];

@@ -8,11 +8,13 @@ import type { UserRow } from '../../../model/user-row.ts';
 import { externalIdRule, parseExternalId } from '../external-id.ts';
 import { findExternalIds, findExternalUser, type ExternalUser } from '../queries.ts';
 
+export type LookupServices = Pick<NetworkServices, 'database' | 'logId' | 'logTail' | 'caughtUp'>;
+
 /**
  * Reflects every write that was acknowledged before the call, on any gateway.
  * @throws BAD_USER_INPUT
  */
-export async function findCurrentUser(services: NetworkServices, externalId: string): Promise<ExternalUser | undefined> {
+export async function findCurrentUser(services: LookupServices, externalId: string): Promise<ExternalUser | undefined> {
   if (parseExternalId(externalId) === undefined) throw badUserInput(`An external id ${externalIdRule}.`);
   await waitForLogTail(services);
   return findExternalUser(services.database, externalId);

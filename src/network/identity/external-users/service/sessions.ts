@@ -8,15 +8,22 @@ import { parseExternalId } from '../external-id.ts';
 import { findExternalUser } from '../queries.ts';
 import { findCurrentUser } from './read.ts';
 import type { UserId } from '../../../../events/ids.ts';
+import type { TokenScope } from '../scopes.ts';
 
 export interface UserToken {
   readonly token: string;
   readonly expiresAt: number;
 }
 
+interface UserTokenInput {
+  readonly externalId: string;
+  readonly expiresInSeconds: number;
+  readonly scopes?: readonly TokenScope[] | null;
+}
+
 export async function createUserToken(
   context: Context,
-  { externalId, expiresInSeconds }: { readonly externalId: string; readonly expiresInSeconds: number },
+  { externalId, expiresInSeconds, scopes }: UserTokenInput,
 ): Promise<Result<UserToken> & { readonly suspendedId?: UserId }> {
   requireServerKey(context);
   const delegatedForMs = expiresInSeconds * 1_000;
@@ -25,7 +32,11 @@ export async function createUserToken(
   const user = await findCurrentUser(context.services, externalId);
   if (user === undefined) return fail('external-id-unknown', 'externalId');
   if (user.isSuspended) return { ...fail('account-suspended', 'externalId'), suspendedId: user.userId };
-  const { token, session } = await context.services.sessions.open(user.userId, { place: user.sessionsValidFrom, delegatedForMs });
+  const { token, session } = await context.services.sessions.open(user.userId, {
+    place: user.sessionsValidFrom,
+    delegatedForMs,
+    scopes: scopes ? [...new Set(scopes)] : undefined,
+  });
   return { ok: true, token, expiresAt: session.expiresAt };
 }
 

@@ -3,19 +3,22 @@ import { requireServerKey } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { Handle } from '../../../../platform/handle.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
-import { parseHandleInput } from '../../../model/lookups.ts';
+import { parseHandleInput, findHandle } from '../../../model/lookups.ts';
 import { fail, type Result } from '../../../model/result.ts';
 import { toValidName } from '../../accounts/names.ts';
 import { findCredentials } from '../../accounts/queries.ts';
 import { findApplication } from '../../registration/applications.ts';
 import { findRole } from '../../roles/roles.ts';
 import { isDeleted } from '../queries.ts';
-import { assign, findAssigned, type AssignedUser } from './assign.ts';
+import { assign, findAssigned, type AssignedUser, assignerOf } from './assign.ts';
+import { parseServerData } from '../../../model/data-input.ts';
+import { limits } from '../../../../config/limits.ts';
 
 interface EnsureUserInput {
   readonly externalId: string;
   readonly handle?: string | null;
   readonly name?: string | null;
+  readonly data?: unknown;
 }
 
 /** Returns the account with an external id, and creates it if there is none. The registration mode does not apply. */
@@ -32,14 +35,14 @@ export async function linkUser(
   requireServerKey(context);
   const { services } = context;
   const assigned = await findAssigned(services, externalId);
-  const handle = parseHandleInput(handleInput);
+  const handle = await findHandle(handleInput, context);
   const account = handle && (await findCredentials(services.database, handle));
   if (!account) return fail('user-not-found', 'handle');
   if (account.suspended) return fail('account-suspended', 'handle');
   // Only an operator can decide that a server key may act as staff.
   if (!assigned && (await findRole(services, account.userId)))
     throw apiError('FORBIDDEN', 'An operator or a moderator cannot be linked. Link the account first, and then give it the role.');
-  const result = assigned ?? (await assign(context, externalId, { handle, action: 'link' }));
+  const result = assigned ?? (await assign(assignerOf(context), externalId, { handle, action: 'link' }));
   const isTaken = result.ok ? result.userId !== account.userId : assigned !== undefined;
   return isTaken ? fail('external-id-taken', 'externalId') : result;
 }
@@ -49,10 +52,20 @@ async function createUser(context: Context, input: EnsureUserInput): Promise<Res
   const handle = await chooseHandle(services, input.handle ?? undefined);
   if (handle === undefined) return fail('handle-invalid', 'handle');
   const name = toValidName(input.name ?? '');
-  const userId = userIdOf(handle, services.namespace);
+  const data = parseServerData(context, input.data, limits.userDataBytesMax);
+  if (await isHandleReserved(services, handle)) return fail('handle-taken', 'handle');
+  return assign(assignerOf(context), input.externalId, { handle, action: 'create' }, { name, profile: data ? { data } : undefined });
+}
+
+type HandleServices = Pick<NetworkServices, 'database' | 'clock' | 'random' | 'namespace'> & Partial<Pick<NetworkServices, 'operators'>>;
+
+/** Whether an operator who has not signed up yet, or an applicant, has a claim to the handle. */
+export async function isHandleReserved(services: HandleServices, handle: Handle): Promise<boolean> {
   const application = await findApplication(services, handle);
-  if (services.operators.isReserved(userId) || (application && application.state !== 'refused')) return fail('handle-taken', 'handle');
-  return assign(context, input.externalId, { handle, action: 'create' }, name);
+  return (
+    services.operators?.isReserved(userIdOf(handle, services.namespace)) === true ||
+    (application !== undefined && application.state !== 'refused')
+  );
 }
 
 /** Handles are never reused, so a deleted user who returns with the same one gets a suffix. Their external id is gone, so anyone else does too. */

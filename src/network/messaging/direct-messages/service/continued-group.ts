@@ -1,7 +1,6 @@
-import { userIdOf } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseAccountInput } from '../../../model/lookups.ts';
+import { parseUserInput } from '../../../model/lookups.ts';
 import { findFormerMembers, findNewestGroups } from '../../groups/queries.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
 import { findMessage } from '../queries/messages.ts';
@@ -20,8 +19,8 @@ export async function findContinuedGroup(
 ): Promise<ConversationRow | undefined> {
   // Without a parent, nothing ties a reply to one person to a group.
   if (inReplyTo === undefined && to.length === 1) return undefined;
-  const { database, namespace } = context.services;
-  const addressed = to.flatMap((handle) => parseAccountInput(handle) ?? []).map((handle) => userIdOf(handle, namespace));
+  const { database } = context.services;
+  const addressed = to.flatMap((handle) => parseUserInput(handle, context.services) ?? []);
   for (const id of await findCandidates(context, inReplyTo)) {
     const conversation = await getConversation(context, { id });
     if (!conversation?.group || !conversation.reachable.every((user) => addressed.includes(user))) continue;

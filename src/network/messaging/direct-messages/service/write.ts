@@ -1,13 +1,13 @@
 import type { Command } from '../../../../actors/decider.ts';
 import { limits } from '../../../../config/limits.ts';
-import { newTimedId, userIdOf, type UserId } from '../../../../events/ids.ts';
+import { newTimedId, type UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { normalizeText, parsePostOptions } from '../../../content/posts/input.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseAccountInput } from '../../../model/lookups.ts';
+import { parseUserInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
 import type { PostRow } from '../../../model/post-row.ts';
@@ -141,8 +141,7 @@ function findAddressees(
   { shownMembers }: Pick<SendMessageInput, 'shownMembers'>,
 ): readonly UserId[] {
   if (!shownMembers || !group) return otherIds;
-  const handles = shownMembers.slice(0, limits.conversationPeopleMax).flatMap((handle) => parseAccountInput(handle) ?? []);
-  const shown = new Set(handles.map((handle) => userIdOf(handle, services.namespace)));
+  const shown = new Set(shownMembers.slice(0, limits.conversationPeopleMax).map((member) => parseUserInput(member, services)));
   return otherIds.filter((user) => shown.has(user));
 }
 

@@ -24,6 +24,7 @@ import { guessLanguage } from './language.ts';
 import { findScheduleProblem, ScheduleToggle } from '../../scheduled-posts/toggle.tsx';
 import { DraftSchedule } from '../../scheduled-posts/draft.tsx';
 import './composer.css';
+import { postLength } from '../../../../base/site.ts';
 
 interface ComposerProps {
   /** The id of the post being replied to. */
@@ -47,7 +48,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
   const form = useRef<HTMLFormElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
-  const fits = [text, ...further].every((each) => overflowIndex(each) === undefined);
+  const fits = [text, ...further].every((each) => overflowIndex(each, postLength.value) === undefined);
   const canPost =
     hasContent &&
     !isReplyForbidden &&

@@ -1,10 +1,11 @@
 import { t } from '../../../../base/texts.ts';
-import { graphemesLeft, graphemesMax } from './post-length.ts';
+import { graphemesLeft } from './post-length.ts';
+import { postLength } from '../../../../base/site.ts';
 
 /** Shows a post's length as a ring, and the remaining characters when it nears the limit. */
 export function Counter({ id, text }: { readonly id: string; readonly text: string }) {
-  const left = graphemesLeft(text);
-  const part = Math.min(1, (graphemesMax - left) / graphemesMax);
+  const left = graphemesLeft(text, postLength.value);
+  const part = Math.min(1, 1 - left / postLength.value);
   const state = left < 0 ? 'over' : left <= 50 ? 'near' : '';
   return (
     <span class={`counter ${state}`}>

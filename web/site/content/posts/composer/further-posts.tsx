@@ -4,6 +4,7 @@ import { draftOf, saveDraft } from '../../../model/drafts.ts';
 import { Counter } from './counter.tsx';
 import { overflowIndex, splitIntoPosts } from './post-length.ts';
 import { TextField } from './text-field.tsx';
+import { postLength } from '../../../../base/site.ts';
 
 /** Edits the posts after the first in a draft thread. To move a split, the user merges two posts and splits again at the caret. */
 export function FurtherPosts({ draftKey, inReplyTo }: { readonly draftKey: string; readonly inReplyTo: string | undefined }) {
@@ -35,12 +36,12 @@ export function FurtherPosts({ draftKey, inReplyTo }: { readonly draftKey: strin
     setCaret({ post, at: texts[post]!.length });
   };
   const split = () => {
-    const posts = texts.flatMap(splitIntoPosts);
+    const posts = texts.flatMap((each) => splitIntoPosts(each, postLength.value));
     if (!posts.every((post) => post !== undefined)) return setUnsplittableText(texts.join());
     save(posts);
     setCaret({ post: posts.length - 1, at: posts.at(-1)!.length });
   };
-  const isTooLong = texts.some((each) => overflowIndex(each) !== undefined);
+  const isTooLong = texts.some((each) => overflowIndex(each, postLength.value) !== undefined);
   return (
     <div class="further-posts" ref={box}>
       {further.map((each, index) => {

@@ -1,32 +1,33 @@
 import { overflowOffset, textLength } from '../../../../../src/text/text-length.ts';
 import { textParts } from '../../../../../src/text/text-parts.ts';
 
-export const graphemesMax = 500;
+// `max` is the site's post length.
+
 /** The byte limit counts links at their full length. */
-const bytesMax = 8_192;
+const bytesFor = (max: number): number => Math.max(8_192, 8 * max);
 
 const graphemes = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 const sentences = new Intl.Segmenter(undefined, { granularity: 'sentence' });
 const words = new Intl.Segmenter(undefined, { granularity: 'word' });
 
 /** Leading and trailing whitespace is not posted, so it does not count. */
-export function graphemesLeft(text: string): number {
-  return graphemesMax - textLength(text.trim());
+export function graphemesLeft(text: string, max: number): number {
+  return max - textLength(text.trim());
 }
 
 /** Returns the index of the first character over the limit, or undefined if the text fits. */
-export function overflowIndex(text: string): number | undefined {
+export function overflowIndex(text: string, max: number): number | undefined {
   const posted = text.trim();
-  const { read: withinBytes } = new TextEncoder().encodeInto(posted, new Uint8Array(bytesMax));
-  const end = Math.min(withinBytes, overflowOffset(posted, graphemesMax) ?? Infinity);
+  const { read: withinBytes } = new TextEncoder().encodeInto(posted, new Uint8Array(bytesFor(max)));
+  const end = Math.min(withinBytes, overflowOffset(posted, max) ?? Infinity);
   return end < posted.length ? end + text.search(/\S/) : undefined;
 }
 
 /** Splits text into posts, never inside a link, mention or hashtag. Returns undefined if a link is too long for one post. */
-export function splitIntoPosts(text: string): string[] | undefined {
+export function splitIntoPosts(text: string, max: number): string[] | undefined {
   const posts: string[] = [];
   let rest = text.trim();
-  for (let end; (end = overflowIndex(rest)) !== undefined;) {
+  for (let end; (end = overflowIndex(rest, max)) !== undefined;) {
     const cut = bestCut(rest, end);
     if (cut === undefined) return undefined;
     posts.push(rest.slice(0, cut).trimEnd());

@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { useCompletion } from './completion.tsx';
 import { overflowIndex } from './post-length.ts';
 import './text-field.css';
+import { postLength } from '../../../../base/site.ts';
 
 interface TextFieldProps {
   readonly field?: RefObject<HTMLTextAreaElement | null>;
@@ -19,7 +20,7 @@ export function TextField({ label, describedBy, inReplyTo, text, onText, ...prop
   const own = useRef<HTMLTextAreaElement>(null);
   const field = props.field ?? own;
   const completion = useCompletion(field, text, inReplyTo);
-  const excess = overflowIndex(text);
+  const excess = overflowIndex(text, postLength.value);
   useAutoHeight(field, text);
   return (
     <>

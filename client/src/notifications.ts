@@ -1,0 +1,38 @@
+type Data = Record<string, unknown>;
+
+/** An item of the notification feed. Ignore kinds that you do not know, because later versions add more. */
+export interface FeedNotification {
+  /** Identifies the item, and is a cursor for `after`. */
+  readonly id: string;
+  readonly kind:
+    | 'FOLLOW'
+    | 'FOLLOW_REQUEST'
+    | 'MENTION'
+    | 'REPLY'
+    | 'CONVERSATION'
+    | 'REPOST'
+    | 'LIKE'
+    | 'QUOTE'
+    | 'EDIT'
+    | 'POLL'
+    | 'POST'
+    | 'RECORD'
+    | 'MESSAGE';
+  /** When it happened, in ISO 8601 format. */
+  readonly time: string;
+  /** Pass it as `atLeast` to a query that must reflect the notification. */
+  readonly position: string;
+  /** The user who is notified. */
+  readonly userId: string;
+  /** That user's id in your product, or null if they have none. */
+  readonly externalId: string | null;
+  /** The user who caused the notification. */
+  readonly actor: { readonly id: string; readonly externalId: string | null; readonly name: string; readonly data: Data | null };
+  /** The `Notification.id` for `markNotificationRead`. Null for a direct message. */
+  readonly notificationId: string | null;
+  readonly postId: string | null;
+  /** Set for a direct message, whose text is never included. */
+  readonly conversationId: string | null;
+  /** Set for the kind `RECORD`. */
+  readonly record: { readonly collection: string; readonly key: string; readonly data: Data | null } | null;
+}

@@ -1,0 +1,45 @@
+import { limits } from '../../../config/limits.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import { handlesIn, isRemoteHandle } from '../../../text/addresses.ts';
+import { checkFederates } from '../../identity/privacy/reach.ts';
+import type { Context } from '../../model/context.ts';
+import type { PostDetails } from './details.ts';
+import { longestPostText } from './text-rules.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import { parseUserInput, findRegistered } from '../../model/lookups.ts';
+import { fail, type Result } from '../../model/result.ts';
+
+/**
+ * Returns `details.mentions` for a post whose author lists the mentioned users, by id or handle. Suspended and deleted users stay in the
+ * list without any effect, so that a retry still succeeds.
+ * @throws BAD_USER_INPUT
+ */
+export async function resolveListedMentions(
+  { services }: Context,
+  users: readonly string[],
+): Promise<Result<Pick<PostDetails, 'mentions'>>> {
+  if (users.length > limits.mentionsMax) throw badUserInput(`"mentions" can have at most ${limits.mentionsMax} entries.`);
+  const ids = [...new Set(users.map((user) => parseUserInput(user, services)))];
+  if (!ids.every((id) => id !== undefined)) return fail('user-not-found', 'mentions');
+  const mentions = await findRegistered(services, ids);
+  if (mentions.some(isRemoteHandle)) throw badUserInput('"mentions" can list only local users. Mention a remote user in the text instead.');
+  return mentions.length < ids.length ? fail('user-not-found', 'mentions') : { ok: true, mentions };
+}
+
+/** Whether the author listed the mentions. A list that comes from the text always has a remote user. */
+export const hasListedMentions = ({ mentions }: Pick<PostDetails, 'mentions'>): boolean => mentions?.some(isRemoteHandle) === false;
+
+/**
+ * Returns `details.mentions` for a text that mentions remote users, and nothing for any other. An address that cannot be found stays plain text,
+ * so a slow server never keeps a user from posting.
+ */
+export async function resolveMentions(context: Context, text: string): Promise<Pick<PostDetails, 'mentions'>> {
+  const { fediverse } = context.services;
+  const handles = fediverse && text.length <= longestPostText ? handlesIn(text).slice(0, limits.remoteMentionsMax) : [];
+  if (!fediverse || !handles.some(isRemoteHandle) || (await checkFederates(context, 'text'))) return {};
+  const found = await Promise.all(
+    handles.map(async (handle) => (isRemoteHandle(handle) ? (await fediverse.findAccount(context, handle as Handle))?.handle : handle)),
+  );
+  const mentions = [...new Set(found)].filter((handle) => handle !== undefined);
+  return mentions.some(isRemoteHandle) ? { mentions } : {};
+}

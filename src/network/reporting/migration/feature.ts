@@ -1,0 +1,14 @@
+import type { Feature } from '../../model/feature.ts';
+import { migrationCommands } from './commands.ts';
+
+export const migrationFeature: Feature<'migration'> = {
+  commands: [migrationCommands],
+  resolvers: () => import('./resolvers.ts'),
+  export: { noneBecause: 'what it imports belongs to other features' },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    migration: { commands: [typeof migrationCommands] };
+  }
+}

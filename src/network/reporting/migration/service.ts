@@ -1,0 +1,33 @@
+import { limits } from '../../../config/limits.ts';
+import { requireServerKey } from '../../../gateway/context.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import { externalIdRule, parseExternalId } from '../../identity/external-users/external-id.ts';
+import type { Context } from '../../model/context.ts';
+import type { PostRow } from '../../model/post-row.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import { migrateRows } from './migrate.ts';
+import { addOutcomes, type MigrationResult } from './outcome.ts';
+import { findMigratedPosts } from './queries.ts';
+import { parseLines } from './rows.ts';
+
+/**
+ * Migrates the valid lines of a JSON Lines text, and reports the others. It is safe to repeat after any error.
+ * @throws BAD_USER_INPUT, OVERLOADED, TIMEOUT, NOT_CAUGHT_UP
+ */
+export async function migrateLines(context: Context, text: string): Promise<MigrationResult> {
+  requireServerKey(context);
+  const lines = text.replace(/^\uFEFF/, '').split('\n');
+  if (lines.filter((line) => line.trim() !== '').length > limits.migrationRowsMax)
+    throw badUserInput(`A request can have at most ${limits.migrationRowsMax} rows. Send the others in further requests.`);
+  const { rows, invalid } = parseLines(lines, 1, context.services.clock.now());
+  const result = addOutcomes({ created: 0, unchanged: 0, rejected: invalid }, await migrateRows(context.services, rows));
+  return { ...result, rejected: result.rejected.toSorted((a, b) => a.line - b.line) };
+}
+
+export async function getPostByExternalId(context: Context, externalId: string): Promise<PostRow | null> {
+  requireServerKey(context);
+  if (parseExternalId(externalId) === undefined) throw badUserInput(`An external id ${externalIdRule}.`);
+  await waitForAtLeast(context, ['network'], await context.services.logTail());
+  const post = (await findMigratedPosts(context.services.database, [externalId])).get(externalId);
+  return post ? context.loaders.posts.load(post.postId) : null;
+}

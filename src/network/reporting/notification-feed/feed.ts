@@ -1,0 +1,123 @@
+import { limits } from '../../../config/limits.ts';
+import { LogUnavailable, type EventLog, type RecordedCommit } from '../../../events/event-log.ts';
+import type { Clock } from '../../../platform/clock.ts';
+import { causesIn, findRecipients, namedRecipients, needsReadModel } from '../../feeds/notifications/recipients.ts';
+import { waitForPosition } from '../../model/read-your-writes.ts';
+import { commitNumberOf } from '../event-feed/cursor.ts';
+import { LogReaders } from '../event-feed/log-readers.ts';
+import { NotificationCursors, type Stop } from './cursor.ts';
+import { loadItems, type FeedNotification, type ItemPorts } from './items.ts';
+import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
+
+// The feed has no queue and no table. It finds the candidates in the log, and asks the read model which of them are notified. Unlike an
+// event, a notification is therefore decided when it is read: one that was undone or hidden in the meantime is left out.
+
+interface Ports extends ItemPorts {
+  readonly log: EventLog;
+  readonly clock: Clock;
+  readonly caughtUp: CaughtUp;
+}
+
+export interface NotificationQuery {
+  /** A cursor, or `now`. By default, the page starts at the beginning of the log. */
+  readonly after?: string | null | undefined;
+  readonly limit: number;
+  /** How long to wait at the end of the log for a notification. */
+  readonly waitMs: number;
+  /** Ends the page early. It is still valid. */
+  readonly signal: AbortSignal;
+}
+
+export interface NotificationPage {
+  readonly notifications: readonly (FeedNotification & { readonly id: string })[];
+  readonly next: string;
+  readonly hasMore: boolean;
+}
+
+interface Step {
+  readonly notifications: NotificationPage['notifications'];
+  readonly reached: Stop;
+}
+
+/** Bounds the work of a request in which nobody is notified, together with `feedScanCommitsMax`. */
+const stepsMax = 50;
+
+/** Reads every user's notifications in the order of the log. It stores nothing about consumers, and does no work without them. */
+export class NotificationFeed {
+  readonly #ports: Ports;
+  readonly #cursors: NotificationCursors;
+  readonly #readers: LogReaders;
+
+  constructor(ports: Ports) {
+    this.#ports = ports;
+    this.#cursors = new NotificationCursors(ports.log);
+    this.#readers = new LogReaders(ports);
+  }
+
+  /** @throws {FeedError}, {LogUnavailable}, NOT_CAUGHT_UP */
+  async read({ after, limit, waitMs, signal }: NotificationQuery): Promise<NotificationPage> {
+    const { log, clock } = this.#ports;
+    const deadline = clock.monotonicMs() + waitMs;
+    let reached = await this.#cursors.resolve(after ?? undefined);
+    const scanEnd = commitNumberOf(reached) + limits.feedScanCommitsMax;
+    const end = (await log.tail())?.position.commit ?? 0;
+    const hasMore = (): boolean => !isAtEndOfCommit(reached) || commitNumberOf(reached) < end;
+    const notifications: NotificationPage['notifications'][number][] = [];
+    for (let steps = 0; notifications.length < limit && commitNumberOf(reached) < scanEnd && !signal.aborted;) {
+      const timeoutMs = hasMore() ? limits.feedReadTimeoutMs : deadline - clock.monotonicMs();
+      if (hasMore() ? ++steps > stepsMax : notifications.length > 0 || timeoutMs <= 0) break;
+      const step = await this.#step(reached, limit - notifications.length, timeoutMs, signal);
+      if (step === undefined && hasMore() && !signal.aborted) throw new LogUnavailable('the event log is not delivering commits');
+      notifications.push(...(step?.notifications ?? []));
+      reached = step?.reached ?? reached;
+    }
+    return { notifications, next: this.#cursors.format(reached), hasMore: hasMore() };
+  }
+
+  close(): Promise<void> {
+    return this.#readers.close();
+  }
+
+  /** Returns undefined if no commit arrived in time. */
+  async #step(from: Stop, limit: number, timeoutMs: number, signal: AbortSignal): Promise<Step | undefined> {
+    if (!isAtEndOfCommit(from)) return this.#examine([from.commit!], from, limit);
+    const reader = this.#readers.acquire(commitNumberOf(from));
+    try {
+      const commits = await reader.peek(timeoutMs, signal);
+      if (commits.length === 0) return undefined;
+      const step = await this.#examine(commits, from, limit);
+      reader.skipTo(commitNumberOf(step.reached));
+      return step;
+    } finally {
+      this.#readers.release(reader);
+    }
+  }
+
+  /** Examines up to `limit` candidates after `from`. */
+  async #examine(commits: readonly RecordedCommit[], from: Stop, limit: number): Promise<Step> {
+    const { log, database, caughtUp } = this.#ports;
+    const { id: logId, namespace } = log;
+    const firstIndex = from.recipient ? from.index : from.index + 1;
+    const causes = causesIn(logId, commits)
+      .filter(({ position }) => position.commit > commitNumberOf(from) || position.index >= firstIndex)
+      .filter((cause) => needsReadModel(cause) || namedRecipients(cause, namespace)[1].length > 0);
+    await waitForPosition({ logId, caughtUp }, ['network'], causes.at(-1)?.position);
+    const isResumed = causes[0]?.position.commit === commitNumberOf(from) && causes[0].position.index === from.index;
+    const candidates = await findRecipients({ database, namespace }, causes, { limit, after: isResumed ? from.recipient : undefined });
+    const items = candidates.length > 0 ? await loadItems(this.#ports, candidates) : [];
+    const byNumber = new Map(commits.map((commit) => [commit.commit, commit]));
+    const stops = candidates.map(({ cause: { position }, recipient }) => ({
+      commit: byNumber.get(position.commit),
+      index: position.index,
+      recipient,
+    }));
+    const last = commits.at(-1)!;
+    return {
+      notifications: items.flatMap((item, index) => (item ? { id: this.#cursors.format(stops[index]!), ...item } : [])),
+      reached: candidates.length === limit ? stops.at(-1)! : { commit: last, index: last.events.length - 1 },
+    };
+  }
+}
+
+const isAtEndOfCommit = ({ commit, index, recipient }: Stop): boolean =>
+  commit === undefined || (recipient === undefined && index >= commit.events.length - 1);

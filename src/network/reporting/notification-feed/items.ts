@@ -1,0 +1,114 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { NumericIds } from '../../../events/numeric-ids.ts';
+import { apiError } from '../../../gateway/errors.ts';
+import { toIsoTime } from '../../../platform/iso-time.ts';
+import { Semaphore } from '../../../platform/semaphore.ts';
+import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
+import { notificationId, type NotificationKind } from '../../feeds/notifications/notification.ts';
+import { findNotifications } from '../../feeds/notifications/queries.ts';
+import type { Candidate } from '../../feeds/notifications/recipients.ts';
+import { shouldNotify } from '../../messaging/direct-messages/policy.ts';
+import { findConversation } from '../../messaging/direct-messages/queries/conversations.ts';
+import { findMessage } from '../../messaging/direct-messages/queries/messages.ts';
+import { decodeData, type Data } from '../../model/data.ts';
+import { live } from '../../model/live-schema.ts';
+import type { UserRow } from '../../model/user-row.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
+import { formatPosition, comparePositions } from '../../../events/position.ts';
+
+/** The public form of a notification, without its cursor. client/src/notifications.ts describes the fields. */
+export interface FeedNotification {
+  readonly kind: NotificationKind | 'MESSAGE';
+  readonly time: string;
+  readonly position: string;
+  readonly userId: UserId;
+  readonly externalId: string | null;
+  readonly actor: { readonly id: UserId; readonly externalId: string | null; readonly name: string; readonly data: Data | null };
+  readonly notificationId: string | null;
+  readonly postId: string | null;
+  readonly conversationId: string | null;
+  readonly record: { readonly collection: string; readonly key: string; readonly data: Data | null } | null;
+}
+
+export interface ItemPorts {
+  readonly database: Queryable;
+  readonly numericIds: NumericIds;
+}
+
+type Found = Pick<FeedNotification, 'kind' | 'notificationId' | 'postId' | 'conversationId' | 'record'> & { readonly actor: UserRow };
+
+/** Each message needs its own queries, which must leave connections for other requests. */
+const messagesAtOnce = 4;
+
+/**
+ * Returns one entry for each candidate, which is undefined if the user is not notified.
+ * @throws NOT_CAUGHT_UP
+ */
+export async function loadItems(ports: ItemPorts, candidates: readonly Candidate[]): Promise<(FeedNotification | undefined)[]> {
+  const externalIds = await findLocalUsers(ports.database, [
+    ...new Set(candidates.flatMap(({ recipient, cause }) => [recipient, cause.user])),
+  ]);
+  const wanted = candidates.filter(({ recipient, reason }) => reason !== 'backdated' && externalIds.has(recipient));
+  const found = await loadNotifications(
+    ports,
+    wanted.filter(({ reason }) => reason !== 'message'),
+  );
+  const semaphore = new Semaphore(messagesAtOnce);
+  const messages = wanted.filter(({ reason }) => reason === 'message');
+  await Promise.all(messages.map((each) => semaphore.run(async () => found.set(each, await loadMessage(ports, each)))));
+  return candidates.map((candidate) => {
+    const { recipient, cause } = candidate;
+    const notification = found.get(candidate);
+    if (notification === undefined) return undefined;
+    const {
+      kind,
+      actor: { id, name, data },
+      ...subject
+    } = notification;
+    return {
+      kind,
+      time: toIsoTime(cause.time),
+      position: formatPosition(cause.position),
+      userId: recipient,
+      externalId: externalIds.get(recipient) ?? null,
+      actor: { id, externalId: externalIds.get(id) ?? null, name, data: decodeData(data) },
+      ...subject,
+    };
+  });
+}
+
+/** The external ids of those users who are local and active. */
+async function findLocalUsers(db: Queryable, ids: readonly UserId[]): Promise<Map<UserId, string | null>> {
+  const rows = await db.query<{ id: UserId; external_id: string | null }>({
+    name: 'notified users',
+    text: `select id, (select external_id from ${live}.external_users where user_id = users.id)
+      from ${live}.users where id = any($1::uuid[]) and host is null and not ${isInactive('users.id')}`,
+    values: [plainArray(ids)],
+  });
+  return new Map(rows.map(({ id, external_id }) => [id, external_id]));
+}
+
+async function loadNotifications({ database, numericIds }: ItemPorts, candidates: readonly Candidate[]) {
+  const found = new Map<Candidate, Found | undefined>();
+  const last = candidates.at(-1)?.cause.position;
+  if (last === undefined) return found;
+  const keys = candidates.map(({ recipient, cause }) => ({ recipient, position: cause.position }));
+  const { position, notifications } = await findNotifications(database, last.logId, keys);
+  // The read model can briefly move backwards when a replay replaces its tables.
+  if (position === null || comparePositions(position, last) < 0) throw apiError('NOT_CAUGHT_UP');
+  for (const [index, row] of notifications.entries()) {
+    if (row === null) continue;
+    const { kind, actor, postId } = row;
+    const record = row.record ? { ...row.record, data: decodeData(row.record.data) } : null;
+    found.set(candidates[index]!, { kind, actor, notificationId: notificationId(numericIds, row), postId, conversationId: null, record });
+  }
+  return found;
+}
+
+/** The text is omitted, because anyone can read a lock screen. */
+async function loadMessage({ database }: ItemPorts, { recipient, cause: { position } }: Candidate): Promise<Found | undefined> {
+  const message = await findMessage({ database, logId: position.logId }, recipient, position);
+  const conversation = message && (await findConversation(database, recipient, message.conversationId));
+  if (!message || !conversation || !shouldNotify(conversation, message)) return undefined;
+  return { kind: 'MESSAGE', actor: message.sender, notificationId: null, postId: null, conversationId: conversation.id, record: null };
+}

@@ -1,0 +1,47 @@
+import { hash } from 'node:crypto';
+import type { Rejected } from '../../network/reporting/migration/outcome.ts';
+import { referencesOf, type MigrationRow } from '../../network/reporting/migration/rows.ts';
+import { createSorter, type SortContext } from '../sort/sorter.ts';
+import { examplesMax, readRows } from './read-rows.ts';
+
+export interface MigrationPreview {
+  readonly rows: Readonly<Record<MigrationRow['type'], number>>;
+  /** Ids that have different rows, and references to ids that the file does not have. */
+  readonly problemCount: number;
+  readonly problems: readonly Pick<Rejected, 'line' | 'message'>[];
+}
+
+/**
+ * Checks a file without a node, in constant memory.
+ * @throws {ImportFileError}
+ */
+export async function previewMigration(path: string, now: number, context: SortContext): Promise<MigrationPreview> {
+  const rows = { user: 0, follow: 0, post: 0, like: 0 };
+  /** The digest of a row that defines the id, or null for a reference to it. */
+  const uses = createSorter<string | null>(context);
+  await readRows(path, now, context, (row) => {
+    rows[row.type] += 1;
+    if ('id' in row)
+      uses.add(`${row.type} ${JSON.stringify(row.id)}`, row.line, hash('sha256', JSON.stringify({ ...row, line: 0 }), 'base64url'));
+    const { users, posts } = referencesOf(row);
+    for (const id of users) uses.add(`user ${JSON.stringify(id)}`, row.line, null);
+    for (const id of posts) uses.add(`post ${JSON.stringify(id)}`, row.line, null);
+  });
+  const problems: Pick<Rejected, 'line' | 'message'>[] = [];
+  let problemCount = 0;
+  const add = (line: number, message: string) => void (++problemCount <= examplesMax && problems.push({ line, message }));
+  await uses.drain('checking the ids', (subject) => {
+    let definition: { readonly digest: string; readonly line: number } | undefined;
+    let firstUse: number | undefined;
+    return {
+      take(digest, line) {
+        firstUse ??= line;
+        if (digest === null) return;
+        definition ??= { digest, line };
+        if (digest !== definition.digest) add(line, `The ${subject} has other content in line ${definition.line}.`);
+      },
+      end: () => (definition ? undefined : add(firstUse!, `The ${subject} is not in the file, so it must exist in Starling already.`)),
+    };
+  });
+  return { rows, problemCount, problems: problems.toSorted((a, b) => a.line - b.line) };
+}

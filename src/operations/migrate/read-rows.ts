@@ -1,0 +1,39 @@
+import { ImportFileError } from '../../import/text/import-file-error.ts';
+import { readLines } from '../../import/text/lines.ts';
+import type { Rejected } from '../../network/reporting/migration/outcome.ts';
+import { parseLines, type MigrationRow } from '../../network/reporting/migration/rows.ts';
+import type { JobContext } from '../jobs/context.ts';
+
+/** How many invalid or rejected lines a message lists. */
+export const examplesMax = 20;
+
+/**
+ * Passes each row of a JSON Lines file to `take`. `now` is in milliseconds since the epoch.
+ * @throws {ImportFileError} at the end, if any line is invalid.
+ */
+export async function readRows(
+  path: string,
+  now: number,
+  { signal, report }: JobContext,
+  take: (row: MigrationRow) => void,
+): Promise<void> {
+  const examples: Rejected[] = [];
+  let [done, invalidCount] = [0, 0];
+  for await (const { firstLine, lines } of readLines(path)) {
+    signal.throwIfAborted();
+    const { rows, invalid } = parseLines(lines, firstLine, now);
+    for (const row of rows) take(row);
+    examples.push(...invalid.slice(0, examplesMax - examples.length));
+    invalidCount += invalid.length;
+    report({ phase: 'checking the file', done: (done += rows.length), total: 0, unit: 'rows' });
+  }
+  if (invalidCount === 0 && done === 0) throw new ImportFileError(path, undefined, 'the file has no rows');
+  if (invalidCount === 0) return;
+  const heading = `nothing was imported, because ${invalidCount === 1 ? 'one line is' : `${invalidCount} lines are`} invalid`;
+  throw new ImportFileError(path, undefined, [heading, ...describeRejected(examples, invalidCount)].join('\n'));
+}
+
+export function describeRejected(examples: readonly Pick<Rejected, 'line' | 'message'>[], count: number): string[] {
+  const more = count > examples.length ? [`  and ${count - examples.length} more`] : [];
+  return [...examples.map(({ line, message }) => `  line ${line}: ${message}`), ...more];
+}

@@ -1,0 +1,248 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { MigrationRow } from '../../../../client/src/index.ts';
+import { limits } from '../../../../src/config/limits.ts';
+import { codeBlocksOf } from '../../../support/code-blocks.ts';
+import { gql } from '../../../support/graphql-client.ts';
+import { quietJob } from '../../../support/moderated-site.ts';
+import { toJsonLines, useProduct } from '../../../support/product.ts';
+import { serverKey } from '../../../support/server-api.ts';
+import { tempDir } from '../../../support/temp-dir.ts';
+
+const product = useProduct({ rates: 'on' });
+const day = (number: number) => new Date(Date.UTC(2019, 0, number)).toISOString();
+const user = (id: string, more: object = {}) => ({ type: 'user', id, ...more }) as const;
+const post = (id: string, author: string, number: number, more: object = {}) =>
+  ({ type: 'post', id, author, text: id, createdAt: day(number), ...more }) as const;
+const as = (externalId: string, document: string, variables = {}) => product.server.asUser(externalId).request(document, variables);
+const find = async (externalId: string, fields: string) =>
+  (await product.server.request(`query ($externalId: ID!) { postByExternalId(externalId: $externalId) { ${fields} } }`, { externalId }))
+    .postByExternalId;
+const logLength = async () => (await product.system.node.log.tail())!.position.commit;
+
+async function send(rows: readonly (object | string)[] | string, token = serverKey) {
+  const body = typeof rows === 'string' ? rows : toJsonLines(rows);
+  const response = await fetch(`${product.url}/migrate`, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body });
+  const result = JSON.parse(await response.text());
+  product.server.advanceTo(result.position);
+  return result;
+}
+
+test("the manual's rows arrive with their ids, dates and data, and a second run changes nothing", async () => {
+  const rows = codeBlocksOf(await readFile(new URL('../../../../docs/building/migration.md', import.meta.url), 'utf8'))[0]!.code;
+  expect(await send(rows)).toMatchObject({ created: 6, unchanged: 0, rejected: [] });
+  expect(
+    await find(
+      'review-7',
+      'externalId text data createdAt editedAt likeCount author { name data createdAt followerCount } replies { edges { node { externalId } } }',
+    ),
+  ).toEqual({
+    externalId: 'review-7',
+    text: 'A fine book.',
+    data: { stars: 4 },
+    createdAt: '2019-03-04T10:00:00.000Z',
+    editedAt: null,
+    likeCount: 1,
+    author: { name: 'José', data: { username: 'josé' }, createdAt: '2019-03-01T09:00:00.000Z', followerCount: 1 },
+    replies: { edges: [{ node: { externalId: 'comment-1' } }] },
+  });
+  const times =
+    'select (select min(followed_at) from network6.follows)::float8 as follow, (select min(reacted_at) from network6.likes)::float8 as like';
+  expect(await product.system.node.readSide!.database.query({ text: times })).toEqual([
+    { follow: Date.parse('2019-03-02T18:20:00Z'), like: Date.parse('2019-03-04T11:29:00Z') },
+  ]);
+  expect(await gql(product.url, 'query ($id: ID!) { post(id: $id) { externalId } }', await find('review-7', 'id'))).toEqual({
+    post: { externalId: null },
+  });
+
+  const before = await logLength();
+  expect(await send(`\uFEFF${rows.replaceAll('\n', '\r\n')}`)).toMatchObject({ created: 0, unchanged: 6, rejected: [] });
+  expect(await logLength()).toBe(before);
+});
+
+test('nobody is notified, even of a post from a minute ago, which keeps its time', async () => {
+  const [fan, author] = [await product.customer(), await product.customer()];
+  await fan.act('follow', `handle: "${author.id}"`);
+  await fan.act('setFollowOptions', `handle: "${author.id}", notify: true`);
+  const readFeed = await product.watchFeed();
+  const createdAt = new Date(Date.now() - 60_000).toISOString();
+  const rows = [
+    post('recent', author.externalId, 0, { createdAt }),
+    post('of fan', fan.externalId, 0, { createdAt }),
+    post('mention', author.externalId, 0, { createdAt, mentions: [fan.externalId] }),
+    post('reply', author.externalId, 0, { createdAt, inReplyTo: 'of fan' }),
+    { type: 'like', user: author.externalId, post: 'of fan' },
+    { type: 'follow', follower: author.externalId, followee: fan.externalId },
+  ];
+  expect(await send(rows)).toMatchObject({ created: 6 });
+  expect(await readFeed()).toEqual([]);
+  const seen = await fan.viaServer.request('{ unreadNotifications homeTimeline { edges { node { createdAt } } } }');
+  expect(seen).toEqual({ unreadNotifications: 0, homeTimeline: { edges: Array.from({ length: 4 }, () => ({ node: { createdAt } })) } });
+  expect(await find('mention', 'mentions { id }')).toEqual({ mentions: [{ id: fan.id }] });
+});
+
+test('a request may have its rows in any order, and timelines follow the dates', async () => {
+  const long = 'x'.repeat(20_000);
+  const rows = [
+    { type: 'like', user: 'o1', post: 'early reply' },
+    post('third', 'o1', 30, { text: long }),
+    post('early reply', 'o2', 19, { inReplyTo: 'second' }),
+    post('second', 'o2', 20),
+    post('first', 'o1', 10),
+    { type: 'follow', follower: 'o1', followee: 'o2' },
+    user('o1'),
+    user('o2'),
+  ];
+  expect(await send(rows)).toMatchObject({ created: 8, rejected: [] });
+  const { homeTimeline } = await as('o1', '{ homeTimeline { edges { node { text } } } }');
+  expect(homeTimeline.edges.map(({ node }: { node: { text: string } }) => node.text)).toEqual([long, 'early reply', 'second', 'first']);
+});
+
+test('each bad row gets its own result, and the others are written', async () => {
+  await send([user('b1', { handle: 'taken', name: 'One' }), post('kept', 'b1', 1)]);
+  const result = await send([
+    post('orphan', 'b1', 2, { inReplyTo: 'later' }),
+    '{"type": "post", "id": "bro',
+    post('kept', 'b1', 2, { text: 'other' }),
+    post('twice', 'b1', 3),
+    post('twice', 'b1', 3, { data: { stars: 1 } }),
+    post('twice', 'b1', 3),
+    user('b1', { name: 'Two', locked: true }),
+    user('b2', { handle: 'taken' }),
+    post('nobody', 'b2', 4),
+    { type: 'like', user: 'b1', post: 'orphan' },
+  ]);
+  const rejected = (line: number, code: string, text: string) => ({ line, code, message: expect.stringContaining(text) });
+  expect(result).toMatchObject({
+    created: 1,
+    unchanged: 1,
+    rejected: [
+      rejected(1, 'post-not-found', '"later"'),
+      rejected(2, 'row-invalid', 'JSON'),
+      rejected(3, 'conflict', 'createdAt, text'),
+      rejected(5, 'conflict', 'data'),
+      rejected(7, 'conflict', 'differs in name.'),
+      rejected(8, 'handle-taken', '"taken"'),
+      rejected(9, 'user-not-found', '"b2"'),
+      rejected(10, 'post-not-found', '"orphan"'),
+    ],
+  });
+  expect(await find('kept', 'text')).toEqual({ text: 'kept' });
+  expect(await send([post('orphan', 'b1', 2, { inReplyTo: 'later' }), post('later', 'b1', 1)])).toMatchObject({ created: 2 });
+});
+
+test('a private account stays private, and keeps its followers', async () => {
+  const stranger = await product.customer({ handle: 'ann' });
+  const follow = { type: 'follow', follower: 'p2', followee: 'p1' };
+  const secret = post('secret', 'p1', 1, { text: 'For @ann.smith' });
+  await send([user('p1', { locked: true }), user('p2'), follow, secret, post('answer', 'p2', 2, { inReplyTo: 'secret' })]);
+  const read = (id: string, externalId: string) => as(id, `{ it: postByExternalId(externalId: "${externalId}") { visibility } }`);
+  expect(await read('p2', 'secret')).toEqual({ it: { visibility: 'FOLLOWERS' } });
+  expect(await read('p1', 'answer')).toEqual({ it: { visibility: 'FOLLOWERS' } });
+  expect(await read(stranger.externalId, 'secret')).toEqual({ it: null });
+  expect(await as('p1', '{ unreadNotifications }')).toEqual({ unreadNotifications: 0 });
+
+  // A request that the user makes after being removed is not the migration's to accept.
+  const [one, two] = await Promise.all(['p1', 'p2'].map(async (id) => (await as(id, '{ viewer { id } }')).viewer.id));
+  await as('p1', `mutation { removeFollower(input: { handle: "${two}" }) { position } }`);
+  await as('p2', `mutation { follow(input: { handle: "${one}" }) { position } }`);
+  expect(await send([follow])).toMatchObject({ unchanged: 1 });
+  expect(await read('p2', 'secret')).toEqual({ it: null });
+});
+
+test('a row makes an existing account private before its posts arrive, but only once', async () => {
+  const early = await product.customer();
+  const row = user(early.externalId, { locked: true });
+  expect(await send([row, post('of early', early.externalId, 1)])).toMatchObject({ created: 2, rejected: [] });
+  expect(await find('of early', 'id')).toBeNull();
+  await early.act('unlockAccount', 'commandId: "1"');
+  expect(await send([row])).toMatchObject({ rejected: [{ code: 'conflict' }] });
+  expect(await early.viaServer.request('{ viewer { locked } }')).toEqual({ viewer: { locked: false } });
+});
+
+test('the client reports a row that fits in no request, and accepts a bigint as an id', async () => {
+  const rejected: string[] = [];
+  const rows: MigrationRow[] = [post('huge', 'x', 1, { text: 'x'.repeat(limits.migrationBytesMax) }), { type: 'user', id: 2n ** 60n }];
+  expect(await product.server.migrate(rows, { onRejected: (_, { code }) => rejected.push(code) })).toEqual({
+    created: 1,
+    unchanged: 0,
+    rejected: 1,
+  });
+  expect(rejected).toEqual(['row-invalid']);
+  expect(await as('1152921504606846976', '{ viewer { postCount } }')).toEqual({ viewer: { postCount: 0 } });
+});
+
+test('running it again revives nothing that was undone or deleted, also after an erasure', async () => {
+  const rows = [
+    user('u1'),
+    user('u2'),
+    user('u3'),
+    post('stays', 'u1', 1),
+    post('goes', 'u1', 2),
+    post('of u3', 'u3', 3),
+    { type: 'like', user: 'u2', post: 'stays' },
+    { type: 'follow', follower: 'u2', followee: 'u1' },
+  ];
+  await send(rows);
+  const [{ id, author }, goes] = [await find('stays', 'id author { id }'), await find('goes', 'id')];
+  await as('u2', `mutation { unlike(input: { id: "${id}" }) { position } unfollow(input: { handle: "${author.id}" }) { position } }`);
+  await as('u1', `mutation { deletePost(input: { id: "${goes.id}" }) { position } }`);
+  await product.server.request('mutation { deleteUser(input: { externalId: "u3" }) { __typename } }');
+  await product.system.runJob({ job: 'erase', arguments: { graceMs: 0 } }, quietJob);
+  const before = await logLength();
+  expect(await send(rows)).toMatchObject({ created: 0, unchanged: 6, rejected: [{ code: 'account-deleted' }, { code: 'user-not-found' }] });
+  expect(await logLength()).toBe(before);
+  expect(await find('goes', 'id')).toBeNull();
+});
+
+test('concurrent runs of the client write each row once, beyond the size of a request and the rate limits', async () => {
+  const size = limits.migrationRowsMax + 50;
+  const chain = Array.from({ length: size }, (_, index) =>
+    post(`c${index}`, 'c', 1, index % 100 === 1 ? { inReplyTo: `c${index - 1}` } : {}),
+  );
+  const rows: MigrationRow[] = [user('c'), ...chain, post('lost', 'nobody', 1)];
+  const rejected: unknown[] = [];
+  const run = () => product.server.migrate(rows, { onRejected: (row, { code }) => rejected.push([row, code]) });
+  const [first, second] = await Promise.all([run(), run()]);
+  expect(first.created + second.created).toBe(size + 1);
+  expect(rejected).toEqual([0, 1].map(() => [rows.at(-1), 'user-not-found']));
+  expect(await as('c', '{ viewer { postCount } }')).toEqual({ viewer: { postCount: size } });
+});
+
+test('a request needs the server key, and has limits', async () => {
+  const { token } = await product.customer();
+  expect((await send([user('k')], token)).error.code).toBe('FORBIDDEN');
+  expect((await send(Array.from({ length: 1_001 }, () => user('k')))).error.message).toContain('at most 1000 rows');
+  expect((await send(' '.repeat(limits.migrationBytesMax + 1))).error.message).toContain('at most 1048576 bytes');
+  expect(await product.server.request('{ userByExternalId(externalId: "k") { id } }')).toEqual({ userByExternalId: null });
+});
+
+test('a file is checked as a whole, and may have a reply long before its parent', async () => {
+  const folder = await tempDir('rows');
+  const [path, report] = [join(folder, 'rows.jsonl'), join(folder, 'report.csv')];
+  const filler = Array.from({ length: limits.migrationRowsMax }, (_, index) => post(`f${index}`, 'f', 5));
+  const rows = [
+    { type: 'like', user: 'f', post: 'child' },
+    post('child', 'f', 1, { inReplyTo: 'parent' }),
+    post('stray', 'f', 1, { inReplyTo: 'gone' }),
+    ...filler,
+    post('parent', 'f', 9),
+    user('f'),
+  ];
+  const run = () => product.system.runJob({ job: 'migrate', arguments: { rows: path, report } }, quietJob);
+  const before = await logLength();
+  await writeFile(path, toJsonLines([...rows, '{"type": "user"}']));
+  await expect(run()).rejects.toThrow('line 1006: "id" is missing.');
+  expect(await logLength()).toBe(before);
+
+  await writeFile(path, toJsonLines(rows));
+  expect(await run()).toMatchObject({
+    created: rows.length - 1,
+    unchanged: 0,
+    rejectedCount: 1,
+    rejected: [{ line: 3, code: 'post-not-found' }],
+  });
+  expect(await readFile(report, 'utf8')).toContain('"post-not-found","1","line 3:');
+  expect(await find('child', 'likeCount inReplyTo { externalId }')).toEqual({ likeCount: 1, inReplyTo: { externalId: 'parent' } });
+});

@@ -1,0 +1,71 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { freshData } from '../support/fresh-data.ts';
+import { gql } from '../support/graphql-client.ts';
+import { toJsonLines } from '../support/product.ts';
+import { serverKey } from '../support/server-api.ts';
+import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
+import { tempDir } from '../support/temp-dir.ts';
+import { eventually } from '../support/wait-for.ts';
+
+const [userCount, postCount] = [20, 1_500];
+
+function* rows() {
+  for (let id = 0; id < userCount; id++) {
+    yield { type: 'user', id, locked: id === 1 };
+    if (id !== 1) yield { type: 'follow', follower: id, followee: 1 };
+  }
+  for (let id = 0; id < postCount; id++) {
+    yield {
+      type: 'post',
+      id,
+      author: id % userCount,
+      text: `Post ${id}`,
+      createdAt: new Date(Date.UTC(2019, 0, 1 + id)),
+      ...(id % 5 === 2 && { inReplyTo: id - 2 }),
+    };
+    yield { type: 'like', user: (id + 1) % userCount, post: id };
+  }
+}
+
+test('a migration continues after kill -9, and writes each row once', async () => {
+  const [data, path] = [await freshData('empty'), join(await tempDir('rows'), 'rows.jsonl')];
+  await writeFile(path, toJsonLines([...rows()]));
+  const start = () => startStarling({ dataDirectory: data, env: { STARLING_SERVER_KEYS: serverKey } });
+  const migrate = (...more: string[]) => runStarling(['import', '--rows', path, '--data', data, ...more], { timeoutMs: 120_000 });
+  expect((await migrate('--dry-run')).output).toContain('Would import 20 users, 19 follows, 1,500 posts and 1,500 likes.\nNothing');
+
+  let starling = await start();
+  onTestFinished(async () => void (await starling.stop(), await endOrphans(data)));
+  const interrupted = migrate();
+  const hasBegun = async () => (await gql(starling.url, '{ postByExternalId(externalId: 100) { id } }', {}, serverKey)).postByExternalId;
+  await eventually(hasBegun, 'the migration has written some posts', 60_000);
+  await starling.kill();
+  expect((await interrupted).exitCode).toBe(1);
+
+  starling = await start();
+  expect(await migrate()).toEqual({ exitCode: 0, output: expect.stringMatching(/Imported [1-9][\d,]* rows .*\nSkipped [1-9][\d,]* rows/) });
+  const events = await fetch(`${starling.url}/events?limit=5000`, { headers: { authorization: `Bearer ${serverKey}` } });
+  const { events: all, next } = (await events.json()) as { events: { type: string }[]; next: string };
+  const rest = await fetch(`${starling.url}/events?limit=5000&after=${next}`, { headers: { authorization: `Bearer ${serverKey}` } });
+  all.push(...((await rest.json()) as { events: { type: string }[] }).events);
+  const count = (wanted: string) => all.filter(({ type }) => type === wanted).length;
+  expect(['user.created', 'follower.accepted', 'post.created', 'like.created'].map(count)).toEqual([
+    userCount,
+    userCount - 1,
+    postCount,
+    postCount,
+  ]);
+  expect((await runStarling(['verify', '--data', data])).exitCode).toBe(0);
+});
+
+test('a dry run finds an id with two contents, and a missing parent', async () => {
+  const path = join(await tempDir('rows'), 'rows.jsonl');
+  const post = { type: 'post', id: 1, author: 1, text: 'One', createdAt: '2019-01-01' };
+  await writeFile(path, toJsonLines([{ type: 'user', id: 1 }, post, post, { ...post, text: 'Two' }, { ...post, id: 2, inReplyTo: 3 }]));
+  const { output } = await runStarling(['import', '--rows', path, '--dry-run']);
+  expect(output).toContain(
+    '2 possible problems:\n  line 4: The post "1" has other content in line 2.\n  line 5: The post "3" is not in the file',
+  );
+});
