@@ -4,9 +4,10 @@ import { StarlingError } from 'starling-client';
 import { createRanking } from './ranking.js';
 import { requireLogin, users } from './users.js';
 
-const CreateToken = `mutation ($externalId: ID!, $name: String!) {
-  ensureUser(input: { externalId: $externalId, name: $name }) { created }
-  createUserToken(input: { externalId: $externalId, expiresInSeconds: 900 }) { token }
+// The browser only gives kudos. With this scope, its token cannot post, send messages or change the user's name.
+const CreateToken = `mutation ($externalId: ID!, $name: String!, $data: JSON) {
+  ensureUser(input: { externalId: $externalId, name: $name, data: $data }) { created }
+  createUserToken(input: { externalId: $externalId, expiresInSeconds: 900, scopes: [EXTENSION] }) { token }
 }`;
 
 const CreateRun = `mutation ($input: CreatePostInput!) {
@@ -21,7 +22,7 @@ export function apiRoutes(client, starlingUrl) {
   routes.use(requireLogin, express.json());
 
   routes.post('/token', async ({ user }, response) => {
-    const { createUserToken } = await client.request(CreateToken, { externalId: user.id, name: user.name });
+    const { createUserToken } = await client.request(CreateToken, { externalId: user.id, name: user.name, data: { city: user.city } });
     response.json({ token: createUserToken.token });
   });
 
@@ -29,7 +30,8 @@ export function apiRoutes(client, starlingUrl) {
   routes.post('/runs', async ({ user, body: { meters, text = '' } = {} }, response) => {
     if (!Number.isInteger(meters) || meters < 100 || meters > 300_000)
       return response.status(422).json({ message: 'A run must be between 0.1 and 300 km long.' });
-    const { createPost } = await client.asUser(user.id).request(CreateRun, { input: { text, data: { run: { meters } } } });
+    // The app has no handles, so a name with "@" in the text must not mention anyone.
+    const { createPost } = await client.asUser(user.id).request(CreateRun, { input: { text, mentions: [], data: { run: { meters } } } });
     return response.json({ position: createPost.position });
   });
 

@@ -49,7 +49,7 @@ export default {
       async extGiveKudos(_, { postId, commandId }, context) {
         const post = await context.post(postId);
         if (post?.userId === context.viewerId) throw context.error('You cannot give kudos to your own run.');
-        return context.createRecord({ collection: 'kudos', key: post?.id ?? postId, postId, commandId });
+        return context.createRecord({ collection: 'kudos', key: post?.id ?? postId, postId, notify: post?.userId, commandId });
       },
     },
   },

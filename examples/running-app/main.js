@@ -5,6 +5,8 @@ import express from 'express';
 import { startStarling } from 'starling';
 import { createClient } from 'starling-client';
 import { apiRoutes } from './api.js';
+import { migrate } from './migration.js';
+import { sendNotifications } from './push.js';
 import { webhookRoutes } from './webhook.js';
 
 // Only this process needs these secrets, so they can be new on every start. If Starling runs separately, configure both sides with them.
@@ -29,6 +31,9 @@ const starling = await startStarling({
   webhookTypes: ['post.created'],
 });
 const client = createClient({ url: starling.url, serverKey });
+await client.request('mutation { setPostLength(length: 2000) { userErrors { message } } }');
+await migrate(client);
+const pushFailed = sendNotifications(client).catch((error) => error);
 
 app.use('/api', apiRoutes(client, starling.url));
 app.use('/webhook', webhookRoutes(client, webhookSecret));
@@ -38,7 +43,7 @@ app.use(express.static(fileURLToPath(new URL('public', import.meta.url))));
 const interrupted = new Promise((resolve) => process.on('SIGINT', resolve).on('SIGTERM', resolve));
 console.log(`The running app is at http://localhost:${port}`);
 
-const reason = await Promise.race([interrupted, starling.failed]);
+const reason = await Promise.race([interrupted, starling.failed, pushFailed]);
 await starling.stop();
 client.close();
 server.close();

@@ -1,5 +1,5 @@
 // Ranks runs from the event feed. The ranking lives in memory, and is rebuilt from the beginning of the feed after a restart.
-// It need not know about blocks, suspensions or private accounts, because `posts(ids:)` applies each viewer's permissions.
+// It need not know about blocks, suspensions or private accounts, because `posts(ids:)` applies each viewer's permissions and mutes.
 
 const dayMs = 24 * 60 * 60 * 1000;
 
@@ -17,7 +17,7 @@ export function createRanking(client) {
         if (data.data?.run)
           runs.set(data.postId, {
             userId,
-            time: Date.parse(time),
+            time: Date.parse(data.createdAt ?? time),
             fans: new Set(),
             ...runs.get(data.postId),
             meters: data.data.run.meters,

@@ -6,6 +6,9 @@ import { StarlingError } from 'starling-client';
 const EnsureClub = 'mutation { ensureUser(input: { externalId: "club", handle: "club", name: "Running club" }) { created } }';
 const Reply = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { position } }';
 
+// A migrated run has an `externalId`.
+const isNewLongRun = ({ type, data }) => type === 'post.created' && !data.externalId && data.data?.run?.meters >= 10_000;
+
 /** @param {import('starling-client').ServerClient} client */
 export function webhookRoutes(client, secret) {
   const webhook = new Webhook(secret);
@@ -28,7 +31,7 @@ export function webhookRoutes(client, secret) {
   // The signature covers the exact bytes of the body. Starling retries until it gets a 2xx response.
   routes.post('/', express.raw({ type: 'application/json' }), async (request, response) => {
     const { events } = webhook.verify(request.body ?? '', request.headers);
-    for (const event of events) if (event.type === 'post.created' && event.data.data?.run?.meters >= 10_000) await congratulate(event);
+    for (const event of events) if (isNewLongRun(event)) await congratulate(event);
     response.sendStatus(204);
   });
   routes.use((error, request, response, next) => (error instanceof WebhookVerificationError ? response.sendStatus(401) : next(error)));

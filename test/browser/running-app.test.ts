@@ -25,6 +25,7 @@ async function startApp(cwd: string) {
   expect(child.exitCode, output).toBeNull();
   return {
     url: /app is at (\S+)/.exec(output)![1]!,
+    output: () => output,
     async stop(signal: NodeJS.Signals): Promise<number | null> {
       child.kill(signal);
       return (await exited)[0];
@@ -73,15 +74,16 @@ describe.skipIf(chromium === undefined)('the running app (skipped without Chromi
     await addRun(ada, '5.2', 'An easy loop around the lake.');
     await addRun(ben, '8', 'Hills, and then more hills.');
     for (const window of [ada, ben]) {
-      await expectTexts(window, 'h3', 'Ben ran 8.0 km', 'Ada ran 5.2 km');
+      await expectTexts(window, 'h3', 'Ben ran 8.0 km', 'Ada ran 5.2 km', 'Cy ran 12.0 km');
       await expectTexts(window, 'li', 'Ben 8.0 km', 'Ada 5.2 km');
     }
   });
 
-  test('kudos raise a run in the ranking', async () => {
+  test('kudos raise a run in the ranking, and reach the push provider', async () => {
     await ben.locator('article', { hasText: 'Ada' }).getByRole('button').click();
     await expectTexts(ben, 'article button:disabled', 'Kudos · 1');
-    await expectTexts(ben, 'h3', 'Ada ran 5.2 km', 'Ben ran 8.0 km');
+    await expect.poll(app.output).toContain('Push to 0b9f6c1e-5d52-4c0a-9f0e-3a1d7c2b8e41: Ben gave you kudos');
+    await expectTexts(ben, 'h3', 'Ada ran 5.2 km', 'Ben ran 8.0 km', 'Cy ran 12.0 km');
   });
 
   test('the webhook congratulates a long run, and refuses an unsigned request', async () => {
@@ -116,13 +118,13 @@ describe.skipIf(chromium === undefined)('the running app (skipped without Chromi
   test('nothing changes after kill -9, a replay and a redelivery of all events', async () => {
     await app.stop('SIGKILL');
     app = await startApp(directory.path);
-    expect(await starling('replay')).toContain('runs: 3 rows live, 3 rebuilt');
+    expect(await starling('replay')).toContain('runs: 4 rows live, 4 rebuilt');
     await starling('webhook seek start');
     await eventually(async () => JSON.parse(await starling('status --json')).webhook.lagSeconds === 0, 'the webhook catches up', 30_000);
     expect((await starling('events --user club --types post.created')).split('\n')).toEqual([expect.stringContaining('Well done')]);
     expect(await starling('events --user 7e2a4d90-1c6b-4f38-8a57-d94b0e6f2c13 --types user.created')).toMatch(/^.*"name":"Ben".*$/);
     await ben.goto(`${app.url}?user=Ben`);
-    await expectTexts(ben, 'h3', 'Ada ran 21.1 km', 'Ada ran 5.2 km', 'Ben ran 8.0 km');
+    await expectTexts(ben, 'h3', 'Ada ran 21.1 km', 'Ada ran 5.2 km', 'Ben ran 8.0 km', 'Cy ran 12.0 km');
     await expectTexts(ben, 'li', 'Ada 26.3 km', 'Ben 8.0 km');
   });
 

@@ -1,9 +1,9 @@
 import { createClient } from 'starling-client';
 
 const Page = `query ($ids: [ID!]!) {
-  posts(ids: $ids) {
+  posts(ids: $ids, forFeed: true) {
     id text data
-    author { name }
+    author { name data }
     extKudos { count givenByViewer }
     replies(first: 3) { edges { node { text author { name } } } }
   }
@@ -41,7 +41,7 @@ async function refresh() {
   const { ids } = await callServer('GET', '/api/ranking');
   const { posts, extWeeklyLeaderboard } = await client.request(Page, { ids });
   if (thisRefresh !== latestRefresh) return;
-  // A post is null if this user may not see it.
+  // A post is null if this user may not see it, or has muted it.
   find('#runs').replaceChildren(...posts.filter(Boolean).map(renderRun));
   const ranks = extWeeklyLeaderboard.filter(({ user }) => user);
   find('#leaderboard').replaceChildren(...ranks.map(({ user, meters }) => create('li', `${user.name} `, create('b', distance(meters)))));
@@ -52,7 +52,14 @@ function renderRun({ id, text, data, author, extKudos, replies }) {
   kudos.disabled = extKudos.givenByViewer;
   kudos.addEventListener('click', () => showOutcome(client.request(GiveKudos, { postId: id })));
   const comments = replies.edges.map(({ node }) => create('blockquote', `${node.author.name}: ${node.text}`));
-  return create('article', create('h3', `${author.name} ran ${distance(data.run.meters)}`), create('p', text), ...comments, kudos);
+  return create(
+    'article',
+    create('h3', `${author.name} ran ${distance(data.run.meters)}`),
+    create('small', author.data?.city ?? ''),
+    create('p', text),
+    ...comments,
+    kudos,
+  );
 }
 
 function showOutcome(change) {
