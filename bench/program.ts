@@ -69,8 +69,9 @@ export async function startNode(
   file: string,
   more: readonly string[] = [],
   limit?: MemoryLimit,
+  env: Readonly<Record<string, string>> = {},
 ): Promise<Program & { readonly url: string }> {
-  const node = startProgram(['start', '--data', data, '--port', '0', '--rates', 'off', ...more], file, {}, limit);
+  const node = startProgram(['start', '--data', data, '--port', '0', '--rates', 'off', ...more], file, env, limit);
   while (node.isRunning()) {
     const url = /GraphQL +(http:\/\/\S+)\/graphql/.exec(node.output())?.[1];
     if (url !== undefined) return { ...node, url };

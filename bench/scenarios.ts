@@ -27,6 +27,7 @@ import type { Testbed } from './testbed.ts';
 import { measureAgainstCheckout, measureTracing } from './scenarios/overhead.ts';
 import { measureSmallSite } from './scenarios/small-site.ts';
 import { measureIdle } from './scenarios/idle.ts';
+import { measureMigration } from './scenarios/migration.ts';
 
 /** A scenario that measures several things in turn yields each result as soon as it has it. */
 type Results = AsyncIterable<Result> | Promise<readonly Result[]>;
@@ -56,6 +57,7 @@ const scenarios = {
   growth: measureWorstGrowth,
   erasure: measureErasure,
   federation: measureFederation,
+  migration: measureMigration,
   compare: measureAgainstCheckout,
   tracing: measureTracing,
   'small-site': measureSmallSite,
@@ -67,7 +69,18 @@ export type ScenarioName = keyof typeof scenarios;
 export const scenarioNames = Object.keys(scenarios) as readonly ScenarioName[];
 
 /** These run only when named explicitly. */
-const long = new Set<string>(['million', 'disk', 'erasure', 'federation', 'compare', 'tracing', 'small-site', 'idle', 'busy-day']);
+const long = new Set<string>([
+  'million',
+  'disk',
+  'erasure',
+  'federation',
+  'migration',
+  'compare',
+  'tracing',
+  'small-site',
+  'idle',
+  'busy-day',
+]);
 export const defaultScenarios = scenarioNames.filter((name) => !long.has(name));
 
 export const runScenario = (name: ScenarioName, testbed: Testbed): Results => scenarios[name](testbed);
