@@ -9,6 +9,7 @@ import { quietJob } from '../../../support/moderated-site.ts';
 import { toJsonLines, useProduct } from '../../../support/product.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
+import { live } from '../../../../src/network/model/live-schema.ts';
 
 const product = useProduct({ rates: 'on' });
 const day = (number: number) => new Date(Date.UTC(2019, 0, number)).toISOString();
@@ -47,8 +48,7 @@ test("the manual's rows arrive with their ids, dates and data, and a second run 
     author: { name: 'José', data: { username: 'josé' }, createdAt: '2019-03-01T09:00:00.000Z', followerCount: 1 },
     replies: { edges: [{ node: { externalId: 'comment-1' } }] },
   });
-  const times =
-    'select (select min(followed_at) from network6.follows)::float8 as follow, (select min(reacted_at) from network6.likes)::float8 as like';
+  const times = `select (select min(followed_at) from ${live}.follows)::float8 as follow, (select min(reacted_at) from ${live}.likes)::float8 as like`;
   expect(await product.system.node.readSide!.database.query({ text: times })).toEqual([
     { follow: Date.parse('2019-03-02T18:20:00Z'), like: Date.parse('2019-03-04T11:29:00Z') },
   ]);
