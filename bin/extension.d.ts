@@ -27,7 +27,8 @@ type MaybePromise<Value> = Value | PromiseLike<Value>;
 /** A JSON object that your product attached to a post or a record. */
 export type Data = Readonly<Record<string, any>>;
 
-export type Visibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+/** `CHANNEL` is for a post in any channel. Treat an unknown value as private. */
+export type Visibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | 'CHANNEL';
 
 /** Each row derives from one post or record. Starling adds the columns `id`, `user_id`, `post_id` and `created_at`. */
 export type Table = PostTable | RecordTable;
@@ -55,6 +56,8 @@ interface TableOptions {
    * responsible for not revealing them.
    */
   readonly includeNonPublic?: boolean;
+  /** Also includes posts in channels, and the records on them. It requires `includeNonPublic`. */
+  readonly includeChannels?: boolean;
 }
 
 export type ColumnType = 'text' | 'integer' | 'bigint' | 'double precision' | 'boolean' | 'timestamptz' | 'uuid' | 'jsonb';
@@ -68,6 +71,8 @@ export interface SourcePost {
   readonly text: string;
   readonly data: Data | null;
   readonly visibility: Visibility;
+  readonly channelId: string | null;
+  readonly topics: readonly string[];
 }
 
 export interface SourceRecord {
@@ -90,6 +95,9 @@ export interface Draft {
   readonly data: Data | null;
   /** Who can read the post, after the author's default has been applied. */
   readonly visibility: Visibility;
+  /** The id of the channel that the post is in. */
+  readonly channelId: string | null;
+  readonly topics: readonly string[];
   /** The id of the post that this one replies to. */
   readonly inReplyTo: string | null;
   /** The id of the post that this one quotes. */

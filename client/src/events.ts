@@ -40,6 +40,75 @@ interface EventData {
     /** The user who was blocked. */
     readonly blockedId: string;
   };
+  /** A channel was created, and `channel.updated` follows with its name. In every `channel` event but `channel.joined`, `userId` and `externalId` are those of the channel. */
+  'channel.created': {
+    /** As in `Channel.access`. A channel that is not `OPEN` is private. */
+    readonly access: 'OPEN' | 'APPROVAL' | 'INVITATION';
+    /** Who can start a thread. */
+    readonly posting: 'MEMBERS' | 'MANAGERS';
+  };
+  /** A channel was deleted permanently, with its memberships. Only their authors can still see its posts. */
+  'channel.deleted': Record<string, never>;
+  /** The user joined a channel. In a private channel, this is only a request until `channel.member_accepted`. It has no effect during a ban. */
+  'channel.joined': {
+    /** The channel. */
+    readonly channelId: string;
+  };
+  /** A user became a manager. */
+  'channel.manager_added': {
+    /** The user. */
+    readonly memberId: string;
+  };
+  /** A user is no longer a manager. */
+  'channel.manager_removed': {
+    /** The user. */
+    readonly memberId: string;
+  };
+  /** A request to join was accepted, if there was one. This ends an invitation. */
+  'channel.member_accepted': {
+    /** The user. */
+    readonly memberId: string;
+  };
+  /** A user was banned. It follows `channel.member_removed`. */
+  'channel.member_banned': {
+    /** The user. */
+    readonly memberId: string;
+  };
+  /** A user was invited. */
+  'channel.member_invited': {
+    /** The user. */
+    readonly memberId: string;
+  };
+  /** A user left or was removed. This also ends a request to join, and an invitation. */
+  'channel.member_removed': {
+    /** The user. */
+    readonly memberId: string;
+  };
+  /** A ban was lifted. The user does not become a member again. */
+  'channel.member_unbanned': {
+    /** The user. */
+    readonly memberId: string;
+  };
+  /** The suspension of a channel ended. */
+  'channel.restored': Record<string, never>;
+  /** The rules for joining or posting changed. */
+  'channel.rules_changed': {
+    /** As in `Channel.access`. A channel that is not `OPEN` is private. */
+    readonly access: 'OPEN' | 'APPROVAL' | 'INVITATION';
+    /** Who can start a thread. */
+    readonly posting: 'MEMBERS' | 'MANAGERS';
+  };
+  /** Staff suspended a channel. Hide it and its posts, but keep them for `channel.restored`. */
+  'channel.suspended': Record<string, never>;
+  /** The name, description or picture of a channel changed. A field that is absent is unchanged. */
+  'channel.updated': {
+    /** The name. */
+    readonly name?: string;
+    /** The description. */
+    readonly description?: string;
+    /** The id of the picture, or null if it was removed. */
+    readonly pictureId?: string | null;
+  };
   /** The user followed someone. If the followee's account is private at this point (`user.privacy_changed`), the follow is only a request until `follower.accepted`, or until the account becomes public. It has no effect if either user blocks the other, or if the followee is deleted. */
   'follow.created': {
     /** The user who is followed. */
@@ -87,7 +156,11 @@ interface EventData {
     /** The post's structured data. */
     readonly data: Record<string, unknown> | null;
     /** Who can read the post. It never changes. Treat an unknown value as private. */
-    readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+    readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | 'CHANNEL';
+    /** The channel of a post whose visibility is `CHANNEL`. */
+    readonly channelId?: string;
+    /** The topics. Absent if there are none. */
+    readonly topics?: string[];
     /** The content warning. */
     readonly contentWarning: string | null;
     /** Whether the images are marked as sensitive. */
@@ -113,7 +186,7 @@ interface EventData {
   'post.deleted': {
     /** The id of the post. */
     readonly postId: string;
-    /** Whether a moderator or an operator deleted it, rather than the user. */
+    /** Whether a moderator, an operator or a manager of its channel deleted it, rather than the user. */
     readonly byModerator: boolean;
   };
   /** The user edited a post. Every field has its new value, whether or not it changed. */
@@ -125,7 +198,11 @@ interface EventData {
     /** The post's structured data. */
     readonly data: Record<string, unknown> | null;
     /** Who can read the post. It never changes. Treat an unknown value as private. */
-    readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+    readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | 'CHANNEL';
+    /** The channel of a post whose visibility is `CHANNEL`. */
+    readonly channelId?: string;
+    /** The topics. Absent if there are none. */
+    readonly topics?: string[];
     /** The content warning. */
     readonly contentWarning: string | null;
     /** Whether the images are marked as sensitive. */

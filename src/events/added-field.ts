@@ -8,12 +8,16 @@ type Declared = Pick<EventDefinition<never, readonly unknown[]>, 'version' | 'ge
 
 /**
  * Completes the definition of an event whose latest version appended an optional field. An event without that field is still written as the
- * previous version, which nodes of `previousGeneration` can read.
+ * previous version, which nodes of `previousGeneration` can read, unless `hasNewValue` finds something else that they do not know.
  */
-export function withAddedField<Definition extends Declared>(previousGeneration: number, definition: Definition): Definition {
+export function withAddedField<Definition extends Declared>(
+  previousGeneration: number,
+  definition: Definition,
+  hasNewValue: (event: never) => boolean = () => false,
+): Definition {
   const { version, generation, fields } = definition;
   const added = Object.keys(fields).at(-1)!;
-  const usesField = (event: Readonly<Record<string, unknown>>) => event[added] !== undefined;
+  const usesField = (event: Readonly<Record<string, unknown>>) => event[added] !== undefined || hasNewValue(event as never);
   return {
     ...definition,
     oldest: (event: never) => (usesField(event) ? { version, generation } : { version: version - 1, generation: previousGeneration }),

@@ -17,6 +17,7 @@ import type { ValuesOf } from './text.ts';
 import { scheduledPostErrorTexts } from './catalogue/server/scheduled-post-errors.ts';
 import { moveErrorTexts } from './catalogue/server/move-errors.ts';
 import { federationErrorTexts } from './catalogue/server/federation-errors.ts';
+import { channelErrorTexts } from './catalogue/server/channel-errors.ts';
 
 /** The messages that the APIs send in English and that clients translate. Their ids and parameter names are public, so never change them. */
 export const serverTexts = {
@@ -33,6 +34,7 @@ export const serverTexts = {
   ...nodeEventTexts,
   ...postErrorTexts,
   ...moveErrorTexts,
+  ...channelErrorTexts,
   ...federationErrorTexts,
   ...scheduledPostErrorTexts,
   ...rateLimitErrorTexts,

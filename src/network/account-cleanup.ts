@@ -37,7 +37,7 @@ const selectRelations = (type: string, table: string, from: string, to: string) 
 
 /** Deleting a post cascades to all of its reactions, which could be too many for one step. The reactions are therefore removed first. */
 const selectRowsToUndo = `
-  with oldest as materialized (select id from schema.posts where author_id = $1 order by history, place limit ${rowsPerStep})
+  with oldest as materialized (select id from schema.posts where author_id = $1 order by in_channel, history, place limit ${rowsPerStep})
   select * from (
     (select 'PostDeleted' as type, $1::uuid as user_id, id as about, null::uuid as author_id from oldest
       where ${['likes', 'reposts', 'bookmarks'].map((table) => `not exists (select from schema.${table} where post_id = id)`).join(' and ')}

@@ -34,6 +34,7 @@ export { followsFeature } from './graph/follows/feature.ts';
 export { privateNotesFeature } from './graph/private-notes/feature.ts';
 export { relationshipsFeature } from './graph/relationships/feature.ts';
 
+export { channelsFeature } from './content/channels/feature.ts';
 export { editsFeature } from './content/edits/feature.ts';
 export { groupPostsFeature } from './content/group-posts/feature.ts';
 export { linkPreviewsFeature } from './content/link-previews/feature.ts';

@@ -30,8 +30,16 @@ export const contentLimits = {
   filtersMax: 400,
   /** Keywords in all of a user's filters. Every post that the user reads is compared with each keyword. */
   filterKeywordsMax: 400,
-  /** Followed hashtags per user. */
+  /** Followed hashtags and topics per user. */
   followedTagsMax: 100,
+  /** Topics of a post. */
+  topicsMax: 10,
+  /** Size of a topic in UTF-8. */
+  topicBytesMax: 255,
+  /** Managers of a channel. */
+  channelManagersMax: 100,
+  /** Invitations to a channel that have not been accepted or declined. */
+  channelInvitationsMax: 10_000,
   /** Scheduled posts per user. This matches Mastodon. */
   scheduledPostsMax: 300,
   /** Characters of a `beforePost` message that are kept when it rejects a scheduled post. */

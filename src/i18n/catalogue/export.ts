@@ -49,4 +49,12 @@ export const exportTexts = {
     ja: 'このフォルダのJSONとCSVは、他のネットワーク用のファイルです。',
     ar: 'ملفات JSON وCSV في هذا المجلد مخصصة للشبكات الأخرى.',
   },
+  'export.inChannel': {
+    en: 'In a channel',
+    de: 'In einem Kanal',
+    es: 'En un canal',
+    fr: 'Dans un canal',
+    ja: 'チャンネル内',
+    ar: 'في قناة',
+  },
 } as const satisfies Texts;

@@ -3,7 +3,6 @@ import { escapeFormulas } from '../../network/model/export/csv.ts';
 import { parseFilter } from '../../network/graph/filters/parse-filter.ts';
 import { parseReplyPolicy } from '../../network/feeds/lists/events.ts';
 import { htmlToText } from '../../network/model/html-text.ts';
-import { parseHashtag } from '../../text/entities.ts';
 import { getRecords, getRecord, asString, parseTimestamp } from '../archive/archived-post.ts';
 import { type ReadContext, readObject } from '../archive/reading.ts';
 import type { Folder } from '../folders/folder.ts';
@@ -15,6 +14,7 @@ import { toLocalHandle, skippedAddress, readAddresses } from './addresses-file.t
 import type { AccountData, Profile } from './archived-account.ts';
 import { readLists, requireListTitle } from './lists-file.ts';
 import type { AddressListKind } from './remote-accounts.ts';
+import { parseTag } from '../../text/tags.ts';
 
 /**
  * Reads the files next to an `outbox.json`.
@@ -34,7 +34,7 @@ export async function readAccount(
     throw new ImportFileError(privateFile!, undefined, `"${name}" must be a list of strings, such as ["birds"]`);
   }
   const tags = stringList('followedTags').map((text) => {
-    const tag = parseHashtag(text.trim());
+    const tag = parseTag(text.trim());
     if (tag === undefined)
       throw new ImportFileError(privateFile!, undefined, `${quote(text)} is not a valid hashtag: remove it from "followedTags"`);
     return tag.name;

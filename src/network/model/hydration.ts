@@ -7,6 +7,7 @@ import type { UserRow } from './user-row.ts';
 import type { ViewerReactions, Relation } from './viewer-state.ts';
 import type { ResolvedPost } from './resolved-post.ts';
 import type { AccountSummary, PostSummary } from './summaries.ts';
+import type { ChannelRow } from './channel.ts';
 
 /**
  * The gateway's cache of what is displayed with a post: its counts, its author, the viewer's reactions, and the posts that it replies to or quotes.
@@ -15,6 +16,8 @@ import type { AccountSummary, PostSummary } from './summaries.ts';
 export interface HydrationCache {
   /** Null if the account does not exist or is inactive. */
   user(id: UserId): MaybePromise<UserRow | null>;
+  /** Does not check visibility. */
+  channel(id: UserId): MaybePromise<ChannelRow | null>;
   /** Null if the post does not exist or the viewer may not see it. */
   post(viewer: UserId | null, id: PostId): MaybePromise<PostRow | null>;
   /** The post with its current counts and author. Null if it was deleted. */

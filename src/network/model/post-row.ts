@@ -9,6 +9,7 @@ import { column, selectList, type Complete, type Selected } from './selection.ts
 import type { QuoteRestriction } from './quote-policy.ts';
 import { postTime, type PostId } from './post-id.ts';
 import type { RemoteContent } from './remote.ts';
+import type { PostChannel } from './channel.ts';
 
 /** A post with its author. If you add a field, the compiler points at each function that has to set it. */
 export interface PostRow extends PostCounts {
@@ -27,6 +28,9 @@ export interface PostRow extends PostCounts {
   readonly unlisted: boolean;
   /** A followers-only post is always `unlisted` too. The SQL column is named `closed`. */
   readonly followersOnly?: true;
+  /** A post in a channel is always `followersOnly` too, so that it gets the same protection. Its audience is the channel's. */
+  readonly channel?: PostChannel;
+  readonly topics?: readonly string[];
   /** Set if the post was imported from a personal archive. */
   readonly history?: Pick<PostHistory, 'parentUnavailable'>;
   readonly media?: readonly Image[];
@@ -87,6 +91,9 @@ const selection = {
   language: column<string | null>('post.language'),
   unlisted: column<boolean>('post.unlisted'),
   closed: column<boolean>('post.closed'),
+  channel_id: column<UserId | null>('post.channel_id'),
+  in_open_channel: column<boolean>('post.in_open_channel'),
+  topics: column<string | null>('post.topics'),
   media: column<string | null>('post.media'),
   edited_at: column<string | null>('post.edited_at'),
   edit_count: column<number | null>('post.edit_count'),
@@ -128,6 +135,8 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     language: found.language,
     unlisted: found.unlisted,
     ...(found.closed && { followersOnly: true }),
+    ...(found.channel_id !== null && { channel: { id: found.channel_id, ...(found.in_open_channel && { open: true }) } }),
+    ...(found.topics !== null && { topics: found.topics.split(' ') }),
     ...(found.history && { history: found.parent_unavailable ? { parentUnavailable: true } : {} }),
     ...postCounts(found),
     ...(found.edit_count !== null && { edited: { at: Number(found.edited_at), count: found.edit_count } }),
@@ -159,6 +168,8 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
     language: row.language,
     unlisted: row.unlisted,
     followersOnly: row.followersOnly,
+    channel: row.channel,
+    topics: row.topics,
     history: row.history,
     media: row.media,
     edited: row.edited,

@@ -12,6 +12,8 @@ export interface PublicEvent<From extends EventType = EventType, Fields extends 
   readonly from: From;
   /** For the reference and the client's types. It states the implied changes, which have no events of their own. */
   readonly description: string;
+  /** Set if it applies to the streams of channels instead of those of users. */
+  readonly ofChannels?: true;
   /** Publishes only the events that meet this condition. Declarations with the same `from` must exclude each other. */
   when?(event: Extract<DomainEvent, { type: From }>, commit: RecordedCommit): boolean;
   readonly fields: Fields;
@@ -40,7 +42,10 @@ interface FieldTypes {
   'string[]': readonly string[];
   'Record<string, unknown> | null': object | null;
   'Record<string, unknown> | null | undefined': object | null | undefined;
-  "'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'": 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+  'string[] | undefined': readonly string[] | undefined;
+  "'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | 'CHANNEL'": 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | 'CHANNEL';
+  "'OPEN' | 'APPROVAL' | 'INVITATION'": 'OPEN' | 'APPROVAL' | 'INVITATION';
+  "'MEMBERS' | 'MANAGERS'": 'MEMBERS' | 'MANAGERS';
   "'ACTED' | 'DISMISSED'": 'ACTED' | 'DISMISSED';
 }
 

@@ -12,6 +12,8 @@ export interface Viewer {
   readonly blockedBy: ReadonlySet<UserId>;
   readonly muted: ReadonlySet<UserId>;
   readonly blockedDomains?: ReadonlySet<string> | undefined;
+  /** The suspended and deleted channels. Omit it if their posts have already been left out. */
+  readonly inactive?: Pick<ReadonlySet<UserId>, 'has'>;
 }
 
 /** `inactive` means suspended or deleted, and takes precedence over `limited`. */

@@ -2,6 +2,7 @@ import type { UserId } from '../../events/ids.ts';
 import type { PostRow } from '../model/post-row.ts';
 import type { UserRow } from '../model/user-row.ts';
 import { blocksDomainOf, isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from './accounts-policy.ts';
+import type { PostChannel } from '../model/channel.ts';
 
 // Post visibility in TypeScript, for pages from memory, cached posts, subscriptions and reports. sql.ts has the same functions in the same order.
 // Change both together, and add a row to test/network/visibility/cases.ts.
@@ -10,7 +11,7 @@ import { blocksDomainOf, isBlocked, isMutedOrBlocked, type AccountState, type Vi
 
 /** The part of a `ResolvedPost` that visibility depends on. */
 export interface PostAccess {
-  readonly row: Pick<PostRow, 'parentAuthorId' | 'followersOnly' | 'unlisted'> & {
+  readonly row: Pick<PostRow, 'parentAuthorId' | 'followersOnly' | 'unlisted' | 'channel'> & {
     readonly author: Pick<UserRow, 'id' | 'remote'> & { readonly handle?: string };
   };
   readonly mentionedIds: readonly UserId[];
@@ -31,10 +32,11 @@ export function isWithheld(viewer: Viewer, authorId: UserId, authorState: Accoun
   return authorState === 'limited' && authorId !== viewer.viewerId && !viewer.followees.has(authorId);
 }
 
-/** The audience that the author chose: the base audience, plus the users whom the current version mentions. */
+/** The audience that the author chose: the base audience, plus the users whom the current version mentions, except in a channel. */
 export function isInAudience(viewer: Viewer, post: PostAccess): boolean {
   if (isHiddenFromVisitor(viewer, post)) return false;
-  return isInBaseAudience(viewer, post) || (viewer.viewerId !== null && post.mentionedIds.includes(viewer.viewerId));
+  if (isInBaseAudience(viewer, post)) return true;
+  return post.row.channel === undefined && viewer.viewerId !== null && post.mentionedIds.includes(viewer.viewerId);
 }
 
 /** A remote author can keep their unlisted posts, or all of them, from readers who are not logged in. */
@@ -46,11 +48,19 @@ export function isHiddenFromVisitor({ viewerId }: Viewer, { row }: PostAccess): 
 
 /**
  * The part of the audience that edits cannot change, and that may therefore read every version. For a followers-only post, that is the author, the
- * user it replies to and the author's current followers. For other posts it is everyone.
+ * user it replies to and the author's current followers. In a channel, it is the channel's readers and the author, who must be able
+ * to export and delete the post after leaving. For other posts it is everyone.
  */
-export function isInBaseAudience({ viewerId, followees }: Viewer, { row }: PostAccess): boolean {
+export function isInBaseAudience(viewer: Viewer, { row }: PostAccess): boolean {
   if (!row.followersOnly) return true;
+  const { viewerId, followees } = viewer;
+  if (row.channel !== undefined) return viewerId === row.author.id || canReadChannel(viewer, row.channel);
   return viewerId !== null && (viewerId === row.author.id || viewerId === row.parentAuthorId || followees.has(row.author.id));
+}
+
+/** Members follow a channel, and it blocks those who are banned. */
+export function canReadChannel({ followees, blockedBy, inactive }: Viewer, { id, open }: PostChannel): boolean {
+  return (open ?? followees.has(id)) && !blockedBy.has(id) && !inactive?.has(id);
 }
 
 // Feeds, threads and search leave out some posts that the viewer may read.

@@ -1,5 +1,5 @@
 import { live } from '../model/live-schema.ts';
-import { blocksDomainOf, isBlocked, isMutedOrBlocked, isInactive, isLimited, type UserSql } from './accounts-sql.ts';
+import { blocksDomainOf, isBlocked, isMutedOrBlocked, isInactive, isLimited, type UserSql, doesFollow } from './accounts-sql.ts';
 
 // Post visibility in SQL. policy.ts explains the rules, and has the same functions in the same order.
 //
@@ -23,7 +23,7 @@ export function isWithheld(viewer: string, author: UserSql): string {
 export function isInAudience(viewer: UserSql, post: string): string {
   return `(not ${isHiddenFromVisitor(viewer, post)} and (${isInBaseAudience(viewer, post)}
     or exists (select from ${live}.mentions named join ${live}.users reader using (handle)
-      where named.post_id = ${post}.id and reader.id = ${viewer} offset 0)))`;
+      where named.post_id = ${post}.id and not ${post}.in_channel and reader.id = ${viewer} offset 0)))`;
 }
 
 export function isHiddenFromVisitor(viewer: string, post: string): string {
@@ -32,8 +32,24 @@ export function isHiddenFromVisitor(viewer: string, post: string): string {
 }
 
 export function isInBaseAudience(viewer: UserSql, post: string): string {
-  return `(not ${post}.closed or coalesce(${viewer} in (${post}.author_id, ${post}.parent_author_id), false)
-    or exists (select from ${live}.follows reads where reads.follower = ${viewer} and reads.followee = ${post}.author_id offset 0))`;
+  return `(case when not ${post}.closed or ${viewer} = ${post}.author_id then true when ${post}.in_channel then ${canReadChannel(viewer, post)}
+    else coalesce(${viewer} = ${post}.parent_author_id, false)
+      or exists (select from ${live}.follows reads where reads.follower = ${viewer} and reads.followee = ${post}.author_id offset 0) end)`;
+}
+
+/** For a post that is in a channel. */
+export function canReadChannel(viewer: UserSql, post: string): string {
+  return `(not ${isInactive(`${post}.channel_id`)} and case when ${post}.in_open_channel
+    then not exists (select from ${live}.blocks where (blocker, blocked) = (${post}.channel_id, ${viewer}) offset 0)
+    else ${doesFollow(viewer, `${post}.channel_id`)} end)`;
+}
+
+/**
+ * The post is in a channel that the viewer cannot read. Its author still sees it then, but must not learn who reacts to it. `postId` may be
+ * null.
+ */
+export function isShutOutOfChannel(viewer: UserSql, postId: string): string {
+  return `exists (select from ${live}.posts inside where inside.id = ${postId} and inside.in_channel and not ${canReadChannel(viewer, 'inside')} offset 0)`;
 }
 
 // The rules for feeds read the row `posts`, and need `hiddenFrom(viewer)` in the statement's `with` clause.

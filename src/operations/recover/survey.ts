@@ -24,7 +24,7 @@ export interface Survey {
   readonly lastKept: RecordedCommit;
   /** State rows that were created after this time are omitted. */
   readonly time: number;
-  /** The accounts that exist at the point. */
+  /** The accounts that exist at the point. A channel has no handle, so it gets a word that can replace an erased name. */
   readonly accounts: ReadonlyMap<StreamName, Handle>;
   readonly images: ReadonlySet<string>;
   readonly repairs: ReadonlyMap<StreamName, readonly Repair[]>;
@@ -81,6 +81,7 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
       isUpgraded ||=
         generationOf(event, eventTypes) >= migrationGeneration && event.type !== 'EventErased' && commit.stream !== rewindsStream;
       if (event.type === 'UserRegistered') accounts.set(commit.stream, event.handle);
+      if (event.type === 'ChannelCreated') accounts.set(commit.stream, 'channel' as Handle);
       if (event.type === 'AccountDeleted') accounts.delete(commit.stream);
       for (const image of imagesInEvent(event)) if (!isErasedImage(image)) images.add(image.id);
     }

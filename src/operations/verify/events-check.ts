@@ -6,6 +6,7 @@ import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import { createSorter, type Group, type SortContext } from '../sort/sorter.ts';
 import { findSystemStream } from '../../network/system-streams.ts';
+import { isChannelId } from '../../network/model/channel.ts';
 
 // Events are checked in two passes. The first groups them by user, and tracks less state than an actor does. Checks that involve other
 // users are forwarded to the second pass, which groups by entity: a post, message, report or account.
@@ -128,6 +129,7 @@ function createUserChecker(id: UserId, namespace: string, forward: Forward): (re
   function checkOwnEvent([type, subject]: UserRecord, place: number): Violation {
     switch (type) {
       case 'UserRegistered':
+      case 'ChannelCreated':
         return 'registers a second time';
       case 'UserFollowed':
         if (subject === id) return 'is a self-follow';
@@ -163,9 +165,9 @@ function createUserChecker(id: UserId, namespace: string, forward: Forward): (re
       return false;
     }
     if (isRegistered) return checkOwnEvent(record, place);
-    if (type !== 'UserRegistered') return 'comes before its user has registered';
+    if (type !== (isChannelId(id) ? 'ChannelCreated' : 'UserRegistered')) return 'comes before its user has registered';
     isRegistered = true;
-    return id !== userIdOf(subject as Handle, namespace) && 'registers a handle that belongs to another id';
+    return !isChannelId(id) && id !== userIdOf(subject as Handle, namespace) && 'registers a handle that belongs to another id';
   };
 }
 

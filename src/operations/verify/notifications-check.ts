@@ -60,7 +60,8 @@ export function createNotificationsCheck(
   function survey(event: DomainEvent, actor: UserId, place: string): void {
     if (subscribed.has(actor)) trackSubscriber(event, actor, place);
     if ((event.type === 'PostEdited' || event.type === 'PollEnded') && delivered.has(place)) unchecked.add(place);
-    if (event.type === 'PostCreated' && notifyingAuthors.has(actor) && delivered.has(place)) unchecked.add(place);
+    if (event.type === 'PostCreated' && (notifyingAuthors.has(actor) || event.details?.channel) && delivered.has(place))
+      unchecked.add(place);
     if (event.type === 'UserFollowed' && everPrivate.has(event.followeeId) && delivered.has(place)) unchecked.add(place);
     for (const { recipient, postId, key } of notificationsFor(event, actor, place)) {
       if (!delivered.has(place) && !subscribed.get(recipient)!.some((each) => isSubscribedAt(each, unpackPosition(logId, place)))) continue;
@@ -162,7 +163,8 @@ function exemptedBy(event: DomainEvent, user: UserId): string[] {
   if (event.type === 'PostDeleted' || event.type === 'AnswerHidden') return [event.postId];
   if (event.type === 'AccountSuspended' || event.type === 'AccountDeleted') return [user];
   if (event.type === 'PostEdited' || event.type === 'PostUnliked' || event.type === 'RepostUndone') return [`${user} ${event.postId}`];
-  // Users are notified about a followers-only reply only while they follow its author.
+  // Users are notified about a followers-only reply only while they follow its author, and in a channel only while they can read it.
+  if (event.type === 'PostCreated' && event.details?.channel) return [event.postId];
   if (event.type === 'PostCreated' && (event.details?.to ?? event.details?.quote) && !isPublicOrUnlisted(event.details))
     return [`${user} ${event.postId}`];
   if (event.type === 'UserUnfollowed') return [`${user} ${event.followeeId}`];

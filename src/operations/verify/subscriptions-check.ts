@@ -82,8 +82,8 @@ export function createSubscriptionsCheck(logId: LogId, subscribers: readonly Sub
       for (const [index, event] of events.entries()) {
         if (event.type === 'UserFollowed' && subscribed.has(author)) followed.add(event.followeeId);
         if ((event.type !== 'PostCreated' && event.type !== 'PostReposted') || !delivered.has(event.postId)) continue;
-        // Replies and reposts are not checked, because their visibility depends on more than the follow.
-        if (event.type === 'PostReposted' || event.inReplyTo) unchecked.add(event.postId);
+        // Replies, reposts and posts in channels are not checked, because their visibility depends on more than the follow.
+        if (event.type === 'PostReposted' || event.inReplyTo || event.details?.channel) unchecked.add(event.postId);
         else if (!event.history)
           entries.set(event.postId, { id: event.postId, author, position: { logId, commit, index }, deleted: undefined });
       }
@@ -100,7 +100,8 @@ export function createSubscriptionsCheck(logId: LogId, subscribers: readonly Sub
           relations.end(user, event.blockedId, position);
           relations.end(event.blockedId, user, position);
         } else if (event.type === 'UserMuted') relations.mute(user, event.mutedId);
-        else if (event.type === 'PostCreated' && !event.inReplyTo && !event.history) create(event.postId, user, position);
+        else if (event.type === 'PostCreated' && !event.inReplyTo && !event.history && !event.details?.channel)
+          create(event.postId, user, position);
         else if ((event.type === 'WordMuted' || event.type === 'FilterSaved') && subscribed.has(user)) filtering.add(user);
         else if (event.type === 'PostDeleted') {
           const entry = entries.get(event.postId);

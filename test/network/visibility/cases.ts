@@ -1,15 +1,15 @@
-export type Role = 'author' | 'viewer' | 'reposter' | 'other';
+export type Role = 'author' | 'viewer' | 'reposter' | 'other' | 'channel';
 
 /** One event. In a text, `@viewer` and `@other` stand for those users' handles. */
 export type Step =
-  | `${Role} ${'follows' | 'unfollows' | 'accepts' | 'blocks' | 'unblocks' | 'mutes'} ${Role}`
+  | `${Role} ${'follows' | 'unfollows' | 'accepts' | 'removes' | 'hides' | 'blocks' | 'unblocks' | 'mutes'} ${Role}`
   | `${Role} ${'registers' | 'locks' | 'is-limited' | 'is-suspended' | 'is-restored' | 'is-deleted' | 'reposts'}`
-  | `author ${'posts' | 'imports'} ${'public' | 'unlisted' | 'followers-only'}${'' | ` replying-to ${Role}`}${'' | `: ${string}`}`
+  | `author ${'posts' | 'imports'} ${'public' | 'unlisted' | 'followers-only' | 'in-channel' | 'in-open-channel'}${'' | ` replying-to ${Role}`}${'' | `: ${string}`}`
   | `author edits: ${string}`
   | 'author deletes';
 
-/** `link` is the post requested by its id. `profile` is the author's profile. */
-export type Surface = 'link' | 'profile' | 'home' | 'public';
+/** `link` is the post requested by its id. `profile` is the author's profile, and `channel` is the channel's page. */
+export type Surface = 'link' | 'profile' | 'home' | 'public' | 'channel';
 
 export interface Case {
   /** Everyone who does not register in a step is registered beforehand. */
@@ -27,7 +27,10 @@ const exceptPublic = ['link', 'profile', 'home'] as const;
 const exceptFeeds = ['link', 'profile'] as const;
 const nowhere = [] as const;
 
+const inChannel = ['link', 'home', 'channel'] as const;
 const following = 'viewer follows author';
+const joined = 'viewer follows channel';
+const admitted = ['channel locks', joined, 'channel accepts viewer'] as const;
 
 export const cases: Readonly<Record<string, Case>> = {
   // Audiences.
@@ -151,4 +154,47 @@ export const cases: Readonly<Record<string, Case>> = {
     steps: ['viewer follows reposter', 'author posts public', 'reposter reposts', 'author is-limited'],
     visible: nowhere,
   },
+
+  // Channels. Only membership gives access to a private one, and its posts reach neither profiles nor the author's followers.
+  'channel, member': { steps: [...admitted, 'author posts in-channel'], visible: inChannel },
+  'channel, later member': { steps: ['author posts in-channel', ...admitted], visible: inChannel, live: nowhere },
+  'channel, anonymous': { steps: ['author posts in-channel'], visible: nowhere, as: 'anonymous' },
+  'channel, stranger': { steps: ['author posts in-channel'], visible: nowhere },
+  'channel, follower of the author': { steps: [following, 'author posts in-channel'], visible: nowhere },
+  'channel, mentioned outsider': { steps: ['author posts in-channel: @viewer'], visible: nowhere },
+  'channel, outsider mentioned by an edit': { steps: ['author posts in-channel', 'author edits: @viewer'], visible: nowhere },
+  'channel, outsider replied to': { steps: ['author posts in-channel replying-to viewer'], visible: nowhere },
+  'channel, join requested': { steps: ['channel locks', joined, 'author posts in-channel'], visible: nowhere },
+  'channel, removed member': { steps: [...admitted, 'author posts in-channel', 'channel removes viewer'], visible: nowhere },
+  'channel, banned member': { steps: [...admitted, 'author posts in-channel', 'channel blocks viewer'], visible: nowhere },
+  'channel, member and follower': { steps: [following, ...admitted, 'author posts in-channel'], visible: inChannel },
+  'channel, edited': { steps: [...admitted, 'author posts in-channel', 'author edits: @other'], visible: inChannel },
+  'channel, hidden from home': { steps: [...admitted, 'viewer hides channel', 'author posts in-channel'], visible: ['link', 'channel'] },
+  'channel, author muted': { steps: [...admitted, 'viewer mutes author', 'author posts in-channel'], visible: ['link'] },
+  'channel, blocked by the author': { steps: [...admitted, 'author blocks viewer', 'author posts in-channel'], visible: nowhere },
+  'channel, author limited': { steps: [...admitted, 'author is-limited', 'author posts in-channel'], visible: nowhere },
+  'channel, author suspended': { steps: [...admitted, 'author posts in-channel', 'author is-suspended'], visible: nowhere },
+  'channel, post deleted': { steps: [...admitted, 'author posts in-channel', 'author deletes'], visible: nowhere },
+  'channel suspended': { steps: [...admitted, 'author posts in-channel', 'channel is-suspended'], visible: nowhere },
+  'channel restored': {
+    steps: [...admitted, 'author posts in-channel', 'channel is-suspended', 'channel is-restored'],
+    visible: inChannel,
+  },
+  'channel deleted': { steps: [...admitted, 'author posts in-channel', 'channel is-deleted'], visible: nowhere },
+  'channel, author who is a member': { steps: ['author follows channel', 'author posts in-channel'], visible: inChannel, as: 'author' },
+  'channel, removed author': {
+    steps: ['author follows channel', 'author posts in-channel', 'channel removes author'],
+    visible: ['link'],
+    as: 'author',
+  },
+  'channel deleted, author': {
+    steps: ['author follows channel', 'author posts in-channel', 'channel is-deleted'],
+    visible: ['link'],
+    as: 'author',
+  },
+  'open channel, member': { steps: [joined, 'author posts in-open-channel'], visible: inChannel },
+  'open channel, anonymous': { steps: ['author posts in-open-channel'], visible: ['link', 'channel'], as: 'anonymous' },
+  'open channel, follower of the author': { steps: [following, 'author posts in-open-channel'], visible: ['link', 'channel'] },
+  'open channel, banned': { steps: ['channel blocks viewer', 'author posts in-open-channel'], visible: nowhere },
+  'open channel suspended': { steps: ['author posts in-open-channel', 'channel is-suspended'], visible: nowhere, as: 'anonymous' },
 };

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 
 /** Files in src/network that read posts without an audience check, and why that is safe. */
 const exemptions = {
+  'content/channels/queries.ts': 'the viewer’s own posts, and which pinned posts are gone',
   'content/edits/queries.ts': 'returns ids; the posts are then loaded for each viewer',
   'content/group-posts/queries.ts': 'lists only posts that are not followers-only, and its callers apply the viewer’s rules',
   'content/interaction-policies/queries.ts': 'finds who must approve an interaction, and returns no post',
@@ -46,7 +47,7 @@ test('SQL that reads posts checks their audience, or is listed with a reason', (
   const folder = new URL('../../../src/network/', import.meta.url);
   const unchecked = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => {
     const text = path.endsWith('.ts') ? readFileSync(new URL(path, folder), 'utf8') : '';
-    return /\}\.posts\b/.test(text) && !/\b(canViewPost|isMeantFor|isInAudience|isInBaseAudience|isListedFor)\(/.test(text);
+    return /\}\.posts\b/.test(text) && !/\b(canViewPost|isMeantFor|isInAudience|isInBaseAudience|isListedFor|canReadChannel)\(/.test(text);
   });
   expect(unchecked.toSorted()).toEqual(Object.keys(exemptions).toSorted());
 });

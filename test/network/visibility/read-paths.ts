@@ -18,13 +18,18 @@ import type { Scenario } from './scenario.ts';
 const range = { take: 'first', count: 1_000 } as const;
 const wholeProfile = { replies: true, reposts: true };
 
-export async function visibleInSql(database: Database, logId: LogId, { postId, authorId, viewerId }: Scenario): Promise<Surface[]> {
+export async function visibleInSql(
+  database: Database,
+  logId: LogId,
+  { postId, authorId, channelId, viewerId }: Scenario,
+): Promise<Surface[]> {
   const reads = createTimelineReads(database, logId);
   const has = ({ rows }: Page<PostRow>) => rows.some(({ id }) => id === postId);
   return surfaces({
     link: (await findPosts(database, logId, [{ id: postId, viewer: viewerId }]))[0] !== null,
     profile: (await reads.userTimelines(viewerId, [authorId], wholeProfile, range)).some(has),
     home: viewerId !== null && has(await reads.homeTimeline(viewerId, range)),
+    channel: has(await reads.channelTimeline(viewerId, channelId, true, range)),
     public: has(await reads.publicTimeline(viewerId, range)),
   });
 }
@@ -33,13 +38,14 @@ export async function visibleInSql(database: Database, logId: LogId, { postId, a
 export async function visibleInMemory(
   index: TimelineIndex,
   cache: HydrationCache,
-  { postId, authorId, viewerId }: Scenario,
+  { postId, authorId, channelId, viewerId }: Scenario,
 ): Promise<Surface[]> {
   const has = (page: IndexedPage | undefined) => page?.entries.some((entry) => entry.postId === postId) ?? false;
   return surfaces({
     link: (await cache.post(viewerId, postId)) !== null,
     profile: has(profilePage(index, viewerId, authorId, wholeProfile, range)),
     home: viewerId !== null && has(homePage(index, viewerId, true, range)),
+    channel: has(profilePage(index, viewerId, channelId, wholeProfile, range)),
     public: has(publicPage(index, viewerId, range)),
   });
 }
@@ -48,13 +54,15 @@ export async function visibleInMemory(
 export async function subscribe(
   feed: LiveFeed,
   since: Position,
-  { postId, authorId, viewerId }: Scenario,
+  { postId, authorId, channelId, viewerId }: Scenario,
 ): Promise<() => Promise<Surface[]>> {
   const profile = await joined(feed.userTimeline(viewerId, authorId, since));
   const home = viewerId && (await joined(feed.homeTimeline(viewerId, since)));
+  const channel = await joined(feed.userTimeline(viewerId, channelId, since));
   const everyone = await joined(feed.publicTimeline(viewerId, null, since));
   const has = async (stream: PostStream | null) => stream !== null && (await drain(stream)).includes(postId);
-  return async () => surfaces({ link: false, profile: await has(profile), home: await has(home), public: await has(everyone) });
+  return async () =>
+    surfaces({ link: false, profile: await has(profile), home: await has(home), public: await has(everyone), channel: await has(channel) });
 }
 
 /** Resolves when the stream has caught up and is part of the live feed. */
@@ -83,5 +91,5 @@ function drain(stream: PostStream): Promise<string[]> {
 }
 
 function surfaces(shown: Record<Surface, boolean>): Surface[] {
-  return (['link', 'profile', 'home', 'public'] as const).filter((surface) => shown[surface]);
+  return (['link', 'profile', 'home', 'public', 'channel'] as const).filter((surface) => shown[surface]);
 }

@@ -1,11 +1,12 @@
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf, type UserId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
-import type { PostDetails } from '../../../src/network/content/posts/details.ts';
+import { type PostDetails, inChannel } from '../../../src/network/content/posts/details.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { extractEntities } from '../../../src/text/entities.ts';
 import { handleOf, postIdOf, type Writer } from '../../integration/projections/writer.ts';
 import type { Case, Role, Step } from './cases.ts';
+import { deriveChannelId } from '../../../src/network/model/channel.ts';
 
 const roles: readonly Role[] = ['author', 'viewer', 'reposter', 'other'];
 
@@ -13,6 +14,7 @@ const roles: readonly Role[] = ['author', 'viewer', 'reposter', 'other'];
 export class Scenario {
   readonly postId: PostId;
   readonly authorId: UserId;
+  readonly channelId: UserId;
   readonly viewerId: UserId | null;
   readonly #writer: Writer;
   readonly #steps: readonly Step[];
@@ -25,6 +27,7 @@ export class Scenario {
     this.#steps = steps;
     this.#firstNumber = 10 * caseNumber;
     this.postId = postIdOf(this.#firstNumber + roles.length);
+    this.channelId = deriveChannelId(String(caseNumber), writer.log.namespace);
     this.authorId = this.#idOf('author');
     this.viewerId = as === 'anonymous' ? null : this.#idOf(as ?? 'viewer');
   }
@@ -36,6 +39,7 @@ export class Scenario {
       await this.#writer.register(number);
       await this.#writer.post(number, number);
     }
+    await this.#writer.append(userStreamOf(this.channelId), [{ type: 'ChannelCreated', access: 'OPEN', posting: 'MEMBERS' }]);
     return (await this.#writer.log.tail())!.position;
   }
 
@@ -50,7 +54,7 @@ export class Scenario {
   #eventOf(verb: string, [object, , repliedTo]: readonly string[], text: string): DomainEvent {
     const { postId, authorId } = this;
     if (verb === 'posts' || verb === 'imports') {
-      this.#content = { text, ...(object !== 'public' && { details: { visibility: object === 'unlisted' ? object : 'followers' } }) };
+      this.#content = { text, ...(object !== 'public' && { details: this.#audienceOf(object) }) };
       const inReplyTo = repliedTo && { postId: postIdOf(this.#numberOf(repliedTo)), authorId: this.#idOf(repliedTo) };
       return { type: 'PostCreated', postId, ...this.#content, ...(inReplyTo && { inReplyTo }), ...(verb === 'imports' && { history: {} }) };
     }
@@ -64,6 +68,8 @@ export class Scenario {
       follows: { type: 'UserFollowed', followeeId: target },
       unfollows: { type: 'UserUnfollowed', followeeId: target },
       accepts: { type: 'FollowerAccepted', followerId: target },
+      removes: { type: 'FollowerRemoved', followerId: target },
+      hides: { type: 'FollowOptionChosen', followeeId: target, option: 'hideReposts', on: true },
       blocks: { type: 'UserBlocked', blockedId: target },
       unblocks: { type: 'UserUnblocked', blockedId: target },
       mutes: { type: 'UserMuted', mutedId: target },
@@ -78,11 +84,17 @@ export class Scenario {
     return events[verb]!;
   }
 
+  #audienceOf(name: string | undefined): PostDetails {
+    if (name === 'in-channel') return inChannel({ id: this.channelId });
+    if (name === 'in-open-channel') return inChannel({ id: this.channelId, open: true });
+    return { visibility: name === 'unlisted' ? name : 'followers' };
+  }
+
   #numberOf(role: string | undefined): number {
     return this.#firstNumber + roles.findIndex((each) => each === role);
   }
 
   #idOf(role: string | undefined): UserId {
-    return this.#writer.userId(this.#numberOf(role));
+    return role === 'channel' ? this.channelId : this.#writer.userId(this.#numberOf(role));
   }
 }

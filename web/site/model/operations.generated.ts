@@ -3,6 +3,7 @@ import type { Operation } from '../../base/operation.ts';
 import { mediaFragment, postContentFragment, postFragment, profileFragment, remoteOriginFragment, type Post, type Profile, userFragment } from './fragments.generated.ts';
 
 export type CreatePostInput = {
+  readonly channel?: string | null;
   readonly commandId?: string | null;
   readonly contentWarning?: string | null;
   readonly data?: object | string | number | boolean | null;
@@ -15,6 +16,7 @@ export type CreatePostInput = {
   readonly quotePolicy?: QuotePolicy | null;
   readonly sensitive?: boolean | null;
   readonly text: string;
+  readonly topics?: ReadonlyArray<string> | null;
   readonly visibility?: PostVisibility | null;
   readonly whoMayAnswer?: WhoMayAnswer | null;
   readonly without?: ReadonlyArray<string> | null;

@@ -5,8 +5,7 @@ import type { PostId } from '../../../network/model/post-id.ts';
 import { toMastodonLanguage } from '../languages.ts';
 import { toAttachment } from './attachment.ts';
 import { formatTime } from './time.ts';
-
-const visibilities = { PUBLIC: 'public', UNLISTED: 'unlisted', FOLLOWERS: 'private' } as const;
+import { visibilityNames } from './status.ts';
 
 /** Combines the UUID's timestamp with 20 of its random bits, so that ids are ordered and fit in a signed 64-bit integer. */
 export const scheduledStatusId = ({ id }: Pick<SubmittedPost, 'id'>): bigint =>
@@ -22,7 +21,7 @@ export async function toScheduledStatus(post: SubmittedPost, context: Context): 
       text: post.text,
       spoiler_text: contentWarning,
       sensitive,
-      visibility: visibilities[visibilityNameOf(post.details)],
+      visibility: visibilityNames[visibilityNameOf(post.details)],
       language: toMastodonLanguage(language),
       media_ids: attachments.map(({ id }) => id),
       poll: poll ? { options: poll.options, expires_in: poll.seconds, multiple: !!poll.multiple, hide_totals: !!poll.hidesTotals } : null,

@@ -11,7 +11,7 @@ import { toCard } from './card.ts';
 import { toPoll } from './poll.ts';
 import { formatTime, formatTimeOrNull } from './time.ts';
 import { renderText } from './text.ts';
-import { attachmentsOf, displayTextOf, postUrl } from '../../../network/content/posts/presentation.ts';
+import { attachmentsOf, displayTextOf, postUrl, visibilityOf } from '../../../network/content/posts/presentation.ts';
 import { listMentionedUsers, getPostSummary } from '../../../network/content/posts/service/read.ts';
 import { getQuote } from '../../../network/content/quotes/service.ts';
 import { getPostPositions } from '../../../network/content/posts/service/positions.ts';
@@ -22,6 +22,9 @@ import { writtenAt, type PostRow } from '../../../network/model/post-row.ts';
 import { renderQuoteLink, textToHtml } from '../../../network/model/text-html.ts';
 import { shownPostCounts } from '../../../network/federation/remote-content/counts.ts';
 import { toEmojis } from './emoji.ts';
+import { loadChannel } from '../../../network/content/channels/service/access.ts';
+import { type ChannelRow, channelUrl } from '../../../network/model/channel.ts';
+import { html } from '../../../platform/html.ts';
 
 /** Serializes a visible post, or the repost in its `entry`. Returns null if the reposter is inactive. Queries are batched across a page. */
 export function toStatus(row: PostRow, context: Context): Promise<object | null> {
@@ -37,8 +40,8 @@ export function statusTextOf(post: Pick<PostRow, 'text' | 'data' | 'media'>): st
 
 export async function toPostStatus(post: PostRow, context: Context, isQuoted = false) {
   const { viewerId, clientInfo } = context;
-  const { hasHandles, html, tags } = renderText(statusTextOf(post), context);
-  const [account, summary, parent, mentioned, filters, poll, quoted, counts, attachments, card] = await Promise.all([
+  const { hasHandles, html: plainHtml, tags } = renderText(statusTextOf(post), context);
+  const [account, summary, parent, mentioned, filters, poll, quoted, counts, attachments, card, channel] = await Promise.all([
     toAccount(post.author, context),
     getPostSummary(context, post),
     post.inReplyTo && getPostPositions(context, post.inReplyTo),
@@ -49,6 +52,7 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     shownPostCounts(context, post),
     toAttachments(attachmentsOf(post), context),
     toCard(post, context),
+    post.channel && loadChannel(context, post.channel.id),
   ]);
   const isQuotable = post.quotePolicy ? await canQuote(context, post) : !post.followersOnly;
   const viewerState = viewerId && summary;
@@ -59,11 +63,14 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     created_at: formatTime(writtenAt(post)),
     edited_at: formatTimeOrNull(post.edited?.at),
     account,
-    content: (mentions.length === 0 ? html : textToHtml(post.text, clientInfo.publicUrl, mentioned)) + (quoted?.line ?? ''),
+    content:
+      (mentions.length === 0 ? plainHtml : textToHtml(post.text, clientInfo.publicUrl, mentioned)) +
+      (channel ? renderChannelLink(channel, context) : '') +
+      (quoted?.line ?? ''),
     reblog: null,
     in_reply_to_id: parent && context.services.numericIds.format(parent.post),
     in_reply_to_account_id: parent && context.services.numericIds.format(parent.author),
-    visibility: post.followersOnly ? 'private' : post.unlisted ? 'unlisted' : 'public',
+    visibility: visibilityNames[visibilityOf(post)],
     sensitive: post.sensitive,
     spoiler_text: post.contentWarning ?? '',
     language: toMastodonLanguage(post.language),
@@ -90,6 +97,13 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     pinned: post.author.id === viewerId ? viewerState?.pinned : undefined,
     filtered: viewerState ? filters.map(toFilterResult) : undefined,
   };
+}
+
+export const visibilityNames = { PUBLIC: 'public', UNLISTED: 'unlisted', FOLLOWERS: 'private' } as const;
+
+/** Apps know nothing of channels, but someone who replies must see where their reply will go. An arrow needs no translation. */
+function renderChannelLink({ id, name }: ChannelRow, { clientInfo }: Context): string {
+  return html`<p>→ <a href="${channelUrl(clientInfo.publicUrl, id)}">${name}</a></p>`.markup;
 }
 
 const localUri = ({ id }: PostRow, { clientInfo }: Context): string => `${clientInfo.publicUrl}/objects/${id}`;

@@ -1,7 +1,7 @@
 import { defineEvent, isId, isText, type EventType } from '../../../events/event-types.ts';
 import { userIdOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import { isFederated, isPostDetails, mentionedHandles, type PostDetails } from '../posts/details.ts';
+import { isFederated, isPostDetails, mentionedHandles, type PostDetails, hasChannelOrTopics } from '../posts/details.ts';
 import { editedElsewhereAt, isPostHistory } from '../posts/history.ts';
 import type { PostHistory, PostRow } from '../../model/post-row.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -15,10 +15,10 @@ export type PostEdited = {
   /** 1 for the first edit of a post. */
   readonly number: number;
   readonly text: string;
-  /** `visibility` never changes, but is repeated to save consumers a lookup. `poll` is present only if this edit changes it. */
+  /** `visibility` and `channel` never change, but are repeated to save consumers a lookup. `poll` is present only if this edit changes it. */
   readonly details?: Pick<
     PostDetails,
-    'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll' | 'data' | 'mentions' | 'remote'
+    'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll' | 'data' | 'mentions' | 'remote' | 'channel' | 'topics'
   >;
   /** The handles that the previous version mentioned. These users are not notified again. */
   readonly formerHandles?: readonly string[];
@@ -31,14 +31,16 @@ export const editEvents = {
     PostEdited,
     [PostId, number, string, Omit<PostDetails, 'migratedId'> | null, readonly string[] | null, PostHistory?]
   >({
-    version: 2,
-    generation: 5,
-    // Version 1 could not change a poll, and had no history or data.
-    oldest: ({ details, history }) =>
-      (details?.poll ?? details?.data ?? history) || isFederated(details) || hasClips(details?.media)
+    version: 3,
+    generation: 6,
+    // Version 1 could not change a poll, and had no history or data. Version 2 had no channel or topics.
+    oldest({ details, history }) {
+      if (hasChannelOrTopics(details)) return { version: 3, generation: 6 };
+      return (details?.poll ?? details?.data ?? history) || isFederated(details) || hasClips(details?.media)
         ? { version: 2, generation: 5 }
-        : { version: 1, generation: 4 },
-    upcasters: { 1: (fields) => fields },
+        : { version: 1, generation: 4 };
+    },
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
     affects: ['cache', 'timelines'],
     ifUndone: { warn: 'post edit' },
@@ -93,8 +95,8 @@ export function newlyMentioned({ text, details, formerHandles = [], history }: T
 
 /** Applies an edit to a row in memory, with the same result as the projection. */
 export function rowAfterEdit(before: PostRow, { text, details, number, history }: PostEdited, time: number): PostRow {
-  const { media: _media, data: _data, linkPreview: _preview, mentions: _mentions, ...row } = before;
-  const { contentWarning = null, sensitive = false, language = null, media, poll, data, mentions, remote } = details ?? {};
+  const { media: _media, data: _data, linkPreview: _preview, mentions: _mentions, topics: _topics, ...row } = before;
+  const { contentWarning = null, sensitive = false, language = null, media, poll, data, mentions, remote, topics } = details ?? {};
   return {
     ...row,
     text,
@@ -106,6 +108,7 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history }
     ...(data && { data }),
     ...(mentions && { mentions }),
     ...(remote && { remote }),
+    ...(topics && { topics }),
     edited: { at: editedElsewhereAt({ details, history }, time) ?? time, count: number },
   };
 }

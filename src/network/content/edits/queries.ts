@@ -13,13 +13,13 @@ export async function findLastEdited(db: Queryable, count: number): Promise<Post
   return found.map(({ id }) => id).toReversed();
 }
 
-/** Returns the `viewers` who have the post in their home timeline: they, or someone they follow, wrote or reposted it. */
+/** Returns the `viewers` who have the post in their home timeline: they, or someone they follow, own or reposted it. */
 export async function findViewersWithPostInHome(db: Queryable, post: PostId, viewers: readonly UserId[]): Promise<UserId[]> {
   const found = await db.query<{ id: UserId }>({
     name: 'homes-with',
     text: `select viewer.id from unnest($2::uuid[]) as viewer (id) join ${live}.posts on posts.id = $1
       where not ${isHidden('viewer.id', 'posts.author_id')} and exists (
-        select from (select posts.author_id as id union all select user_id from ${live}.reposts where post_id = $1) owner
+        select from (select coalesce(posts.channel_id, posts.author_id) as id union all select user_id from ${live}.reposts where post_id = $1) owner
         where owner.id = viewer.id or ${doesFollow('viewer.id', 'owner.id')})`,
     values: [post, plainArray(viewers)],
   });

@@ -5,7 +5,7 @@ import { field } from '../../../events/fields.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
 
-interface PinsState {
+export interface PinsState {
   pins: IdSet | undefined;
 }
 

@@ -10,6 +10,7 @@ import type { PostRow } from '../../model/post-row.ts';
 import { findPins } from './queries.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
+import { failToShare } from '../posts/targets.ts';
 
 export function pinPost(context: Context, input: PostActionInput): Promise<PostResult> {
   return changePin(context, 'PinPost', input);
@@ -33,6 +34,7 @@ async function changePin(context: Context, type: 'PinPost' | 'UnpinPost', { id, 
   viewerOf(context);
   const post = await findPost(id, context);
   if (post === undefined) return fail('post-not-found', 'id');
+  if (post.channel && type === 'PinPost') return failToShare(post, 'id');
   return toResult(await sendCommand(context, { type, postId: post.id }, commandId), 'id', { postId: post.id });
 }
 

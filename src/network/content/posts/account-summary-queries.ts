@@ -18,7 +18,7 @@ export const readAccountSummaries = sharedStatement<AccountSummary, 'ids'>(
     not ${hasChosen('wanted.id', 'notSuggested')} as discoverable,
     ${hasChosen('wanted.id', 'indexable')} as indexable,
     (select max(created_at)::float8 from (
-      (select created_at, closed from ${live}.posts where author_id = wanted.id and not history order by place desc limit ${lastPostsMax})
+      (select created_at, closed from ${live}.posts where author_id = wanted.id and not in_channel and not history order by place desc limit ${lastPostsMax})
       union all
       (select created_at, closed from ${live}.posts where author_id = wanted.id and history order by created_at desc limit ${lastPostsMax})
     ) recent where not closed) as posted_at

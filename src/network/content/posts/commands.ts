@@ -1,5 +1,5 @@
 import { isDataJson } from '../../model/data.ts';
-import { hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails } from './details.ts';
+import { hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails, inChannel } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
@@ -23,6 +23,8 @@ import { isWithinMediaLimits } from '../../model/image.ts';
 import { postCharges, withoutBystanders } from './charges.ts';
 import { importedTextRejection, postTextRejection } from './text-rules.ts';
 import { isQuotePolicy, isQuoteRestriction, type QuoteRestriction } from '../../model/quote-policy.ts';
+import { isPostChannel } from '../../model/channel.ts';
+import { areValidTopics } from './topics.ts';
 
 /** The longest language tag that BCP 47 asks implementations to support. */
 const languageLengthMax = 35;
@@ -51,9 +53,11 @@ export const postFields = {
   details: field.parsedBy(parseDetails).optional(),
   /** Whether the post is followers-only if `details` has no visibility. Defaults to whether the account is private. */
   closed: field.boolean.orAbsent(),
+  /** It takes the place of any visibility. The gateway has checked that the author may post there. */
+  channel: field.matching(isPostChannel).optional(),
   /** Overrides the author's default. */
   quotePolicy: field.matching(isQuotePolicy).orElse('nobody').optional(),
-  /** The quoted post is unavailable, so only a retry is accepted. */
+  /** The quoted post or the channel is unavailable, so only a retry is accepted. */
   quotesNothing: field.flag,
   /** The product's rule did not accept the post, so only a retry is accepted. */
   refused: field.flag,
@@ -64,8 +68,8 @@ export const postFields = {
 };
 
 /** An older node would ignore or reject these parts of a post. */
-export const postFormat = ({ holdsQuote, lengthMax, details }: ValuesOf<typeof postFields>): 8 | undefined =>
-  (holdsQuote ?? lengthMax ?? details?.migratedId) === undefined ? undefined : 8;
+export const postFormat = ({ holdsQuote, lengthMax, channel, details }: ValuesOf<typeof postFields>): 8 | undefined =>
+  (holdsQuote ?? lengthMax ?? channel ?? details?.migratedId ?? details?.topics) === undefined ? undefined : 8;
 
 export type CreatePost = Typed<'CreatePost', typeof postFields>;
 
@@ -75,8 +79,10 @@ export const createPost = defineCommand('CreatePost', {
   format: 3,
   requiredFormat: postFormat,
   fields: postFields,
-  fingerprint({ text, inReplyTo, details, quotePolicy }) {
-    const baseFields = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
+  fingerprint({ text, inReplyTo, details, channel, quotePolicy }) {
+    const baseFields: unknown[] = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
+    // The channel of a reply comes from a lookup.
+    if (channel && !inReplyTo) baseFields.push(channel.id);
     // `to` and `mentions` come from lookups, and may differ in a retry.
     if (
       details === undefined ||
@@ -90,6 +96,7 @@ export const createPost = defineCommand('CreatePost', {
       details.quote?.postId,
       details.poll && pollFingerprintFields(details.poll),
       details.data,
+      details.topics,
     ].filter((each) => each !== undefined);
     return [...baseFields, contentWarning, sensitive, language, visibility, ...images, ...optionalFields];
   },
@@ -120,6 +127,7 @@ function decidePost(
     inReplyTo,
     details: requestedDetails,
     closed,
+    channel,
     quotePolicy,
     quotesNothing,
     refused,
@@ -130,8 +138,7 @@ function decidePost(
   history?: PostHistory,
 ): Decision<(typeof rejections)[number]> {
   if (quotesNothing) return reject('post-not-found');
-  const withAudience: PostDetails | undefined =
-    (closed ?? state.locked) ? { visibility: 'followers', ...requestedDetails } : requestedDetails;
+  const withAudience = detailsWithAudience({ details: requestedDetails, channel, closed: closed ?? state.locked });
   const policy = quotePolicy ?? requestedDetails?.quotePolicy ?? state.defaultQuotePolicy;
   const details = isQuoteRestriction(policy) && isPublicOrUnlisted(withAudience) ? { ...withAudience, quotePolicy: policy } : withAudience;
   if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
@@ -154,6 +161,16 @@ function decidePost(
   );
 }
 
+/** The details that a new post is stored with. */
+export function detailsWithAudience({
+  details,
+  channel,
+  closed,
+}: Pick<ValuesOf<typeof postFields>, 'details' | 'channel' | 'closed'>): PostDetails | undefined {
+  if (channel) return { ...details, ...inChannel(channel) };
+  return closed ? { visibility: 'followers', ...details } : details;
+}
+
 const deletePost = defineCommand('DeletePost', {
   rateLimit: 'unlimited',
   format: 3,
@@ -174,6 +191,7 @@ export function parseDetails(details: unknown): PostDetails | undefined {
   if (details.remote) return details;
   if (data !== undefined && !isDataJson(data)) return undefined;
   if ((quote && !postReference.rules.parse(quote)) || (poll && !isValidPoll(poll))) return undefined;
+  if (details.topics && !areValidTopics(details.topics)) return undefined;
   if ((details.mentions?.length ?? 0) > limits.mentionsMax) return undefined;
   if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;
   if (contentWarning.length > limits.postBytesMax || language.length > languageLengthMax) return undefined;
@@ -182,6 +200,7 @@ export function parseDetails(details: unknown): PostDetails | undefined {
 
 /** Rejects a visibility that this version does not implement, because ignoring it could make a restricted post public. */
 function isSupported(details: PostDetails): boolean {
+  if (details.channel) return details.visibility === 'channel';
   return isPublicOrUnlisted(details) || details.visibility === 'followers';
 }
 

@@ -8,6 +8,7 @@ import type { PostId } from '../../model/post-id.ts';
 import { isQuoteRestriction, type QuoteRestriction } from '../../model/quote-policy.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import { isRemoteOrigin, type RemoteContent } from '../../model/remote.ts';
+import { type PostChannel, isPostChannel } from '../../model/channel.ts';
 
 /** The optional parts of a post. A field is absent if it has its default value. */
 export interface PostDetails {
@@ -16,7 +17,11 @@ export interface PostDetails {
   /** BCP 47. */
   readonly language?: string;
   /** Use `isPublic` or `isPublicOrUnlisted`, which treat an unknown value as followers-only. */
-  readonly visibility?: 'unlisted' | 'followers';
+  readonly visibility?: 'unlisted' | 'followers' | 'channel';
+  /** Present if `visibility` is `channel`. Code that ignores it keeps such a post private, even in an open channel. */
+  readonly channel?: PostChannel;
+  /** Tags that only the product's server can set. */
+  readonly topics?: readonly string[];
   readonly media?: readonly Image[];
   readonly quote?: { readonly postId: PostId; readonly authorId: UserId };
   /** Absent if everyone can quote the post, and for a followers-only post. */
@@ -39,9 +44,23 @@ export const isPublic = (details: PostDetails | undefined): boolean => details?.
 /** Whether everyone may read the post. Otherwise it is followers-only. */
 export const isPublicOrUnlisted = (details: PostDetails | undefined): boolean => isPublic(details) || details?.visibility === 'unlisted';
 
-/** Returns the name that the APIs use for a stored visibility. */
+/** The details that put a post into a channel. */
+export const inChannel = (channel: PostChannel): PostDetails => ({ visibility: 'channel', channel });
+
+/** The account in whose timeline a post is an entry. */
+export const ownerOf = (details: PostDetails | undefined, author: UserId): UserId => details?.channel?.id ?? author;
+
+/** Channels and topics need event generation 6. */
+export const hasChannelOrTopics = (details: PostDetails | undefined): boolean => (details?.channel ?? details?.topics) !== undefined;
+
+/** For the product's own code, which could show a `FOLLOWERS` post to the author's followers. It treats an unknown value as private. */
+export function audienceNameOf(details: PostDetails | undefined): ReturnType<typeof visibilityNameOf> | 'CHANNEL' {
+  return details?.channel ? 'CHANNEL' : visibilityNameOf(details);
+}
+
+/** Returns the name that clients know for a stored visibility. */
 export function visibilityNameOf(details: PostDetails | undefined): 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' {
-  return isPublic(details) ? 'PUBLIC' : isPublicOrUnlisted(details) ? 'UNLISTED' : 'FOLLOWERS';
+  return isPublic(details) ? 'PUBLIC' : isPublicOrUnlisted(details) || details?.channel?.open ? 'UNLISTED' : 'FOLLOWERS';
 }
 
 /** Federation needs event generation 5. */
@@ -73,6 +92,8 @@ const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) =
   sensitive: (sensitive) => typeof sensitive === 'boolean',
   language: isText,
   visibility: isText,
+  channel: isPostChannel,
+  topics: (topics) => isListOf(topics, isId),
   media: (media) => isListOf(media, isImage),
   quote: (quote) => isRecord(quote) && isId(quote['postId']) && isId(quote['authorId']),
   quotePolicy: isQuoteRestriction,

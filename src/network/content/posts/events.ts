@@ -3,7 +3,7 @@ import { isOperatorField, operatorField, type OperatorFlag } from '../../model/o
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
-import { isFederated, isPostDetails, isPublicOrUnlisted, type PostDetails } from './details.ts';
+import { isFederated, isPostDetails, isPublicOrUnlisted, type PostDetails, hasChannelOrTopics } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { eraseContent, postKey, removedImagesRule, votesKey, deleteIfErased } from './redaction.ts';
 import { hasClips } from '../../model/image.ts';
@@ -47,7 +47,7 @@ export const postEvents = {
       ],
     },
     oldest({ details, history }) {
-      if (details?.migratedId !== undefined) return { version: 5, generation: 6 };
+      if (details?.migratedId !== undefined || hasChannelOrTopics(details)) return { version: 5, generation: 6 };
       if (history !== undefined || details?.data !== undefined) return { version: 4, generation: 5 };
       if (details?.quotePolicy || isFederated(details) || hasClips(details?.media)) return { version: 4, generation: 5 };
       if (details === undefined) return { version: 1, generation: 1 };
@@ -76,7 +76,8 @@ export const postEvents = {
       const detailed = details ? { ...reply, details } : reply;
       return history ? { ...detailed, history } : detailed;
     },
-    // Version 1 had no details, version 2 had fewer, version 3 had no history, data or quote policy, and version 4 had no `migratedId`.
+    // Version 1 had no details, version 2 had fewer, version 3 had no history, data or quote policy, and version 4 had no `migratedId`,
+    // channel or topics.
     // The other fields are the same.
     upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields, 4: (fields) => fields },
   }),

@@ -16,6 +16,8 @@ import { toCollectionFile } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { toImageObject, renderImage } from '../../model/export/images.ts';
 import { visiblePosts, otherColumns, selectActions, exportedPostUrl, targetPostUrl, type ExportedAction } from './export-links.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { channelUrl } from '../../model/channel.ts';
 
 interface Post extends ExportedAction {
   readonly id: PostId;
@@ -26,6 +28,8 @@ interface Post extends ExportedAction {
   readonly language: string | null;
   readonly unlisted: boolean;
   readonly closed: boolean;
+  readonly channel_id: UserId | null;
+  readonly topics: string | null;
   readonly media: Image[] | null;
   readonly edited_at: number | null;
   readonly is_reply: boolean;
@@ -37,15 +41,17 @@ interface Post extends ExportedAction {
   readonly quoted: [handle: string, place: string] | null;
 }
 
-/** The index by author lists history separately. `$2` is the position below which `readBatches` continues. */
+/** The index by author lists history and channels separately. `$2` is the position below which `readBatches` continues. */
 const ownRows = mergeByPlace(
-  ['history', 'not history'].map((part) => `select * from ${live}.posts where author_id = $1 and ${part} and place < $2`),
+  ['not in_channel and history', 'not in_channel and not history', 'in_channel and not history'].map(
+    (part) => `select * from ${live}.posts where author_id = $1 and ${part} and place < $2`,
+  ),
   'desc',
 );
 
 const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
     post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json, post.data, post.migrated_id,
-    post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallySql('post.id', '$1')} end as tally,
+    post.channel_id, post.topics, post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallySql('post.id', '$1')} end as tally,
     post.in_reply_to is not null or post.parent_unavailable as is_reply, post.quote_policy,
     (select rule from ${live}.answer_rules rules where thread_id = post.id order by rules.place desc limit 1) as reply_rule,
     (select array[author.handle, other.place::text] from ${live}.quotes join ${visiblePosts} on other.id = quotes.quoted_id
@@ -58,10 +64,14 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   const dates = createDateFormat(source);
   yield* renderPages(source, 'posts', source.t('posts.title'), readPosts(source), (post) => renderPost(source, post, dates));
   async function* activities(): AsyncGenerator<(Post | ExportedAction)[]> {
-    yield* readPosts(source);
+    yield* readPosts(source, 'not post.in_channel');
     yield* readBatches<ExportedAction>(source, selectActions('reposts'));
   }
   yield toCollectionFile('outbox.json', activities(), (entry) => toActivity(source, entry));
+  // No importer reads this file. In the outbox, a post from a channel would be published to the user's followers.
+  const text = `select from ${live}.posts where author_id = $1 and in_channel limit 1`;
+  if ((await source.database.query({ text, values: [source.user.id] })).length > 0)
+    yield toCollectionFile('channel_posts.json', readPosts(source, 'post.in_channel'), (entry) => toActivity(source, entry));
 }
 
 export async function* images(source: ExportSource): AsyncGenerator<Image> {
@@ -70,8 +80,8 @@ export async function* images(source: ExportSource): AsyncGenerator<Image> {
 }
 
 /** Imported posts are exported with their original date. */
-async function* readPosts(source: ExportSource): AsyncGenerator<Post[]> {
-  for await (const rows of readBatches<Post>(source, ownPosts))
+async function* readPosts(source: ExportSource, condition = 'true'): AsyncGenerator<Post[]> {
+  for await (const rows of readBatches<Post>(source, `${ownPosts} where ${condition}`))
     yield rows.map((post) => ({ ...post, time: postTime(post.id, post.time, post.migrated_id) }));
 }
 
@@ -79,7 +89,8 @@ function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat
   const parentUrl = targetPostUrl(source, post);
   return [
     html`<a href="${exportedPostUrl(source, source.user.handle, post.place)}">${dates.format(post.time)}</a>`,
-    post.closed ? ` · ${source.t('posts.followersOnly')}` : null,
+    post.channel_id && html` · <a href="${channelUrl(source.publicUrl, post.channel_id)}">${source.t('export.inChannel')}</a>`,
+    post.closed && !post.channel_id ? ` · ${source.t('posts.followersOnly')}` : null,
     parentUrl && html` · <a href="${parentUrl}">${source.t('export.replyTo', { handle: post.other_handle! })}</a>`,
     post.content_warning && html`<p dir="auto"><strong>${post.content_warning}</strong></p>`,
     html`<p dir="auto">${linkedText(post.text, source.publicUrl)}</p>`,
@@ -107,7 +118,9 @@ function toActivity(source: ExportSource, entry: Post | ExportedAction): object 
       : { to: [publicAudience], cc: [followers] };
   // Other software takes the public address literally. So a post for all members is addressed to followers, with its audience recorded beside.
   const isForMembers = source.isClosedSite && !('closed' in entry && entry.closed);
-  const sent = { published: new Date(entry.time).toISOString(), ...(isForMembers ? { to: [followers], cc: [] } : audience) };
+  const channel = 'channel_id' in entry && entry.channel_id && channelUrl(publicUrl, entry.channel_id);
+  const narrower = channel || (isForMembers && followers);
+  const sent = { published: new Date(entry.time).toISOString(), ...(narrower ? { to: [narrower], cc: [] } : audience) };
   const activity = { id: `${id}#activity`, actor, ...sent };
   if (!('text' in entry)) return { type: 'Announce', ...activity, object: targetPostUrl(source, entry) };
   const content = html`<p>${linkedText(entry.text, publicUrl)}</p>`.markup;
@@ -119,11 +132,12 @@ function toActivity(source: ExportSource, entry: Post | ExportedAction): object 
     ...sent,
     ...(isForMembers && { membersOnly: audience }),
     inReplyTo: targetPostUrl(source, entry),
-    // ActivityStreams has no terms for these four. The first marks a reply whose parent is unavailable.
+    // ActivityStreams has no terms for these five. The first marks a reply whose parent is unavailable.
     ...(entry.is_reply && entry.other_place === null && { isReply: true }),
     ...(entry.reply_rule !== null && { whoMayReply: entry.reply_rule }),
     ...(entry.quote_policy !== null && { whoMayQuote: entry.quote_policy }),
     ...(entry.data !== null && { data: decodeData(entry.data) }),
+    ...(entry.topics !== null && { topics: entry.topics.split(' ') }),
     ...(entry.edited_at !== null && { updated: new Date(entry.edited_at).toISOString() }),
     ...(entry.quoted && { quote: exportedPostUrl(source, ...entry.quoted) }),
     ...(entry.tally && toQuestion(entry.poll!, entry.tally)),

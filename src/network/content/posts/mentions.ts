@@ -8,6 +8,7 @@ import { longestPostText } from './text-rules.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { parseUserInput, findRegistered } from '../../model/lookups.ts';
 import { fail, type Result } from '../../model/result.ts';
+import type { PostChannel } from '../../model/channel.ts';
 
 /**
  * Returns `details.mentions` for a post whose author lists the mentioned users, by id or handle. Suspended and deleted users stay in the
@@ -31,11 +32,15 @@ export const hasListedMentions = ({ mentions }: Pick<PostDetails, 'mentions'>): 
 
 /**
  * Returns `details.mentions` for a text that mentions remote users, and nothing for any other. An address that cannot be found stays plain text,
- * so a slow server never keeps a user from posting.
+ * so a slow server never keeps a user from posting. So does every address in a channel, about which no other server may be asked.
  */
-export async function resolveMentions(context: Context, text: string): Promise<Pick<PostDetails, 'mentions'>> {
+export async function resolveMentions(
+  context: Context,
+  text: string,
+  channel: PostChannel | undefined,
+): Promise<Pick<PostDetails, 'mentions'>> {
   const { fediverse } = context.services;
-  const handles = fediverse && text.length <= longestPostText ? handlesIn(text).slice(0, limits.remoteMentionsMax) : [];
+  const handles = fediverse && !channel && text.length <= longestPostText ? handlesIn(text).slice(0, limits.remoteMentionsMax) : [];
   if (!fediverse || !handles.some(isRemoteHandle) || (await checkFederates(context, 'text'))) return {};
   const found = await Promise.all(
     handles.map(async (handle) => (isRemoteHandle(handle) ? (await fediverse.findAccount(context, handle as Handle))?.handle : handle)),

@@ -33,6 +33,8 @@ export function toNewPostRow(
     repostCount: 0,
     likeCount: 0,
     ...(!isPublicOrUnlisted(details) && { followersOnly: true }),
+    ...(details?.channel && { channel: details.channel }),
+    ...(details?.topics && { topics: details.topics }),
     ...(details?.media && { media: details.media }),
     ...(details?.quote && { quotedId: details.quote.postId }),
     ...(details?.quotePolicy && { quotePolicy: details.quotePolicy }),

@@ -1,8 +1,8 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
-import { extractEntities } from '../../../text/entities.ts';
 import { isPublic, mentionedHandles } from './details.ts';
-import type { PostCreated } from './events.ts';
+import type { PostCreated, PostContent } from './events.ts';
+import { tagKeysOf } from '../../../text/tags.ts';
 
 // Most features need only one part of a new post. These helpers skip the posts that lack it.
 
@@ -37,9 +37,9 @@ export function changeIfPostHas<State>(name: Part, change: (state: State, post: 
   return (state, post) => postParts[name](post) !== undefined && change(state, post);
 }
 
-/** The keys of the hashtags through which a new post can reach home timelines. */
-export function publicTagsOf({ text, details }: PostCreated): string[] {
-  return /[#\uff03]/.test(text) && isPublic(details) ? extractEntities(text).hashtags.map(({ key }) => key) : [];
+/** The keys of the tags under which a post is listed. */
+export function publicTagsOf({ text, details }: PostContent): string[] {
+  return isPublic(details) ? tagKeysOf(text, details?.topics) : [];
 }
 
 /** The participants who are notified about a reply, excluding its author and the parent's author. */

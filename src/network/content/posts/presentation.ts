@@ -13,8 +13,8 @@ export function displayTextOf({ text, data, media }: Pick<PostRow, 'text' | 'dat
   return data && !media?.length && text.trim() === '' ? t('posts.dataOnly') : text;
 }
 
-export function visibilityOf({ followersOnly, unlisted }: PostRow): PostVisibility {
-  return followersOnly ? 'FOLLOWERS' : unlisted ? 'UNLISTED' : 'PUBLIC';
+export function visibilityOf({ followersOnly, unlisted, channel }: PostRow): PostVisibility {
+  return followersOnly && !channel?.open ? 'FOLLOWERS' : unlisted ? 'UNLISTED' : 'PUBLIC';
 }
 
 export function attachmentsOf({ media = [], followersOnly }: PostRow): readonly Attachment[] {

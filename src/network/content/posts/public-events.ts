@@ -1,7 +1,7 @@
 import { publicEvent } from '../../model/public-event.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import { decodeData } from '../../model/data.ts';
-import { visibilityNameOf } from './details.ts';
+import { audienceNameOf } from './details.ts';
 import type { PostContent } from './events.ts';
 import { editedElsewhereAt, writtenAtOf } from './history.ts';
 
@@ -10,7 +10,12 @@ export const contentFields = {
   postId: ['string', 'The id of the post.'],
   text: ['string', 'The text, which can be empty.'],
   data: ['Record<string, unknown> | null', "The post's structured data."],
-  visibility: ["'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'", 'Who can read the post. It never changes. Treat an unknown value as private.'],
+  visibility: [
+    "'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | 'CHANNEL'",
+    'Who can read the post. It never changes. Treat an unknown value as private.',
+  ],
+  channelId: ['string | undefined', 'The channel of a post whose visibility is `CHANNEL`.'],
+  topics: ['string[] | undefined', 'The topics. Absent if there are none.'],
   contentWarning: ['string | null', 'The content warning.'],
   sensitive: ['boolean', 'Whether the images are marked as sensitive.'],
   language: ['string | null', 'A BCP 47 language tag.'],
@@ -23,7 +28,9 @@ export function toContentData({ postId, text, details }: PostContent) {
     postId,
     text,
     data: decodeData(details?.data),
-    visibility: visibilityNameOf(details),
+    visibility: audienceNameOf(details),
+    channelId: details?.channel?.id,
+    topics: details?.topics,
     contentWarning: details?.contentWarning ?? null,
     sensitive: details?.sensitive ?? false,
     language: details?.language ?? null,
@@ -64,7 +71,7 @@ export const postPublicEvents = [
       "One of the user's posts was deleted permanently. This also deletes its likes and reposts. The replies, quotes and records that refer to it remain.",
     fields: {
       postId: contentFields.postId,
-      byModerator: ['boolean', 'Whether a moderator or an operator deleted it, rather than the user.'],
+      byModerator: ['boolean', 'Whether a moderator, an operator or a manager of its channel deleted it, rather than the user.'],
     },
     toData: ({ postId, byOperator = false }) => ({ postId, byModerator: byOperator }),
   }),

@@ -14,8 +14,12 @@ export const postImagesKey = ({ postId }: OfPost) => `images ${postId}`;
 export const votesKey = ({ postId }: OfPost) => ({ global: `votes ${postId}` });
 
 /** Returns what remains of a deleted version. Without its visibility, a thread would show everyone that there was a reply. */
-export function eraseContent({ visibility, media }: PostDetails = {}): Content {
-  const details = { ...(visibility !== undefined && { visibility }), ...(media && { media: media.map(eraseImage) }) };
+export function eraseContent({ visibility, channel, media }: PostDetails = {}): Content {
+  const details = {
+    ...(visibility !== undefined && { visibility }),
+    ...(channel && { channel }),
+    ...(media && { media: media.map(eraseImage) }),
+  };
   return Object.keys(details).length > 0 ? { text: '', details } : { text: '' };
 }
 

@@ -47,6 +47,7 @@ export const resolvers = {
     data: ({ data }) => decodeData(data),
     media: attachmentsOf,
     hashtags: ({ text }) => extractEntities(text).hashtags.map(({ name }) => name),
+    topics: ({ topics = [] }) => topics,
     mentions: (post, _, context) => listMentionedUsers(context, post),
   },
 

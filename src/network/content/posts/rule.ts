@@ -4,7 +4,7 @@ import type { Context } from '../../model/context.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Result } from '../../model/result.ts';
 import type { EditPost } from '../edits/commands.ts';
-import type { CreatePost } from './commands.ts';
+import { type CreatePost, detailsWithAudience } from './commands.ts';
 import type { PostDetails } from './details.ts';
 import type { Command } from '../../../actors/decider.ts';
 import type { PostRow } from '../../model/post-row.ts';
@@ -20,21 +20,17 @@ export interface PostDraft {
   readonly inReplyTo: PostId | null;
   readonly quotedId: PostId | null;
   readonly text: string;
-  readonly details: Pick<PostDetails, 'contentWarning' | 'data' | 'media' | 'poll' | 'visibility'>;
+  readonly details: Pick<PostDetails, 'contentWarning' | 'data' | 'media' | 'poll' | 'visibility' | 'channel' | 'topics'>;
 }
 
-export function draftOfNewPost({
-  inReplyTo,
-  text,
-  details,
-  closed,
-}: Pick<CreatePost, 'inReplyTo' | 'text' | 'details' | 'closed'>): PostDraft {
+export function draftOfNewPost(post: Pick<CreatePost, 'inReplyTo' | 'text' | 'details' | 'closed' | 'channel'>): PostDraft {
+  const { inReplyTo, text, details } = post;
   return {
     id: null,
     inReplyTo: inReplyTo?.postId ?? null,
     quotedId: details?.quote?.postId ?? null,
     text,
-    details: { ...(closed && { visibility: 'followers' }), ...details },
+    details: detailsWithAudience(post) ?? {},
   };
 }
 

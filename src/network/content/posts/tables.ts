@@ -7,15 +7,15 @@ import { isErasedPreview } from '../link-previews/events.ts';
 import { logoOwner } from '../../instance/about/events.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { changedHandles } from '../edits/events.ts';
-import { extractEntities } from '../../../text/entities.ts';
 import { isRemoteImage, uploadsAmong } from '../../model/image.ts';
+import { tagKeysOf } from '../../../text/tags.ts';
+import { publicTagsOf } from './parts.ts';
 
 /** An SQL condition on a row of `posts`. */
 export const hasMedia = `media <> '[]'`;
 
-function tagKeysOf(text: string): string | null {
-  const keys = extractEntities(text).hashtags.map(({ key }) => key);
-  return keys.length === 0 ? null : keys.join(' ');
+function toTagColumns({ text, details }: Pick<PostContent, 'text' | 'details'>) {
+  return { tag_keys: tagKeysOf(text, details?.topics).join(' ') || null, topics: details?.topics?.join(' ') ?? null };
 }
 
 /** The current version of every post that has not been deleted. */
@@ -36,7 +36,7 @@ export const posts = readModelTable({
     language: 'text',
     // Also true for followers-only posts.
     unlisted: 'boolean not null',
-    // True for followers-only posts. Use `canViewPost` to check access.
+    // True for followers-only posts and in channels. Use `canViewPost` to check access.
     closed: 'boolean not null',
     // Imported from a personal archive: see `PostHistory`.
     history: 'boolean not null',
@@ -58,26 +58,35 @@ export const posts = readModelTable({
     repost_count: 'count',
     like_count: 'count',
     quote_count: 'count',
-    // The keys of its hashtags, separated by spaces. Unlike the table `hashtags`, it covers every audience and imported posts.
+    // The keys of its hashtags and topics, separated by spaces. Unlike the table `hashtags`, it covers every audience and imported posts.
     tag_keys: 'text',
     migrated_id: 'text collate "C"',
+    // Separated by spaces.
+    topics: 'text',
+    channel_id: 'uuid',
+    // An index can be ordered by this, whereas `channel_id is null` would lose the order of the columns after it.
+    in_channel: 'boolean not null',
+    in_open_channel: 'boolean not null',
   },
   key: ['id'],
   // Free space lets an updated count stay on its page, so that the update writes to none of the indexes.
   fillfactor: 85,
   uniqueIndexes: { posts_by_place: '(place)' },
   indexes: {
-    // These two indexes set history apart. Otherwise a timeline query would have to skip over an imported archive row by row.
-    posts_by_author: '(author_id, history, place)',
+    // These two indexes set history and channels apart. Otherwise a timeline query would have to skip over such posts row by row.
+    posts_by_author: '(author_id, in_channel, history, place)',
     regular_posts_by_place: '(place) where not history and remote is null',
     remote_posts_by_place: '(place) where remote is not null',
     history_by_author: '(author_id, created_at, place) where history',
     // Lists a profile without skipping over its replies to other users.
-    profile_posts_by_author: '(author_id, place) where not history and (in_reply_to is null or parent_author_id = author_id)',
+    profile_posts_by_author:
+      '(author_id, place) where not history and not in_channel and (in_reply_to is null or parent_author_id = author_id)',
+    posts_by_channel: '(channel_id, place) where in_channel',
+    threads_by_channel: '(channel_id, place) where in_channel and in_reply_to is null',
     posts_by_migrated_id: '(migrated_id) where migrated_id is not null',
     // For filtered timelines. A post without media and hashtags enters none of these.
-    tagged_posts_by_author: '(author_id, place) where not history and tag_keys is not null',
-    media_posts_by_author: `(author_id, place) where not history and ${hasMedia}`,
+    tagged_posts_by_author: '(author_id, place) where not history and not in_channel and tag_keys is not null',
+    media_posts_by_author: `(author_id, place) where not history and not in_channel and ${hasMedia}`,
     media_history_by_author: `(author_id, created_at, place) where history and ${hasMedia}`,
     local_media_posts_by_place: `(place) where not history and remote is null and ${hasMedia}`,
     remote_media_posts_by_place: `(place) where not history and remote is not null and ${hasMedia}`,
@@ -107,8 +116,11 @@ export const posts = readModelTable({
       quote_policy: details?.quotePolicy ?? null,
       edited_at: editedElsewhereAt({ details, history }, time) ?? null,
       edit_count: (history?.editedAt ?? details?.remote?.updatedAt) === undefined ? null : 0,
-      tag_keys: tagKeysOf(text),
+      ...toTagColumns({ text, details }),
       migrated_id: details?.migratedId ?? null,
+      channel_id: details?.channel?.id ?? null,
+      in_channel: details?.channel !== undefined,
+      in_open_channel: details?.channel?.open ?? false,
     }),
   },
   changedBy: {
@@ -130,14 +142,14 @@ export const posts = readModelTable({
       remote: details?.remote ? JSON.stringify(details.remote) : null,
       edited_at: editedElsewhereAt({ details, history }, time) ?? time,
       edit_count: number,
-      tag_keys: tagKeysOf(text),
+      ...toTagColumns({ text, details }),
       ...(details?.poll && { poll: JSON.stringify(details.poll) }),
     }),
   },
   removedBy: {
     PostDeleted: ({ postId }, { user }) => ({ id: postId, author_id: user }),
   },
-  countedIn: { 'users.post_count': 'author_id' },
+  countedIn: { 'users.post_count': { by: 'author_id', where: 'not in_channel' } },
   appendedByReplay: true,
   onAccountDeletion: 'in-batches',
 });
@@ -218,12 +230,13 @@ export const imageUses = readModelTable({
   onAccountDeletion: 'by-feature',
 });
 
-function toHashtagRows({ postId, text, details }: PostContent) {
+function toHashtagRows(post: PostContent) {
+  const { postId, details } = post;
   const [is_remote, has_media] = [details?.remote !== undefined, Boolean(details?.media?.length)];
-  return isPublic(details) ? extractEntities(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId, is_remote, has_media })) : [];
+  return publicTagsOf(post).map((tag) => ({ tag, post_id: postId, is_remote, has_media }));
 }
 
-/** Hashtags of public posts. Unlisted and imported posts appear in no hashtag timeline. */
+/** The hashtags and topics of public posts. Unlisted and imported posts appear in no hashtag timeline. */
 export const hashtags = readModelTable({
   name: 'hashtags',
   columns: {

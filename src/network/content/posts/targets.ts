@@ -10,6 +10,11 @@ import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
 import { canQuote } from '../quotes/policy.ts';
 import { checkReach } from '../../identity/privacy/reach.ts';
+import { type PostChannel, parseChannelId } from '../../model/channel.ts';
+import { checkMembership, findChannelToPostIn } from '../channels/service/access.ts';
+import type { PostOptions } from './input.ts';
+import type { PostRow } from '../../model/post-row.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
 
 /** A post that a new post replies to or quotes. It has no fields if the new post does neither. */
 interface Target<Reference> {
@@ -25,6 +30,7 @@ interface ReplyTarget extends Target<CreatePost['inReplyTo']> {
   /** The other participants of the thread to notify, if there are any. */
   readonly addressees?: readonly UserId[];
   readonly followersOnly?: true | undefined;
+  readonly channel?: PostChannel | undefined;
 }
 
 interface ReplyInput extends IdempotentInput {
@@ -48,6 +54,8 @@ export async function resolveReplyTarget(
   if (parent === null) return unlessRetry(fail('post-not-found', 'inReplyTo'));
   const unreachable = await checkReach(context, parent.author, 'inReplyTo');
   if (unreachable) return unlessRetry(unreachable);
+  const excluded = parent.channel && (await checkMembership(context, parent.channel.id, 'inReplyTo'));
+  if (excluded) return unlessRetry(excluded);
   const [thread, addressees] = await Promise.all([
     loadThreadState(postId, context),
     findReplyAddressees(parent, reply, without ?? [], context),
@@ -57,8 +65,31 @@ export async function resolveReplyTarget(
     ok: true,
     reference: { postId, authorId: parent.author.id },
     followersOnly: parent.followersOnly,
+    channel: parent.channel,
     ...(addressees.length > 0 && { addressees }),
   };
+}
+
+/** Finds the channel of a new post, if it has one, and checks that the viewer may post there. */
+export async function resolveChannelTarget(
+  context: Context,
+  { channel: wanted, visibility, commandId }: IdempotentInput & Pick<PostOptions, 'visibility'> & { readonly channel?: string | null },
+  parent: ReplyTarget,
+): Promise<Result<Target<PostChannel>>> {
+  if (parent.failureUnlessRetry || (wanted == null && !parent.channel)) return { ok: true };
+  if (parent.reference && wanted != null && wanted !== parent.channel?.id) return fail('channel-audience-differs', 'channel');
+  const id = parseChannelId(wanted ?? parent.channel!.id);
+  if (id === undefined) return fail('channel-not-found', 'channel');
+  const found = parent.channel ? ({ ok: true, channel: parent.channel } as const) : await findChannelToPostIn(context, id);
+  if (!found.ok) return typeof commandId === 'string' ? { ok: true, reference: { id }, failureUnlessRetry: found } : found;
+  // Any other visibility is at least as wide as the channel's. Apps send one with every reply.
+  if (found.channel.open && visibility === 'FOLLOWERS') return fail('channel-audience-differs', 'visibility');
+  return { ok: true, reference: found.channel };
+}
+
+/** The reason why a post that is `followersOnly` cannot be reposted or quoted. */
+export function failToShare({ channel }: PostRow, field: string): Failure {
+  return { ok: false, error: { code: 'post-closed', field: [field], ...(channel && { message: serverMessage('error.postInChannel') }) } };
 }
 
 /** Checks that the viewer can see the post, and may quote it. */
@@ -71,7 +102,7 @@ export async function resolveQuoteTarget(context: Context, id: string | null | u
   // The command requires an author id. The viewer's id is a placeholder that is never recorded.
   if (post === null)
     return { ok: true, reference: { postId, authorId: viewerOf(context) }, failureUnlessRetry: fail('post-not-found', 'quote') };
-  if (post.followersOnly) return fail('post-closed', 'quote');
+  if (post.followersOnly) return failToShare(post, 'quote');
   const unreachable = await checkReach(context, post.author, 'quote');
   if (unreachable) return unreachable;
   const isAllowed = await canQuote(context, post, { exact: true });

@@ -8,6 +8,7 @@ import { fail, toResult, type IdempotentInput, type Result } from '../../model/r
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
 import { findDefaultQuotePolicy } from './queries.ts';
+import { failToShare } from '../posts/targets.ts';
 
 interface PolicyInput extends IdempotentInput {
   readonly policy: QuotePolicy;
@@ -19,7 +20,7 @@ export async function setQuotePolicy(context: Context, { id, policy, commandId }
   const post = await findPost(id, context);
   if (!post) return fail('post-not-found', 'id');
   if (post.author.id !== viewerId) return fail('not-the-author', 'id');
-  if (post.followersOnly) return fail('post-closed', 'id');
+  if (post.followersOnly) return failToShare(post, 'id');
   return toResult(await sendCommand(context, { type: 'SetQuotePolicy', postId: post.id, policy }, commandId), 'id', { postId: post.id });
 }
 

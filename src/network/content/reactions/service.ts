@@ -21,6 +21,7 @@ import { positionParameter, type Position } from '../../../events/position.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { checkReach } from '../../identity/privacy/reach.ts';
 import { listForbiddenInteractions } from '../interaction-policies/service.ts';
+import { failToShare } from '../posts/targets.ts';
 
 export function likePost(context: Context, input: PostActionInput): Promise<PostResult> {
   return react(context, 'LikePost', input);
@@ -84,7 +85,7 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   viewerOf(context);
   const post = await findPost(id, context);
   if (post === undefined) return fail('post-not-found', 'id');
-  if (type === 'Repost' && post.followersOnly) return fail('post-closed', 'id');
+  if (type === 'Repost' && post.followersOnly) return failToShare(post, 'id');
   const unreachable = (type === 'Repost' || type === 'LikePost') && (await checkReach(context, post.author, 'id'));
   if (unreachable) return unreachable;
   const interaction = type === 'Repost' ? 'repost' : type === 'LikePost' && 'like';

@@ -1,7 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/post-id.ts';
-import { isPostDetails } from '../posts/details.ts';
+import { isPostDetails, type PostDetails, hasChannelOrTopics } from '../posts/details.ts';
 import { eraseContent, isErasedPost } from '../posts/redaction.ts';
 import { parseScheduleId, type ScheduleId } from './schedule-id.ts';
 import { withAddedField } from '../../../events/added-field.ts';
@@ -52,6 +52,7 @@ export const scheduledPostEvents = {
         ],
       },
     }),
+    ({ details }: { readonly details?: PostDetails }) => hasChannelOrTopics(details),
   ),
   ScheduledPostCanceled: defineEvent('ScheduledPostCanceled', {
     generation: 5,

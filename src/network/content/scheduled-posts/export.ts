@@ -2,15 +2,18 @@ import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts'
 import { toImageObject } from '../../model/export/images.ts';
 import { decodeData } from '../../model/data.ts';
 import type { Image } from '../../model/image.ts';
-import { visibilityNameOf } from '../posts/details.ts';
+import { audienceNameOf } from '../posts/details.ts';
 import { selectByAuthor } from './queries.ts';
+import { channelUrl } from '../../model/channel.ts';
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const posts = (await selectByAuthor(source.database, source.user.id)).map(({ scheduledAt, text, parentId, details }) => ({
     scheduledAt: new Date(scheduledAt).toISOString(),
     text,
     contentWarning: details.contentWarning,
-    visibility: visibilityNameOf(details),
+    visibility: audienceNameOf(details),
+    channel: details.channel && channelUrl(source.publicUrl, details.channel.id),
+    topics: details.topics,
     inReplyTo: parentId ?? undefined,
     quote: details.quote?.postId,
     pollOptions: details.poll?.options,

@@ -4,6 +4,8 @@ import type { ReplyRule } from './events.ts';
 import { ruleAllows, starterOf, threadOf } from './rules.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
 import { forbiddenInteractions } from '../interaction-policies/rules.ts';
+import { doesFollow } from '../../visibility/accounts-sql.ts';
+import { canReadChannel } from '../../visibility/sql.ts';
 
 /** The thread of a post, from the viewer's perspective. */
 export interface ThreadState {
@@ -14,10 +16,14 @@ export interface ThreadState {
   readonly left: boolean;
 }
 
+/** Only members can reply in a channel, even if it is open. */
+const isOutsideChannel = `exists (select from ${live}.posts where posts.id = wanted.id and in_channel
+  and not (${canReadChannel('$2::uuid', 'posts')} and ${doesFollow('$2::uuid', 'posts.channel_id')}) offset 0)`;
+
 export const loadThreadState = createPostLoader<ThreadState>(
   'thread-standing',
   `select thread.id as "threadId", coalesce(reply_rule.rule, 'everybody') as rule,
-    $2::uuid is not null and 'reply' <> all(${forbiddenInteractions('wanted.id', '$2::uuid')}) and (reply_rule.rule is null
+    $2::uuid is not null and not ${isOutsideChannel} and 'reply' <> all(${forbiddenInteractions('wanted.id', '$2::uuid')}) and (reply_rule.rule is null
       or ${ruleAllows('$2', `exists (select from ${live}.follows where follower = reply_rule.starter and followee = $2)`)}) as "mayReply",
     coalesce(${starterOf('wanted.id')} = $2, false) as began,
     exists (select from ${live}.left_threads where user_id = $2 and thread_id = thread.id) as left

@@ -20,12 +20,15 @@ export function* findTableProblems(tables: unknown): Problems {
     yield* invalidName(name, `the name of ${path}`, limits.extensionIdentifierLengthMax);
     if (name.startsWith('pg_')) yield `${path} starts with "pg_", which PostgreSQL reserves; rename it`;
     if (!isRecord(table)) return yield `${path} must be an object with from, columns and map`;
-    const { from, columns, map, indexes = [], includeNonPublic } = table;
-    yield* unknownProperties(table, ['from', 'columns', 'map', 'indexes', 'includeNonPublic'], `${path}.`);
+    const { from, columns, map, indexes = [], includeNonPublic, includeChannels } = table;
+    yield* unknownProperties(table, ['from', 'columns', 'map', 'indexes', 'includeNonPublic', 'includeChannels'], `${path}.`);
     if (typeof from !== 'string' || !/^(?:posts|records:.+)$/.test(from)) yield `${path}.from must be "posts" or "records:COLLECTION"`;
     else if (from !== 'posts' && !isCollectionName(from.slice('records:'.length)))
       yield `${path}.from has an invalid collection name; use one like "records:kudos"`;
     if (typeof map !== 'function') yield `${path}.map must be a function`;
+    if (includeChannels !== undefined && typeof includeChannels !== 'boolean') yield `${path}.includeChannels must be a boolean`;
+    if (includeChannels === true && includeNonPublic !== true)
+      yield `${path}.includeChannels requires includeNonPublic, because you must check who may read each row`;
     if (includeNonPublic !== undefined && typeof includeNonPublic !== 'boolean') yield `${path}.includeNonPublic must be true or false`;
     if (!isRecord(columns)) return yield `${path}.columns must be an object, such as { meters: "integer" }`;
     yield* findColumnProblems(columns, `${path}.columns`);

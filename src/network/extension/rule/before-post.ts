@@ -10,7 +10,7 @@ import { WrongUsage, describeValue } from '../context/failures.ts';
 import { createReadContext, errorCodes } from '../context/read-context.ts';
 import { ExtensionRequest } from '../context/request.ts';
 import type { LoadedExtension } from '../module/load.ts';
-import { visibilityNameOf } from '../../content/posts/details.ts';
+import { audienceNameOf } from '../../content/posts/details.ts';
 
 /** The rule fails closed: a post that could not be checked is refused with an error that tells the client to retry. */
 export function createBeforePost(extension: LoadedExtension): PostRule {
@@ -40,7 +40,9 @@ function toPublicDraft(context: Context, { id, inReplyTo, quotedId, text, detail
     pollOptions: [...(details.poll?.options ?? [])],
     altTexts: details.media?.map(({ description }) => description ?? '') ?? [],
     data: decodeData(details.data),
-    visibility: visibilityNameOf(details),
+    visibility: audienceNameOf(details),
+    channelId: details.channel?.id ?? null,
+    topics: [...(details.topics ?? [])],
     inReplyTo,
     quotedPostId: quotedId,
   };

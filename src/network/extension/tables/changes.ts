@@ -10,7 +10,7 @@ import { isErasedPost } from '../../content/posts/redaction.ts';
 
 /** The net effect of consecutive events, provided that deletions are applied last. */
 export class Changes {
-  readonly newPosts: { id: string; user_id: UserId; created_at: Date; is_public: boolean }[] = [];
+  readonly newPosts: { id: string; user_id: UserId; created_at: Date; is_public: boolean; channel_id: UserId | undefined }[] = [];
   /** The latest version of each created or edited post. */
   readonly posts = new Map<string, { event: PostContent; userId: UserId }>();
   readonly records = new Map<string, { event: RecordCreated; userId: UserId; time: number }>();
@@ -54,7 +54,13 @@ export function* collectChanges(commits: readonly RecordedCommit[]): Generator<C
 function addEvent(changes: Changes, event: DomainEvent, userId: UserId, time: number): void {
   if (event.type === 'PostCreated') {
     const createdAt = new Date(writtenAtOf(event, time));
-    changes.newPosts.push({ id: event.postId, user_id: userId, created_at: createdAt, is_public: isPublic(event.details) });
+    changes.newPosts.push({
+      id: event.postId,
+      user_id: userId,
+      created_at: createdAt,
+      is_public: isPublic(event.details),
+      channel_id: event.details?.channel?.id,
+    });
     // An erased post is deleted later in the log, so `map` need not see it.
     if (!isErasedPost(event)) changes.posts.set(event.postId, { event, userId });
   } else if (event.type === 'PostEdited') {

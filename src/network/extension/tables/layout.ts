@@ -6,7 +6,7 @@ import type { TableSql } from '../../../projections/projection.ts';
 // core tables are at a different position, and a replay replaces them. Declared names start with a letter, so they cannot collide.
 
 /** Increment this whenever Starling changes these tables or their meaning. Every extension's tables are then rebuilt. */
-export const layoutVersion = 2;
+export const layoutVersion = 3;
 
 export type Tables = Readonly<Record<string, Table>>;
 
@@ -36,13 +36,19 @@ export function derivedTables(tables: Tables): DerivedTable[] {
   ];
 }
 
-/** `_author_id` is the author of the post in `post_id`. */
-const sourceColumns = 'id uuid not null, user_id uuid not null, post_id uuid, created_at timestamptz not null, _author_id uuid';
+/** `_author_id` and `_channel_id` are those of the post in `post_id`. */
+const sourceColumns =
+  'id uuid not null, user_id uuid not null, post_id uuid, created_at timestamptz not null, _author_id uuid, _channel_id uuid';
 
 export function layOutTables(tables: Tables): TableSql[] {
   return [
     // A swap locks the first table, so it is one that no view reads.
-    defineTable('_posts', 'id uuid, user_id uuid not null, created_at timestamptz not null, is_public boolean not null', 'id', ['user_id']),
+    defineTable(
+      '_posts',
+      'id uuid, user_id uuid not null, created_at timestamptz not null, is_public boolean not null, channel_id uuid',
+      'id',
+      ['user_id'],
+    ),
     defineTable('_hidden_accounts', 'user_id uuid, reason text', 'user_id, reason', ['reason']),
     defineTable('_skipped', `${sourceColumns}, table_name text, reason text not null`, 'id, table_name', [
       'user_id',
@@ -53,7 +59,7 @@ export function layOutTables(tables: Tables): TableSql[] {
   ];
 }
 
-function layOutDeclared(name: string, { from, columns, indexes = [], includeNonPublic }: Table): TableSql {
+function layOutDeclared(name: string, { from, columns, indexes = [], includeNonPublic, includeChannels }: Table): TableSql {
   const owners = from === 'posts' ? ['user_id'] : ['user_id', '_author_id'];
   const builtInIndexes = [...owners, 'post_id'].filter((column) => !indexes.some(([first]) => first === column));
   const definitions = [sourceColumns, ...Object.entries(columns).map(([column, type]) => `${quote(column)} ${type}`)];
@@ -65,7 +71,7 @@ function layOutDeclared(name: string, { from, columns, indexes = [], includeNonP
     where hidden.user_id = stored.${owner} ${includeNonPublic ? `and hidden.reason in ('suspended', 'deleted')` : ''})`;
   const view = `create view schema.${quote(name)} as
     select ${['id', 'user_id', 'post_id', 'created_at', ...Object.keys(columns)].map(quote).join(', ')}
-    from schema.${stored.name} stored where ${owners.map(isShown).join(' and ')}`;
+    from schema.${stored.name} stored where ${[...owners, ...(includeChannels ? ['_channel_id'] : [])].map(isShown).join(' and ')}`;
   return { ...stored, create: `${stored.create}; ${view}` };
 }
 

@@ -1,6 +1,6 @@
 import type { Table } from '../../../../bin/extension.d.ts';
 import { limits } from '../../../config/limits.ts';
-import { visibilityNameOf } from '../../content/posts/details.ts';
+import { audienceNameOf } from '../../content/posts/details.ts';
 import { decodeData } from '../../model/data.ts';
 import type { Changes } from './changes.ts';
 import { columnTypes } from './column-types.ts';
@@ -44,9 +44,13 @@ function* sourcesOf(table: Table, { posts, records }: Changes): Generator<[Sourc
   if (table.from === 'posts') {
     for (const { event, userId } of posts.values()) {
       const { postId: id, text, details } = event;
-      const visibility = visibilityNameOf(details);
-      if (visibility !== 'PUBLIC' && !table.includeNonPublic) continue;
-      yield [{ id, user_id: userId, post_id: id }, () => table.map({ id, userId, text, data: decodeData(details?.data), visibility })];
+      const visibility = audienceNameOf(details);
+      if (visibility !== 'PUBLIC' && !(visibility === 'CHANNEL' ? table.includeChannels : table.includeNonPublic)) continue;
+      const channelId = details?.channel?.id ?? null;
+      yield [
+        { id, user_id: userId, post_id: id },
+        () => table.map({ id, userId, text, data: decodeData(details?.data), visibility, channelId, topics: [...(details?.topics ?? [])] }),
+      ];
     }
     return;
   }

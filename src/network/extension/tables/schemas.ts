@@ -16,8 +16,8 @@ export type TablesDeclaration = Pick<LoadedExtension, 'name' | 'version' | 'tabl
  * `map`, which changes with formatting and does not include the functions that it calls.
  */
 export function schemaOf({ name, version, tables }: TablesDeclaration): SchemaName {
-  const shapes = Object.entries(tables).map(([table, { from, columns, indexes = [], includeNonPublic = false }]) =>
-    JSON.stringify([table, from, columns, indexes, includeNonPublic]),
+  const shapes = Object.entries(tables).map(([table, { from, columns, indexes = [], includeNonPublic = false, includeChannels = false }]) =>
+    JSON.stringify([table, from, columns, indexes, includeNonPublic, includeChannels]),
   );
   return `ext_${name}_v${version}_${hash('sha256', [layoutVersion, ...shapes.toSorted()].join()).slice(0, 8)}`;
 }

@@ -28,23 +28,23 @@ function* insertPosts({ newPosts }: Changes): Generator<Write> {
   if (newPosts.length === 0) return;
   yield {
     text: `insert into schema._posts
-      select * from json_to_recordset($1) as new (id uuid, user_id uuid, created_at timestamptz, is_public boolean) on conflict do nothing`,
+      select * from json_to_recordset($1) as new (id uuid, user_id uuid, created_at timestamptz, is_public boolean, channel_id uuid) on conflict do nothing`,
     values: [JSON.stringify(newPosts)],
   };
 }
 
 /** A record can be written just after its post was deleted, and then gets no row. */
-function* insertRows(name: string, { columns, includeNonPublic }: Table, rows: readonly string[]): Generator<Write> {
+function* insertRows(name: string, { columns, includeNonPublic, includeChannels }: Table, rows: readonly string[]): Generator<Write> {
   if (rows.length === 0) return;
   const values = Object.keys(columns).map((column) => `, new.${quote(column)}`);
   const types = Object.entries(columns).map(([column, type]) => `, ${quote(column)} ${type}`);
   // `offset 0` forces one index lookup per row. A join that was planned while `_posts` was small would keep scanning all of it.
   yield {
     text: `insert into schema.${name}
-      select new.id, new.user_id, new.post_id, coalesce(new.created_at, post.created_at), post.user_id ${values.join('')}
+      select new.id, new.user_id, new.post_id, coalesce(new.created_at, post.created_at), post.user_id, post.channel_id ${values.join('')}
       from json_to_recordset($1) as new (id uuid, user_id uuid, post_id uuid, created_at timestamptz ${types.join('')})
         left join lateral (select * from schema._posts where _posts.id = new.post_id offset 0) post on true
-      where new.post_id is null or ${includeNonPublic ? 'post.id is not null' : 'post.is_public'}
+      where new.post_id is null or (${includeNonPublic ? 'post.id is not null' : 'post.is_public'} and (${includeChannels === true} or post.channel_id is null))
       on conflict do nothing`,
     values: [`[${rows.join()}]`],
   };

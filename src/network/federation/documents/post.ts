@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type { UserId } from '../../../events/ids.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
@@ -27,6 +28,7 @@ import { writeReplyRule } from './reply-policy.ts';
 
 /** Writes a local post. The result is the same for every reader, so the caller must check who may see it. Its `data` never leaves. */
 export async function writePost(services: FederatingServices, post: PostRow): Promise<Document> {
+  assert(post.channel === undefined, 'a post in a channel must not reach other servers');
   const { origin } = services.federation;
   const context = contextFor(services, post.author.id);
   const [audience, addressees, inReplyTo, { language }] = await Promise.all([

@@ -71,7 +71,7 @@ export async function getObject(services: FederatingServices, id: string, reader
     const message = reader && (await writeMessage(services, reader, parseMessageId(id)!));
     return message ?? explainMissingPost(services.database, postId);
   }
-  if (post.remote || (await isLocalOnly(services, post.author.id))) return undefined;
+  if (post.remote || post.channel || (await isLocalOnly(services, post.author.id))) return undefined;
   const note = await writePost(services, post);
   const server = reader && post.followersOnly && (await findActorById(services.database, reader));
   if (!server) return note;
@@ -90,6 +90,6 @@ export async function getPostByNumber(services: FederatingServices, number: stri
 /** Mastodon deletes its copy of a post after status 404, so a suspension must look different. */
 async function explainMissingPost(db: Queryable, id: PostId): Promise<Served> {
   const text = `select case when ended is not null or state <> 'suspended' then 'gone' when state is not null then 'suspended' end as served
-    from ${live}.entries left join ${live}.absences on user_id = owner_id where post_id = $1 and not reposted`;
+    from ${live}.entries left join ${live}.absences on user_id = owner_id where post_id = $1 and not reposted and channel_id is null`;
   return (await db.query<{ served: 'gone' | 'suspended' | null }>({ text, values: [id] }))[0]?.served ?? undefined;
 }

@@ -40,7 +40,7 @@ export async function findObject(services: FederatingServices, uri: string): Pro
 }
 
 function findLocalObjects(db: Queryable, id: string): Promise<readonly KnownObject[]> {
-  const text = `select id, author_id as "authorId", false as "isMessage", null as "updatedAt" from ${live}.posts where id = $1
+  const text = `select id, author_id as "authorId", false as "isMessage", null as "updatedAt" from ${live}.posts where id = $1 and not in_channel
     union all select id, sender, true, null from ${live}.messages where id = $1`;
   return db.query({ name: 'local-objects', text, values: [id] });
 }

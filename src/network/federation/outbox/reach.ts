@@ -42,7 +42,7 @@ function othersOf(event: DomainEvent, namespace: string): readonly UserId[] {
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
   if (event.type === 'MessageSent') return event.to;
-  return event.type === 'PostCreated' ? addresseesOf(event, namespace) : [];
+  return event.type === 'PostCreated' && !event.details?.channel ? addresseesOf(event, namespace) : [];
 }
 
 /** Restores what the log can tell: a backup lacks the reach of deleted accounts, and a new database has none. */

@@ -25,10 +25,10 @@ export const postPublisher: Publisher<PostJob> = {
     const about = (type: PostJob['type'], postId: PostId) => ({ sender, job: { type, postId }, topic: postId });
     switch (event.type) {
       case 'PostCreated':
-        if (isSilent(event) || !isWrittenHere(event.postId, time)) return undefined;
+        if (event.details?.channel || isSilent(event) || !isWrittenHere(event.postId, time)) return undefined;
         return { ...about('Create', event.postId), broadcast: 'followers', to: addresseesOf(event, namespace) };
       case 'PostEdited':
-        return event.history
+        return event.history || event.details?.channel
           ? undefined
           : { ...about('Update', event.postId), broadcast: 'everyone', to: newlyMentioned(event, namespace) };
       case 'PollEnded':
@@ -58,7 +58,7 @@ export const postPublisher: Publisher<PostJob> = {
         ? undefined
         : { activity: { type, to: [publicCollection], object: { id, type: 'Tombstone' } } };
     const post = await context.loaders.posts.load(postId);
-    if (post === null) return undefined;
+    if (post === null || post.channel) return undefined;
     if (type === 'Add' || type === 'Remove') return { activity: { type, object: id, target: `${actor}/featured` } };
     if (type === 'Refresh' && (await predatesFederation(services, post, isRetraction))) return undefined;
     const note = await writePost(services, post);
@@ -84,9 +84,9 @@ async function predatesFederation(
   return (history ?? migratedId) !== undefined || !isWrittenHere(id, createdAt) || position.commit <= since;
 }
 
-/** Its author has kept their account local from before the post until now, so no server knows it. */
+/** It is in a channel, or its author has kept their account local from before the post until now, so no server knows it. */
 async function wasAlwaysLocal({ database }: FederatingServices, postId: PostId): Promise<boolean> {
-  const text = `select from ${live}.entries join ${live}.privacy on user_id = owner_id
-    where post_id = $1 and not reposted and choice = 'localOnly' and privacy.place < entries.place`;
+  const text = `select from ${live}.entries where post_id = $1 and not reposted and (channel_id is not null
+    or exists (select from ${live}.privacy where user_id = owner_id and choice = 'localOnly' and privacy.place < entries.place))`;
   return (await database.query({ name: 'always-local-post', text, values: [postId] })).length > 0;
 }

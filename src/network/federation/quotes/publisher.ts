@@ -21,7 +21,13 @@ export const requestSuffix = '/quote-request';
 export const quotePublisher: Publisher<QuoteJob> = {
   name: 'quote',
   collect({ event, user: sender, time }, { database }) {
-    if (event.type === 'PostCreated' && event.details?.quote && !event.history && isWrittenHere(event.postId, time))
+    if (
+      event.type === 'PostCreated' &&
+      event.details?.quote &&
+      !event.details.channel &&
+      !event.history &&
+      isWrittenHere(event.postId, time)
+    )
       return { sender, job: { type: 'request', postId: event.postId }, to: [event.details.quote.authorId] };
     if (event.type !== 'QuoteRevoked') return undefined;
     const job = { type: 'revoke', postId: event.postId } as const;

@@ -13,7 +13,7 @@ import {
   isLimited,
   type UserSql,
 } from '../../visibility/accounts-sql.ts';
-import { isInAudience } from '../../visibility/sql.ts';
+import { isInAudience, isShutOutOfChannel } from '../../visibility/sql.ts';
 import { hasAcceptedSender } from './accepted-senders.ts';
 import { filterParameters, matchesFilter, type FilterSql } from './filter.ts';
 import { newPostsFor } from './new-posts.ts';
@@ -50,20 +50,21 @@ export const notificationList = {
 export function notificationsSql(reader: ReaderSql, within: string, order: Order, limit: string): string {
   const { recipient, hides, filter } = reader;
   const nearest = `order by place ${order} limit ${limit}`;
-  const isWantedPost = `(author.id = ${filter.actor}) is not false and (${filter.excluded} ? place::text) is not true`;
+  const isWantedPost = `(${filter.excluded} ? place::text) is not true and ${within}`;
   // `is true` keeps the conditions in this order, and keeps them from becoming joins.
   return `select * from (
     (select place, kind, actor, post_id, notified_at from (${mergeByPlace(selectSources(recipient, within, filter), order)}) event
       where (${isFromWantedActor(reader)} and ${passesRulesOfKind(recipient)}) is true ${nearest})
     union all
-    select * from (${newPostsFor(recipient, hides, `${isWantedPost} and ${within} ${nearest}`)}) new_posts where 'POST' = any(${filter.kinds})
+    select * from (${newPostsFor(recipient, hides, filter.actor, isWantedPost, nearest)}) new_posts where 'POST' = any(${filter.kinds})
   ) events ${nearest}`;
 }
 
-/** An SQL condition on the row `event` of a source. A limited account only notifies its own followers. */
+/** An SQL condition on the row `event` of a source. A limited account only notifies its own followers, and a channel only its readers. */
 export function isFromWantedActor({ recipient, hides, filter }: ReaderSql): string {
   const isFollowed = doesFollow(recipient, 'event.actor');
-  return `event.is_valid and ${matchesFilter(filter)} and not ${hides('event.actor')} and case
+  return `event.is_valid and ${matchesFilter(filter)} and not ${hides('event.actor')}
+    and not (exists (select from ${live}.channels) and ${isShutOutOfChannel(recipient, 'event.post_id')}) and case
     when event.kind in ('EDIT', 'POLL') then true
     when ${isLimited('event.actor')} then ${filter.includesOrdinary} and ${isFollowed}
     when ${filter.includesOrdinary} and not ${hasChosen(recipient, 'strangersApart')} then true

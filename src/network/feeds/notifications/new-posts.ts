@@ -8,15 +8,16 @@ import { clockSkewMsMax, idTimestamp } from '../../model/post-id.ts';
 import { isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
 import { wasNotifiedAt } from './table.ts';
 import { isSilent } from '../../content/posts/details.ts';
+import { isWithheld } from '../../visibility/sql.ts';
 
 // Notifications for the follow option `notify`. Like the home timeline, they are merged on read, so a post costs no additional row however
-// many followers it notifies. The audience needs no check, because the recipient follows the author.
+// many followers it notifies. The audience needs no check, because the recipient follows the author or the channel.
 
-/** Whether the event is a post that is neither imported nor a reply to someone else. */
+/** Whether the event is a post that is neither imported, nor a reply to someone else or in a channel. */
 export function mayNotifyFollowers(event: DomainEvent, author: UserId, committedAt: number): boolean {
   if (event.type !== 'PostCreated' || isSilent(event)) return false;
   if (!event.details?.remote && committedAt - idTimestamp(event.postId) >= clockSkewMsMax) return false;
-  return (event.inReplyTo?.authorId ?? author) === author;
+  return event.inReplyTo === undefined || (event.inReplyTo.authorId === author && !event.details?.channel);
 }
 
 /** The position at which the row `follows` stopped being a request. Null if it never was one. */
@@ -27,22 +28,32 @@ const approvedAt = `(select least(locks.ended, (select yes.place from ${live}.ac
 /** As in `postTime`, an id that is much older than its commit belongs to an imported post. */
 const isImported = `(posts.migrated_id is not null or posts.remote is null and posts.created_at - ('x' || left(replace(posts.id::text, '-', ''), 12))::bit(48)::bigint >= ${clockSkewMsMax})`;
 
-/** A post that also mentions, quotes or addresses the recipient counts only as that. `condition` may use `author.id`. */
-export const newPostsFor = (recipient: UserSql, hides: (other: UserSql) => string, condition: string): string => `
+/** A post that also mentions, quotes or addresses the recipient counts only as that. `actor` may be null. `nearest` is the order and the limit. */
+export const newPostsFor = (
+  recipient: UserSql,
+  hides: (other: UserSql) => string,
+  actor: string,
+  condition: string,
+  nearest: string,
+): string => `
   select newest.* from (
     select chosen.followee as id, (select greatest(chosen.place, ${approvedAt}) from ${live}.follows
         where (follows.follower, follows.followee) = (chosen.follower, chosen.followee)) as since
     from ${live}.follow_options chosen
     where chosen.follower = ${recipient} and chosen.option = 'notify' and not ${hides('chosen.followee')} offset 0
   ) author cross join lateral (
-    select place, 'POST'::text, author_id, posts.id, created_at from ${live}.posts
-    where author_id = author.id and place > author.since and not history and (in_reply_to is null or parent_author_id = author_id)
+    select place, 'POST'::text, author_id, posts.id, created_at from (
+      select * from ${live}.posts where author_id = author.id and (author.id = ${actor}) is not false
+        and not history and not in_channel and (in_reply_to is null or parent_author_id = author_id)
+      union all select * from ${live}.posts where channel_id = author.id and in_channel and in_reply_to is null) posts
+    where place > author.since and (not in_channel or (author_id <> ${recipient} and (author_id = ${actor}) is not false
+        and not ${hides('posts.author_id')} and not ${isWithheld(recipient, 'posts.author_id')}))
       -- The OR keeps PostgreSQL from planning a join, which would lose the index order and read all of the author's posts.
       and not (${isImported} or ${hadLeftThread(recipient, 'posts.id', 'posts.place')})
       and not ${wasNotifiedAt(recipient, 'posts.place')}
       and not exists (select from ${live}.mentions join ${live}.users named using (handle) where mentions.post_id = posts.id
         and ((named.id = ${recipient} and mentions.place = posts.place) or (${hides('named.id')} and not ${isInactive('named.id')})) offset 0)
-      and ${condition}
+      and ${condition} ${nearest}
   ) newest`;
 
 /**

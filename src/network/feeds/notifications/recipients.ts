@@ -2,7 +2,7 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 import { type UserId, type LogId, streamOwner, userIdOf } from '../../../events/ids.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
 import { newlyMentioned } from '../../content/edits/events.ts';
-import { isSilent, mentionedHandles } from '../../content/posts/details.ts';
+import { isSilent, mentionedHandles, ownerOf } from '../../content/posts/details.ts';
 import type { PostCreated } from '../../content/posts/events.ts';
 import { messageTime } from '../../messaging/direct-messages/events.ts';
 import { live } from '../../model/live-schema.ts';
@@ -11,6 +11,7 @@ import { mayNotifyFollowers } from './new-posts.ts';
 import { type Position, positionParameter } from '../../../events/position.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import type { Handle } from '../../../platform/handle.ts';
+import { isChannelId } from '../../model/channel.ts';
 
 // Whom an event may notify. Subscriptions, Web Push, email and the notification feed all start here. Blocks, mutes, filters and audiences
 // are applied later, when the notification is read with `findNotifications`.
@@ -30,7 +31,7 @@ export interface Cause {
  * - `addressed`: a post replies to, quotes or mentions the recipient, or continues their thread.
  * - `backdated`: the same, for a post that was imported with its date. It appears among the notifications, but should alert no device.
  * - `update`: a post that the recipient reposted, quoted or voted in was edited, or its poll has ended.
- * - `new-post`: the recipient has asked to be notified about the author's posts.
+ * - `new-post`: the recipient has asked to be notified about the posts of the author or of the channel.
  */
 export type Reason = 'addressed' | 'backdated' | 'message' | 'follow' | 'reaction' | 'record' | 'update' | 'new-post';
 
@@ -87,7 +88,7 @@ export function namedRecipients({ event, time }: Pick<Cause, 'event' | 'time'>, 
     case 'MessageSent':
       return ['message', messageTime(event.messageId, time) === time ? event.to : []];
     case 'UserFollowed':
-      return ['follow', event.originalTime === undefined ? [event.followeeId] : []];
+      return ['follow', event.originalTime === undefined && !isChannelId(event.followeeId) ? [event.followeeId] : []];
     case 'PostLiked':
       return ['reaction', event.originalTime === undefined ? [event.authorId] : []];
     case 'PostReposted':
@@ -128,7 +129,8 @@ export function causesIn(logId: LogId, commits: readonly RecordedCommit[]): Caus
 async function selectStoredRecipients(db: Queryable, causes: readonly Cause[], bound: Bound): Promise<Map<number, UserId[]>> {
   const asked = causes.flatMap((cause, number) => {
     if (!needsReadModel(cause) || !('postId' in cause.event)) return [];
-    const subject = cause.event.type === 'PostCreated' ? { author: cause.user } : { post: cause.event.postId };
+    const subject =
+      cause.event.type === 'PostCreated' ? { author: ownerOf(cause.event.details, cause.user) } : { post: cause.event.postId };
     return { number, place: positionParameter(cause.position), ...subject, after: number === 0 && 'after' in bound ? bound.after : null };
   });
   if (asked.length === 0 || ('among' in bound && bound.among.length === 0)) return new Map();

@@ -4,6 +4,7 @@ import { notifiedParticipantsOf, rowsIfPostHas } from '../../content/posts/parts
 import { live } from '../../model/live-schema.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { isSilent } from '../../content/posts/details.ts';
+import { isChannelId } from '../../model/channel.ts';
 
 /** An SQL condition. A like or repost refers to the recipient's own post, and a follow has no post. */
 const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
@@ -41,7 +42,9 @@ export const notifications = readModelTable({
   },
   addedBy: {
     UserFollowed: ({ followeeId, originalTime }, { user, time }) =>
-      originalTime === undefined ? { notified_at: time, undone: false, ...keyOf(followeeId, 'FOLLOW', user, user) } : [],
+      originalTime === undefined && !isChannelId(followeeId)
+        ? { notified_at: time, undone: false, ...keyOf(followeeId, 'FOLLOW', user, user) }
+        : [],
     PostLiked: ({ postId, authorId, originalTime }, { user, time }) =>
       authorId === user || originalTime !== undefined ? [] : { notified_at: time, undone: false, ...keyOf(authorId, 'LIKE', user, postId) },
     PostReposted: ({ postId, authorId }, { user, time }) =>

@@ -5,6 +5,7 @@ import { isInactive, isLimited } from '../../visibility/accounts-sql.ts';
 import { mergeTagUses } from '../../content/posts/tagged-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { rankedResultsMax, toRankedResults, selectWithCheckpoint, type RankedResults, type HashtagRow } from './queries.ts';
+import { isTopicKeySql } from '../../../text/tags.ts';
 
 export interface CountedTag {
   readonly tag: string;
@@ -50,7 +51,7 @@ export const countedTags = (condition: string): string => `
         lateral (select id from ${live}.posts where author_id = hidden_user.user_id offset 0) theirs
     )) hidden (post_id) using (post_id) where ${condition} group by tag)
   select tag, all_posts.post_count - coalesce(hidden_posts.post_count, 0) as post_count
-  from (select tag, count(*) as post_count from ${live}.hashtags where ${condition} group by tag) all_posts left join hidden_posts using (tag)
+  from (select tag, count(*) as post_count from ${live}.hashtags where ${condition} and not ${isTopicKeySql('tag')} group by tag) all_posts left join hidden_posts using (tag)
   where all_posts.post_count > coalesce(hidden_posts.post_count, 0)`;
 
 /** The newest visible post supplies the hashtag's spelling, and confirms that it is still in use. */

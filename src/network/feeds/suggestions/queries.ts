@@ -7,6 +7,7 @@ import { hasRequested } from '../../graph/follow-requests/queries.ts';
 import { moderationRecord } from '../../moderation/record/table.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
+import { isChannel } from '../../model/channel.ts';
 
 // Each source reads a bounded number of rows, however large the site is. In all queries, `$1` is the viewer or null.
 
@@ -26,7 +27,7 @@ const candidatesMax = 500;
 const moderationWindowMs = 30 * 86_400_000;
 
 const latestFollows = (user: string) =>
-  `select followee from ${live}.follows where follower = ${user} order by place desc limit ${followsMax}`;
+  `select followee from ${live}.follows where follower = ${user} and not ${isChannel('followee')} order by place desc limit ${followsMax}`;
 const followerCount = (user: string) => `(select follower_count from ${live}.users where users.id = ${user})`;
 
 /** Each source selects rows of (id, score, through). Sources are queried in this order until there are enough suggestions. */
@@ -70,9 +71,9 @@ const hasNotified = (actor: string, recipient: string, kinds: string) =>
   `exists (select from ${live}.notifications where recipient = ${recipient} and kind in (${kinds}) and actor = ${actor} and not undone)`;
 
 /** The candidate replied to or mentioned the viewer, who never responded and may be avoiding them. */
-const isIgnored = `((${hasNotified('candidate.id', '$1', "'REPLY'")} or candidate.id in (
-    select (select author_id from ${live}.posts where posts.id = post_id) from ${live}.mentions
-    where handle = (select handle from ${live}.users where id = $1) order by place desc limit ${postsMax}))
+const isIgnored = `((${hasNotified('candidate.id', '$1', "'REPLY'")} or (candidate.id in (
+    select (select author_id from ${live}.posts where posts.id = post_id and not in_channel) from ${live}.mentions
+    where handle = (select handle from ${live}.users where id = $1) order by place desc limit ${postsMax})) is true)
   and not ${hasNotified('$1', 'candidate.id', "'REPLY', 'LIKE', 'REPOST'")})`;
 
 /** Moderation actions after the time `$2` exclude a candidate. An inviter's unanswered welcome does not. */

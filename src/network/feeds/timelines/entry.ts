@@ -4,9 +4,9 @@ import type { Position } from '../../../events/position.ts';
 import { rowWithCounts, type PostAndAuthorCounts, type PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { extractEntities, type Hashtag } from '../../../text/entities.ts';
 import { postEdge, MemoizedEdge } from '../../model/edges.ts';
 import type { ResolvedPost } from '../../model/resolved-post.ts';
+import { tagKeysOf } from '../../../text/tags.ts';
 
 /** The fields of the user's row that the event changes. */
 export function profileChanges(event: Extract<DomainEvent, { type: 'ProfileChanged' }>): Partial<UserRow> {
@@ -24,16 +24,16 @@ export interface Repost {
   readonly at: number;
 }
 
-/** A post or repost in a timeline. Pages from memory and subscriptions share entries, so hashtags and edges are computed once for all viewers. */
+/** A post or repost in a timeline. Pages from memory and subscriptions share entries, so tags and edges are computed once for all viewers. */
 export class Entry implements ResolvedPost {
   readonly row: PostRow;
   readonly mentionedIds: readonly UserId[];
   readonly repost: Repost | null;
   readonly postId: PostId;
-  /** The author, or the user who reposted it. */
+  /** The user who reposted it, or else its channel, or else its author. */
   readonly ownerId: UserId;
   readonly position: Position;
-  #hashtags: readonly Hashtag[] | undefined;
+  #tagKeys: readonly string[] | undefined;
   #home: MemoizedEdge<PostRow> | undefined;
   #user: MemoizedEdge<PostRow> | undefined;
   #public: MemoizedEdge<PostRow> | undefined;
@@ -43,7 +43,7 @@ export class Entry implements ResolvedPost {
     this.mentionedIds = mentionedIds;
     this.repost = repost;
     this.postId = row.id;
-    this.ownerId = repost?.by ?? row.author.id;
+    this.ownerId = repost?.by ?? row.channel?.id ?? row.author.id;
     this.position = row.entry?.position ?? row.position;
   }
 
@@ -59,8 +59,8 @@ export class Entry implements ResolvedPost {
     return (this.#public ??= new MemoizedEdge(postEdge('public', this.row)));
   }
 
-  get hashtags(): readonly Hashtag[] {
-    return (this.#hashtags ??= extractEntities(this.row.text).hashtags);
+  get tagKeys(): readonly string[] {
+    return (this.#tagKeys ??= tagKeysOf(this.row.text, this.row.topics));
   }
 }
 

@@ -11,7 +11,7 @@ export const timelinesFeature: Feature = {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    readonly timelinePages: Pick<TimelinePages, 'home' | 'fetchedDates' | 'list' | 'cachedLists' | 'public' | 'profiles'>;
+    readonly timelinePages: Pick<TimelinePages, 'home' | 'fetchedDates' | 'list' | 'cachedLists' | 'public' | 'profiles' | 'channel'>;
     readonly liveFeed: LiveFeed;
   }
 }

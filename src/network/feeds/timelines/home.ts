@@ -8,6 +8,7 @@ import { entryRows } from '../../model/entry-row.ts';
 import { live } from '../../model/live-schema.ts';
 import { selectTaggedEntries } from '../../content/posts/tagged-sql.ts';
 import { selectHiddenReposters } from '../../graph/follow-options/queries.ts';
+import { isChannel } from '../../model/channel.ts';
 
 // The home timeline in SQL. rules.ts selects the same entries for memory and subscriptions. Whether an entry appears depends on the
 // viewer's relationships, and never on other entries. Followers-only posts need no check: the viewer follows every owner, and they cannot
@@ -46,16 +47,22 @@ export const isWantedInHome = (viewer: string): string => `
     and ${passesMutesAndBlocks(viewer)}))`;
 
 /**
- * Selects the entries (place, post_id, reposted_by) of each user in `from`. `condition` filters on `place`, and may end with ORDER BY and
- * LIMIT.
+ * Selects the entries (place, post_id, reposted_by) of each user and channel in `known`. `condition` filters on `place`, and may end with
+ * ORDER BY and LIMIT. `own` includes the viewer's entries.
  */
-export function ownerEntries(viewer: string, condition: string, from = 'present'): string {
+export function ownerEntries(viewer: string, condition: string, own = true): string {
+  const from = own ? 'present' : `(select id from present where id <> ${viewer})`;
   const repostShows = `${passesFeedRules(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
     reacted_at - posts.created_at < ${repostDedupWindowMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `
     select newest.* from ${from} owner cross join lateral (
       (select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-        where author_id = owner.id and ${postShows(viewer)} and ${condition})
+        where author_id = owner.id and not in_channel and ${postShows(viewer)} and ${condition})
+      union all
+      (select place, id, null from ${live}.posts
+        where ${isChannel('owner.id')} and owner.id not in (select followee from hidden_reposters) and in_channel and channel_id = owner.id
+          and (${own} or author_id <> ${viewer}) and (${isWantedInHome(viewer)} and not ${isInactive('posts.author_id')}
+          and not ${isWithheld(viewer, 'posts.author_id')}) is true and ${condition})
       union all
       (select place, post_id, user_id from ${live}.reposts
         where user_id = owner.id and not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters)
@@ -64,25 +71,25 @@ export function ownerEntries(viewer: string, condition: string, from = 'present'
 }
 
 /** Selects the same entries as `ownerEntries`, plus the public posts that appear only because of a followed hashtag. */
-export function homeEntries(viewer: string, condition: string, from?: string): string {
+export function homeEntries(viewer: string, condition: string, own = true): string {
   const shows = `${isListedFor(viewer)} and not (posts.author_id in (select id from known) and ${postShows(viewer)})`;
-  return `${ownerEntries(viewer, condition, from)}
+  return `${ownerEntries(viewer, condition, own)}
     union all
     select distinct tagged.* from ${live}.followed_tags followed cross join lateral (${selectTaggedEntries('followed.tag', shows, condition)}) tagged
     where followed.user_id = ${viewer}`;
 }
 
-function homeList(name: string, from?: string): List {
+function homeList(name: string, own: boolean): List {
   return {
     name,
     schema: live,
     with: `${homeCtes('$3')},`,
-    entries: (condition) => homeEntries('$3', condition, from),
-    page: ({ condition, order, limit }) => `${homeEntries('$3', condition, from)} order by place ${order} limit ${limit}`,
+    entries: (condition) => homeEntries('$3', condition, own),
+    page: ({ condition, order, limit }) => `${homeEntries('$3', condition, own)} order by place ${order} limit ${limit}`,
   };
 }
-const home = homeList('home-timeline');
-const homeWithoutOwn = homeList('home-timeline-without-own', '(select id from present where id <> $3)');
+const home = homeList('home-timeline', true);
+const homeWithoutOwn = homeList('home-timeline-without-own', false);
 
 export function readHomeTimeline(db: Queryable, logId: LogId, viewer: UserId, range: PageRange, own = true): Promise<Page<PostRow>> {
   return readPage(db, logId, own ? home : homeWithoutOwn, entryRows, range, [viewer]);

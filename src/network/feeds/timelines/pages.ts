@@ -122,6 +122,17 @@ export class TimelinePages implements Hydration {
     return pages.map((page, index) => toConnection(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
   }
 
+  async channel(viewer: UserId | null, id: UserId, replies: boolean, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
+    const { readModel, log } = this.#ports;
+    const found = await this.#fromMemory(range, counts, {
+      finders: [(index, part) => profilePage(index, viewer, id, { replies, reposts: false }, part)],
+      edgeOf: (entry) => entry.profileEdge,
+    });
+    return (
+      found?.[0] ?? toConnection(await readModel.channelTimeline(viewer, id, replies, range), log.id, (row) => postEdge(`user/${id}`, row))
+    );
+  }
+
   async attachCache(loaders: CacheConsumer): Promise<void> {
     const current = await this.#currentCache();
     if (current) loaders.useCache(current.cache, current.position);

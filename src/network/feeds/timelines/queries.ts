@@ -1,10 +1,10 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPage, readPages, type List, type Page, type PageRange } from '../../../projections/pages.ts';
-import { hiddenFrom, isBlocked } from '../../visibility/accounts-sql.ts';
+import { hiddenFrom, isBlocked, type UserSql } from '../../visibility/accounts-sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
 import { live } from '../../model/live-schema.ts';
-import { isMeantFor, canViewPost } from '../../visibility/sql.ts';
+import { isMeantFor, canViewPost, passesMutesAndBlocks, canReadChannel } from '../../visibility/sql.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { selectGroupPosts } from '../../content/group-posts/queries.ts';
 import { hasMedia } from '../../content/posts/tables.ts';
@@ -61,7 +61,7 @@ const profile = (filter: ProfileFilter): List => ({
   schema: live,
   entries(condition) {
     const own = `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-      where not history and ${isOnProfile(filter)} and ${condition}`;
+      where not history and not in_channel and ${isOnProfile(filter)} and ${condition}`;
     const reposted = `select place, post_id, user_id from ${live}.reposts
       where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost('$4::uuid')})
         and ${condition}`;
@@ -100,4 +100,29 @@ export function readUserTimelines(
       return users.map((user) => found.filter(({ owner_id }) => owner_id === user).map((columns) => postRow(logId, columns)));
     },
   });
+}
+
+/** Selects the entries on the page of a channel. The statement needs `hiddenFrom(viewer)`. `showsOnProfile` has the same rule. */
+export function channelEntriesSql(viewer: UserSql, channel: string, replies: boolean, condition: string): string {
+  return `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
+    where in_channel and channel_id = ${channel} and ${replies ? true : 'in_reply_to is null'}
+      and (${canReadChannel(viewer, 'posts')} and ${canViewPost(viewer)} and ${passesMutesAndBlocks(viewer)}) is true and ${condition}`;
+}
+
+/** For an outsider, this examines every post of the channel, so check access first. */
+export function readChannelTimeline(
+  db: Queryable,
+  logId: LogId,
+  viewer: UserId | null,
+  channel: UserId,
+  replies: boolean,
+  range: PageRange,
+): Promise<Page<PostRow>> {
+  const list: List = {
+    name: `channel-timeline ${replies}`,
+    schema: live,
+    with: `${hiddenFrom('$3::uuid')},`,
+    entries: (condition) => channelEntriesSql('$3::uuid', '$4::uuid', replies, condition),
+  };
+  return readPage(db, logId, list, entryRows, range, [viewer, channel]);
 }

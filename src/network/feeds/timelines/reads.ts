@@ -13,7 +13,7 @@ import { findNotifications, readNotifications } from '../notifications/queries.t
 import { findReposts } from '../../content/reactions/queries.ts';
 import { findPostCounts } from '../../content/posts/queries.ts';
 import { findNewFollowers } from '../../graph/follow-requests/queries.ts';
-import { readPublicTimeline, readUserTimelines } from './queries.ts';
+import { readPublicTimeline, readUserTimelines, readChannelTimeline } from './queries.ts';
 import { findViewersWithPostInHome, findLastEdited } from '../../content/edits/queries.ts';
 import { comparePositions, type Position } from '../../../events/position.ts';
 import { findPostsToDeliver, findPostsToIndex } from './log/queries.ts';
@@ -34,6 +34,7 @@ function bindQueries(database: Database, logId: LogId) {
     listTimeline: readListTimeline.bind(null, database, logId),
     publicTimeline: readPublicTimeline.bind(null, database, logId),
     userTimelines: readUserTimelines.bind(null, database, logId),
+    channelTimeline: readChannelTimeline.bind(null, database, logId),
     postCounts: findPostCounts.bind(null, database),
     // Catch-up queries for new subscribers.
     homeCatchUp: readHomeCatchUp.bind(null, database, logId),

@@ -3,7 +3,7 @@ import type { ReplyPolicy } from '../lists/events.ts';
 import type { Entry } from './entry.ts';
 import { repostDedupWindowMs } from './home.ts';
 import { isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from '../../visibility/accounts-policy.ts';
-import { canViewPost, isListedFor, isWithheld, passesFeedRules } from '../../visibility/policy.ts';
+import { canViewPost, isListedFor, isWithheld, passesFeedRules, canReadChannel, passesMutesAndBlocks } from '../../visibility/policy.ts';
 
 // These rules decide which entries belong in each timeline, for pages from memory and for subscriptions. home.ts and queries.ts select the
 // same entries in SQL. The caller picks the entries of the right owners, and omits those of inactive owners.
@@ -11,7 +11,7 @@ import { canViewPost, isListedFor, isWithheld, passesFeedRules } from '../../vis
 export interface TimelineView extends Viewer {
   /** The users whose entries the timeline shows. For a home timeline, they are the viewer and the viewer's followees. */
   readonly owners: Pick<ReadonlySet<UserId>, 'has'>;
-  /** The owners whose reposts the viewer hides. */
+  /** The users whose reposts the viewer hides, and the channels whose posts they hide. */
   readonly hiddenReposters?: ReadonlySet<UserId>;
   /** Set only for list timelines. */
   readonly replyPolicy?: ReplyPolicy;
@@ -24,6 +24,7 @@ export interface TimelineView extends Viewer {
 export function showsInHome(view: TimelineView, entry: Entry, authorState: AccountState): boolean {
   const { row, repost } = entry;
   if (!passesFeedRules(view, entry, authorState) || isWithheld(view, row.author.id, authorState)) return false;
+  if (row.channel !== undefined && view.hiddenReposters?.has(row.channel.id)) return false;
   if (repost === null) return belongsInHome(view, entry);
   if (isMutedOrBlocked(view, repost.by) || view.hiddenReposters?.has(repost.by)) return false;
   const wasJustShown = repost.at - row.createdAt < repostDedupWindowMs && belongsInHome(view, entry) && view.owners.has(row.author.id);
@@ -32,11 +33,13 @@ export function showsInHome(view: TimelineView, entry: Entry, authorState: Accou
 
 /** Whether one of the followed hashtags adds the entry to the home timeline. */
 export function showsByFollowedTag(viewer: Viewer, entry: Entry, authorState: AccountState, tags: ReadonlySet<string>): boolean {
-  return entry.repost === null && entry.hashtags.some(({ key }) => tags.has(key)) && isListedFor(viewer, entry, authorState);
+  return entry.repost === null && entry.tagKeys.some((key) => tags.has(key)) && isListedFor(viewer, entry, authorState);
 }
 
-/** Mutes do not apply, because the viewer chose to open the profile. */
+/** Mutes do not apply, because the viewer chose to open the profile. They do on the page of a channel, which has many authors. */
 export function showsOnProfile(viewer: Viewer, entry: Entry, authorState: AccountState): boolean {
+  const { channel } = entry.row;
+  if (channel !== undefined && !(canReadChannel(viewer, channel) && passesMutesAndBlocks(viewer, entry))) return false;
   return canViewPost(viewer, entry, authorState) && !isBlocked(viewer, entry.ownerId, 'active');
 }
 

@@ -10,7 +10,7 @@ import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
 import { findUserId } from '../../model/lookups.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { parseHashtag, type Hashtag } from '../../../text/entities.ts';
+import type { Hashtag } from '../../../text/entities.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { findSearchWindow, readHashtagTimeline, type HashtagFilter, type SearchWindow } from './hashtags.ts';
 import { readPublicTimeline, type ProfileFilter } from './queries.ts';
@@ -21,6 +21,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { withFetchedPosts } from './fetched-posts.ts';
 import type { TimelineScope } from './scope.ts';
+import { parseTag } from '../../../text/tags.ts';
 
 export interface CountsOption {
   /** Pass false if you do not read the counts of posts and their authors. They may then be stale, which is cheaper. */
@@ -90,7 +91,7 @@ function scopeOf({ scope }: ScopeInput, { fediverse }: NetworkServices): Timelin
 }
 
 export async function getHashtagTimeline(context: Context, input: PageInput & { readonly tag: string }): Promise<Connection<PostRow>> {
-  const { key, name } = requireHashtag(input.tag);
+  const { key, name } = requireTag(input.tag);
   return getFilteredHashtagTimeline(context, `tag/${name}`, { anyOf: [key] }, input);
 }
 
@@ -171,12 +172,12 @@ export function watchHashtagTimeline(
   input: ResumeArguments & { readonly tag: string },
   { counts }: CountsOption = {},
 ): PostStream {
-  const { key, name } = requireHashtag(input.tag);
+  const { key, name } = requireTag(input.tag);
   return services.liveFeed.publicTimeline(viewerId, key, resumePosition(input, `tag/${name}`, services), counts);
 }
 
-function requireHashtag(input: string): Hashtag {
-  const tag = parseHashtag(input);
+function requireTag(input: string): Hashtag {
+  const tag = parseTag(input);
   if (tag === undefined) throw badUserInput(serverMessage('error.tagInvalid'));
   return tag;
 }

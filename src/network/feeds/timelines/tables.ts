@@ -2,6 +2,9 @@ import { readModelTable } from '../../model/table.ts';
 
 // These tables record removals, which the other tables do not retain. A client that resumes a subscription needs them to catch up.
 
+/** An SQL expression on `entries`: the account in whose timeline the entry is. */
+export const timelineOwner = 'coalesce(channel_id, owner_id)';
+
 /** Every post and repost that has ever existed, except the reposts of deleted accounts. Rows contain no text. */
 export const entries = readModelTable({
   name: 'entries',
@@ -10,6 +13,7 @@ export const entries = readModelTable({
     // The author, or the user who reposted it.
     owner_id: 'uuid not null',
     reposted: 'boolean not null',
+    channel_id: 'uuid',
     place: 'bigint not null',
     // The log position of the event that removed the entry.
     ended: 'bigint',
@@ -17,13 +21,19 @@ export const entries = readModelTable({
   // Finds a post's own entry, or one user's repost, without reading the other reposts.
   key: ['post_id', 'reposted', 'owner_id', 'place'],
   indexes: {
-    entries_ended: '(owner_id, ended) where ended is not null',
+    entries_ended: `(${timelineOwner}, ended) where ended is not null`,
     entries_reposted_by: '(owner_id) where reposted',
     posts_ended: '(ended) where not reposted and ended is not null',
   },
   addedBy: {
-    PostCreated: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: false, ended: null }),
-    PostReposted: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: true, ended: null }),
+    PostCreated: ({ postId, details }, { user }) => ({
+      post_id: postId,
+      owner_id: user,
+      reposted: false,
+      channel_id: details?.channel?.id ?? null,
+      ended: null,
+    }),
+    PostReposted: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: true, channel_id: null, ended: null }),
   },
   removedBy: {
     PostDeleted: ({ postId }) => ({ post_id: postId }),

@@ -4,6 +4,7 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { canPostTrend, isCountedAccount, isRemoved } from './rules.ts';
+import { isTopicKeySql } from '../../../text/tags.ts';
 
 // Ranks a bounded sample of the newest posts, so trends cost nothing when posts are written. Each account counts once, and its weight halves
 // every day. In the SQL, `$1` is the current time and `$2` the start of the first day.
@@ -47,7 +48,7 @@ const sample = `newest as materialized (
     where created_at >= $2 and not unlisted and created_at - ${idTime} < ${importedAfterMs} and ${isCountedAccount('newest.author_id')})`;
 
 const hashtags = `uses as materialized (
-    select tag, id, author_id, created_at, weight from sample, lateral (select tag from ${live}.hashtags where post_id = sample.id offset 0) tags),
+    select tag, id, author_id, created_at, weight from sample, lateral (select tag from ${live}.hashtags where post_id = sample.id and not ${isTopicKeySql('tag')} offset 0) tags),
   best_tags as materialized (
     select tag, sum(weight) as score, count(*) as accounts, (array_agg(id order by created_at desc))[:${examplesMax}] as examples
     from (select distinct on (tag, author_id) * from uses order by tag, author_id, created_at desc) latest

@@ -3,6 +3,7 @@ import { accept, defineCommand, reject, type EventHandlers } from '../../../acto
 import { field } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
 import { toTagKey } from './events.ts';
+import { parseTopic } from '../../../text/tags.ts';
 
 interface TagsState {
   /** Keyed by `digestTag`. */
@@ -14,10 +15,13 @@ const rejections = ['too-many-followed-tags'] as const;
 /** Hashtags are hashed, so that actor state and snapshots contain no user text. */
 const digestTag = (tag: string): string => hash('sha256', toTagKey(tag), 'base64url').slice(0, 16);
 
+const requiredFormat = ({ tag }: { readonly tag: string }) => (parseTopic(tag) ? 8 : undefined);
+
 // The commands have no `conflictKey`, because all followed hashtags share one limit.
 
 const followTag = defineCommand('FollowTag', {
   format: 6,
+  requiredFormat,
   fields: { tag: field.nonEmptyText },
   fingerprint: ['tag'],
   decide({ tag }, state: TagsState) {
@@ -29,6 +33,7 @@ const followTag = defineCommand('FollowTag', {
 
 const unfollowTag = defineCommand('UnfollowTag', {
   format: 6,
+  requiredFormat,
   fields: { tag: field.nonEmptyText },
   fingerprint: ['tag'],
   decide: ({ tag }, state: TagsState) => (state.followedTags?.[digestTag(tag)] ? accept({ type: 'TagUnfollowed', tag }) : accept()),

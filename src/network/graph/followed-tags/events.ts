@@ -1,20 +1,27 @@
 import { defineEvent, type EventType } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { parseHashtag } from '../../../text/entities.ts';
+import { parseTopic, parseTag } from '../../../text/tags.ts';
+
+const versions = {
+  version: 2,
+  generation: 6,
+  oldest: ({ tag }: { readonly tag: string }) => (parseTopic(tag) ? { version: 2, generation: 6 } : { version: 1, generation: 4 }),
+  upcasters: { 1: (fields: readonly unknown[]) => fields },
+};
 
 const followKey = ({ tag }: { readonly tag: string }) => (tag === '' ? [] : `hashtag ${toTagKey(tag)}`);
 
-/** `tag` is the user's spelling, in lower case and without "#". */
+/** `tag` is the user's spelling, in lower case and without "#". From version 2, it can also be a topic. */
 export const followedTagEvents = {
   TagFollowed: defineEvent('TagFollowed', {
-    generation: 4,
+    ...versions,
     fields: { tag: field.text.personal() },
     affects: ['timelines'],
     ifUndone: 'harmless',
     redaction: { rules: [{ fields: ['tag'], until: followKey, repair: ({ tag }) => tag === '' && { type: 'TagUnfollowed', tag } }] },
   }),
   TagUnfollowed: defineEvent('TagUnfollowed', {
-    generation: 4,
+    ...versions,
     fields: { tag: field.text.personal() },
     affects: ['timelines'],
     ifUndone: 'harmless',
@@ -24,7 +31,7 @@ export const followedTagEvents = {
 
 /** The normalized key that all spellings of a hashtag share. Empty if the hashtag has been erased. */
 export function toTagKey(tag: string): string {
-  return parseHashtag(tag)?.key ?? '';
+  return parseTag(tag)?.key ?? '';
 }
 
 export const followedTagEventTypes: readonly EventType[] = ['TagFollowed', 'TagUnfollowed'];

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
-import { viewerOf } from '../../../gateway/context.ts';
+import { viewerOf, type CommandResult } from '../../../gateway/context.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
 import type { Context } from '../../model/context.ts';
 import { findOrFetchUserId, parseAccountInput } from '../../model/lookups.ts';
@@ -22,11 +22,23 @@ export async function followUser(context: Context, { handle, commandId }: OtherU
   if (unreachable) return unreachable;
   if (await hasBlockWith(followeeId, context)) return fail('blocked', 'handle');
   if (await isClosedByMove(followeeId, context)) return fail('account-moved', 'handle');
-  const reply = await sendCommand(context, { type: 'FollowUser', followeeId }, commandId);
-  const isStale = reply.accepted && reply.repeated && (await hasNoFollow(followeeId, reply.position, context));
+  return toResult(await sendFollow(context, viewerOf(context), followeeId, commandId), 'handle', { otherId: followeeId });
+}
+
+/** Records a follow, without checking that it is allowed. */
+export async function sendFollow(
+  context: Context,
+  followerId: UserId,
+  followeeId: UserId,
+  commandId: string | null | undefined,
+): Promise<CommandResult> {
+  const reply = await sendCommand(context, { type: 'FollowUser', followeeId }, commandId, followerId);
+  if (!reply.accepted || !reply.repeated || !(await hasNoFollow(followerId, followeeId, reply.position, context))) return reply;
   // The second command has its own id, because the result of the first must not change.
-  const last = isStale ? await sendCommand(context, { type: 'FollowUser', followeeId, again: true }, undefined) : reply;
-  return { ...toResult(last, 'handle', { otherId: followeeId }), commandId: reply.commandId };
+  return {
+    ...(await sendCommand(context, { type: 'FollowUser', followeeId, again: true }, undefined, followerId)),
+    commandId: reply.commandId,
+  };
 }
 
 /** Also withdraws a follow request. */
@@ -57,9 +69,9 @@ async function hasBlockWith(otherId: UserId, context: Context): Promise<boolean>
   return Boolean((await context.loaders.users.load(otherId))?.remote) && isExcluded(context.services.database, viewerId, otherId);
 }
 
-/** The viewer's actor does not learn when the other user ends a follow, so it may still hold one. */
-async function hasNoFollow(followeeId: UserId, position: Position, context: Context): Promise<boolean> {
+/** The follower's actor does not learn when the other user ends a follow, so it may still hold one. */
+async function hasNoFollow(followerId: UserId, followeeId: UserId, position: Position, context: Context): Promise<boolean> {
   await waitForAtLeast(context, ['network'], position);
-  const { follows: isFollowing, requested } = await context.loaders.relations.clear(followeeId).load(followeeId);
-  return !isFollowing && !requested;
+  const [relation] = await context.services.readModel.relations(followerId, [followeeId]);
+  return !relation!.follows && !relation!.requested;
 }

@@ -1,9 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
+import { isChannel } from '../../model/channel.ts';
 
 /**
- * Current follows. A block removes follows in both directions and prevents new ones. For pending follows, see
+ * Current follows, which include the memberships of channels. A block removes follows in both directions and prevents new ones. For pending follows, see
  * `follow-requests/transitions.ts`.
  */
 export const follows = readModelTable({
@@ -19,6 +20,7 @@ export const follows = readModelTable({
   indexes: {
     followers_by_place: '(followee, place)',
     following_by_place: '(follower, place)',
+    memberships_by_place: `(follower, place) where ${isChannel('followee')}`,
   },
   addedBy: {
     UserFollowed: ({ followeeId, originalTime }, { user, time }) => ({
@@ -39,7 +41,11 @@ export const follows = readModelTable({
     // Removes follows that were recorded during the block, in case they are applied in the same batch as the unblock.
     UserUnblocked: ({ blockedId }, { user }) => between(user, blockedId),
   },
-  countedIn: { 'users.follower_count': 'followee', 'users.following_count': 'follower' },
+  countedIn: {
+    'users.follower_count': 'followee',
+    'users.following_count': { by: 'follower', where: `not ${isChannel('followee')}` },
+    'channels.member_count': { by: 'followee', where: isChannel('followee') },
+  },
   appendedByReplay: true,
   onAccountDeletion: 'in-batches',
 });

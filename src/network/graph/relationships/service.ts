@@ -1,5 +1,5 @@
 import type { Command } from '../../../actors/decider.ts';
-import type { UserId } from '../../../events/ids.ts';
+import type { UserId, LogId } from '../../../events/ids.ts';
 import { Edge, toConnection, pageRange, type Connection, type PageArguments } from '../../../gateway/connections.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
@@ -15,6 +15,7 @@ import type { UserRow } from '../../model/user-row.ts';
 import type { Relation } from '../../model/viewer-state.ts';
 import { findActiveOrSuspended } from './suspended.ts';
 import { readUserLists, type RelatedUserRow, type UserList } from './user-lists.ts';
+import type { CursorKind } from '../../../gateway/cursors.ts';
 
 export interface OtherUserInput extends IdempotentInput {
   readonly handle: string;
@@ -61,7 +62,10 @@ export async function userConnection(
 ): Promise<Connection<UserRow>> {
   const { logId } = context.services;
   const kind = `${list}/${owner}`;
-  const page = await readUserList(context, list, owner, pageRange(args, kind, logId));
+  return toUserConnection(await readUserList(context, list, owner, pageRange(args, kind, logId)), logId, kind);
+}
+
+export function toUserConnection(page: Page<RelatedUserRow>, logId: LogId, kind: CursorKind): Connection<UserRow> {
   return toConnection(page, logId, ({ position, user, relatedAt }) =>
     Object.assign(new Edge(kind, position, user.id, user), { followedAt: relatedAt }),
   );

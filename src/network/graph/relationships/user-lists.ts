@@ -6,9 +6,11 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive, isBlocked } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
+import { isChannel } from '../../model/channel.ts';
+import { isShutOutOfChannel } from '../../visibility/sql.ts';
 
-/** The lists of users that belong to a user or a post. */
-export type UserList = 'followers' | 'following' | 'requests' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted';
+/** The lists of users that belong to a user, a post or a channel. */
+export type UserList = 'followers' | 'following' | 'requests' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted' | 'invited' | 'managers';
 
 /** `position` and `relatedAt` come from the event that added the user to the list. Blocks and mutes have no `relatedAt`. */
 export interface RelatedUserRow {
@@ -26,7 +28,13 @@ function defineUserList(name: UserList, table: string, ownerColumn: string, user
   const defaultFilter = `and not ${isBlocked('$4::uuid', other)}`;
   const profileFilter = `${defaultFilter} and not ${isBlocked('$4::uuid', 'owner.id')}`;
   const blockListFilter = `and ${ownerColumn} = $4::uuid and not ${isInactive(other)}`;
-  const filter = name === 'blocked' ? blockListFilter : table === 'follows' ? profileFilter : defaultFilter;
+  const filters: Partial<Record<UserList, string>> = {
+    blocked: blockListFilter,
+    followers: profileFilter,
+    following: `${profileFilter} and not ${isChannel(other)}`,
+    likedBy: `${defaultFilter} and not ${isShutOutOfChannel('$4::uuid', 'owner.id')}`,
+  };
+  const filter = filters[name] ?? defaultFilter;
   return {
     name,
     schema: live,
@@ -43,6 +51,8 @@ const lists: { readonly [Name in UserList]: List } = {
   repostedBy: defineUserList('repostedBy', 'reposts', 'post_id', 'user_id', 'reacted_at'),
   blocked: defineUserList('blocked', 'blocks', 'blocker', 'blocked'),
   muted: defineUserList('muted', 'mutes', 'muter', 'muted'),
+  invited: defineUserList('invited', 'channel_invitations', 'channel_id', 'user_id'),
+  managers: defineUserList('managers', 'channel_managers', 'channel_id', 'user_id'),
 };
 
 export const relatedRows: Rows<UserColumns & { readonly related_at: string | null }, RelatedUserRow> = {

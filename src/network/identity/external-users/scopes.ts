@@ -6,6 +6,7 @@ export type TokenScope =
   | 'EDITS'
   | 'REACTIONS'
   | 'FOLLOWS'
+  | 'CHANNELS'
   | 'PROFILE'
   | 'MESSAGES'
   | 'NOTIFICATIONS'

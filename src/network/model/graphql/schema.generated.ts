@@ -12,6 +12,18 @@ export type AccountListKind = 'FOLLOWS' | 'BLOCKS' | 'MUTES';
 
 export type AppealState = 'OPEN' | 'GRANTED' | 'DECLINED';
 
+export type ChannelAccess = 'OPEN' | 'APPROVAL' | 'INVITATION';
+
+export type ChannelCreators = 'EVERYONE' | 'STAFF' | 'NOBODY';
+
+export type ChannelList = 'ALL' | 'JOINED' | 'INVITED';
+
+export type ChannelPosting = 'MEMBERS' | 'MANAGERS';
+
+export type ChannelRole = 'NONE' | 'INVITED' | 'REQUESTED' | 'MEMBER' | 'MANAGER' | 'BANNED';
+
+export type ChannelStatus = 'ACTIVE' | 'SUSPENDED' | 'DELETED';
+
 export type DirectoryOrder = 'ACTIVE' | 'NEW';
 
 export type DomainSeverity = 'SUSPEND' | 'LIMIT' | 'NONE' | 'ALLOW';
@@ -66,7 +78,7 @@ export type SuspendedRelation = 'FOLLOWERS' | 'FOLLOWING' | 'REQUESTS';
 
 export type TimelineScope = 'LOCAL' | 'REMOTE' | 'ALL';
 
-export type TokenScope = 'POSTS' | 'EDITS' | 'REACTIONS' | 'FOLLOWS' | 'PROFILE' | 'MESSAGES' | 'NOTIFICATIONS' | 'SAFETY' | 'MODERATION' | 'EXTENSION';
+export type TokenScope = 'POSTS' | 'EDITS' | 'REACTIONS' | 'CHANNELS' | 'FOLLOWS' | 'PROFILE' | 'MESSAGES' | 'NOTIFICATIONS' | 'SAFETY' | 'MODERATION' | 'EXTENSION';
 
 export type TrackerSource = 'STARLING' | 'BLUESKY_JETSTREAM' | 'MASTODON_STREAMING' | 'NDJSON_FILE';
 
@@ -174,9 +186,24 @@ export interface ChangePrivacyInput {
   readonly commandId?: string | null;
 }
 
+export interface ChannelInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
 export interface ConversationInput {
   readonly id: string;
   readonly upTo?: string | null;
+}
+
+export interface CreateChannelInput {
+  readonly name: string;
+  readonly description?: string | null;
+  readonly picture?: string | null;
+  readonly access: ChannelAccess;
+  readonly posting: ChannelPosting | null;
+  readonly externalId?: string | null;
+  readonly commandId?: string | null;
 }
 
 export interface CreateFilterInput {
@@ -216,6 +243,8 @@ export interface CreatePostInput {
   readonly poll?: PollInput | null;
   readonly data?: object | string | number | boolean | null;
   readonly mentions?: ReadonlyArray<string> | null;
+  readonly channel?: string | null;
+  readonly topics?: ReadonlyArray<string> | null;
 }
 
 export interface CreateUserTokenInput {
@@ -309,6 +338,7 @@ export interface EditPostInput {
   readonly poll?: PollEditInput | null;
   readonly data?: object | string | number | boolean | null;
   readonly mentions?: ReadonlyArray<string> | null;
+  readonly topics?: ReadonlyArray<string> | null;
   readonly commandId?: string | null;
 }
 
@@ -449,6 +479,12 @@ export interface PasskeyInput {
   readonly credential: string;
 }
 
+export interface PinChannelPostInput {
+  readonly id: string;
+  readonly pinned: boolean;
+  readonly commandId?: string | null;
+}
+
 export interface PinInput {
   readonly id: string;
   readonly commandId?: string | null;
@@ -582,6 +618,20 @@ export interface SendMessageInput {
   readonly commandId?: string | null;
 }
 
+export interface SetChannelOptionsInput {
+  readonly id: string;
+  readonly notify?: boolean | null;
+  readonly hideFromHome?: boolean | null;
+  readonly commandId?: string | null;
+}
+
+export interface SetChannelRoleInput {
+  readonly id: string;
+  readonly user: string;
+  readonly role: ChannelRole;
+  readonly commandId?: string | null;
+}
+
 export interface SetDefaultQuotePolicyInput {
   readonly policy: QuotePolicy;
   readonly commandId?: string | null;
@@ -628,6 +678,12 @@ export interface StopTrackerInput {
   readonly commandId?: string | null;
 }
 
+export interface SuspendChannelInput {
+  readonly id: string;
+  readonly suspended: boolean;
+  readonly commandId?: string | null;
+}
+
 export interface ThreadInput {
   readonly id: string;
   readonly commandId?: string | null;
@@ -641,6 +697,16 @@ export interface TrendInput {
 
 export interface UnmuteWordInput {
   readonly word: string;
+  readonly commandId?: string | null;
+}
+
+export interface UpdateChannelInput {
+  readonly id: string;
+  readonly name?: string | null;
+  readonly description?: string | null;
+  readonly picture?: string | null;
+  readonly access?: ChannelAccess | null;
+  readonly posting?: ChannelPosting | null;
   readonly commandId?: string | null;
 }
 
@@ -697,6 +763,7 @@ export interface WhoMayAnswerInput {
 
 export interface ObjectTypes {
   About: {
+    readonly channelCreators: ChannelCreators;
     readonly contact: string;
     readonly description: string;
     readonly erasedWithinDays?: number | null;
@@ -839,6 +906,45 @@ export interface ObjectTypes {
     readonly position?: Position | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  Channel: {
+    readonly access: ChannelAccess;
+    readonly description: string;
+    readonly externalId?: string | null;
+    readonly hasManager: boolean;
+    readonly id: string;
+    readonly memberCount?: number | null;
+    readonly members: Source<'UserConnection'>;
+    readonly name: string;
+    readonly picture?: Source<'Media'> | null;
+    readonly pinnedPosts: ReadonlyArray<Source<'Post'>>;
+    readonly posting: ChannelPosting;
+    readonly posts: Source<'PostConnection'>;
+    readonly requestCount: number;
+    readonly status: ChannelStatus;
+    readonly suspendedBy?: string | null;
+    readonly url: string;
+    readonly viewerMayPost: boolean;
+    readonly viewerOptions?: Source<'ChannelOptions'> | null;
+    readonly viewerRole: ChannelRole;
+  };
+  ChannelConnection: {
+    readonly edges: ReadonlyArray<Source<'ChannelEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  ChannelEdge: {
+    readonly cursor: string;
+    readonly node: Source<'Channel'>;
+  };
+  ChannelOptions: {
+    readonly hideFromHome: boolean;
+    readonly notify: boolean;
+  };
+  ChannelPayload: {
+    readonly channel?: Source<'Channel'> | null;
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   Cluster: {
     readonly eventLog: string;
     readonly nodes: ReadonlyArray<Source<'ClusterNode'>>;
@@ -968,6 +1074,7 @@ export interface ObjectTypes {
     readonly type: string;
   };
   Evidence: {
+    readonly channel?: Source<'Channel'> | null;
     readonly contentWarning?: string | null;
     readonly createdAt: number;
     readonly data?: object | string | number | boolean | null;
@@ -1322,6 +1429,7 @@ export interface ObjectTypes {
     readonly changePrivacy: Source<'ChangePrivacyPayload'>;
     readonly clearAccountListImport: Source<'AccountListImportPayload'>;
     readonly confirmEmail: Source<'MailPayload'>;
+    readonly createChannel: Source<'ChannelPayload'>;
     readonly createFilter: Source<'FilterPayload'>;
     readonly createInvitation: Source<'InvitationPayload'>;
     readonly createList: Source<'ListPayload'>;
@@ -1330,6 +1438,7 @@ export interface ObjectTypes {
     readonly decide: Source<'ModerationPayload'>;
     readonly declineMessageRequest: Source<'ConversationPayload'>;
     readonly deleteAccount: Source<'DeleteAccountPayload'>;
+    readonly deleteChannel: Source<'ChannelPayload'>;
     readonly deleteFilter: Source<'FilterPayload'>;
     readonly deleteList: Source<'ListPayload'>;
     readonly deleteMessage: Source<'DeleteMessagePayload'>;
@@ -1350,7 +1459,9 @@ export interface ObjectTypes {
     readonly hideAnswersOf: Source<'HideAnswersPayload'>;
     readonly importAccountList: Source<'AccountListImportPayload'>;
     readonly joinByProvider: Source<'SessionPayload'>;
+    readonly joinChannel: Source<'ChannelPayload'>;
     readonly launchTracker: Source<'TrackerPayload'>;
+    readonly leaveChannel: Source<'ChannelPayload'>;
     readonly leaveGroup: Source<'GroupPayload'>;
     readonly leaveThread: Source<'PostPayload'>;
     readonly like: Source<'LikePayload'>;
@@ -1377,6 +1488,7 @@ export interface ObjectTypes {
     readonly muteConversation: Source<'ConversationPayload'>;
     readonly muteWord: Source<'MuteWordPayload'>;
     readonly pin: Source<'PostPayload'>;
+    readonly pinChannelPost: Source<'ChannelPayload'>;
     readonly proveByPasskey: Source<'WaysInPayload'>;
     readonly proveByPassword: Source<'WaysInPayload'>;
     readonly proveByProvider: Source<'WaysInPayload'>;
@@ -1392,6 +1504,7 @@ export interface ObjectTypes {
     readonly removeAccountAlias: Source<'MovePayload'>;
     readonly removeAnnouncement: Source<'AnnouncementPayload'>;
     readonly removeBookmark: Source<'BookmarkPayload'>;
+    readonly removeChannelPost: Source<'DeletePostPayload'>;
     readonly removeEmail: Source<'MailPayload'>;
     readonly removeFollower: Source<'FollowPayload'>;
     readonly removeFromList: Source<'ListPayload'>;
@@ -1410,6 +1523,9 @@ export interface ObjectTypes {
     readonly revokeQuote: Source<'PostPayload'>;
     readonly schedulePost: Source<'ScheduledPostPayload'>;
     readonly sendMessage: Source<'MessagePayload'>;
+    readonly setChannelCreators: Source<'AboutPayload'>;
+    readonly setChannelOptions: Source<'ChannelPayload'>;
+    readonly setChannelRole: Source<'ChannelPayload'>;
     readonly setDefaultQuotePolicy: Source<'DefaultQuotePolicyPayload'>;
     readonly setEmailDigests: Source<'EmailDigestsPayload'>;
     readonly setEmailLanguage: Source<'MailPayload'>;
@@ -1426,6 +1542,7 @@ export interface ObjectTypes {
     readonly setWhoMayAnswer: Source<'PostPayload'>;
     readonly stopTracker: Source<'TrackerPayload'>;
     readonly subscribeWebPush: Source<'LogoutPayload'>;
+    readonly suspendChannel: Source<'ChannelPayload'>;
     readonly unarchiveConversation: Source<'ConversationPayload'>;
     readonly unblock: Source<'BlockPayload'>;
     readonly unblockDomain: Source<'BlockDomainPayload'>;
@@ -1442,6 +1559,7 @@ export interface ObjectTypes {
     readonly unmuteWord: Source<'MuteWordPayload'>;
     readonly unpin: Source<'PostPayload'>;
     readonly unsubscribeWebPush: Source<'LogoutPayload'>;
+    readonly updateChannel: Source<'ChannelPayload'>;
     readonly updateFilter: Source<'FilterPayload'>;
     readonly updateProfile: Source<'UserPayload'>;
     readonly updateScheduledPost: Source<'ScheduledPostPayload'>;
@@ -1556,6 +1674,7 @@ export interface ObjectTypes {
     readonly ancestors: ReadonlyArray<Source<'Post'>>;
     readonly author: Source<'User'>;
     readonly backfill?: Source<'Backfill'> | null;
+    readonly channel?: Source<'Channel'> | null;
     readonly contentWarning?: string | null;
     readonly createdAt: number;
     readonly data?: object | string | number | boolean | null;
@@ -1592,6 +1711,7 @@ export interface ObjectTypes {
     readonly thread: ReadonlyArray<Source<'Post'>>;
     readonly threadId: string;
     readonly to: ReadonlyArray<Source<'User'>>;
+    readonly topics: ReadonlyArray<string>;
     readonly url: string;
     readonly viewerBeganThread: boolean;
     readonly viewerBookmarked: boolean;
@@ -1693,6 +1813,8 @@ export interface ObjectTypes {
     readonly blockedDomains: ReadonlyArray<string>;
     readonly blockedUsers: Source<'UserConnection'>;
     readonly bookmarkedPosts: Source<'PostConnection'>;
+    readonly channel?: Source<'Channel'> | null;
+    readonly channels: Source<'ChannelConnection'>;
     readonly cluster: Source<'Cluster'>;
     readonly conversation?: Source<'Conversation'> | null;
     readonly conversations: Source<'ConversationConnection'>;
@@ -1705,6 +1827,7 @@ export interface ObjectTypes {
     readonly filters: ReadonlyArray<Source<'Filter'>>;
     readonly followRequests: Source<'UserConnection'>;
     readonly followedTags: ReadonlyArray<string>;
+    readonly followedTopics: ReadonlyArray<string>;
     readonly followsTag: boolean;
     readonly hashtagTimeline: Source<'PostConnection'>;
     readonly homeBackfill?: Source<'Backfill'> | null;
@@ -1717,6 +1840,7 @@ export interface ObjectTypes {
     readonly listTimeline: Source<'PostConnection'>;
     readonly lists: ReadonlyArray<Source<'List'>>;
     readonly machineRoom: Source<'MachineRoom'>;
+    readonly mayCreateChannels: boolean;
     readonly message?: Source<'Message'> | null;
     readonly moderation: Source<'Moderation'>;
     readonly mutedUsers: Source<'UserConnection'>;
@@ -1724,7 +1848,9 @@ export interface ObjectTypes {
     readonly node?: Node | null;
     readonly notifications: Source<'NotificationConnection'>;
     readonly notificationsReadUpTo: Position;
+    readonly ownChannelPosts: Source<'PostConnection'>;
     readonly peers: ReadonlyArray<Source<'Peer'>>;
+    readonly pendingChannelCount: number;
     readonly post?: Source<'Post'> | null;
     readonly postByExternalId?: Source<'Post'> | null;
     readonly postByUrl?: Source<'Post'> | null;
@@ -1874,6 +2000,7 @@ export interface ObjectTypes {
     readonly node: Source<'Run'>;
   };
   ScheduledPost: {
+    readonly channel?: Source<'Channel'> | null;
     readonly contentWarning?: string | null;
     readonly failure?: Source<'UserError'> | null;
     readonly id: string;
@@ -1957,6 +2084,7 @@ export interface ObjectTypes {
   };
   Subscription: {
     readonly announcementChanges: Source<'AnnouncementChange'>;
+    readonly channelTimeline: Source<'PostEdge'>;
     readonly events: Source<'FeedEvent'>;
     readonly hashtagTimeline: Source<'PostEdge'>;
     readonly homeTimeline: Source<'PostEdge'>;
@@ -2161,6 +2289,23 @@ export interface ObjectTypes {
 }
 
 export interface FieldArguments {
+  'Channel.members': {
+    readonly role: ChannelRole | null;
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+  };
+  'Channel.pinnedPosts': {
+    readonly first: number | null;
+  };
+  'Channel.posts': {
+    readonly replies: boolean | null;
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+  };
   'Conversation.messages': {
     readonly first?: number | null;
     readonly after?: string | null;
@@ -2284,6 +2429,9 @@ export interface FieldArguments {
   'Mutation.confirmEmail': {
     readonly input: AccountLinkInput;
   };
+  'Mutation.createChannel': {
+    readonly input: CreateChannelInput;
+  };
   'Mutation.createFilter': {
     readonly input: CreateFilterInput;
   };
@@ -2307,6 +2455,9 @@ export interface FieldArguments {
   };
   'Mutation.deleteAccount': {
     readonly input: DeleteAccountInput;
+  };
+  'Mutation.deleteChannel': {
+    readonly input: ChannelInput;
   };
   'Mutation.deleteFilter': {
     readonly input: DeleteFilterInput;
@@ -2368,8 +2519,14 @@ export interface FieldArguments {
   'Mutation.joinByProvider': {
     readonly input: JoinByProviderInput;
   };
+  'Mutation.joinChannel': {
+    readonly input: ChannelInput;
+  };
   'Mutation.launchTracker': {
     readonly input: LaunchTrackerInput;
+  };
+  'Mutation.leaveChannel': {
+    readonly input: ChannelInput;
   };
   'Mutation.leaveGroup': {
     readonly input: LeaveGroupInput;
@@ -2436,6 +2593,9 @@ export interface FieldArguments {
   'Mutation.pin': {
     readonly input: PinInput;
   };
+  'Mutation.pinChannelPost': {
+    readonly input: PinChannelPostInput;
+  };
   'Mutation.proveByPasskey': {
     readonly input: PasskeyInput;
   };
@@ -2480,6 +2640,9 @@ export interface FieldArguments {
   };
   'Mutation.removeBookmark': {
     readonly input: BookmarkInput;
+  };
+  'Mutation.removeChannelPost': {
+    readonly input: DeletePostInput;
   };
   'Mutation.removeEmail': {
     readonly input: RemoveEmailInput;
@@ -2533,6 +2696,15 @@ export interface FieldArguments {
   'Mutation.sendMessage': {
     readonly input: SendMessageInput;
   };
+  'Mutation.setChannelCreators': {
+    readonly creators: ChannelCreators;
+  };
+  'Mutation.setChannelOptions': {
+    readonly input: SetChannelOptionsInput;
+  };
+  'Mutation.setChannelRole': {
+    readonly input: SetChannelRoleInput;
+  };
   'Mutation.setDefaultQuotePolicy': {
     readonly input: SetDefaultQuotePolicyInput;
   };
@@ -2581,6 +2753,9 @@ export interface FieldArguments {
   'Mutation.subscribeWebPush': {
     readonly input: WebPushInput;
   };
+  'Mutation.suspendChannel': {
+    readonly input: SuspendChannelInput;
+  };
   'Mutation.unarchiveConversation': {
     readonly id: string;
   };
@@ -2622,6 +2797,9 @@ export interface FieldArguments {
   };
   'Mutation.unpin': {
     readonly input: PinInput;
+  };
+  'Mutation.updateChannel': {
+    readonly input: UpdateChannelInput;
   };
   'Mutation.updateFilter': {
     readonly input: UpdateFilterInput;
@@ -2704,6 +2882,19 @@ export interface FieldArguments {
     readonly before?: string | null;
     readonly atLeast?: Position | null;
   };
+  'Query.channel': {
+    readonly id?: string | null;
+    readonly externalId?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.channels': {
+    readonly list: ChannelList | null;
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
   'Query.conversation': {
     readonly id?: string | null;
     readonly with?: ReadonlyArray<string> | null;
@@ -2741,6 +2932,9 @@ export interface FieldArguments {
     readonly atLeast?: Position | null;
   };
   'Query.followedTags': {
+    readonly atLeast?: Position | null;
+  };
+  'Query.followedTopics': {
     readonly atLeast?: Position | null;
   };
   'Query.followsTag': {
@@ -2815,8 +3009,18 @@ export interface FieldArguments {
     readonly exceptGroups?: ReadonlyArray<string> | null;
     readonly includeRecords: boolean | null;
   };
+  'Query.ownChannelPosts': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
   'Query.peers': {
     readonly search: string;
+  };
+  'Query.pendingChannelCount': {
+    readonly atLeast?: Position | null;
   };
   'Query.post': {
     readonly id: string;
@@ -2928,6 +3132,11 @@ export interface FieldArguments {
   'Statistics.runs': {
     readonly first?: number | null;
     readonly after?: string | null;
+  };
+  'Subscription.channelTimeline': {
+    readonly id: string;
+    readonly after?: string | null;
+    readonly since?: Position | null;
   };
   'Subscription.events': {
     readonly after?: string | null;

@@ -15,6 +15,7 @@ import { postTime, type PostId } from '../../model/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { isHeldPost } from '../../visibility/holds-sql.ts';
+import type { PostChannel } from '../../model/channel.ts';
 
 // Evidence is read from the event log, so editing or deleting a post cannot destroy it. Erasure can, once no hold applies.
 
@@ -48,6 +49,7 @@ export interface Evidence {
   readonly deleted: boolean;
   readonly erased: boolean;
   readonly isPrivate?: boolean;
+  readonly inChannel?: PostChannel | undefined;
   readonly isMessage?: true;
   readonly createdAt: number;
   readonly text: string;
@@ -90,6 +92,7 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
     erased,
     quotedId: details?.quote?.postId,
     isPrivate: !isPublicOrUnlisted(details),
+    inChannel: details?.channel,
     createdAt: postTime(id, time, details?.migratedId),
     text,
     contentWarning: shown.contentWarning,

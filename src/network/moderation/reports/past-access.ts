@@ -6,16 +6,19 @@ import type { VersionRange } from './events.ts';
 import type { Viewer } from '../../visibility/accounts-policy.ts';
 import { canViewPost, isInBaseAudience, type PostAccess } from '../../visibility/policy.ts';
 import { mentionedHandles } from '../../content/posts/details.ts';
+import type { PostChannel } from '../../model/channel.ts';
+import { otherUserOf } from '../../model/live/account-events.ts';
 
 // A followers-only post must stay reportable after a block, an edit or a deletion, but a report must not reveal text that the reporter
 // never had access to. The read model stores only current access, and a history of all follows would slow every follow and replay. This
-// check is rare and counts against the rate limit for reports, so it reads the event streams of the two users instead.
+// check is rare and counts against the rate limit for reports, so it reads the event streams of the two users, and of the post's channel, instead.
 
 export interface AccessQuery {
   readonly postId: PostId;
   readonly authorId: UserId;
   readonly readerId: UserId;
   readonly readerHandle: string;
+  readonly channel?: PostChannel | undefined;
 }
 
 export interface PastAccess {
@@ -23,13 +26,18 @@ export interface PastAccess {
   readonly coversAllVersions: boolean;
 }
 
-interface State {
-  registered: boolean;
+/** The reader's relationship with the author or the channel. */
+interface Relation {
   follow: 'none' | 'requested' | 'active';
   locked: boolean;
+  blocks: boolean;
+  blockedBy: boolean;
+}
+
+interface State {
+  registered: boolean;
+  relations: ReadonlyMap<UserId, Relation>;
   limited: boolean;
-  blocksAuthor: boolean;
-  blockedByAuthor: boolean;
   postExists: boolean;
   version: number;
   repliedTo: boolean;
@@ -43,17 +51,15 @@ type Change = (state: State) => void;
 export async function findPastAccess(log: Pick<EventLog, 'read'>, query: AccessQuery): Promise<PastAccess | undefined> {
   // Users cannot report their own posts.
   if (query.readerId === query.authorId) return undefined;
+  const others = [query.authorId, ...(query.channel ? [query.channel.id] : [])];
   const streams = await Promise.all([
-    readChanges(log, query.readerId, (event) => readerChange(event, query)),
-    readChanges(log, query.authorId, (event) => postChange(event, query) ?? audienceChange(event, query)),
+    readChanges(log, query.readerId, (event) => readerChange(event, others)),
+    ...others.map((other) => readChanges(log, other, (event) => postChange(event, other, query) ?? audienceChange(event, other, query))),
   ]);
   const state: State = {
     registered: false,
-    follow: 'none',
-    locked: false,
+    relations: new Map(others.map((other) => [other, { follow: 'none', locked: false, blocks: false, blockedBy: false }])),
     limited: false,
-    blocksAuthor: false,
-    blockedByAuthor: false,
     postExists: false,
     version: 0,
     repliedTo: false,
@@ -62,7 +68,7 @@ export async function findPastAccess(log: Pick<EventLog, 'read'>, query: AccessQ
   let versions: VersionRange | undefined;
   for (const { change } of streams.flat().toSorted((a, b) => a.commit - b.commit)) {
     change(state);
-    if (state.blocksAuthor || state.blockedByAuthor) state.follow = 'none';
+    for (const relation of state.relations.values()) if (relation.blocks || relation.blockedBy) relation.follow = 'none';
     if (!state.postExists) continue;
     const [reader, post] = [readerAt(state, query), postAt(state, query)];
     if (!canViewPost(reader, post, state.limited ? 'limited' : 'active')) continue;
@@ -72,20 +78,26 @@ export async function findPastAccess(log: Pick<EventLog, 'read'>, query: AccessQ
   return versions && { versions, coversAllVersions: versions.first === 0 && versions.last === state.version };
 }
 
-function readerAt({ follow, blocksAuthor, blockedByAuthor }: State, { readerId, authorId }: AccessQuery): Viewer {
-  const authorIf = (applies: boolean) => new Set(applies ? [authorId] : []);
+function readerAt({ relations }: State, { readerId }: AccessQuery): Viewer {
+  const those = (applies: (relation: Relation) => boolean) => new Set([...relations.keys()].filter((id) => applies(relations.get(id)!)));
   return {
     viewerId: readerId,
-    followees: authorIf(follow === 'active'),
-    blocked: authorIf(blocksAuthor),
-    blockedBy: authorIf(blockedByAuthor),
+    followees: those(({ follow }) => follow === 'active'),
+    blocked: those(({ blocks }) => blocks),
+    blockedBy: those(({ blockedBy }) => blockedBy),
     muted: new Set(),
   };
 }
 
-function postAt({ repliedTo, mention }: State, { readerId, authorId }: AccessQuery): PostAccess {
+function postAt({ repliedTo, mention }: State, { readerId, authorId, channel }: AccessQuery): PostAccess {
   return {
-    row: { author: { id: authorId }, parentAuthorId: repliedTo ? readerId : null, followersOnly: true, unlisted: true },
+    row: {
+      author: { id: authorId },
+      parentAuthorId: repliedTo ? readerId : null,
+      followersOnly: true,
+      unlisted: true,
+      ...(channel && { channel }),
+    },
     mentionedIds: mention === 'resolved' ? [readerId] : [],
   };
 }
@@ -102,35 +114,34 @@ const set =
   (state) =>
     Object.assign(state, values);
 
-function readerChange(event: DomainEvent, { authorId }: AccessQuery): Change | undefined {
+const update =
+  (other: UserId, toValues: (relation: Relation) => Partial<Relation>): Change =>
+  ({ relations }) =>
+    Object.assign(relations.get(other)!, toValues(relations.get(other)!));
+
+function readerChange(event: DomainEvent, others: readonly UserId[]): Change | undefined {
   if (event.type === 'UserRegistered') return set({ registered: true });
-  if (event.type === 'UserFollowed' && event.followeeId === authorId)
-    return (state) => (state.follow = state.locked ? 'requested' : 'active');
-  if (event.type === 'UserUnfollowed' && event.followeeId === authorId) return set({ follow: 'none' });
-  if ('blockedId' in event && event.blockedId === authorId) return set({ blocksAuthor: event.type === 'UserBlocked' });
-  return undefined;
+  const other = otherUserOf(event);
+  if (other === undefined || !others.includes(other)) return undefined;
+  if (event.type === 'UserFollowed') return update(other, ({ locked }) => ({ follow: locked ? 'requested' : 'active' }));
+  if (event.type === 'UserUnfollowed') return update(other, () => ({ follow: 'none' }));
+  return 'blockedId' in event ? update(other, () => ({ blocks: event.type === 'UserBlocked' })) : undefined;
 }
 
-function audienceChange(event: DomainEvent, { readerId }: AccessQuery): Change | undefined {
-  if (event.type === 'AccountLocked') return set({ locked: true });
-  if (event.type === 'AccountUnlocked') return unlock;
+function audienceChange(event: DomainEvent, user: UserId, { readerId }: AccessQuery): Change | undefined {
+  if (event.type === 'AccountLocked') return update(user, () => ({ locked: true }));
+  if (event.type === 'AccountUnlocked') return update(user, (relation) => ({ locked: false, ...acceptRequest(relation) }));
   if (event.type === 'AccountLimited' || event.type === 'AccountUnlimited') return set({ limited: event.type === 'AccountLimited' });
-  if (event.type === 'FollowerAccepted' && event.followerId === readerId) return acceptRequest;
-  if (event.type === 'FollowerRemoved' && event.followerId === readerId) return set({ follow: 'none' });
-  if ('blockedId' in event && event.blockedId === readerId) return set({ blockedByAuthor: event.type === 'UserBlocked' });
+  if (event.type === 'FollowerAccepted' && event.followerId === readerId) return update(user, acceptRequest);
+  if (event.type === 'FollowerRemoved' && event.followerId === readerId) return update(user, () => ({ follow: 'none' }));
+  if ('blockedId' in event && event.blockedId === readerId) return update(user, () => ({ blockedBy: event.type === 'UserBlocked' }));
   return undefined;
 }
 
-function unlock(state: State): void {
-  state.locked = false;
-  acceptRequest(state);
-}
+const acceptRequest = ({ follow }: Relation): Partial<Relation> => (follow === 'requested' ? { follow: 'active' } : {});
 
-function acceptRequest(state: State): void {
-  if (state.follow === 'requested') state.follow = 'active';
-}
-
-function postChange(event: DomainEvent, { postId, readerId, readerHandle }: AccessQuery): Change | undefined {
+function postChange(event: DomainEvent, user: UserId, { postId, readerId, readerHandle, authorId }: AccessQuery): Change | undefined {
+  if (user !== authorId) return undefined;
   if (event.type === 'AccountDeleted' || (event.type === 'PostDeleted' && event.postId === postId)) return set({ postExists: false });
   if ((event.type !== 'PostCreated' && event.type !== 'PostEdited') || event.postId !== postId) return undefined;
   return (state) => {

@@ -9,6 +9,7 @@ import type { PublicEvent, PublicEventContext } from '../../model/public-event.t
 import type { Cursors, Point } from './cursor.ts';
 import { externalIdAt, type Owner, type Owners } from './owners.ts';
 import { PageWriter } from './page.ts';
+import { isChannelId } from '../../model/channel.ts';
 
 export interface PagePorts extends Pick<PublicEventContext, 'isPostOf'> {
   readonly logId: LogId;
@@ -74,7 +75,9 @@ export class PageBuilder {
       // The previous page may have ended within a commit.
       for (let index = commit === this.reached.commit ? this.reached.index + 1 : 0; index < commit.events.length; index += 1) {
         const event = commit.events[index]!;
-        const declaration = declarations.get(event.type)?.find((each) => each.when?.(event, commit) ?? true);
+        const declaration = declarations
+          .get(event.type)
+          ?.find((each) => fitsStream(each, commit.stream) && (each.when?.(event, commit) ?? true));
         if (declaration === undefined) continue;
         const owner = this.#ports.owners.of(commit.stream);
         if (owner !== undefined) matches.push({ commit, index, declaration, owner });
@@ -94,4 +97,9 @@ export class PageBuilder {
     const flag = isRedacted(commit) ? ',"redacted":true' : '';
     return `${head}","userId":"${owner.userId}","externalId":${externalId ? JSON.stringify(externalId) : 'null'},"data":${JSON.stringify(data)}${flag}}`;
   }
+}
+
+/** Channels reuse the events of accounts, which a consumer must not take for those of a user. */
+function fitsStream({ type, ofChannels }: PublicEvent, stream: StreamName): boolean {
+  return Boolean(ofChannels) === isChannelId(stream.slice('user-'.length)) || type.startsWith('internal.');
 }

@@ -14,6 +14,7 @@ export type EditPostInput = {
   readonly poll?: PollEditInput | null;
   readonly sensitive?: boolean | null;
   readonly text?: string | null;
+  readonly topics?: ReadonlyArray<string> | null;
 };
 
 export type FocusInput = { readonly x: number; readonly y: number };

@@ -6,6 +6,7 @@ import { type UserError, userErrorFragment } from '../../model/operations.genera
 export type CancelScheduledPostInput = { readonly commandId?: string | null; readonly id: string };
 
 export type CreatePostInput = {
+  readonly channel?: string | null;
   readonly commandId?: string | null;
   readonly contentWarning?: string | null;
   readonly data?: object | string | number | boolean | null;
@@ -18,6 +19,7 @@ export type CreatePostInput = {
   readonly quotePolicy?: QuotePolicy | null;
   readonly sensitive?: boolean | null;
   readonly text: string;
+  readonly topics?: ReadonlyArray<string> | null;
   readonly visibility?: PostVisibility | null;
   readonly whoMayAnswer?: WhoMayAnswer | null;
   readonly without?: ReadonlyArray<string> | null;

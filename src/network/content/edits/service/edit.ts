@@ -20,9 +20,11 @@ import type { PostResult } from '../../posts/result.ts';
 import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
 import type { EditPost } from '../commands.ts';
 import { rowAfterEdit } from '../events.ts';
-import { mentionedHandles } from '../../posts/details.ts';
+import { mentionedHandles, inChannel } from '../../posts/details.ts';
 import { resolveMentions, resolveListedMentions, hasListedMentions } from '../../posts/mentions.ts';
 import { parseServerData } from '../../../model/data-input.ts';
+import { parseTopics } from '../../posts/topics.ts';
+import { checkMembership } from '../../channels/service/access.ts';
 
 /** An omitted field keeps its value, and null removes it. */
 export interface EditPostInput extends PostActionInput, Omit<PostOptions, 'visibility'> {
@@ -34,6 +36,8 @@ export interface EditPostInput extends PostActionInput, Omit<PostOptions, 'visib
   readonly data?: unknown;
   /** Replaces the mentions in the text. With null, the text decides again. */
   readonly mentions?: readonly string[] | null;
+  /** Replaces all topics. It requires a server key. */
+  readonly topics?: readonly string[] | null | undefined;
 }
 
 interface ParsedInput extends EditPostInput {
@@ -49,7 +53,7 @@ const attemptsMax = 5;
 export async function editPost(context: Context, input: EditPostInput): Promise<PostResult> {
   viewerOf(context);
   checkStorable(input.text ?? '', 'text');
-  const parsed = { ...input, data: parseServerData(context, input.data) };
+  const parsed = { ...input, data: parseServerData(context, input.data), topics: parseTopics(context, input.topics) };
   const postId = parsePostId(input.id);
   if (postId === undefined) return fail('post-not-found', 'id');
   for (let attempt = 1; ; attempt += 1) {
@@ -62,6 +66,9 @@ async function tryEdit(context: Context, postId: PostId, input: ParsedInput): Pr
   await waitForLogTail(context.services);
   const post = await context.loaders.posts.clear(postId).load(postId);
   if (post && post.author.id !== context.viewerId) return fail('cannot-edit-others', 'id');
+  // An edit would let a former member write to the channel.
+  const excluded = post?.channel && (await checkMembership(context, post.channel.id, 'id'));
+  if (excluded) return excluded;
   // The command is sent even if the post is gone, because only the actor can recognize a retry.
   const content: Result<Content> = post ? await mergeContent(context, post, input) : { ok: true, text: '', details: {} };
   if (!content.ok) return content;
@@ -94,7 +101,13 @@ function toEditResult(outcome: CommandResult, { postId, changesData }: EditPost)
 }
 
 async function mergeContent(context: Context, post: PostRow, input: ParsedInput): Promise<Result<Content>> {
-  const { text = post.text, contentWarning = post.contentWarning, language = post.language, data = post.data } = input;
+  const {
+    text = post.text,
+    contentWarning = post.contentWarning,
+    language = post.language,
+    data = post.data,
+    topics = post.topics,
+  } = input;
   // A content warning makes a post sensitive, so removing the warning also removes the flag.
   const { sensitive = post.sensitive && post.contentWarning === null } = input;
   const options = parsePostOptions({ contentWarning, sensitive, language, visibility: visibilityOf(post) });
@@ -112,6 +125,8 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
     text: newText,
     details: {
       ...options,
+      ...(post.channel && inChannel(post.channel)),
+      ...(topics && { topics }),
       ...(mentions && { mentions }),
       ...(poll && { poll }),
       ...(data && { data }),
@@ -128,7 +143,7 @@ async function mergeMentions(
 ): Promise<Result<{ readonly mentions?: readonly string[] | undefined }>> {
   if (listed) return resolveListedMentions(context, listed);
   const isKept = hasListedMentions(post) ? listed === undefined : text === post.text;
-  return { ok: true, mentions: (isKept ? post : await resolveMentions(context, text)).mentions };
+  return { ok: true, mentions: (isKept ? post : await resolveMentions(context, text, post.channel)).mentions };
 }
 
 export function hasContent(post: PostRow, { text, details }: Content): boolean {
@@ -153,6 +168,7 @@ const hashedKeys = [
   'seconds',
   'data',
   'mentions',
+  'topics',
 ];
 
 function hashInput(input: ParsedInput): string {

@@ -13,10 +13,11 @@ import type { PostDetails } from '../details.ts';
 import { normalizeText, parsePostOptions, type PostOptions } from '../input.ts';
 import type { PostResult } from '../result.ts';
 import { draftOfNewPost, findDefaultAudience, sendPostCommand, type PostDraft } from '../rule.ts';
-import { resolveQuoteTarget, resolveReplyTarget } from '../targets.ts';
+import { resolveQuoteTarget, resolveReplyTarget, resolveChannelTarget } from '../targets.ts';
 import type { QuotePolicy } from '../../../model/quote-policy.ts';
 import { resolveMentions, resolveListedMentions } from '../mentions.ts';
 import { parseServerData } from '../../../model/data-input.ts';
+import { parseTopics } from '../topics.ts';
 
 export interface CreatePostInput extends PostOptions, IdempotentInput {
   readonly text: string;
@@ -36,6 +37,10 @@ export interface CreatePostInput extends PostOptions, IdempotentInput {
   readonly data?: unknown;
   /** The ids or handles of the mentioned users. They replace the mentions in the text. */
   readonly mentions?: readonly string[] | null;
+  /** The id of the channel to post in. A reply is in the channel of its parent. */
+  readonly channel?: string | null;
+  /** It requires a server key. */
+  readonly topics?: readonly string[] | null;
 }
 
 /**
@@ -66,7 +71,7 @@ export interface PreparedPost {
   readonly command: CreatePost;
   /** Undefined if there is a `targetFailure`. */
   readonly draft: PostDraft | undefined;
-  /** Set if the parent or the quoted post is unavailable, so that the actor accepts only a retry. */
+  /** Set if the parent, the quoted post or the channel is unavailable, so that the actor accepts only a retry. */
   readonly targetFailure?: Failure | undefined;
 }
 
@@ -80,10 +85,13 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
   const options = parsePostOptions(input);
   const data = parseServerData(context, input.data ?? undefined);
 
+  const topics = parseTopics(context, input.topics ?? undefined);
   const listed = input.mentions && (await resolveListedMentions(context, input.mentions));
   if (listed && !listed.ok) return listed;
   const parent = await resolveReplyTarget(context, input, { text, mentions: listed?.mentions });
   if (!parent.ok) return parent;
+  const channel = await resolveChannelTarget(context, input, parent);
+  if (!channel.ok) return channel;
   const poll = input.poll && parsePoll(input.poll, clock);
   const quoted = await resolveQuoteTarget(context, input.quote);
   if (!quoted.ok) return quoted;
@@ -92,7 +100,8 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
 
   const details: PostDetails = {
     ...options,
-    ...(listed ? { mentions: listed.mentions } : await resolveMentions(context, text)),
+    ...(listed ? { mentions: listed.mentions } : await resolveMentions(context, text, channel.reference)),
+    ...(topics && { topics }),
     ...(replyRestriction && { answers: replyRestriction }),
     ...(parent.addressees && { to: parent.addressees }),
     ...(poll && { poll }),
@@ -109,10 +118,11 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
     ...(Object.keys(details).length > 0 && { details }),
     ...(followersOnly !== undefined && { closed: followersOnly }),
     ...(input.quotePolicy && input.visibility !== 'FOLLOWERS' && { quotePolicy: input.quotePolicy }),
-    ...(quoted.failureUnlessRetry && { quotesNothing: true }),
+    ...(channel.reference && { channel: channel.reference }),
+    ...((quoted.failureUnlessRetry ?? channel.failureUnlessRetry) && { quotesNothing: true }),
   };
 
-  const targetFailure = parent.failureUnlessRetry ?? quoted.failureUnlessRetry;
+  const targetFailure = parent.failureUnlessRetry ?? channel.failureUnlessRetry ?? quoted.failureUnlessRetry;
   const draft = targetFailure ? undefined : draftOfNewPost(command);
   return { ok: true, command, draft, targetFailure };
 }

@@ -13,6 +13,7 @@ import { parseScheduleId, type ScheduleId } from '../schedule-id.ts';
 import { prepareScheduledPost } from './prepare.ts';
 import { getScheduledPost } from './read.ts';
 import { scheduledPostErrors } from '../errors.ts';
+import { inChannel } from '../../posts/details.ts';
 
 const yearMs = 365.25 * 86_400_000;
 
@@ -76,7 +77,8 @@ async function save(
       ? { ...fail(outcome.rejection), commandId: outcome.commandId }
       : toFailure(outcome, 'text');
   }
-  const { text, inReplyTo, details = {} } = command;
+  const { text, inReplyTo, channel } = command;
+  const details = { ...command.details, ...(channel && inChannel(channel)) };
   const id = outcome.scheduleId ?? schedule.scheduleId;
   return toResult(outcome, 'text', { submitted: { id, scheduledAt, text, parentId: inReplyTo?.postId ?? null, details, failure: null } });
 }

@@ -33,6 +33,8 @@ import type { AccountSummary, PostSummary } from '../../../model/summaries.ts';
 import { ListCache } from '../../lists/cache.ts';
 import { SummaryCache } from './summaries.ts';
 import { mentionedHandles } from '../../../content/posts/details.ts';
+import { type ChannelRow, isChannelId } from '../../../model/channel.ts';
+import { findChannels } from '../../../content/channels/queries.ts';
 
 const noCounts: CachedCounts = { replyCount: 0, repostCount: 0, likeCount: 0, quoteCount: 0 };
 const noReactions: ViewerReactions = { liked: false, reposted: false, bookmarked: false };
@@ -49,6 +51,7 @@ export class IndexedHydrationCache implements HydrationCache {
   readonly #counts: RowCache<PostId, CachedCounts>;
   readonly #posts: RowCache<PostId, CachedPost>;
   readonly #users: RowCache<UserId, CachedUser>;
+  readonly #channels: RowCache<UserId, ChannelRow>;
   readonly #reactions: RowCache<UserId, RecentReactions>;
 
   constructor(database: Queryable, logId: LogId, index: TimelineIndex, clock: Clock) {
@@ -59,6 +62,7 @@ export class IndexedHydrationCache implements HydrationCache {
     this.#counts = new RowCache((ids) => readCounts(database, ids), this.deletions);
     this.#posts = new RowCache((ids) => readPosts(database, logId, ids), this.deletions);
     this.#users = new RowCache((ids) => readUsers(database, ids), this.deletions);
+    this.#channels = new RowCache((ids) => findChannels(database, ids), this.deletions);
     this.#reactions = new RowCache((ids) => readRecentReactions(database, ids), this.deletions);
   }
 
@@ -69,6 +73,7 @@ export class IndexedHydrationCache implements HydrationCache {
   apply(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
     this.lists.apply(event, user);
     this.#summaries.apply(event, user);
+    if (isChannelId(user)) this.#channels.invalidate(user);
     // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- a new event is safe without a case
     switch (event.type) {
       case 'PostCreated':
@@ -151,7 +156,8 @@ export class IndexedHydrationCache implements HydrationCache {
       this.#posts.invalidate(postId);
       return this.#users.invalidate(user);
     }
-    this.#users.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
+    if (!details?.channel)
+      this.#users.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
     this.#counts.prime(postId, noCounts);
     // Only the read model can resolve mentions and quotes.
     if (details?.quote || mentionedHandles(post).length > 0) return this.#posts.invalidate(postId);
@@ -212,6 +218,10 @@ export class IndexedHydrationCache implements HydrationCache {
 
   user(id: UserId): MaybePromise<UserRow | null> {
     return this.#index.relations.isInactive(id) ? null : when(this.#users.get(id), (cached) => cached?.row ?? null);
+  }
+
+  channel(id: UserId): MaybePromise<ChannelRow | null> {
+    return this.#channels.get(id);
   }
 
   /** Mirrors `findMentions`. */

@@ -5,6 +5,7 @@ import type { EventType } from '../../../../events/event-types.ts';
 import type { Entry, EntryRef } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
+import { ownerOf } from '../../../content/posts/details.ts';
 
 /** An event that affects timelines, subscriptions or sessions, with the data that has been looked up for it. */
 export interface EnrichedEvent extends FeedEvent {
@@ -40,7 +41,8 @@ export function extractEvents(logId: LogId, commits: readonly RecordedCommit[], 
       const position = { logId, commit, index };
       const repost = event.type === 'PostReposted' ? { by: user, at: time } : null;
       const isEntry = (event.type === 'PostCreated' && !event.history) || event.type === 'PostReposted';
-      const posted = isEntry ? { postId: event.postId, ownerId: user, position, repost } : undefined;
+      const ownerId = event.type === 'PostCreated' ? ownerOf(event.details, user) : user;
+      const posted = isEntry ? { postId: event.postId, ownerId, position, repost } : undefined;
       found.push({ event, user, position, time, posted, entry: undefined });
     }
   }

@@ -16,9 +16,12 @@ export interface ResolvedPosts {
   readonly posts: readonly (ResolvedPost | null)[];
 }
 
-/** Omits the posts of inactive authors, and marks those of limited authors. */
+/** Omits the posts of inactive authors and channels, and marks those of limited authors. */
 export function findPostsToDeliver(db: Queryable, logId: LogId, ids: readonly PostId[]): Promise<ResolvedPosts> {
-  const [condition, limited] = [`not ${isInactive('post.author_id')}`, isLimited('post.author_id')];
+  const [condition, limited] = [
+    `not ${isInactive('post.author_id')} and not (post.in_channel and ${isInactive('post.channel_id')})`,
+    isLimited('post.author_id'),
+  ];
   return readPosts(db, logId, ids, { name: 'posts-to-push', condition, limited });
 }
 

@@ -8,6 +8,7 @@ import { positionToNumber, entryPlace, type EntryLists, type EntryFilter } from 
 import type { AccountState } from '../../../visibility/accounts-policy.ts';
 import { isListedFor } from '../../../visibility/policy.ts';
 import type { CachedList } from '../../lists/cache.ts';
+import { isChannelId } from '../../../model/channel.ts';
 
 // Builds timeline pages from the index, by merging the newest entries of the timeline's owners and filtering them with ../rules.ts.
 // A function returns undefined if the index lacks entries that the page may need. The caller then queries PostgreSQL.
@@ -16,7 +17,8 @@ import type { CachedList } from '../../lists/cache.ts';
 export function homePage(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
   const view = homeView(index, viewer);
   const shows = (entry: Entry) => hasActiveOwner(index, entry) && showsInHome(view, entry, authorState(index, entry));
-  const page = mergePage(index.entries, homeOwners(index, viewer, own), shows, range);
+  const isWanted = own ? shows : (entry: Entry) => shows(entry) && !(entry.row.channel && entry.row.author.id === viewer);
+  const page = mergePage(index.entries, homeOwners(index, viewer, own), isWanted, range);
   const tags = index.relations.tags.get(viewer);
   if (page === undefined || tags.size === 0) return page;
   const isAdded = (entry: Entry) =>
@@ -92,7 +94,11 @@ function homeView({ relations }: TimelineIndex, viewerId: UserId): TimelineView 
 }
 
 function homeOwners({ relations }: TimelineIndex, viewer: UserId, own: boolean): Int32Array {
-  const followees = relations.followees(viewer);
+  // Leaving out a hidden channel spares the merge all of its entries.
+  const hidden = relations.hiddenReposters.get(viewer);
+  const hiddenChannels = hidden.size === 0 ? undefined : new Set([...hidden].filter(isChannelId).map((id) => relations.numberOf(id)));
+  const all = relations.followees(viewer);
+  const followees = hiddenChannels?.size ? all.filter((owner) => !hiddenChannels.has(owner)) : all;
   if (!own) return followees;
   const owners = new Int32Array(followees.length + 1);
   owners.set(followees, 1);

@@ -67,7 +67,8 @@ export class Relations {
 
   /** Valid until the next event is applied. */
   viewer(viewerId: UserId | null): Viewer {
-    if (viewerId === null) return anonymousViewer;
+    const inactive = this.#inactive;
+    if (viewerId === null) return { ...anonymousViewer, inactive };
     return {
       viewerId,
       followees: { has: (other) => this.follows(viewerId, other) },
@@ -75,6 +76,7 @@ export class Relations {
       blockedBy: this.blockedBy.get(viewerId),
       muted: this.muted.get(viewerId),
       blockedDomains: this.blockedDomains.get(viewerId),
+      inactive,
     };
   }
 

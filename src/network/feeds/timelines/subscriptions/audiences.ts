@@ -15,6 +15,7 @@ import { otherUserOf, changesAccount } from '../../../model/live/account-events.
 import { changesPreferences, type DeliveryEvent } from './delivery-event.ts';
 import { shows, stillShows, isHome, timelineKey, type Timeline, type FeedStream, type AudienceView, type Audience } from './timeline.ts';
 import { isMutedOrBlocked } from '../../../visibility/accounts-policy.ts';
+import { ownerOf } from '../../../content/posts/details.ts';
 
 interface MutableAudience extends Audience {
   readonly view: MutableView;
@@ -69,7 +70,7 @@ export class Audiences {
       } else if (event.type === 'PostEdited') {
         // Adding or removing a mention of a muted or blocked user can hide or reveal the post. An unnecessary reset is harmless.
         const mentionedIds = changedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
-        for (const audience of this.#byOwner.get(user))
+        for (const audience of this.#byOwner.get(ownerOf(event.details, user)))
           if (audience.timeline.kind === 'changes' && mentionedIds.some((id) => isMutedOrBlocked(audience.view, id)))
             yield [item, audience];
       } else if (changesAccount(event)) {
@@ -193,8 +194,8 @@ export class Audiences {
   }
 
   #followingTagsOf(post: Entry): MutableAudience[] {
-    return post.hashtags
-      .flatMap(({ key }) => [...this.#byTag.get(key)])
+    return post.tagKeys
+      .flatMap((key) => [...this.#byTag.get(key)])
       .filter(({ view }) => showsByFollowedTag(view, post, 'active', view.tags!));
   }
 

@@ -21,6 +21,7 @@ import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 import { ItemLoader } from './item-loader.ts';
 import type { TimelineScope } from '../scope.ts';
+import { isChannelId } from '../../../model/channel.ts';
 
 // The subscriptions of one gateway. For each batch from the log, the feed:
 //
@@ -96,9 +97,9 @@ export class LiveFeed implements LiveUpdates {
     return this.#subscribe('listTimeline', { kind: 'list', listId, viewerId }, since, counts);
   }
 
-  /** A user's posts and reposts that the viewer may see. */
+  /** A user's posts and reposts, or a channel's posts, that the viewer may see. */
   userTimeline(viewerId: UserId | null, ownerId: UserId, since: Position | undefined, counts = true): PostStream {
-    return this.#subscribe('userTimeline', { kind: 'user', ownerId, viewerId }, since, counts);
+    return this.#subscribe(isChannelId(ownerId) ? 'channelTimeline' : 'userTimeline', { kind: 'user', ownerId, viewerId }, since, counts);
   }
 
   /** The public posts with a hashtag or, without one, those in `scope`. */
@@ -178,7 +179,8 @@ export class LiveFeed implements LiveUpdates {
         const audience = this.#loadedLate.has(item) ? this.#audiences.find(timeline) : undefined;
         if (audience !== undefined && !shows(audience, item)) return true;
         return (
-          timeline.kind !== 'user' && mutedWords?.hides(item.entry?.row, timeline.viewerId, timeline.kind === 'public' ? 'public' : 'home')
+          (timeline.kind !== 'user' || isChannelId(timeline.ownerId)) &&
+          mutedWords?.hides(item.entry?.row, timeline.viewerId, timeline.kind === 'public' ? 'public' : 'home')
         );
       },
       onEnd: () => {

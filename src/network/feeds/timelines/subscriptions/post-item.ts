@@ -1,10 +1,10 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { Position } from '../../../../events/position.ts';
-import { parseHashtag } from '../../../../text/entities.ts';
 import { postEdge } from '../../../model/edges.ts';
 import type { Invalidations, FeedItem } from '../../../model/live/feed-item.ts';
 import type { Entry, Repost, EntryRef } from '../entry.ts';
+import { parseTag } from '../../../../text/tags.ts';
 
 /**
  * An entry being delivered. It is separate from `Entry` because serialized messages live as long as this object, and the index must not
@@ -63,12 +63,16 @@ export class PostItem implements FeedItem {
     return this.entry?.profileEdge;
   }
 
+  get channelTimeline() {
+    return this.entry?.profileEdge;
+  }
+
   get publicTimeline() {
     return this.entry?.publicEdge;
   }
 
   /** Cursors are specific to a hashtag, so this edge is not shared. */
   hashtagTimeline({ tag }: { readonly tag: string }) {
-    return this.entry && postEdge(`tag/${parseHashtag(tag)!.name}`, this.entry.row);
+    return this.entry && postEdge(`tag/${parseTag(tag)!.name}`, this.entry.row);
   }
 }

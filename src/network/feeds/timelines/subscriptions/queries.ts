@@ -10,11 +10,14 @@ import { live } from '../../../model/live-schema.ts';
 import { isMeantFor, canViewPost, isListedFor } from '../../../visibility/sql.ts';
 import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/resolved-post.ts';
 import { publicEntriesSql, type TimelineScope } from '../scope.ts';
+import { timelineOwner } from '../tables.ts';
+import { channelEntriesSql } from '../queries.ts';
+import { isChannelId } from '../../../model/channel.ts';
 
 /** A deleted post or an undone repost. */
 export interface RemovedEntry {
   readonly postId: PostId;
-  /** The author, or the user who reposted it. */
+  /** As in `Entry`. */
   readonly ownerId: UserId;
   readonly position: Position;
   readonly endedAt: Position;
@@ -71,7 +74,7 @@ const homeChanges: CatchUpQuery = {
   more: `,
     (select string_agg(concat_ws(' ', post_id, owner_id, place, ended), ',') from (
       select entries.* from known cross join lateral (
-        select post_id, owner_id, place, ended from ${live}.entries where owner_id = known.id and ended > $2 order by ended limit $3
+        select post_id, known.id as owner_id, place, ended from ${live}.entries where ${timelineOwner} = known.id and ended > $2 order by ended limit $3
       ) entries where not ${isMutedOrBlocked('known.id')} order by ended limit $3
     ) entries) as gone,
     exists (
@@ -93,12 +96,19 @@ const userTimeline: CatchUpQuery = {
   entries: `
     select * from (
       (select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-        where author_id = $4 and not history and ${isMeantFor('$1::uuid')} and ${afterCursor})
+        where author_id = $4 and not in_channel and not history and ${isMeantFor('$1::uuid')} and ${afterCursor})
       union all
       (select place, post_id, user_id from ${live}.reposts
         where user_id = $4 and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost('$1::uuid')})
           and ${afterCursor})
     ) entries where not ${isBlocked('$1::uuid', '$4::uuid')} order by place limit $3`,
+};
+
+/** `$4` is the channel. */
+const channelTimeline: CatchUpQuery = {
+  name: 'channel-hand-over',
+  with: hiddenFrom('$1::uuid'),
+  entries: channelEntriesSql('$1::uuid', '$4::uuid', true, afterCursor),
 };
 
 const publicTimeline = (scope: TimelineScope): CatchUpQuery => ({
@@ -150,7 +160,7 @@ export async function findRemovedEntries(
     text: `
       select always.read_at, entries.*
       from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
-      left join (select post_id, owner_id, place, ended from ${live}.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
+      left join (select post_id, ${timelineOwner} as owner_id, place, ended from ${live}.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
     values: [plainArray(posts)],
   });
   const entries = found.flatMap((columns): RemovedEntry[] => {
@@ -181,7 +191,8 @@ export async function readUserCatchUp(
   after: Position | undefined,
   limit: number,
 ): Promise<CatchUp> {
-  return (await readCatchUp(db, logId, userTimeline, [viewer, placeOrNull(after), limit + 1, owner])).catchUp;
+  return (await readCatchUp(db, logId, isChannelId(owner) ? channelTimeline : userTimeline, [viewer, placeOrNull(after), limit + 1, owner]))
+    .catchUp;
 }
 
 export async function readPublicCatchUp(

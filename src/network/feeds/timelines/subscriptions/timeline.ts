@@ -13,7 +13,7 @@ export type Timeline =
   /** `changes` also receives removals and resets. */
   | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId }
   | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
-  /** The profile of one user as a viewer sees it. */
+  /** The profile of one user, or the page of a channel, as a viewer sees it. */
   | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
   /** The public posts with a hashtag or, without one, those in `scope`. */
   | { readonly kind: 'public'; readonly tag: string | null; readonly scope: TimelineScope; readonly viewerId: UserId | null }
@@ -47,7 +47,7 @@ export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, {
   if (timeline.kind === 'public')
     return (
       isListedFor(view, entry, authorState) &&
-      (timeline.tag === null ? isInScope(entry.row, timeline.scope) : entry.hashtags.some(({ key }) => key === timeline.tag))
+      (timeline.tag === null ? isInScope(entry.row, timeline.scope) : entry.tagKeys.includes(timeline.tag))
     );
   if (view.owners.has(ownerId) && isMeantFor(view, entry, authorState) && showsInHome(view, entry, authorState)) return true;
   return view.tags !== undefined && showsByFollowedTag(view, entry, authorState, view.tags);

@@ -1,0 +1,124 @@
+import { field } from '../../../events/fields.ts';
+import { limits } from '../../../config/limits.ts';
+import { isImage } from '../../model/image.ts';
+import { channelAccesses, channelPostings } from '../../model/channel.ts';
+import { defineCommand, accept, reject } from '../../../actors/decider.ts';
+import { parseExternalId } from '../../identity/external-users/external-id.ts';
+import { type ChannelState, byField, initialChannelState, channelHandlers, checkChannelCommand } from './state.ts';
+import type { UserEvent } from '../../../events/event-types.ts';
+import { operatorOnly } from '../../model/operator-flag.ts';
+import { parsePostId } from '../../model/post-id.ts';
+import type { PinsState } from '../pins/commands.ts';
+import type { PostsState } from '../posts/commands.ts';
+
+const profile = {
+  name: field.nonEmptyText.where((name) => name.length <= limits.nameBytesMax).optional(),
+  bio: field.text.where((bio) => bio.length <= limits.bioBytesMax).optional(),
+  avatar: field.matching(isImage).orNull().optional(),
+};
+
+const [access, posting] = [field.oneOf(channelAccesses), field.oneOf(channelPostings)];
+
+const createChannel = defineCommand('CreateChannel', {
+  rateLimit: 'profile',
+  format: 8,
+  fields: {
+    profile: field.record(profile),
+    access,
+    posting,
+    externalId: field.id(parseExternalId).optional(),
+    managerId: field.userId.optional(),
+  },
+  fingerprint: (command) => [command.profile.name, command.access],
+  decide(command, { registered }: ChannelState) {
+    if (registered) return accept();
+    const { externalId, managerId: userId } = command;
+    const events: UserEvent[] = [{ type: 'ChannelCreated', access: command.access, posting: command.posting }];
+    if (externalId !== undefined) events.push({ type: 'ExternalIdLinked', externalId });
+    events.push({ type: 'ProfileChanged', ...command.profile });
+    if (command.access !== 'OPEN') events.push({ type: 'AccountLocked' });
+    // The creator joins through their own actor. If that step is lost, they find the invitation.
+    if (userId !== undefined) events.push({ type: 'ChannelManagerAdded', userId }, { type: 'ChannelInvitationSent', userId });
+    return accept(...events);
+  },
+});
+
+const updateChannel = defineCommand('UpdateChannel', {
+  rateLimit: 'profile',
+  format: 8,
+  fields: { by: byField, profile: field.record(profile), access: access.optional(), posting: posting.optional() },
+  fingerprint: (command) => [command.profile, command.access ?? null, command.posting ?? null],
+  decide(command, state: ChannelState) {
+    const before = state.channel!;
+    const after = { access: command.access ?? before.access, posting: command.posting ?? before.posting };
+    // Authors chose their words for one of these audiences, and readers may have copied what was open.
+    if ((after.access === 'OPEN') !== (before.access === 'OPEN')) return reject('channel-access-fixed');
+    const events: UserEvent[] = Object.keys(command.profile).length > 0 ? [{ type: 'ProfileChanged', ...command.profile }] : [];
+    if (after.access !== before.access || after.posting !== before.posting) events.push({ type: 'ChannelRulesChanged', ...after });
+    return accept(...events);
+  },
+});
+
+const deleteChannel = defineCommand('DeleteChannel', {
+  rateLimit: 'unlimited',
+  format: 8,
+  fields: { by: byField, byOperator: field.flag },
+  fingerprint: [],
+  decide: () => accept({ type: 'AccountDeleted' }),
+});
+
+const suspendChannel = defineCommand('SuspendChannel', {
+  rateLimit: 'unlimited',
+  format: 8,
+  fields: { suspended: field.boolean, staffId: field.userId.optional(), byOperator: operatorOnly },
+  fingerprint: ['suspended'],
+  decide({ suspended, staffId }, { standing }: ChannelState) {
+    if (suspended === (standing === 'suspended')) return accept();
+    return accept(
+      { type: 'ChannelModerated', ...(staffId && { by: staffId }) },
+      { type: suspended ? 'AccountSuspended' : 'AccountRestored' },
+    );
+  },
+});
+
+const pinChannelPost = defineCommand('PinChannelPost', {
+  format: 8,
+  fields: {
+    by: byField,
+    postId: field.id(parsePostId),
+    pinned: field.boolean,
+    /** The pinned posts that have been deleted. Their authors' actors recorded that, so this one does not know. */
+    deleted: field.id(parsePostId).list(limits.pinsMax),
+  },
+  fingerprint: ['postId', 'pinned'],
+  decide({ postId, pinned, deleted }, { pins }: PinsState) {
+    if (pinned === (pins?.has(postId) ?? false)) return accept();
+    if (!pinned) return accept({ type: 'PostUnpinned', postId });
+    const stale = deleted.filter((id) => pins?.has(id));
+    if ((pins?.size ?? 0) - stale.length >= limits.pinsMax) return reject('too-many-pins');
+    return accept(...stale.map((id) => ({ type: 'PostUnpinned', postId: id }) as const), { type: 'PostPinned', postId });
+  },
+});
+
+export const channelCommands = {
+  initial: initialChannelState,
+  rejections: ['channel-not-found', 'not-a-channel-manager', 'channel-suspended', 'channel-access-fixed', 'too-many-pins'],
+  commands: [createChannel, updateChannel, deleteChannel, suspendChannel, pinChannelPost],
+  handlers: channelHandlers,
+  guard: checkChannelCommand,
+} as const;
+
+/** Sent to the author's actor. The gateway has checked that `managerId` manages the post's channel. */
+const removeChannelPost = defineCommand('RemoveChannelPost', {
+  rateLimit: 'unlimited',
+  format: 8,
+  fields: { postId: field.id(parsePostId), managerId: field.userId.optional(), byOperator: operatorOnly },
+  fingerprint: ['postId'],
+  conflictKey: ({ postId }) => postId,
+  decide({ postId, managerId, byOperator }, { posts }: PostsState) {
+    if (!posts?.has(postId)) return accept();
+    return accept({ type: 'ChannelPostRemoved', postId, ...(managerId && { by: managerId }) }, { type: 'PostDeleted', postId, byOperator });
+  },
+});
+
+export const channelPostCommands = { initial: {}, rejections: [], commands: [removeChannelPost], handlers: {} } as const;

@@ -1,0 +1,16 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+import { limits } from '../../../config/limits.ts';
+
+export const channelErrors = {
+  'channel-not-found': serverMessage('error.channelNotFound'),
+  'channel-suspended': serverMessage('error.channelSuspended'),
+  'channel-access-fixed': 'An open channel cannot become private, and a private one cannot become open. Create another channel instead.',
+  'channel-audience-differs': serverMessage('error.channelAudienceDiffers'),
+  'banned-from-channel': serverMessage('error.bannedFromChannel'),
+  'not-a-channel-member': serverMessage('error.notChannelMember'),
+  'not-a-channel-manager': serverMessage('error.notChannelManager'),
+  'user-not-in-channel': serverMessage('error.userNotInChannel'),
+  'last-channel-manager': serverMessage('error.lastChannelManager'),
+  'too-many-channel-managers': serverMessage('error.tooManyChannelManagers', { max: limits.channelManagersMax }),
+  'too-many-channel-invitations': serverMessage('error.tooManyChannelInvitations', { max: limits.channelInvitationsMax }),
+};

@@ -1,0 +1,49 @@
+import { field } from '../../../events/fields.ts';
+import { channelAccesses, channelPostings } from '../../model/channel.ts';
+import { defineEvent } from '../../../events/event-types.ts';
+import { parsePostId } from '../../model/post-id.ts';
+
+export const channelCreatorNames = ['EVERYONE', 'STAFF', 'NOBODY'] as const;
+
+const rules = { access: field.oneOf(channelAccesses), posting: field.oneOf(channelPostings) };
+const aboutUser = { generation: 6, fields: { userId: field.userId }, affects: [] } as const;
+
+// A channel's stream also has events of accounts: `ProfileChanged` for its name, description and picture, `FollowerAccepted` and
+// `FollowerRemoved` for its members, `UserBlocked` for bans, `PostPinned`, and those that suspend and delete an account.
+export const channelEvents = {
+  /** The first event of a channel's stream. A private channel is locked in the same commit. */
+  ChannelCreated: defineEvent('ChannelCreated', { generation: 6, fields: rules, affects: ['cache'], ifUndone: 'harmless' }),
+  ChannelRulesChanged: defineEvent('ChannelRulesChanged', {
+    generation: 6,
+    fields: rules,
+    affects: ['cache'],
+    ifUndone: { warn: 'privacy change' },
+  }),
+  /** The invitation lasts until the user is accepted, removed or banned. */
+  ChannelInvitationSent: defineEvent('ChannelInvitationSent', { ...aboutUser, ifUndone: 'harmless' }),
+  ChannelManagerAdded: defineEvent('ChannelManagerAdded', { ...aboutUser, ifUndone: 'harmless' }),
+  ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', { ...aboutUser, ifUndone: { warn: 'privacy change' } }),
+  /** Precedes `AccountSuspended` or `AccountRestored` in the same commit. `by` is absent for a server key. */
+  ChannelModerated: defineEvent('ChannelModerated', {
+    generation: 6,
+    fields: { by: field.userId.optional() },
+    affects: [],
+    ifUndone: 'harmless',
+  }),
+  /**
+   * Precedes `PostDeleted` in the author's stream. A deletion that begins its commit would enter the moderation record, and thus show the post
+   * to staff.
+   */
+  ChannelPostRemoved: defineEvent('ChannelPostRemoved', {
+    generation: 6,
+    fields: { postId: field.id(parsePostId), by: field.userId.optional() },
+    affects: [],
+    ifUndone: 'harmless',
+  }),
+  ChannelCreatorsSet: defineEvent('ChannelCreatorsSet', {
+    generation: 6,
+    fields: { creators: field.oneOf(channelCreatorNames) },
+    affects: [],
+    ifUndone: 'harmless',
+  }),
+};

@@ -1,0 +1,96 @@
+import { type ChannelRow, channelUrl } from '../../model/channel.ts';
+import { type Connection, pageRange } from '../../../gateway/connections.ts';
+import { type Payload, toPayload } from '../../model/graphql/payload.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { getChannel, listChannels, countPendingChannels, getMembership, countMembers, listMembers } from './service/read.ts';
+import {
+  listOwnChannelPosts,
+  pinChannelPost,
+  removeChannelPost,
+  watchChannelTimeline,
+  getChannelTimeline,
+  listChannelPins,
+} from './service/posts.ts';
+import { mayCreateChannels, setChannelCreators } from './service/creators.ts';
+import { createChannel, updateChannel, deleteChannel, suspendChannel } from './service/manage.ts';
+import { joinChannel, leaveChannel, setChannelOptions } from './service/membership.ts';
+import { setChannelRole } from './service/roles.ts';
+import { selectsCounts } from '../../model/graphql/selects-counts.ts';
+import { channelCreators } from './setting.ts';
+import { loadChannel, isStaff, mayStartThread } from './service/access.ts';
+import { getExternalId } from '../../identity/external-users/service/read.ts';
+import { isMember } from './role-queries.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
+
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    Channel: ChannelRow;
+    ChannelConnection: Connection<ChannelRow>;
+    ChannelPayload: Payload & { readonly channelId?: UserId };
+  }
+}
+
+export const resolvers = {
+  Query: {
+    channel: (_, args, context) => getChannel(context, args),
+    channels: (_, args, context) => listChannels(context, args),
+    ownChannelPosts: (_, args, context) => listOwnChannelPosts(context, args),
+    pendingChannelCount: (_, args, context) => countPendingChannels(context, args),
+    mayCreateChannels: (_, __, context) => mayCreateChannels(context),
+  },
+  Mutation: {
+    createChannel: (_, { input }, context) => toPayload(createChannel(context, input)),
+    updateChannel: (_, { input }, context) => toPayload(updateChannel(context, input)),
+    deleteChannel: (_, { input }, context) => toPayload(deleteChannel(context, input)),
+    suspendChannel: (_, { input }, context) => toPayload(suspendChannel(context, input)),
+    joinChannel: (_, { input }, context) => toPayload(joinChannel(context, input)),
+    leaveChannel: (_, { input }, context) => toPayload(leaveChannel(context, input)),
+    setChannelOptions: (_, { input }, context) => toPayload(setChannelOptions(context, input)),
+    setChannelRole: (_, { input }, context) => toPayload(setChannelRole(context, input)),
+    pinChannelPost: (_, { input }, context) => toPayload(pinChannelPost(context, input)),
+    removeChannelPost: (_, { input }, context) => toPayload(removeChannelPost(context, input)),
+    async setChannelCreators(_, { creators }, context) {
+      await setChannelCreators(context, creators);
+      return { about: await context.services.about.read(), userErrors: [] };
+    },
+  },
+  Subscription: {
+    channelTimeline: (_, args, context, info) => watchChannelTimeline(context, args, { counts: selectsCounts(info) }),
+  },
+  About: {
+    channelCreators: (_, __, { services }) => services.settings.current(channelCreators),
+  },
+  Post: {
+    channel: ({ channel }, _, context) => channel && loadChannel(context, channel.id),
+  },
+  ScheduledPost: {
+    channel: ({ details: { channel } }, _, context) => channel && loadChannel(context, channel.id),
+  },
+  Evidence: {
+    channel: ({ inChannel }, _, context) => inChannel && loadChannel(context, inChannel.id),
+  },
+  Channel: {
+    externalId: ({ id }, _, context) => getExternalId(context, id),
+    url: ({ id }, _, { clientInfo }) => channelUrl(clientInfo.publicUrl, id),
+    suspendedBy: async (channel, _, context) =>
+      channel.status === 'SUSPENDED' && (await isStaff(context)) ? (await getMembership(context, channel)).moderatedBy : null,
+    memberCount: (channel, _, context) => countMembers(context, channel),
+    hasManager: async (channel, _, context) => (await getMembership(context, channel)).hasManager,
+    requestCount: async (channel, _, context) => (await getMembership(context, channel)).requestCount,
+    viewerRole: async (channel, _, context) => (await getMembership(context, channel)).role,
+    viewerMayPost: async (channel, _, context) => mayStartThread({ channel, ...(await getMembership(context, channel)) }),
+    async viewerOptions(channel, _, context) {
+      const { role, notify, hideReposts } = await getMembership(context, channel);
+      return isMember(role) ? { notify, hideFromHome: hideReposts } : null;
+    },
+    posts: (channel, args, context, info) => getChannelTimeline(context, channel, args, { counts: selectsCounts(info) }),
+    async pinnedPosts(channel, args, context) {
+      const { count } = pageRange(args, 'pins', context.services.logId);
+      return (await listChannelPins(context, channel)).slice(0, count);
+    },
+    members: (channel, args, context) => listMembers(context, channel, args),
+  },
+  ChannelPayload: {
+    channel: ({ channelId, position }, _, context) => (channelId ? getChannel(context, { id: channelId, atLeast: position }) : null),
+  },
+} satisfies Resolvers;

@@ -1,0 +1,84 @@
+import { type ChannelRow, parseChannelId, type PostChannel } from '../../../model/channel.ts';
+import type { Context } from '../../../model/context.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
+import { findChannels } from '../queries.ts';
+import { findMemberships, type ChannelRole, isMember, type Membership } from '../role-queries.ts';
+import { findRole } from '../../../identity/roles/roles.ts';
+import { waitForAtLeast } from '../../../model/read-your-writes.ts';
+import { type Failure, type Result, fail } from '../../../model/result.ts';
+import DataLoader from 'dataloader';
+
+/** A channel, with the viewer's place in it. */
+export interface ChannelView extends Membership {
+  readonly channel: ChannelRow;
+}
+
+/** The product's server acts for itself. With `Starling-User`, it has that user's rights in a channel. */
+export const isProduct = ({ hasServerKey, viewerId }: Context): boolean => hasServerKey && viewerId === null;
+
+/** Checks no permissions. Null if the channel never existed. */
+export function loadChannel({ loaders, services }: Context, id: UserId): MaybePromise<ChannelRow | null> {
+  const read = async (ids: readonly UserId[]) => {
+    const found = await findChannels(services.database, ids);
+    return ids.map((each) => found.get(each) ?? null);
+  };
+  return loaders.cache?.channel(id) ?? loaders.once('channels', () => new DataLoader(read)).load(id);
+}
+
+export function loadMembership({ loaders, services, viewerId }: Context, id: UserId): Promise<Membership | null> {
+  const read = (ids: readonly UserId[]) => findMemberships(services.database, viewerId, ids);
+  return loaders.once('memberships', () => new DataLoader(read)).load(id);
+}
+
+export async function isStaff({ services, viewerId, loaders }: Context): Promise<boolean> {
+  return viewerId !== null && (await loaders.once('staff role', () => findRole(services, viewerId))) !== null;
+}
+
+/** Whether the viewer may read the posts and the members. `canReadChannel` has the same rule for each post. */
+export function canRead({ access, status }: ChannelRow, role: ChannelRole): boolean {
+  return status === 'ACTIVE' && (isMember(role) || (access === 'OPEN' && role !== 'BANNED'));
+}
+
+/** Returns undefined if the channel was deleted, or if the viewer may not know that it exists. */
+export async function findView(context: Context, input: string): Promise<ChannelView | undefined> {
+  const id = parseChannelId(input);
+  const [channel, membership] = id ? await Promise.all([loadChannel(context, id), loadMembership(context, id)]) : [];
+  if (!channel || !membership || channel.status === 'DELETED') return undefined;
+  const isListed = channel.access !== 'INVITATION' && channel.status === 'ACTIVE';
+  return isListed || membership.role !== 'NONE' || isProduct(context) || (await isStaff(context)) ? { ...membership, channel } : undefined;
+}
+
+/** Like `findView`, after every write that has been acknowledged. */
+export async function findCurrentView(context: Context, input: string): Promise<ChannelView | undefined> {
+  await waitForAtLeast(context, ['network'], await context.services.logTail());
+  return findView(context, input);
+}
+
+/** Returns the reason why the viewer cannot reply or edit in a channel, if there is one. */
+export async function checkMembership(context: Context, id: UserId, field: string): Promise<Failure | undefined> {
+  const found = await findAllowed(context, id, field, () => true);
+  return found.ok ? undefined : found;
+}
+
+/** Checks that the viewer can start a thread. */
+export function findChannelToPostIn(context: Context, id: UserId): Promise<Result<{ readonly channel: PostChannel }>> {
+  return findAllowed(context, id, 'channel', mayStartThread);
+}
+
+export const mayStartThread = ({ channel, role }: Pick<ChannelView, 'channel' | 'role'>): boolean =>
+  channel.status === 'ACTIVE' && (channel.posting === 'MEMBERS' ? isMember(role) : role === 'MANAGER');
+
+/** A removal is confirmed only once the read model shows it, so only a refusal needs to wait for the log. */
+async function findAllowed(context: Context, id: UserId, field: string, isAllowed: (view: ChannelView) => boolean) {
+  const check = (view: ChannelView | undefined): Result<{ readonly channel: PostChannel }> => {
+    if (view === undefined) return fail('channel-not-found', field);
+    if (view.channel.status === 'SUSPENDED') return fail('channel-suspended', field);
+    if (!isMember(view.role)) return fail('not-a-channel-member', field);
+    return isAllowed(view)
+      ? { ok: true, channel: { id, ...(view.channel.access === 'OPEN' && { open: true }) } }
+      : fail('not-a-channel-manager', field);
+  };
+  const first = check(await findView(context, id));
+  return first.ok ? first : check(await findCurrentView(context, id));
+}

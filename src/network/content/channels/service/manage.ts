@@ -1,0 +1,116 @@
+import { type IdempotentInput, fail } from '../../../model/result.ts';
+import { type ChannelRules, deriveChannelId, parseChannelId } from '../../../model/channel.ts';
+import { type ChannelInput, type ChannelResult, managerOf, sendToChannel } from './send.ts';
+import type { Context } from '../../../model/context.ts';
+import { mayCreateChannels } from './creators.ts';
+import { apiError, badUserInput } from '../../../../gateway/errors.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
+import { parseClientCommandId } from '../../../../gateway/send-command.ts';
+import { newCommandId, type UserId } from '../../../../events/ids.ts';
+import { findCurrentView, loadChannel, isProduct } from './access.ts';
+import { joinChannel } from './membership.ts';
+import { findExternalChannelId } from './read.ts';
+import { findChannels } from '../queries.ts';
+import { requireModerator } from '../../../identity/roles/roles.ts';
+import { parseName, parseBio } from '../../../identity/accounts/names.ts';
+import { claimImage } from '../../../instance/media/service/claim.ts';
+
+interface ProfileInput {
+  readonly name?: string | null;
+  readonly description?: string | null;
+  readonly picture?: string | null;
+}
+
+interface CreateInput extends ProfileInput, IdempotentInput, Pick<ChannelRules, 'access'> {
+  readonly name: string;
+  readonly posting?: ChannelRules['posting'] | null;
+  readonly externalId?: string | null;
+}
+
+type UpdateInput = ProfileInput & ChannelInput & { readonly [Name in keyof ChannelRules]?: ChannelRules[Name] | null };
+
+/** @throws UNAUTHENTICATED, FORBIDDEN, BAD_USER_INPUT, RATE_LIMITED */
+export async function createChannel(context: Context, input: CreateInput): Promise<ChannelResult> {
+  const { services } = context;
+  const { by: managerId } = managerOf(context);
+  if (!(await mayCreateChannels(context))) throw apiError('FORBIDDEN', serverMessage('error.channelCreationClosed'));
+  const { externalId = null, access, posting } = input;
+  const commandId = parseClientCommandId(input.commandId).commandId ?? newCommandId(services.random);
+  const channelId =
+    externalId === null
+      ? deriveChannelId(`${managerId} ${commandId}`, services.namespace)
+      : await chooseExternalChannelId(context, externalId);
+  const parsed = await parseProfile(context, input);
+  if (!parsed.ok) return parsed;
+  const command = { type: 'CreateChannel', profile: parsed.profile, access, posting: posting ?? 'MEMBERS' } as const;
+  const owners = { ...(externalId !== null && { externalId }), ...(managerId && { managerId }) };
+  const created = await sendToChannel(context, channelId, { ...command, ...owners }, commandId);
+  if (!created.ok || (await findCurrentView(context, channelId))?.role !== 'INVITED') return created;
+  const joined = await joinChannel(context, { id: channelId });
+  return { ...joined, commandId };
+}
+
+/** Concurrent requests arrive at the same id. A deleted channel keeps its own, so its successor takes the next one. */
+async function chooseExternalChannelId(context: Context, externalId: string): Promise<UserId> {
+  const { database, namespace } = context.services;
+  const current = await findExternalChannelId(context, externalId);
+  if (current !== undefined) return current;
+  for (let number = 0; ; number += 1) {
+    const id = deriveChannelId(`external ${number} ${externalId}`, namespace);
+    if ((await findChannels(database, [id])).get(id)?.status !== 'DELETED') return id;
+  }
+}
+
+export async function updateChannel(context: Context, input: UpdateInput): Promise<ChannelResult> {
+  const manager = managerOf(context);
+  const view = await findCurrentView(context, input.id);
+  if (view === undefined) return fail('channel-not-found', 'id');
+  const parsed = await parseProfile(context, input);
+  if (!parsed.ok) return parsed;
+  const { access, posting } = input;
+  const command = {
+    type: 'UpdateChannel',
+    ...manager,
+    profile: parsed.profile,
+    ...(access && { access }),
+    ...(posting && { posting }),
+  } as const;
+  return sendToChannel(context, view.channel.id, command, input.commandId);
+}
+
+/** The actor is asked even if the channel is gone, because only it can recognize a retry. */
+export async function deleteChannel(context: Context, { id, commandId }: ChannelInput): Promise<ChannelResult> {
+  const manager = managerOf(context);
+  const channelId = parseChannelId(id);
+  const isKnown = (await findCurrentView(context, id)) !== undefined;
+  if (!channelId || !(isKnown || (await loadChannel(context, channelId))?.status === 'DELETED')) return fail('channel-not-found', 'id');
+  return sendToChannel(
+    context,
+    channelId,
+    { type: 'DeleteChannel', ...manager, ...(isProduct(context) && { byOperator: true }) },
+    commandId,
+  );
+}
+
+/** @throws UNAUTHENTICATED, FORBIDDEN */
+export async function suspendChannel(context: Context, input: ChannelInput & { readonly suspended: boolean }): Promise<ChannelResult> {
+  const staff = isProduct(context) ? {} : { staffId: await requireModerator(context) };
+  const view = await findCurrentView(context, input.id);
+  if (view === undefined) return fail('channel-not-found', 'id');
+  return sendToChannel(
+    context,
+    view.channel.id,
+    { type: 'SuspendChannel', suspended: input.suspended, ...staff, byOperator: true },
+    input.commandId,
+  );
+}
+
+async function parseProfile(context: Context, { name: enteredName, description, picture }: ProfileInput) {
+  const name = enteredName == null ? undefined : parseName(enteredName);
+  if (enteredName != null && name === undefined) throw badUserInput(serverMessage('error.channelNameEmpty'));
+  const bio = description == null ? undefined : parseBio(description);
+  const avatar = typeof picture === 'string' ? await claimImage(context, 'avatar', { id: picture }) : picture;
+  if (typeof picture === 'string' && avatar === undefined) return fail('media-not-found', 'picture');
+  const profile = { ...(name !== undefined && { name }), ...(bio !== undefined && { bio }), ...(avatar !== undefined && { avatar }) };
+  return { ok: true, profile } as const;
+}

@@ -1,0 +1,50 @@
+import type { Context } from '../../../model/context.ts';
+import { type ChannelInput, type ChannelResult, sendToChannel, unchanged } from './send.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
+import { findCurrentView } from './access.ts';
+import { fail, toResult } from '../../../model/result.ts';
+import { sendFollow } from '../../../graph/follows/service.ts';
+import { parseChannelId } from '../../../model/channel.ts';
+import { findAbsentManagers, isMember } from '../role-queries.ts';
+import { pickOptions } from '../../../graph/follow-options/commands.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
+
+/** In a private channel, the follow is a request until a manager or an invitation accepts it. */
+export async function joinChannel(context: Context, { id, commandId }: ChannelInput): Promise<ChannelResult> {
+  const userId = viewerOf(context);
+  const view = await findCurrentView(context, id);
+  if (view === undefined || (view.channel.access === 'INVITATION' && view.role === 'NONE')) return fail('channel-not-found', 'id');
+  if (view.role === 'BANNED') return fail('banned-from-channel', 'id');
+  if (view.channel.status === 'SUSPENDED') return fail('channel-suspended', 'id');
+  const channelId = view.channel.id;
+  const followed = toResult(await sendFollow(context, userId, channelId, commandId), 'id', { channelId });
+  if (!followed.ok || view.role !== 'INVITED') return followed;
+  return { ...(await sendToChannel(context, channelId, { type: 'UseChannelInvitation', userId }, null)), commandId: followed.commandId! };
+}
+
+/** It succeeds for someone who has already left, without revealing whether the channel exists. */
+export async function leaveChannel(context: Context, { id, commandId }: ChannelInput): Promise<ChannelResult> {
+  const userId = viewerOf(context);
+  const channelId = parseChannelId(id);
+  if (channelId === undefined) return fail('channel-not-found', 'id');
+  const { role = 'NONE' } = (await findCurrentView(context, id)) ?? {};
+  if (role === 'NONE' || role === 'BANNED') return unchanged(context, channelId, commandId);
+  const absent = await findAbsentManagers(context.services.database, channelId);
+  return sendToChannel(context, channelId, { type: 'LeaveChannel', userId, absent, byOperator: true }, commandId);
+}
+
+interface OptionsInput extends ChannelInput {
+  readonly notify?: boolean | null;
+  readonly hideFromHome?: boolean | null;
+}
+
+/** A channel owns its posts as a user owns their reposts, so the option that hides reposts hides them. */
+export async function setChannelOptions(context: Context, { id, notify, hideFromHome, commandId }: OptionsInput): Promise<ChannelResult> {
+  viewerOf(context);
+  const view = await findCurrentView(context, id);
+  if (view === undefined) return fail('channel-not-found', 'id');
+  if (!isMember(view.role)) return fail('not-a-channel-member', 'id');
+  const channelId = view.channel.id;
+  const command = { type: 'SetFollowOptions', followeeId: channelId, ...pickOptions({ notify, hideReposts: hideFromHome }) } as const;
+  return toResult(await sendCommand(context, command, commandId), 'id', { channelId });
+}

@@ -1,0 +1,107 @@
+import type { Context } from '../../../model/context.ts';
+import type { ChannelRow } from '../../../model/channel.ts';
+import { type PageArguments, type Connection, pageRange, toConnection } from '../../../../gateway/connections.ts';
+import type { CountsOption } from '../../../feeds/timelines/service.ts';
+import type { PostRow } from '../../../model/post-row.ts';
+import { viewerCanRead, emptyConnection } from './read.ts';
+import { withoutMutedWords } from '../../../graph/filters/muted-words.ts';
+import { type ResumeArguments, resumePosition } from '../../../../gateway/cursors.ts';
+import type { PostStream } from '../../../feeds/timelines/subscriptions/live-feed.ts';
+import { findCurrentView, canRead, isProduct } from './access.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
+import { listPinnedPosts } from '../../pins/service.ts';
+import { type AtLeast, waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
+import { readOwnChannelPosts, findDeletedPins, type ChannelEntry, findChannelEntry } from '../queries.ts';
+import { postEdge } from '../../../model/edges.ts';
+import type { PostActionInput } from '../../posts/input.ts';
+import { type ChannelResult, sendToChannel, managerOf } from './send.ts';
+import { fail, type Result, toResult } from '../../../model/result.ts';
+import { type PostId, parsePostId } from '../../../model/post-id.ts';
+import { parseClientCommandId, sendCommand } from '../../../../gateway/send-command.ts';
+
+/** A channel's posts, or an empty page if the viewer cannot read them. */
+export async function getChannelTimeline(
+  context: Context,
+  channel: ChannelRow,
+  input: PageArguments & { readonly replies?: boolean | null },
+  { counts = true }: CountsOption = {},
+): Promise<Connection<PostRow>> {
+  const { services, loaders, viewerId } = context;
+  const range = pageRange(input, `user/${channel.id}`, services.logId);
+  if (!(await viewerCanRead(context, channel))) return emptyConnection(context);
+  return withoutMutedWords(context, 'home', range, (part) =>
+    services.timelinePages.channel(viewerId, channel.id, input.replies ?? false, part, counts && loaders),
+  );
+}
+
+/** @throws BAD_USER_INPUT */
+export async function watchChannelTimeline(
+  context: Context,
+  input: ResumeArguments & { readonly id: string },
+  { counts }: CountsOption = {},
+): Promise<PostStream> {
+  const { services, viewerId } = context;
+  const view = await findCurrentView(context, input.id);
+  if (!view || !canRead(view.channel, view.role)) throw badUserInput(serverMessage('error.channelNotFound'));
+  const { id } = view.channel;
+  return services.liveFeed.userTimeline(viewerId, id, resumePosition(input, `user/${id}`, services), counts);
+}
+
+export async function listChannelPins(context: Context, channel: ChannelRow): Promise<PostRow[]> {
+  return (await viewerCanRead(context, channel)) ? listPinnedPosts(context, channel.id) : [];
+}
+
+export async function listOwnChannelPosts(context: Context, input: PageArguments & AtLeast): Promise<Connection<PostRow>> {
+  const { database, logId } = context.services;
+  const viewerId = viewerOf(context);
+  const range = pageRange(input, 'own-channel-posts', logId);
+  await waitForAtLeast(context, ['network'], input.atLeast);
+  return toConnection(await readOwnChannelPosts(database, logId, viewerId, range), logId, (row) => postEdge('own-channel-posts', row));
+}
+
+export async function pinChannelPost(context: Context, input: PostActionInput & { readonly pinned: boolean }): Promise<ChannelResult> {
+  const found = await findManagedPost(context, input.id);
+  if (!found.ok) return found;
+  const { postId, channelId, isDeleted } = found;
+  if (isDeleted) return fail('post-not-found', 'id');
+  const deleted = await findDeletedPins(context.services.database, channelId);
+  return sendToChannel(
+    context,
+    channelId,
+    { type: 'PinChannelPost', ...managerOf(context), postId, pinned: input.pinned, deleted },
+    input.commandId,
+  );
+}
+
+/** Removing a post again succeeds, so the author's actor gets no idempotency key that could collide with their own. */
+export async function removeChannelPost(
+  context: Context,
+  { id, commandId }: PostActionInput,
+): Promise<Result<{ readonly deletedId: PostId }>> {
+  const key = parseClientCommandId(commandId);
+  const found = await findManagedPost(context, id);
+  if (!found.ok) return found;
+  const { postId, authorId } = found;
+  const { by: managerId } = managerOf(context);
+  const reply = await sendCommand(
+    context,
+    { type: 'RemoveChannelPost', postId, ...(managerId && { managerId }), byOperator: true },
+    null,
+    authorId,
+  );
+  return { ...toResult(reply, 'id', { deletedId: postId }), ...key };
+}
+
+async function findManagedPost(context: Context, id: string): Promise<Result<ChannelEntry & { readonly postId: PostId }>> {
+  managerOf(context);
+  await waitForLogTail(context.services);
+  const postId = parsePostId(id);
+  const entry = postId && (await findChannelEntry(context.services.database, postId));
+  const view = entry && (await findCurrentView(context, entry.channelId));
+  if (!postId || !entry || !view) return fail('post-not-found', 'id');
+  if (!isProduct(context) && view.role !== 'MANAGER')
+    return fail(canRead(view.channel, view.role) ? 'not-a-channel-manager' : 'post-not-found', 'id');
+  return view.channel.status === 'SUSPENDED' ? fail('channel-suspended', 'id') : { ok: true, postId, ...entry };
+}

@@ -1,0 +1,103 @@
+import { type AtLeast, waitForAtLeast } from '../../../model/read-your-writes.ts';
+import type { Context } from '../../../model/context.ts';
+import type { ChannelRow } from '../../../model/channel.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { findView, isProduct, isStaff, loadMembership, canRead } from './access.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { requireServerKey, viewerOf } from '../../../../gateway/context.ts';
+import { parseExternalId, externalIdRule } from '../../../identity/external-users/external-id.ts';
+import { findChannelId, readChannels } from '../queries.ts';
+import { type PageArguments, type Connection, pageRange, toConnection, Edge } from '../../../../gateway/connections.ts';
+import { countPending, type ChannelRole, isMember, type Membership } from '../role-queries.ts';
+import type { UserRow } from '../../../model/user-row.ts';
+import { readUserLists } from '../../../graph/relationships/user-lists.ts';
+import { toUserConnection } from '../../../graph/relationships/service.ts';
+
+interface ChannelArguments extends AtLeast {
+  readonly id?: string | null;
+  readonly externalId?: string | null;
+}
+
+/** @throws FORBIDDEN, BAD_USER_INPUT */
+export async function getChannel(
+  context: Context,
+  { id = null, externalId = null, atLeast }: ChannelArguments,
+): Promise<ChannelRow | null> {
+  if ((id === null) === (externalId === null)) throw badUserInput('Pass either "id" or "externalId".');
+  await waitForAtLeast(context, ['network'], atLeast);
+  const channelId = id ?? (await findExternalChannelId(context, externalId!));
+  return (channelId && (await findView(context, channelId))?.channel) || null;
+}
+
+/**
+ * Reflects every write that was acknowledged before the call.
+ * @throws FORBIDDEN, BAD_USER_INPUT
+ */
+export async function findExternalChannelId(context: Context, externalId: string): Promise<UserId | undefined> {
+  requireServerKey(context);
+  if (parseExternalId(externalId) === undefined) throw badUserInput(`An external id ${externalIdRule}.`);
+  await waitForAtLeast(context, ['network'], await context.services.logTail());
+  return findChannelId(context.services.database, externalId);
+}
+
+export async function listChannels(
+  context: Context,
+  input: PageArguments & AtLeast & { readonly list?: 'ALL' | 'JOINED' | 'INVITED' | null },
+): Promise<Connection<ChannelRow>> {
+  const { database, logId } = context.services;
+  const wanted = input.list ?? 'ALL';
+  if (wanted !== 'ALL') viewerOf(context);
+  const kind = `channels/${wanted}`;
+  const range = pageRange(input, kind, logId);
+  await waitForAtLeast(context, ['network'], input.atLeast);
+  const everyChannel = wanted === 'ALL' && (isProduct(context) || (await isStaff(context)));
+  const list = everyChannel ? 'all' : ({ ALL: 'listed', JOINED: 'joined', INVITED: 'invited' } as const)[wanted];
+  const page = await readChannels(database, logId, list, context.viewerId, range);
+  return toConnection(page, logId, ({ channel, position }) => new Edge(kind, position, channel.id, channel));
+}
+
+export async function countPendingChannels(context: Context, { atLeast }: AtLeast): Promise<number> {
+  const viewerId = viewerOf(context);
+  await waitForAtLeast(context, ['network'], atLeast);
+  return countPending(context.services.database, viewerId);
+}
+
+/** The channel has a row, and thus the viewer a role. */
+export async function getMembership(context: Context, { id }: ChannelRow): Promise<Membership> {
+  return (await loadMembership(context, id))!;
+}
+
+export async function viewerCanRead(context: Context, channel: ChannelRow): Promise<boolean> {
+  return canRead(channel, (await getMembership(context, channel)).role);
+}
+
+export async function countMembers(context: Context, channel: ChannelRow): Promise<number | null> {
+  const { role, memberCount } = await getMembership(context, channel);
+  return isProduct(context) || canRead(channel, role) ? memberCount : null;
+}
+
+const userLists = { MEMBER: 'followers', MANAGER: 'managers', INVITED: 'invited', REQUESTED: 'requests', BANNED: 'blocked' } as const;
+
+/** @throws BAD_USER_INPUT */
+export async function listMembers(
+  context: Context,
+  channel: ChannelRow,
+  input: PageArguments & { readonly role?: ChannelRole | null },
+): Promise<Connection<UserRow>> {
+  const { database, logId } = context.services;
+  const wanted = input.role ?? 'MEMBER';
+  if (wanted === 'NONE') throw badUserInput('The users with the role NONE cannot be listed.');
+  const kind = `${userLists[wanted]}/${channel.id}`;
+  const range = pageRange(input, kind, logId);
+  const { role } = await getMembership(context, channel);
+  const manages = isProduct(context) || (role === 'MANAGER' && channel.status === 'ACTIVE');
+  if (!manages && !(isMember(wanted) && canRead(channel, role))) return emptyConnection(context);
+  // Managers read the list as the channel, so that nobody can hide from them with a block.
+  const [page] = await readUserLists(database, logId, manages ? channel.id : context.viewerId, userLists[wanted], [channel.id], range);
+  return toUserConnection(page!, logId, kind);
+}
+
+export async function emptyConnection({ services }: Context): Promise<Connection<never>> {
+  const position = await services.readModel.position('network');
+  return toConnection<never, never>({ rows: [], hasNextPage: false, hasPreviousPage: false, position }, services.logId, (row) => row);
+}

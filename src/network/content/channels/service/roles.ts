@@ -1,0 +1,65 @@
+import { type ChannelInput, type ChannelResult, managerOf, unchanged, sendToChannel } from './send.ts';
+import { type ChannelRole, findMemberships, isMember, findAbsentManagers } from '../role-queries.ts';
+import type { Context } from '../../../model/context.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { findCurrentView, isStaff, isProduct } from './access.ts';
+import { fail, type Failure } from '../../../model/result.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { findUserId } from '../../../model/lookups.ts';
+import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts';
+import { findCredentials } from '../../../identity/accounts/queries.ts';
+import { sendFollow } from '../../../graph/follows/service.ts';
+
+interface RoleInput extends ChannelInput {
+  readonly user: string;
+  readonly role: ChannelRole;
+}
+
+/** @throws UNAUTHENTICATED, BAD_USER_INPUT, RATE_LIMITED */
+export async function setChannelRole(context: Context, { id, user, role: wanted, commandId }: RoleInput): Promise<ChannelResult> {
+  const { database } = context.services;
+  const manager = managerOf(context);
+  if (wanted === 'REQUESTED') throw badUserInput('The role REQUESTED cannot be set. A user asks to join with joinChannel.');
+  const view = await findCurrentView(context, id);
+  if (view === undefined) return fail('channel-not-found', 'id');
+  const isByStaff = wanted === 'MANAGER' && !view.hasManager && (await isStaff(context));
+  // The actor checks this too, but the errors below would tell an outsider who is a member.
+  if (!isProduct(context) && view.role !== 'MANAGER' && !isByStaff) return fail('not-a-channel-manager', 'id');
+  if (view.channel.status === 'SUSPENDED') return fail('channel-suspended', 'id');
+
+  const channelId = view.channel.id;
+  const userId = await findLocalUser(context, user, wanted);
+  if (userId === undefined) return fail('user-not-found', 'user');
+  const current = (await findMemberships(database, userId, [channelId]))[0]!.role;
+  if (wanted === current || (wanted === 'INVITED' && isMember(current))) return unchanged(context, channelId, commandId);
+  const role = wanted === 'INVITED' && current === 'REQUESTED' ? 'MEMBER' : wanted;
+  if (role === 'INVITED' && (await hasBlock(context, userId))) return fail('blocked', 'user');
+
+  const isWaiting = isMember(role) && !isMember(current);
+  // Staff cannot read a private channel, so they must not let anyone into one.
+  if (isWaiting && (isByStaff || current !== 'REQUESTED')) {
+    const failure = isProduct(context) ? await followFor(context, channelId, userId, current) : fail('user-not-in-channel', 'user');
+    if (failure) return failure;
+  }
+  const command = { type: 'SetChannelRole', userId, role, absent: await findAbsentManagers(database, channelId) } as const;
+  const sender = isByStaff ? ({ ifUnmanaged: true } as const) : manager;
+  return sendToChannel(context, channelId, { ...command, ...sender, ...(isWaiting && { isWaiting }) }, commandId, 'user');
+}
+
+/** A suspended user can be shut out before their suspension ends. */
+async function findLocalUser(context: Context, input: string, role: ChannelRole): Promise<UserId | undefined> {
+  const userId = await (role === 'INVITED' || role === 'MANAGER' ? findUserId : findActiveOrSuspended)(input, context);
+  return userId && (await findCredentials(context.services.database, userId, 'id'))?.userId;
+}
+
+async function hasBlock({ viewerId, loaders }: Context, userId: UserId): Promise<boolean> {
+  const relation = viewerId && (await loaders.relations.load(userId));
+  return relation !== null && (relation.blocks || relation.blockedBy);
+}
+
+/** The product needs no consent from its users. A follow during a ban would be ignored, so the ban is lifted first. */
+async function followFor(context: Context, channelId: UserId, userId: UserId, current: ChannelRole): Promise<Failure | undefined> {
+  if (current === 'BANNED') await sendToChannel(context, channelId, { type: 'SetChannelRole', userId, role: 'NONE', absent: [] }, null);
+  const reply = await sendFollow(context, userId, channelId, null);
+  return reply.accepted ? undefined : fail('user-not-found', 'user');
+}

@@ -1,0 +1,90 @@
+import { readModelTable } from '../../model/table.ts';
+import { isChannelId } from '../../model/channel.ts';
+import type { UserId } from '../../../events/ids.ts';
+import type { EventContext } from '../../../projections/tables/table.ts';
+import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
+
+/** Includes deleted channels, because their posts still name them. */
+const channels = readModelTable({
+  name: 'channels',
+  columns: {
+    id: 'uuid not null',
+    place: 'bigint not null',
+    name: 'text not null',
+    description: 'text not null',
+    // JSON.
+    picture: 'text',
+    access: 'text not null',
+    posting: 'text not null',
+    deleted: 'boolean not null',
+    // The staff member who last suspended or restored it.
+    moderated_by: 'uuid',
+    member_count: 'count',
+  },
+  key: ['id'],
+  indexes: {
+    channels_by_place: '(place) where not deleted',
+    listed_channels_by_place: `(place) where not deleted and access <> 'INVITATION'`,
+  },
+  addedBy: {
+    ChannelCreated: ({ access, posting }, { user }) => ({
+      id: user,
+      name: '',
+      description: '',
+      picture: null,
+      access,
+      posting,
+      deleted: false,
+      moderated_by: null,
+    }),
+  },
+  changedBy: {
+    ChannelRulesChanged: ({ access, posting }, { user }) => ({ id: user, access, posting }),
+    ChannelModerated: ({ by = null }, { user }) => ({ id: user, moderated_by: by }),
+    ProfileChanged: ({ name, bio, avatar }, { user }) =>
+      isChannelId(user)
+        ? {
+            id: user,
+            ...(name !== undefined && { name }),
+            ...(bio !== undefined && { description: bio }),
+            ...(avatar !== undefined && { picture: avatar && JSON.stringify(avatar) }),
+          }
+        : [],
+    AccountDeleted: (_, { user }) => (isChannelId(user) ? { id: user, name: '', description: '', picture: null, deleted: true } : []),
+  },
+  onAccountDeletion: 'by-feature',
+});
+
+const ofUser = {
+  columns: { channel_id: 'uuid not null', user_id: 'uuid not null', place: 'bigint not null' },
+  key: ['channel_id', 'user_id'],
+  onAccountDeletion: { deleteBy: ['channel_id', 'user_id'] },
+} as const;
+
+const toRow = ({ userId }: { readonly userId: UserId }, { user }: EventContext) => ({ channel_id: user, user_id: userId });
+
+/**
+ * A row outlives the manager's account, as the entry in the channel's actor does, so that the gateway can tell the actor who is absent.
+ */
+const managers = readModelTable({
+  ...ofUser,
+  name: 'channel_managers',
+  indexes: { channel_managers_by_user: '(user_id)' },
+  addedBy: { ChannelManagerAdded: toRow },
+  removedBy: { ChannelManagerRemoved: toRow },
+  onAccountDeletion: { deleteBy: ['channel_id'] },
+});
+
+const endInvitation = ({ followerId }: { readonly followerId: UserId }, context: EventContext) =>
+  isChannelId(context.user) ? toRow({ userId: followerId }, context) : [];
+
+const invitations = readModelTable({
+  ...ofUser,
+  name: 'channel_invitations',
+  indexes: { channel_invitations_by_user: '(user_id, place)', channel_invitations_by_place: '(channel_id, place)' },
+  addedBy: { ChannelInvitationSent: toRow },
+  unless: wasDeleted('new.user_id'),
+  removedBy: { FollowerAccepted: endInvitation, FollowerRemoved: endInvitation },
+});
+
+export const channelTables = [channels, managers, invitations];

@@ -1,0 +1,27 @@
+import { limits } from '../config/limits.ts';
+import { extractEntities, parseHashtag, type Hashtag } from './entities.ts';
+
+// A tag is a hashtag from a post's text, or a topic that the product's server has attached. Both have timelines and followers.
+
+/** No hashtag can contain a colon. At the start of a key, it also keeps topics out of every range of hashtags that share a prefix. */
+const topicMark = ':';
+
+const topicPattern = /^[a-z][a-z\d_-]*:[^\s\p{C},]+$/u;
+
+/** Unlike hashtags, topics are case-sensitive, because they contain the product's ids. */
+export function parseTopic(name: string): Hashtag | undefined {
+  return Buffer.byteLength(name) <= limits.topicBytesMax && topicPattern.test(name) ? { key: topicMark + name, name } : undefined;
+}
+
+export const parseTag = (input: string): Hashtag | undefined => parseTopic(input) ?? parseHashtag(input);
+
+export const isTopicKey = (key: string): boolean => key.startsWith(topicMark);
+
+/** `isTopicKey` in SQL. */
+export const isTopicKeySql = (key: string): string => `starts_with(${key}, '${topicMark}')`;
+
+/** The keys of all of a post's tags, whatever its audience. */
+export function tagKeysOf(text: string, topics: readonly string[] | undefined): string[] {
+  const keys = extractEntities(text).hashtags.map(({ key }) => key);
+  return topics ? [...keys, ...topics.map((topic) => topicMark + topic)] : keys;
+}
