@@ -2,7 +2,7 @@ import { type ChannelRow, channelUrl } from '../../model/channel.ts';
 import { type Connection, pageRange } from '../../../gateway/connections.ts';
 import { type Payload, toPayload } from '../../model/graphql/payload.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { getChannel, listChannels, countPendingChannels, getMembership, countMembers, listMembers } from './service/read.ts';
+import { getChannel, listChannels, countPendingChannels, getMembership, countMembers, listMembers, showsDetails } from './service/read.ts';
 import {
   listOwnChannelPosts,
   pinChannelPost,
@@ -71,6 +71,8 @@ export const resolvers = {
   },
   Channel: {
     externalId: ({ id }, _, context) => getExternalId(context, id),
+    description: async (channel, _, context) => ((await showsDetails(context, channel)) ? channel.description : ''),
+    picture: async (channel, _, context) => (channel.picture && (await showsDetails(context, channel)) ? channel.picture : null),
     url: ({ id }, _, { clientInfo }) => channelUrl(clientInfo.publicUrl, id),
     suspendedBy: async (channel, _, context) =>
       channel.status === 'SUSPENDED' && (await isStaff(context)) ? (await getMembership(context, channel)).moderatedBy : null,

@@ -46,7 +46,8 @@ export async function findView(context: Context, input: string): Promise<Channel
   const [channel, membership] = id ? await Promise.all([loadChannel(context, id), loadMembership(context, id)]) : [];
   if (!channel || !membership || channel.status === 'DELETED') return undefined;
   const isListed = channel.access !== 'INVITATION' && channel.status === 'ACTIVE';
-  return isListed || membership.role !== 'NONE' || isProduct(context) || (await isStaff(context)) ? { ...membership, channel } : undefined;
+  const isInvolved = membership.role !== 'NONE' && membership.role !== 'BANNED';
+  return isListed || isInvolved || isProduct(context) || (await isStaff(context)) ? { ...membership, channel } : undefined;
 }
 
 /** Like `findView`, after every write that has been acknowledged. */

@@ -11,7 +11,7 @@ import { type PageArguments, type Connection, pageRange, toConnection, Edge } fr
 import { countPending, type ChannelRole, isMember, type Membership } from '../role-queries.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { readUserLists } from '../../../graph/relationships/user-lists.ts';
-import { toUserConnection } from '../../../graph/relationships/service.ts';
+import { toUserConnection, hasRelationship } from '../../../graph/relationships/service.ts';
 
 interface ChannelArguments extends AtLeast {
   readonly id?: string | null;
@@ -69,6 +69,11 @@ export async function getMembership(context: Context, { id }: ChannelRow): Promi
 
 export async function viewerCanRead(context: Context, channel: ChannelRow): Promise<boolean> {
   return canRead(channel, (await getMembership(context, channel)).role);
+}
+
+/** A former member still reaches an unlisted channel through their own posts, and then gets only its name. */
+export async function showsDetails(context: Context, { id, access }: ChannelRow): Promise<boolean> {
+  return access !== 'INVITATION' || (await hasRelationship(context, id, 'follows')) || (await findView(context, id)) !== undefined;
 }
 
 export async function countMembers(context: Context, channel: ChannelRow): Promise<number | null> {
