@@ -12,6 +12,12 @@ const pageFields = `edges { cursor node { ${postFields} } } pageInfo { hasNextPa
 const request = (query: string, variables: object = {}) => JSON.stringify({ query, variables });
 
 export const createPost = (text: string) => request(createPostDocument, { text });
+export const createChannelPost = (text: string, channel: string) =>
+  request(
+    'mutation ($text: String!, $channel: ID) { createPost(input: { text: $text, channel: $channel }) { commandId position userErrors { code message } } }',
+    { text, channel },
+  );
+
 export const createAndReadPost = (text: string) => request(createAndReadPostDocument, { text });
 export const homeTimeline = request(`query { homeTimeline(first: 20) { ${pageFields} } }`);
 export const siteHome = request(siteHomeQuery, { first: 20 });

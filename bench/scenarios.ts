@@ -28,6 +28,7 @@ import { measureAgainstCheckout, measureTracing } from './scenarios/overhead.ts'
 import { measureSmallSite } from './scenarios/small-site.ts';
 import { measureIdle } from './scenarios/idle.ts';
 import { measureMigration } from './scenarios/migration.ts';
+import { measureChannels } from './scenarios/channels.ts';
 
 /** A scenario that measures several things in turn yields each result as soon as it has it. */
 type Results = AsyncIterable<Result> | Promise<readonly Result[]>;
@@ -58,6 +59,7 @@ const scenarios = {
   erasure: measureErasure,
   federation: measureFederation,
   migration: measureMigration,
+  channels: measureChannels,
   compare: measureAgainstCheckout,
   tracing: measureTracing,
   'small-site': measureSmallSite,
@@ -75,6 +77,7 @@ const long = new Set<string>([
   'erasure',
   'federation',
   'migration',
+  'channels',
   'compare',
   'tracing',
   'small-site',

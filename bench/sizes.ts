@@ -32,6 +32,7 @@ export interface Sizes {
   /** Users in the smaller log of the events scenario. */
   readonly feedUsers: number;
   readonly subscribers: number;
+  readonly channelMembers: number;
   readonly smallSite: { readonly years: number; readonly visitors: number };
   readonly federation: { readonly hosts: number; readonly followers: number };
   readonly peers: PeerSizes;
@@ -73,6 +74,7 @@ export const fullSizes: Sizes = {
   generatedUsers: 13_688,
   feedUsers: 4_000,
   subscribers: 3_469,
+  channelMembers: 100_000,
   smallSite: { years: 1, visitors: 50 },
   federation: { hosts: 1_000, followers: 10_000 },
   peers: { few: 50, many: 5_000, readers: 5 },
@@ -111,6 +113,7 @@ export const quickSizes: Sizes = {
   generatedUsers: 300,
   feedUsers: 300,
   subscribers: 100,
+  channelMembers: 200,
   smallSite: { years: 0.01, visitors: 8 },
   federation: { hosts: 20, followers: 100 },
   peers: { few: 5, many: 200, readers: 2 },

@@ -21,6 +21,7 @@ import { eventTypes } from '../src/network/events.ts';
 import { projections } from '../src/network/tables.ts';
 import { isInactive } from '../src/network/visibility/accounts-sql.ts';
 import { isRevoked } from '../src/network/identity/accounts/ended-sessions.ts';
+import { addChannels } from './channel-load.ts';
 
 // The system under test: the equivalent of `starling start`, plus the baseline gateway.
 
@@ -191,6 +192,8 @@ const handlers = {
     });
     return { author: rows[0]!.author, followers: rows.map(({ follower }) => follower) };
   },
+
+  addChannels: (input: Parameters<typeof addChannels>[1]) => addChannels(running().node, input),
 
   addReactions: (sizes: SocialSizes) => addReactions(running().node, sizes),
 
