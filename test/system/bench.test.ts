@@ -27,6 +27,7 @@ test.runIf(soakMinutes > 0)('every single-machine scenario runs at a small scale
     'fan-out',
     'federation',
     'social',
+    'channels',
     'memory',
     'scaling',
   ),
