@@ -63,6 +63,15 @@ export function idFromCommand(sender: UserId, commandId: CommandId): string {
   return uuidV5(commandId, sender);
 }
 
+/** The index of the version digit in the text of a UUID. */
+export const uuidVersionAt = 14;
+
+/** Derives a UUID of version 8, which no user's id can equal. */
+export function customIdOf(name: string, namespace: string): string {
+  const id = uuidV5(name, namespace);
+  return `${id.slice(0, uuidVersionAt)}8${id.slice(uuidVersionAt + 1)}`;
+}
+
 export function isUuid(text: string): boolean {
   return uuid.test(text);
 }

@@ -1,7 +1,9 @@
-import { limits } from '../config/limits.ts';
 import { extractEntities, parseHashtag, type Hashtag } from './entities.ts';
 
 // A tag is a hashtag from a post's text, or a topic that the product's server has attached. Both have timelines and followers.
+
+/** Size of a topic in UTF-8. */
+export const topicBytesMax = 255;
 
 /** No hashtag can contain a colon. At the start of a key, it also keeps topics out of every range of hashtags that share a prefix. */
 const topicMark = ':';
@@ -10,7 +12,7 @@ const topicPattern = /^[a-z][a-z\d_-]*:[^\s\p{C},]+$/u;
 
 /** Unlike hashtags, topics are case-sensitive, because they contain the product's ids. */
 export function parseTopic(name: string): Hashtag | undefined {
-  return Buffer.byteLength(name) <= limits.topicBytesMax && topicPattern.test(name) ? { key: topicMark + name, name } : undefined;
+  return Buffer.byteLength(name) <= topicBytesMax && topicPattern.test(name) ? { key: topicMark + name, name } : undefined;
 }
 
 export const parseTag = (input: string): Hashtag | undefined => parseTopic(input) ?? parseHashtag(input);

@@ -1,3 +1,5 @@
+import { topicBytesMax } from '../../text/tags.ts';
+
 export const contentLimits = {
   // ---- User content
   /** Characters in a handle. This fits every client and a NATS subject. */
@@ -35,7 +37,7 @@ export const contentLimits = {
   /** Topics of a post. */
   topicsMax: 10,
   /** Size of a topic in UTF-8. */
-  topicBytesMax: 255,
+  topicBytesMax,
   /** Managers of a channel. */
   channelManagersMax: 100,
   /** Invitations to a channel that have not been accepted or declined. */

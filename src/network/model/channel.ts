@@ -1,5 +1,4 @@
-import { v5 as uuidV5 } from 'uuid';
-import { parseUserId, type UserId } from '../../events/ids.ts';
+import { customIdOf, parseUserId, uuidVersionAt, type UserId } from '../../events/ids.ts';
 import type { Image } from './image.ts';
 
 // A channel is an account without a login. It has a stream and an actor, and reuses the events of accounts: its members follow it, a private
@@ -27,10 +26,8 @@ export interface PostChannel {
   readonly open?: true;
 }
 
-const versionAt = 14;
-
 /** A user's id is a UUID of version 5, and a channel's of version 8. Events and rows therefore need no lookup to tell them apart. */
-export const isChannelId = (id: string): boolean => id[versionAt] === '8';
+export const isChannelId = (id: string): boolean => id[uuidVersionAt] === '8';
 
 /** `isChannelId` in SQL. Partial indexes match only this exact expression. */
 export const isChannel = (id: string): string => `(get_byte(uuid_send(${id}), 6) >> 4 = 8)`;
@@ -41,8 +38,7 @@ export function parseChannelId(text: string): UserId | undefined {
 
 /** The same seed gives the same id, so that a repeated request reaches the actor of the first one. */
 export function deriveChannelId(seed: string, namespace: string): UserId {
-  const id = uuidV5(`channel ${seed}`, namespace);
-  return `${id.slice(0, versionAt)}8${id.slice(versionAt + 1)}` as UserId;
+  return customIdOf(`channel ${seed}`, namespace) as UserId;
 }
 
 export function isPostChannel(value: unknown): value is PostChannel {

@@ -3,19 +3,11 @@ import { type Connection, pageRange } from '../../../gateway/connections.ts';
 import { type Payload, toPayload } from '../../model/graphql/payload.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { getChannel, listChannels, countPendingChannels, getMembership, countMembers, listMembers, showsDetails } from './service/read.ts';
-import {
-  listOwnChannelPosts,
-  pinChannelPost,
-  removeChannelPost,
-  watchChannelTimeline,
-  getChannelTimeline,
-  listChannelPins,
-} from './service/posts.ts';
+import { listOwnChannelPosts, pinChannelPost, removeChannelPost, listChannelPins } from './service/posts.ts';
 import { mayCreateChannels, setChannelCreators } from './service/creators.ts';
 import { createChannel, updateChannel, deleteChannel, suspendChannel } from './service/manage.ts';
 import { joinChannel, leaveChannel, setChannelOptions } from './service/membership.ts';
 import { setChannelRole } from './service/roles.ts';
-import { selectsCounts } from '../../model/graphql/selects-counts.ts';
 import { channelCreators } from './setting.ts';
 import { loadChannel, isStaff, mayStartThread } from './service/access.ts';
 import { getExternalId } from '../../identity/external-users/service/read.ts';
@@ -25,6 +17,7 @@ import type { Resolvers } from '../../model/graphql/resolvers.ts';
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
     Channel: ChannelRow;
+    EvidenceChannel: ChannelRow;
     ChannelConnection: Connection<ChannelRow>;
     ChannelPayload: Payload & { readonly channelId?: UserId };
   }
@@ -54,9 +47,6 @@ export const resolvers = {
       return { about: await context.services.about.read(), userErrors: [] };
     },
   },
-  Subscription: {
-    channelTimeline: (_, args, context, info) => watchChannelTimeline(context, args, { counts: selectsCounts(info) }),
-  },
   About: {
     channelCreators: (_, __, { services }) => services.settings.current(channelCreators),
   },
@@ -68,6 +58,9 @@ export const resolvers = {
   },
   Evidence: {
     channel: ({ inChannel }, _, context) => inChannel && loadChannel(context, inChannel.id),
+  },
+  EvidenceChannel: {
+    url: ({ id }, _, { clientInfo }) => channelUrl(clientInfo.publicUrl, id),
   },
   Channel: {
     externalId: ({ id }, _, context) => getExternalId(context, id),
@@ -85,7 +78,6 @@ export const resolvers = {
       const { role, notify, hideReposts } = await getMembership(context, channel);
       return isMember(role) ? { notify, hideFromHome: hideReposts } : null;
     },
-    posts: (channel, args, context, info) => getChannelTimeline(context, channel, args, { counts: selectsCounts(info) }),
     async pinnedPosts(channel, args, context) {
       const { count } = pageRange(args, 'pins', context.services.logId);
       return (await listChannelPins(context, channel)).slice(0, count);

@@ -1,5 +1,6 @@
 import { selectsCounts } from '../../model/graphql/selects-counts.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import { getChannelTimeline, watchChannelTimeline } from './channel-service.ts';
 import {
   getHashtagTimeline,
   getHomeTimeline,
@@ -26,10 +27,15 @@ export const resolvers = {
     },
   },
 
+  Channel: {
+    posts: (channel, args, context, info) => getChannelTimeline(context, channel, args, { counts: selectsCounts(info) }),
+  },
+
   Subscription: {
     homeTimeline: (_, args, context, info) => watchHomeTimeline(context, args, { counts: selectsCounts(info) }),
     homeTimelineChanges: (_, args, context, info) => watchHomeTimelineChanges(context, args, { counts: selectsCounts(info) }),
     userTimeline: (_, args, context, info) => watchUserTimeline(context, args, { counts: selectsCounts(info) }),
+    channelTimeline: (_, args, context, info) => watchChannelTimeline(context, args, { counts: selectsCounts(info) }),
     publicTimeline: (_, args, context, info) => watchPublicTimeline(context, args, { counts: selectsCounts(info) }),
     hashtagTimeline: (_, args, context, info) => watchHashtagTimeline(context, args, { counts: selectsCounts(info) }),
   },

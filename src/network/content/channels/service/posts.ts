@@ -1,15 +1,9 @@
 import type { Context } from '../../../model/context.ts';
 import type { ChannelRow } from '../../../model/channel.ts';
 import { type PageArguments, type Connection, pageRange, toConnection } from '../../../../gateway/connections.ts';
-import type { CountsOption } from '../../../feeds/timelines/service.ts';
 import type { PostRow } from '../../../model/post-row.ts';
-import { viewerCanRead, emptyConnection } from './read.ts';
-import { withoutMutedWords } from '../../../graph/filters/muted-words.ts';
-import { type ResumeArguments, resumePosition } from '../../../../gateway/cursors.ts';
-import type { PostStream } from '../../../feeds/timelines/subscriptions/live-feed.ts';
+import { viewerCanRead } from './read.ts';
 import { findCurrentView, canRead, isProduct } from './access.ts';
-import { badUserInput } from '../../../../gateway/errors.ts';
-import { serverMessage } from '../../../../i18n/server-message.ts';
 import { listPinnedPosts } from '../../pins/service.ts';
 import { type AtLeast, waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
@@ -20,34 +14,6 @@ import { type ChannelResult, sendToChannel, managerOf } from './send.ts';
 import { fail, type Result, toResult } from '../../../model/result.ts';
 import { type PostId, parsePostId } from '../../../model/post-id.ts';
 import { parseClientCommandId, sendCommand } from '../../../../gateway/send-command.ts';
-
-/** A channel's posts, or an empty page if the viewer cannot read them. */
-export async function getChannelTimeline(
-  context: Context,
-  channel: ChannelRow,
-  input: PageArguments & { readonly replies?: boolean | null },
-  { counts = true }: CountsOption = {},
-): Promise<Connection<PostRow>> {
-  const { services, loaders, viewerId } = context;
-  const range = pageRange(input, `user/${channel.id}`, services.logId);
-  if (!(await viewerCanRead(context, channel))) return emptyConnection(context);
-  return withoutMutedWords(context, 'home', range, (part) =>
-    services.timelinePages.channel(viewerId, channel.id, input.replies ?? false, part, counts && loaders),
-  );
-}
-
-/** @throws BAD_USER_INPUT */
-export async function watchChannelTimeline(
-  context: Context,
-  input: ResumeArguments & { readonly id: string },
-  { counts }: CountsOption = {},
-): Promise<PostStream> {
-  const { services, viewerId } = context;
-  const view = await findCurrentView(context, input.id);
-  if (!view || !canRead(view.channel, view.role)) throw badUserInput(serverMessage('error.channelNotFound'));
-  const { id } = view.channel;
-  return services.liveFeed.userTimeline(viewerId, id, resumePosition(input, `user/${id}`, services), counts);
-}
 
 export async function listChannelPins(context: Context, channel: ChannelRow): Promise<PostRow[]> {
   return (await viewerCanRead(context, channel)) ? listPinnedPosts(context, channel.id) : [];
