@@ -15,7 +15,9 @@ test('every operation states its purpose, who can use it and its errors', () => 
     expect.soft(purpose, name).toMatch(/^[A-Z].+\.$/s);
     expect
       .soft(access, name)
-      .toMatch(/^(?:anyone|server keys|logged-in users|suspended users|moderators and operators|operators|operators and server keys)\./);
+      .toMatch(
+        /^(?:anyone|server keys|logged-in users|suspended users|moderators and operators|operators|(?:logged-in users|moderators, operators|operators) and server keys)\./,
+      );
     if (errorCodesIn(errors).length === 0) expect.soft(errors, name).toBe('only the common errors.');
   }
 });

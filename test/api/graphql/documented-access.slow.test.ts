@@ -13,6 +13,8 @@ type Role = (typeof roles)[number];
 const allowedRoles: Readonly<Record<string, readonly Role[]>> = {
   anyone: roles,
   'logged-in users': ['member', 'moderator', 'operator', 'user token', 'acting server'],
+  'logged-in users and server keys': roles.filter((role) => role !== 'visitor'),
+  'moderators, operators and server keys': ['moderator', 'operator', 'server'],
   'moderators and operators': ['moderator', 'operator'],
   operators: ['operator'],
   'operators and server keys': ['operator', 'server', 'acting server'],
@@ -35,6 +37,7 @@ beforeAll(async () => {
   await register(url, 'member', password);
   await register(url, 'moderator', password);
   await gql(url, 'mutation { setModerator(input: { handle: "moderator", moderator: true }) { position } }', {}, await logIn('operator'));
+  await gql(url, 'mutation { setChannelCreators(creators: EVERYONE) { __typename } }', {}, serverKey);
   for (const externalId of ['user token', 'acting server']) await ensureUser(url, externalId);
   const { token } = await register(url, 'other', password);
   postId = (await gql(url, 'mutation { createPost(input: { text: "Hello" }) { post { id } } }', {}, token)).createPost.post.id;

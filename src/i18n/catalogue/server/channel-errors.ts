@@ -17,6 +17,14 @@ export const channelErrorTexts = {
     ja: 'このチャンネルはモデレーターによって停止されています。',
     ar: 'علّق المشرفون هذه القناة.',
   },
+  'error.channelAccessFixed': {
+    en: 'An open channel cannot become private, and a private one cannot become open. Create another channel instead.',
+    de: 'Ein offener Kanal kann nicht privat werden und ein privater nicht offen. Erstelle stattdessen einen weiteren Kanal.',
+    es: 'Un canal abierto no puede hacerse privado, ni uno privado hacerse abierto. Crea otro canal en su lugar.',
+    fr: 'Un canal ouvert ne peut pas devenir privé, ni un canal privé devenir ouvert. Crée plutôt un autre canal.',
+    ja: '公開チャンネルを非公開にしたり、非公開チャンネルを公開にしたりすることはできません。別のチャンネルを作成してください。',
+    ar: 'لا يمكن أن تصبح القناة المفتوحة خاصة، ولا الخاصة مفتوحة. أنشئ قناة أخرى بدلًا من ذلك.',
+  },
   'error.channelAudienceDiffers': {
     en: 'A reply stays where its thread is, and everyone can read an open channel. Choose another audience.',
     de: 'Eine Antwort bleibt dort, wo ihr Thread ist, und einen offenen Kanal können alle lesen. Wähle eine andere Sichtbarkeit.',

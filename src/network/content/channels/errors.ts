@@ -4,7 +4,7 @@ import { limits } from '../../../config/limits.ts';
 export const channelErrors = {
   'channel-not-found': serverMessage('error.channelNotFound'),
   'channel-suspended': serverMessage('error.channelSuspended'),
-  'channel-access-fixed': 'An open channel cannot become private, and a private one cannot become open. Create another channel instead.',
+  'channel-access-fixed': serverMessage('error.channelAccessFixed'),
   'channel-audience-differs': serverMessage('error.channelAudienceDiffers'),
   'banned-from-channel': serverMessage('error.bannedFromChannel'),
   'not-a-channel-member': serverMessage('error.notChannelMember'),

@@ -1074,7 +1074,7 @@ export interface ObjectTypes {
     readonly type: string;
   };
   Evidence: {
-    readonly channel?: Source<'Channel'> | null;
+    readonly channel?: Source<'EvidenceChannel'> | null;
     readonly contentWarning?: string | null;
     readonly createdAt: number;
     readonly data?: object | string | number | boolean | null;
@@ -1089,6 +1089,13 @@ export interface ObjectTypes {
     readonly postId: string;
     readonly text: string;
     readonly url?: string | null;
+  };
+  EvidenceChannel: {
+    readonly access: ChannelAccess;
+    readonly id: string;
+    readonly name: string;
+    readonly status: ChannelStatus;
+    readonly url: string;
   };
   EvidencePicture: {
     readonly description?: string | null;
