@@ -1,5 +1,5 @@
 import { isDataJson } from '../../model/data.ts';
-import { hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails, inChannel } from './details.ts';
+import { hasChannelOrTopics, hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails, inChannel } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
@@ -69,7 +69,7 @@ export const postFields = {
 
 /** An older node would ignore or reject these parts of a post. */
 export const postFormat = ({ holdsQuote, lengthMax, channel, details }: ValuesOf<typeof postFields>): 8 | undefined =>
-  (holdsQuote ?? lengthMax ?? channel ?? details?.migratedId ?? details?.topics) === undefined ? undefined : 8;
+  (holdsQuote ?? lengthMax ?? channel ?? details?.migratedId) === undefined && !hasChannelOrTopics(details) ? undefined : 8;
 
 export type CreatePost = Typed<'CreatePost', typeof postFields>;
 

@@ -6,7 +6,7 @@ import type { TableSql } from '../../../projections/projection.ts';
 // core tables are at a different position, and a replay replaces them. Declared names start with a letter, so they cannot collide.
 
 /** Increment this whenever Starling changes these tables or their meaning. Every extension's tables are then rebuilt. */
-export const layoutVersion = 3;
+export const layoutVersion = 2;
 
 export type Tables = Readonly<Record<string, Table>>;
 
