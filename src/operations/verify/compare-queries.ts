@@ -77,14 +77,14 @@ async function compareNotifications({ live, rebuilt, log, findings }: Comparison
 }
 
 /**
- * Compares the viewer's mutes and blocks, the followers and followees of `owner`, and the likes and reposts of the owner's most liked post.
- * The expected values share no SQL with the gateway, so a wrong query is detected too.
+ * Compares the viewer's mutes and blocks, the followers and followees of `owner`, and the likes and reposts of the owner's most liked post
+ * outside channels. The expected values share no SQL with the gateway, so a wrong query is detected too.
  */
 async function compareLists({ live, rebuilt, log, findings }: Comparison, viewer: Viewer, owner: UserId): Promise<void> {
   const ids = async (text: string, ...values: unknown[]) =>
     (await rebuilt.query<{ id: string }>({ name: text, text, values })).map(({ id }) => id);
   const [post] = await ids(
-    `select id from ${networkProjection.schema}.posts where author_id = $1 order by like_count desc, place limit 1`,
+    `select id from ${networkProjection.schema}.posts where author_id = $1 and not in_channel order by like_count desc, place limit 1`,
     owner,
   );
   const blocks = `select blocked as id from ${networkProjection.schema}.blocks where blocker = $1 union select blocker from ${networkProjection.schema}.blocks where blocked = $1`;
