@@ -24,6 +24,7 @@ import { deliveryProgressStream } from '../../../src/network/federation/outbox/e
 
 const userId = '5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10' as UserId;
 const otherId = '9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21' as UserId;
+const channelId = '3c1d5e7f-2a4b-8c6d-9e0f-1a2b3c4d5e6f' as UserId;
 const postId = '019a8c5e-7b1a-7c3d-8e4f-0123456789ab' as PostId;
 const parentId = '019a8c5e-0000-7000-8000-00000000abcd' as PostId;
 const runId = '019a8c5e-1111-7111-8111-111111111111' as RunId;
@@ -447,6 +448,18 @@ const version1: Record<
   }),
   AliasAdded: written(`["AliasAdded",1,"you","a@b","uri"]`, { type: 'AliasAdded', aliasId: 'you' as never, handle: 'a@b', uri: 'uri' }),
   JoinDateSet: written('["JoinDateSet",1,9]', { type: 'JoinDateSet', joinedAt: 9 }),
+  ChannelCreated: written('["ChannelCreated",1,"APPROVAL","MEMBERS"]', { type: 'ChannelCreated', access: 'APPROVAL', posting: 'MEMBERS' }),
+  ChannelRulesChanged: written('["ChannelRulesChanged",1,"INVITATION","MANAGERS"]', {
+    type: 'ChannelRulesChanged',
+    access: 'INVITATION',
+    posting: 'MANAGERS',
+  }),
+  ChannelInvitationSent: written(`["ChannelInvitationSent",1,"${otherId}"]`, { type: 'ChannelInvitationSent', userId: otherId }),
+  ChannelManagerAdded: written(`["ChannelManagerAdded",1,"${otherId}"]`, { type: 'ChannelManagerAdded', userId: otherId }),
+  ChannelManagerRemoved: written(`["ChannelManagerRemoved",1,"${otherId}"]`, { type: 'ChannelManagerRemoved', userId: otherId }),
+  ChannelModerated: written('["ChannelModerated",1,null]', { type: 'ChannelModerated' }),
+  ChannelPostRemoved: written(`["ChannelPostRemoved",1,"${postId}",null]`, { type: 'ChannelPostRemoved', postId }),
+  ChannelCreatorsSet: written('["ChannelCreatorsSet",1,"EVERYONE"]', { type: 'ChannelCreatorsSet', creators: 'EVERYONE' }),
   PostLengthSet: written('["PostLengthSet",1,140]', { type: 'PostLengthSet', length: 140 }),
   AliasRemoved: written(`["AliasRemoved",1,"you"]`, { type: 'AliasRemoved', aliasId: 'you' as never }),
   AccountMoved: written(`["AccountMoved",1,"you"]`, { type: 'AccountMoved', targetId: 'you' as never }),
@@ -746,6 +759,8 @@ test.each<[json: string, event: DomainEvent]>([
   ],
   [`["PostDeleted",2,"${postId}",true]`, { type: 'PostDeleted', postId, byOperator: true }],
   ['["AccountDeleted",1,true]', { type: 'AccountDeleted', byOperator: true }],
+  [`["ChannelModerated",1,"${otherId}"]`, { type: 'ChannelModerated', by: otherId }],
+  [`["ChannelPostRemoved",1,"${postId}","${otherId}"]`, { type: 'ChannelPostRemoved', postId, by: otherId }],
 ])('stores who made a change: %s', (row, event) => {
   const json = `[1,"${stream}",3,8,${time},null,[${row}]]`;
   expect(encodeCommit(recordedOf(event), eventTypes).toString()).toBe(json);
@@ -759,6 +774,8 @@ test.each<[json: string, event: DomainEvent]>([
     `["PostCreated",5,"${postId}","hi",null,null,{"migratedId":"7"}]`,
     { type: 'PostCreated', postId, text: 'hi', details: { migratedId: '7' } },
   ],
+  ['["TagFollowed",2,"book:7"]', { type: 'TagFollowed', tag: 'book:7' }],
+  ['["TagUnfollowed",2,"book:7"]', { type: 'TagUnfollowed', tag: 'book:7' }],
   ['["ProfileChanged",4,null,null,{},{"data":"{}"}]', { type: 'ProfileChanged', data: '{}' }],
   [
     `["RecordCreated",2,"id","kudos","key",null,null,{"userId":"${otherId}","subject":"ab"}]`,
@@ -768,6 +785,25 @@ test.each<[json: string, event: DomainEvent]>([
   const [json, commit] = written(row, event);
   expect(encodeCommit(commit, eventTypes).toString()).toBe(json);
   expect(decodeCommit(Buffer.from(json), 9, eventTypes)).toEqual(commit);
+});
+
+describe.each([
+  [`{"visibility":"channel","channel":{"id":"${channelId}"}}`, { visibility: 'channel', channel: { id: channelId } }],
+  [
+    `{"visibility":"channel","channel":{"id":"${channelId}","open":true}}`,
+    { visibility: 'channel', channel: { id: channelId, open: true } },
+  ],
+  ['{"topics":["book:7"]}', { topics: ['book:7'] }],
+] as const)('a post with the details %s', (stored, details) => {
+  it.each<[json: string, event: DomainEvent]>([
+    [`["PostCreated",5,"${postId}","hi",null,null,${stored}]`, { type: 'PostCreated', postId, text: 'hi', details }],
+    [`["PostEdited",3,"${postId}",2,"so",${stored},null]`, { type: 'PostEdited', postId, number: 2, text: 'so', details }],
+    [`["PostScheduled",2,"id",2,9,"hi","${postId}",${stored},null]`, { ...version1.PostScheduled[1].events[0], details } as DomainEvent],
+  ])('is stored in a new version: %s', (row, event) => {
+    const [json, commit] = written(row, event);
+    expect(encodeCommit(commit, eventTypes).toString()).toBe(json);
+    expect(decodeCommit(Buffer.from(json), 9, eventTypes)).toEqual(commit);
+  });
 });
 
 describe('version 1 fixtures', () => {
@@ -1024,6 +1060,14 @@ describe('the codec', () => {
       AliasRemoved: [],
       JoinDateSet: [],
       PostLengthSet: [],
+      ChannelCreated: [],
+      ChannelRulesChanged: [],
+      ChannelInvitationSent: [],
+      ChannelManagerAdded: [],
+      ChannelManagerRemoved: [],
+      ChannelModerated: [],
+      ChannelPostRemoved: [],
+      ChannelCreatorsSet: [],
       AccountMoved: [],
       AccountMoveCanceled: [],
       RecordCreated: ['key', 'data'],
