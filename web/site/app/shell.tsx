@@ -18,13 +18,14 @@ import { queueLength } from '../moderation/account-status/live.ts';
 import { Blocking } from '../graph/blocks/blocking.tsx';
 import { Muting } from '../graph/blocks/muting.tsx';
 import { PostDialog } from '../content/posts/post-dialog.tsx';
-import { ReportDialog } from '../moderation/reports/dialog.tsx';
+import { pendingReport } from '../model/report-target.ts';
 import { openComposer } from '../content/posts/composer/open.ts';
 import { ComposerDialog } from '../content/posts/composer/lazy.tsx';
 import { route } from '../navigation/router.ts';
 import { NewRecoveryCode } from '../identity/accounts/lazy.tsx';
 import './shell.css';
 
+const ReportDialog = lazy(async () => (await import('../moderation/reports/dialog.tsx')).ReportDialog, { hideSpinner: true });
 const SessionEnded = lazy(async () => (await import('../identity/accounts/session-ended.tsx')).SessionEnded, { hideSpinner: true });
 
 /** The layout around every page: navigation, sidebar and global dialogs. */
@@ -48,7 +49,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
       <Muting />
       <Blocking />
       <PostDialog />
-      <ReportDialog />
+      {pendingReport.value && <ReportDialog />}
       {formerViewer.value && <SessionEnded />}
       <Connection />
       <Toasts />
