@@ -2,6 +2,7 @@ import { aboutTexts } from './catalogue/about.ts';
 import { announcementsTexts } from './catalogue/announcements.ts';
 import { appTexts } from './catalogue/app.ts';
 import { blocksTexts } from './catalogue/blocks.ts';
+import { channelsTexts } from './catalogue/channels.ts';
 import { generalTexts } from './catalogue/general.ts';
 import { composerTexts } from './catalogue/composer.ts';
 import { dashboardTexts } from './catalogue/dashboard.ts';
@@ -62,6 +63,7 @@ export const catalogue = {
   ...announcementsTexts,
   ...appTexts,
   ...blocksTexts,
+  ...channelsTexts,
   ...generalTexts,
   ...composerTexts,
   ...dashboardTexts,

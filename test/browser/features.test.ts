@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import { openWindows } from '../support/windows.ts';
+import { channels } from './features/channels.ts';
 import { edits } from './features/edits.ts';
 import { filters } from './features/filters.ts';
 import { followOptionsAndQuotes } from './features/follow-options-quotes.ts';
@@ -25,6 +26,7 @@ const suites = {
   'lists and followed hashtags, by keyboard': lists,
   'direct messages, in two browsers': messages,
   'group conversations, in two browsers': groups,
+  'a private channel on phones': channels,
   'mutes and notification filters': mutes,
   'filters on the site': filters,
   'private accounts': privateAccounts,

@@ -28,6 +28,8 @@ const parameterizedRoutes = [
   '/@layla/POST',
   '/tags/قوارب',
   '/lists/ID',
+  '/channels/ID',
+  '/channels/ID/members',
   '/messages/with',
 ];
 const serverRendered = ['/', '/about', '/privacy', '/@sami', '/@layla/POST', '/nowhere'];
@@ -182,6 +184,10 @@ async function createContent(url: string, smtp: SmtpServer) {
   await act(layla, 'follow', 'handle: "sami"');
   const { list } = (await layla.ask('mutation { createList(input: { title: "البحّارة" }) { list { id } } }')).createList;
   await act(layla, 'addToList', `id: "${list.id}" handle: "sami"`);
+  const created = 'createChannel(input: { name: "لجنة الميناء" description: "قرارات اللجنة" access: APPROVAL }) { channel { id } }';
+  const { channel } = (await layla.ask(`mutation { ${created} }`)).createChannel;
+  await act(sami, 'joinChannel', `id: "${channel.id}"`);
+  await layla.post('الاجتماع غدًا', { channel: channel.id });
   await act(layla, 'followTag', 'tag: "قوارب"');
   await act(layla, 'sendMessage', 'to: ["sami"] text: "هل القارب جاهز؟"');
   await act(sami, 'sendMessage', 'to: ["layla"] text: "نعم"');
@@ -204,6 +210,8 @@ async function createContent(url: string, smtp: SmtpServer) {
     '/moderation/case': '/moderation/case?handle=hugo',
     '/messages/with': '/messages/with?people=sami',
     '/lists/ID': `/lists/${list.id}`,
+    '/channels/ID': `/channels/${channel.id}`,
+    '/channels/ID/members': `/channels/${channel.id}?people=requested`,
     '/@layla/POST': post.url.slice(post.url.indexOf('/@')),
   };
   return { token: layla.token, urls, write: () => sami.post('صباح الخير') };

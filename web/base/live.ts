@@ -21,7 +21,7 @@ export type Subscription<T, Variables> = WithVariables<Variables, () => NoInfer<
   /** Called when events may have been missed. Subscriptions that begin by sending the current state do not need it. */
   readonly onReset?: (position: string | undefined) => void;
   /** Called when the server ends the subscription. */
-  readonly onError?: (error: ApiError) => void;
+  readonly onError?: ((error: ApiError) => void) | undefined;
 };
 
 const upgradeRetryMs = 5_000;

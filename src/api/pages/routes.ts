@@ -47,6 +47,7 @@ const clientRoutes = [
   'scheduled',
   'likes',
   'lists',
+  'channels',
   'settings',
   'login',
   'join',

@@ -17,6 +17,7 @@ type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 
 const Login = lazy(async () => (await import('../identity/accounts/login.tsx')).Login);
 const ListPage = lazy(async () => (await import('../feeds/lists/list.tsx')).ListPage);
+const ChannelsPage = lazy(async () => (await import('./channels.tsx')).ChannelsPage);
 const ModerationPage = lazy(async () => (await import('../moderation/cases/page.tsx')).ModerationPage);
 const AccountStatusPage = lazy(async () => (await import('../moderation/account-status/page.tsx')).AccountStatusPage);
 const Settings = lazy(async () => (await import('./settings/settings.tsx')).Settings);
@@ -45,6 +46,7 @@ const publicRoutes: Routes = {
   '/everyone': Everyone,
   '/fediverse': lazy(async () => (await import('../federation/posts/timeline.tsx')).FederatedTimeline),
   '/explore': lazy(async () => (await import('../feeds/trends/explore.tsx')).Explore),
+  '/channels': ChannelsPage,
   '/join': lazy(async () => (await import('../identity/registration/join.tsx')).Join),
   '/about': lazy(async () => (await import('./about.tsx')).About),
   '/privacy': lazy(async () => (await import('../instance/about/about.tsx')).PrivacyPage),
@@ -66,6 +68,7 @@ const loggedInRoutes: Routes = {
   '/settings/site': lazy(async () => (await import('../instance/about/edit.tsx')).EditSite),
   '/settings/joining': lazy(async () => (await import('../identity/registration/manage.tsx')).RegistrationSettings),
   '/lists': lazy(async () => (await import('../feeds/lists/overview.tsx')).ListsOverview),
+  '/channels/posts': ChannelsPage,
   '/scheduled': lazy(async () => (await import('../content/scheduled-posts/page.tsx')).ScheduledPosts),
   '/likes': () => <Saved name="liked" title={t('posts.likes')} />,
   '/settings': Settings,
@@ -93,6 +96,7 @@ export function renderRoute(path: string): ComponentChildren {
   if (View) return <View key={path} />;
   const [, first = '', second] = path.split('/');
   if (first === 'lists' && second) return viewer.value ? <ListPage key={second} id={second} /> : renderRoute('/login');
+  if (first === 'channels') return <ChannelsPage key={path} />;
   if (first === 'tags' && second) return <Hashtag key={second} tag={second} />;
   if (first === 'messages') return renderRoute('/messages');
   if (!first.startsWith('@'))

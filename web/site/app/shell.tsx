@@ -7,9 +7,10 @@ import { lazy } from '../../ui/lazy.tsx';
 import { Toasts } from '../../ui/toast.tsx';
 import { logoUrl, site } from '../../base/site.ts';
 import { Connection } from './connection.tsx';
-import { unread, unreadMessages, unreadNotices } from '../model/unread.ts';
+import { pendingChannels, unread, unreadMessages, unreadNotices } from '../model/unread.ts';
 import { viewer, formerViewer } from '../model/viewer.ts';
 import { suspensionPass } from '../model/suspension-pass.ts';
+import { Badge } from '../components/badge.tsx';
 import { UserAvatar } from '../components/user-avatar.tsx';
 import { Sidebar } from './sidebar.tsx';
 import { ModerationAlerts } from '../moderation/account-status/alerts.tsx';
@@ -96,6 +97,7 @@ function Rail({ handle }: { readonly handle: string }) {
       <Brand />
       <RailLink icon="home" text={t('nav.home')} path="/" />
       <RailLink icon="flock" text={t('nav.everyone')} path="/everyone" />
+      <RailLink icon="channel" text={t('channels.title')} path="/channels" count={pendingChannels.value} isMinor />
       <RailLink icon="trend" text={t('trends.explore')} path="/explore" isMinor />
       {!site.isBackendOnly && <RailLink icon="person" text={t('directory.title')} path="/members" isMinor />}
       <RailLink icon="search" text={t('search.title')} path="/search" />
@@ -122,7 +124,7 @@ interface RailLinkProps {
   readonly text: string;
   readonly path: string;
   readonly count?: number;
-  /** Hides the link on phones, where the user's profile or settings link to the page instead. */
+  /** Hides the link on phones, where another page links to it instead. */
   readonly isMinor?: boolean;
 }
 
@@ -132,12 +134,7 @@ function RailLink({ icon, text, path, count = 0, isMinor = false }: RailLinkProp
     <a class={`rail-link${isMinor ? ' minor' : ''}`} href={siteUrl(path)} aria-current={isCurrent ? 'page' : undefined}>
       <Icon name={icon} filled={isCurrent && !unfilled.has(icon)} />
       <span>{text}</span>
-      {count > 0 && (
-        <b class="badge">
-          <bdi dir="ltr">{count > 99 ? '99+' : count}</bdi>
-          <span class="visually-hidden"> {t('nav.unread')}</span>
-        </b>
-      )}
+      <Badge count={count} />
     </a>
   );
 }

@@ -20,6 +20,13 @@ export interface Extras {
   readonly scheduledAt?: string | undefined;
 }
 
+/** The channel of an unsent post. It replaces the visibility, and stays with the post even if its author leaves the channel. */
+export interface DraftChannel {
+  readonly id: string;
+  readonly name: string;
+  readonly isPrivate: boolean;
+}
+
 /** An unsent post or direct message. It is saved to `localStorage` on every keystroke. */
 export interface Draft extends Audience, Extras {
   readonly text: string;
@@ -30,6 +37,7 @@ export interface Draft extends Audience, Extras {
   readonly inheritedWarning?: string | null;
   readonly isUnlisted: boolean;
   readonly isForFollowers?: boolean | undefined;
+  readonly channel?: DraftChannel | undefined;
   readonly pictures?: readonly Attachment[];
 }
 
@@ -50,6 +58,7 @@ export const emptyDraft: Draft = {
   warning: null,
   isUnlisted: false,
   isForFollowers: undefined,
+  channel: undefined,
   pictures: [],
   whoMayAnswer: 'EVERYBODY',
   quotePolicy: undefined,
@@ -63,12 +72,13 @@ export function draftOf(draftKey: string): Draft {
   return drafts.value[keyOf(draftKey)] ?? newDraft(draftKey);
 }
 
-/** A reply starts with its parent's content warning, and is unlisted if its parent is. See `isForFollowers` for followers-only parents. */
+/** A reply starts with its parent's content warning and channel, and is unlisted if its parent is. See `isForFollowers` for followers-only parents. */
 function newDraft(draftKey: string): Draft {
   const parent = cachedPost(draftKey).value;
   if (!parent) return emptyDraft;
-  const warning = parent.contentWarning;
-  return { ...emptyDraft, warning, inheritedWarning: warning, isUnlisted: parent.visibility === 'UNLISTED' };
+  const { contentWarning: warning, visibility } = parent;
+  const channel = parent.channel ? { ...parent.channel, isPrivate: visibility === 'FOLLOWERS' } : undefined;
+  return { ...emptyDraft, warning, inheritedWarning: warning, isUnlisted: visibility === 'UNLISTED', channel };
 }
 
 export function saveDraft(draftKey: string, draft: Partial<Draft>): void {
@@ -76,6 +86,7 @@ export function saveDraft(draftKey: string, draft: Partial<Draft>): void {
   const next = { ...before, ...draft };
   // Clearing the text must not widen the audience.
   const hasAudience =
+    next.channel ||
     next.isForFollowers ||
     next.isUnlisted ||
     next.quotePolicy ||

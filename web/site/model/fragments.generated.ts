@@ -1,5 +1,7 @@
 // Generated from fragments.graphql by `npm run generate`. Do not edit.
 
+export type ChannelRole = 'BANNED' | 'INVITED' | 'MANAGER' | 'MEMBER' | 'NONE' | 'REQUESTED';
+
 export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
 
 export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD';
@@ -156,9 +158,10 @@ export type Post = PostContent & {
     readonly url: string;
     readonly author: { readonly handle: string; readonly name: string };
   } | null;
+  readonly channel: { readonly id: string; readonly name: string; readonly viewerRole: ChannelRole } | null;
   readonly author: User;
 };
-export const postFragment = "fragment Post on Post{id url createdAt visibility isReply ...PostContent replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked inReplyTo{id url author{handle name}}author{...User}}";
+export const postFragment = "fragment Post on Post{id url createdAt visibility isReply ...PostContent replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked inReplyTo{id url author{handle name}}channel{id name viewerRole}author{...User}}";
 
 export type PageInfo = {
   readonly hasNextPage: boolean;

@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals';
 import { storedSignal } from '../../base/storage.ts';
 import { viewer } from './viewer.ts';
-import { emptyDraft, drafts, draftOf, saveDraft, isDraftEmpty, draftsOf, type Attachment } from './drafts.ts';
+import { emptyDraft, drafts, draftOf, saveDraft, isDraftEmpty, draftsOf, type Attachment, type DraftChannel } from './drafts.ts';
 import type { CreatePostInput } from './operations.generated.ts';
 
 /** A post that the server has not accepted yet. It keeps its `commandId`, so a retry after a lost response or a reload posts nothing twice. */
@@ -9,6 +9,8 @@ export interface PendingPost {
   readonly commandId: string;
   readonly author: string;
   readonly input: Omit<CreatePostInput, 'commandId' | 'media'>;
+  /** Describes the channel in `input`. */
+  readonly channel?: DraftChannel | undefined;
   readonly pictures?: readonly Attachment[];
   readonly scheduledAt?: string | undefined;
   /** The rest of a thread. The command ids are assigned in advance, so that two tabs cannot post duplicates. */
@@ -22,7 +24,7 @@ export const pendingPosts = storedSignal<readonly PendingPost[]>('outbox', []);
 export const outbox = computed(() => pendingPosts.value.filter(({ author }) => author === viewer.value?.handle));
 
 /** Copies a failed post into a draft of its own, so that other drafts are not overwritten. */
-export function restoreDraft({ commandId, input, scheduledAt, further = [], pictures = [] }: PendingPost): void {
+export function restoreDraft({ commandId, input, channel, scheduledAt, further = [], pictures = [] }: PendingPost): void {
   const { text, contentWarning = null, visibility, whoMayAnswer, without } = input;
   if (isDraftEmpty(draftOf(commandId)))
     saveDraft(commandId, {
@@ -31,6 +33,7 @@ export function restoreDraft({ commandId, input, scheduledAt, further = [], pict
       poll: input.poll ?? undefined,
       further: further.map((next) => next.text),
       text,
+      channel,
       scheduledAt,
       pictures,
       whoMayAnswer: whoMayAnswer ?? undefined,

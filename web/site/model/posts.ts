@@ -47,6 +47,8 @@ export function idAtPath(path: string): string | undefined {
   return idsByPath.get(path);
 }
 
+export const cachedPosts = (): Iterable<Signal<Post | null>> => posts.values();
+
 export function clearPosts(): void {
   posts.clear();
   idsByPath.clear();

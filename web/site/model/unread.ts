@@ -6,6 +6,9 @@ export const unread = signal(0);
 
 export const unreadNotices = signal(0);
 
+/** The viewer's invitations to channels, and the requests to join those that the viewer manages. */
+export const pendingChannels = signal(0);
+
 export const noUnreadConversations: UnreadConversationsQuery = { conversations: 0, requests: 0, privacy: { strangersApart: false } };
 
 /** The value is replaced whenever any conversation changes. */

@@ -10,11 +10,12 @@ import { MissingParent } from './missing-parent.tsx';
 import type { Post } from '../../model/fragments.generated.ts';
 import { DisplayName } from '../../components/emoji-text.tsx';
 import { RemoteNote } from '../../components/remote-note.tsx';
+import { ChannelLabel } from '../channels/label.tsx';
 import { UserHandle } from '../../components/user-handle.tsx';
 
 /** The main post on a thread page. */
 export function FocalPost({ post, joins, more }: { readonly post: Post; readonly joins: boolean; readonly more: MoreItems }) {
-  const { author } = post;
+  const { author, channel, visibility } = post;
   return (
     <article
       class={`focal${joins ? ' joins-above' : ''}`}
@@ -36,14 +37,15 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
         </a>
         <FollowButton handle={author.handle} />
       </header>
+      {channel && <ChannelLabel channel={channel} isPrivate={visibility === 'FOLLOWERS'} />}
       {!joins && <MissingParent post={post} />}
       <PostText post={post} isFocal />
       <p class="focal-time">
         <time dateTime={post.createdAt} dir="auto">
           {fullTime(post.createdAt)}
         </time>
-        {post.visibility === 'FOLLOWERS' && <span> · {t('posts.followersOnly')}</span>}
-        {post.visibility === 'UNLISTED' && <span title={t('posts.unlistedHint')}> · {t('posts.unlisted')}</span>}
+        {!channel && visibility === 'FOLLOWERS' && <span> · {t('posts.followersOnly')}</span>}
+        {!channel && visibility === 'UNLISTED' && <span title={t('posts.unlistedHint')}> · {t('posts.unlisted')}</span>}
       </p>
       {post.remote && <RemoteNote kind="post" url={post.remote.url} />}
       <PostActions post={post} more={more} />

@@ -12,6 +12,8 @@ import { openPostDialog } from './open-dialog.ts';
 import { openReportDialog } from '../../model/report-target.ts';
 import { relationshipMenuItems } from '../../graph/relationships/menu-items.ts';
 import type { Post } from '../../model/fragments.generated.ts';
+import { managerItems } from '../channels/menu-items.ts';
+import { mustJoin } from '../channels/membership.ts';
 import { leaveThread } from '../threads/participation.ts';
 
 /**
@@ -36,11 +38,13 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
   if (!viewer.peek()) return [link, ...originalItems(post)];
   if (viewer.peek()!.handle === handle) {
     const isOn = isPinned(post);
+    const edit: MenuItem = { icon: 'feather', text: t('common.edit'), run: () => openPostDialog('edit', post.id) };
+    const pin: MenuItem = { icon: 'pin', text: isOn ? t('posts.unpin') : t('posts.pin'), run: () => void setPinned(post.id, !isOn) };
     return [
       link,
-      { icon: 'feather', text: t('common.edit'), run: () => openPostDialog('edit', post.id) },
+      ...(mustJoin(post) ? [] : [edit]),
       ...quoteItems(post),
-      { icon: 'pin', text: isOn ? t('posts.unpin') : t('posts.pin'), run: () => void setPinned(post.id, !isOn) },
+      ...(post.channel ? managerItems(post) : [pin]),
       { icon: 'trash', text: t('common.delete'), isDanger: true, run: () => openPostDialog('delete', post.id) },
     ];
   }
@@ -48,6 +52,7 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
     link,
     ...originalItems(post),
     ...quoteItems(post),
+    ...managerItems(post),
     ...relationshipMenuItems(handle),
     ...moderatorItems(handle, post.id),
     {
@@ -62,10 +67,10 @@ function originalItems({ remote }: Post): readonly MenuItem[] {
   return remote ? [{ icon: 'globe', text: t('fediverse.openOriginal'), run: () => void open(remote.url, '_blank', 'noreferrer') }] : [];
 }
 
-function quoteItems({ id, author, visibility, quote }: Post): readonly MenuItem[] {
+function quoteItems({ id, author, visibility, channel, quote }: Post): readonly MenuItem[] {
   const { handle } = viewer.peek()!;
   const items: MenuItem[] = [];
-  if (visibility !== 'FOLLOWERS' && author.handle === handle)
+  if (visibility !== 'FOLLOWERS' && !channel && author.handle === handle)
     items.push(
       { icon: 'search', text: t('quotes.title'), run: () => openPostDialog('quotes', id) },
       { icon: 'quote', text: t('quotePolicy.title'), run: () => openPostDialog('quotePolicy', id) },

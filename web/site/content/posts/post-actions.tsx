@@ -17,6 +17,7 @@ export type MoreItems = (() => readonly MenuItem[]) | undefined;
 export function PostActions({ post, more }: { readonly post: Post; readonly more?: MoreItems }) {
   const act = (reaction: Reaction) => () => (viewer.peek() ? react(reaction, post.id) : navigate('/join'));
   const forbidden = post.viewerForbiddenInteractions;
+  const isRepostable = post.visibility !== 'FOLLOWERS' && !post.channel;
   return (
     <div class="post-actions">
       <Action
@@ -25,15 +26,10 @@ export function PostActions({ post, more }: { readonly post: Post; readonly more
         count={post.replyCount}
         onClick={forbidden.includes('REPLY') ? undefined : () => openComposer(post.id)}
       />
-      {viewer.value && post.visibility !== 'FOLLOWERS' ? (
+      {viewer.value && isRepostable ? (
         <RepostMenu post={post} />
       ) : (
-        <Action
-          icon="repost"
-          label={t('posts.repost')}
-          count={post.repostCount}
-          onClick={post.visibility === 'FOLLOWERS' ? undefined : act('repost')}
-        />
+        <Action icon="repost" label={t('posts.repost')} count={post.repostCount} onClick={isRepostable ? act('repost') : undefined} />
       )}
       <Action
         icon="heart"

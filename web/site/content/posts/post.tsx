@@ -14,6 +14,7 @@ import { PostText } from './post-text.tsx';
 import { MissingParent } from './missing-parent.tsx';
 import { DisplayName } from '../../components/emoji-text.tsx';
 import { UserHandle } from '../../components/user-handle.tsx';
+import { ChannelLabel } from '../channels/label.tsx';
 import './post.css';
 
 interface PostRowProps {
@@ -52,6 +53,7 @@ export function PostRow({
   if (user?.viewerBlocks || (user?.viewerMutes && !showsMuted)) return null;
   const excerptedParent = showsParentExcerpt && inReplyTo && cachedPost(inReplyTo.id).value;
   const path = postPath(post);
+  const isPrivate = post.visibility === 'FOLLOWERS';
   return (
     <article
       class={`post ${joins}`}
@@ -89,7 +91,7 @@ export function PostRow({
             <Time at={post.createdAt} />
           </a>
         </header>
-        {post.visibility === 'FOLLOWERS' && <FollowersOnlyLabel />}
+        {post.channel ? <ChannelLabel channel={post.channel} isPrivate={isPrivate} /> : isPrivate && <FollowersOnlyLabel />}
         {folded > 0 && (
           <p class="post-context">
             <Icon name="up" />

@@ -7,7 +7,7 @@ import { newCommandId, mutateOnce } from '../../model/mutate.ts';
 import { storePost, postPath, recordReply } from '../../model/posts.ts';
 import { upload, uploadAgain, uploadOf } from '../../instance/media/uploads.ts';
 import { viewer } from '../../model/viewer.ts';
-import { draftsOf, draftOf } from '../../model/drafts.ts';
+import { draftsOf, draftOf, type DraftChannel } from '../../model/drafts.ts';
 import { pendingPosts, outbox, discardDraft, removePendingPost, markFailed, type PendingPost } from '../../model/outbox.ts';
 import { keysOf } from '../../instance/media/draft-images.ts';
 import { connection } from '../../../base/live.ts';
@@ -16,12 +16,12 @@ import { createPostMutation, type CreatePostInput } from '../../model/operations
 
 const retryMs = 3_000;
 
-export function publishDraft(draftKey: string, input: PendingPost['input']): void {
+export function publishDraft(draftKey: string, input: PendingPost['input'], channel: DraftChannel | undefined): void {
   const further = (draftOf(draftKey).further ?? []).flatMap((text) =>
     text.trim() ? { commandId: newCommandId(), text: text.trim() } : [],
   );
   const { pictures = [], scheduledAt } = draftOf(draftKey);
-  const pending = { commandId: newCommandId(), author: viewer.peek()!.handle, input, further, pictures, scheduledAt };
+  const pending = { commandId: newCommandId(), author: viewer.peek()!.handle, input, channel, further, pictures, scheduledAt };
   pendingPosts.value = [...pendingPosts.peek(), pending];
   discardDraft(draftKey);
   void deliverWithImages(pending);
@@ -89,14 +89,21 @@ async function deliver(): Promise<void> {
 }
 
 /** Replaces a published post with the next one in its thread. This is a single write, so a reload finds exactly one of them. */
-function advance({ commandId, author, input, further: [next, ...further] = [] }: PendingPost, posted: Post | null): void {
+function advance({ commandId, author, input, channel, further: [next, ...further] = [] }: PendingPost, posted: Post | null): void {
   if (!next) return removePendingPost(commandId);
   const { visibility, quotePolicy, contentWarning, language } = input;
-  const shared = { visibility, quotePolicy, ...(contentWarning && { contentWarning }), ...(language && { language }) };
+  const shared = {
+    visibility,
+    quotePolicy,
+    channel: input.channel,
+    ...(contentWarning && { contentWarning }),
+    ...(language && { language }),
+  };
   const following: PendingPost = {
     commandId: next.commandId,
     author,
     input: { ...shared, text: next.text, ...(posted && { inReplyTo: posted.id }) },
+    channel,
     further,
     ...(!posted && { refusal: t('composer.parentDeleted') }),
   };

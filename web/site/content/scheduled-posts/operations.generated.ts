@@ -62,10 +62,11 @@ export type ScheduledPost = {
   readonly pollOptions: ReadonlyArray<string>;
   readonly media: ReadonlyArray<Media>;
   readonly inReplyTo: { readonly author: { readonly name: string } } | null;
+  readonly channel: { readonly id: string; readonly name: string } | null;
   readonly quotedPost: { readonly url: string } | null;
   readonly failure: UserError | null;
 };
-export const scheduledPostFragment = "fragment ScheduledPost on ScheduledPost{id scheduledAt text contentWarning visibility pollOptions media{...Media}inReplyTo{author{name}}quotedPost{url}failure{...UserError}}";
+export const scheduledPostFragment = "fragment ScheduledPost on ScheduledPost{id scheduledAt text contentWarning visibility pollOptions media{...Media}inReplyTo{author{name}}channel{id name}quotedPost{url}failure{...UserError}}";
 
 export type ScheduledPostsQuery = { readonly scheduledPosts: ReadonlyArray<ScheduledPost> };
 export const scheduledPostsQuery = (

@@ -14,6 +14,7 @@ import {
   updateScheduledPostMutation,
   type ScheduledPost,
 } from './operations.generated.ts';
+import { ChannelLabel } from '../channels/label.tsx';
 import { scheduledCount } from './send.ts';
 import { TimeField } from './time-field.tsx';
 import { suggestTime } from './toggle.tsx';
@@ -42,16 +43,17 @@ export function ScheduledPosts() {
 }
 
 function Row({ post, onChanged }: RowProps) {
-  const { id, scheduledAt, text, contentWarning, visibility, pollOptions, media, inReplyTo, quotedPost, failure } = post;
+  const { id, scheduledAt, text, contentWarning, visibility, channel, pollOptions, media, inReplyTo, quotedPost, failure } = post;
   const [dialog, setDialog] = useState<'edit' | 'delete'>();
   const close = () => setDialog(undefined);
   return (
     <article class="scheduled-post">
       <header>
         <time dateTime={scheduledAt}>{fullTime(scheduledAt)}</time>
-        {visibility !== 'PUBLIC' && <span>{visibility === 'UNLISTED' ? t('posts.unlisted') : t('posts.followersOnly')}</span>}
+        {!channel && visibility !== 'PUBLIC' && <span>{visibility === 'UNLISTED' ? t('posts.unlisted') : t('posts.followersOnly')}</span>}
         {inReplyTo && <span>{t('composer.replyTo', { name: inReplyTo.author.name })}</span>}
       </header>
+      {channel && <ChannelLabel channel={channel} isPrivate={visibility === 'FOLLOWERS'} />}
       {failure && <p class="error">{t('scheduled.failed', { reason: describeFailure(failure) })}</p>}
       {contentWarning && <b dir="auto">{contentWarning}</b>}
       <p dir="auto">{text}</p>

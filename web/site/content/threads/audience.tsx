@@ -22,7 +22,13 @@ export const replyControlLabels: typeof choices = {
   NOBODY: t('threads.closed'),
 };
 
-export function ReplyControlPicker({ rule, onChange }: { readonly rule: WhoMayAnswer; readonly onChange: (rule: WhoMayAnswer) => void }) {
+interface PickerProps {
+  readonly rule: WhoMayAnswer;
+  readonly isInChannel: boolean;
+  readonly onChange: (rule: WhoMayAnswer) => void;
+}
+
+export function ReplyControlPicker({ rule, isInChannel, onChange }: PickerProps) {
   return (
     <select
       class="pill-select"
@@ -32,7 +38,7 @@ export function ReplyControlPicker({ rule, onChange }: { readonly rule: WhoMayAn
     >
       {Object.entries(choices).map(([value, text]) => (
         <option key={value} value={value}>
-          {text}
+          {isInChannel && value === 'EVERYBODY' ? t('channels.membersCanReply') : text}
         </option>
       ))}
     </select>
@@ -43,7 +49,7 @@ export function ReplyControlPicker({ rule, onChange }: { readonly rule: WhoMayAn
 export function Addressees({ to, draftKey }: { readonly to: string; readonly draftKey: string }) {
   useEffect(() => void loadParticipation(to), [to]);
   const others = participationOf(to)?.othersInTalk ?? [];
-  const { without = [] } = draftOf(draftKey);
+  const { without = [], channel } = draftOf(draftKey);
   if (others.length === 0) return null;
   const toggle = (id: string) =>
     saveDraft(draftKey, { without: without.includes(id) ? without.filter((each) => each !== id) : [...without, id] });
@@ -57,7 +63,7 @@ export function Addressees({ to, draftKey }: { readonly to: string; readonly dra
         </button>
       ))}
       <span>
-        {isForFollowers(draftKey) && `${t('posts.followersOnly')} · `}
+        {!channel && isForFollowers(draftKey) && `${t('posts.followersOnly')} · `}
         {t('threads.addOthers')}
       </span>
     </div>

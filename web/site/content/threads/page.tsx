@@ -20,6 +20,7 @@ import { loadParticipation, participationOf } from './participation.ts';
 import { ThreadBar } from './thread-bar.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { lazy } from '../../../ui/lazy.tsx';
+import { mustJoin } from '../channels/membership.ts';
 import './page.css';
 
 const ThreadBackfill = lazy(async () => (await import('./backfill.tsx')).ThreadBackfill, { hideSpinner: true });
@@ -68,7 +69,7 @@ export function Thread({ path }: { readonly path: string }) {
         {lines && (!post || lines.focal.hidden) && <Placeholder line={lines.focal} />}
         {post && <FocalPost post={post} joins={above.length > 0} more={() => (lines ? lineMenuItems(lines.focal) : [])} />}
       </div>
-      {post && <ThreadBar id={id} />}
+      {post && <ThreadBar post={post} />}
       {viewer.value && <ReplyComposer id={id} />}
       <Outbox parentIds={[id, ...ids]} />
       {lines && <Replies {...lines} />}
@@ -102,7 +103,8 @@ function MissingPost({ error }: { readonly error: ApiError | undefined }) {
 
 /** Stays visible while it has a draft, even if the post is deleted or replies are turned off. */
 function ReplyComposer({ id }: { readonly id: string }) {
-  const isOpen = cachedPost(id).value !== null && participationOf(id)?.viewerMayAnswer !== false;
+  const post = cachedPost(id).value;
+  const isOpen = post !== null && !mustJoin(post) && participationOf(id)?.viewerMayAnswer !== false;
   if (!isOpen && isDraftEmpty(draftOf(id))) return null;
   return (
     <div class="home-composer">

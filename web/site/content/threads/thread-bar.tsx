@@ -1,22 +1,35 @@
 import { t } from '../../../base/texts.ts';
 import { viewer } from '../../model/viewer.ts';
+import type { Post } from '../../model/fragments.generated.ts';
+import { JoinToReply } from '../channels/join-to-reply.tsx';
+import { mustJoin } from '../channels/membership.ts';
 import { ReplyControlPicker, replyControlLabels } from './audience.tsx';
 import { leaveThread, changeThread, participationOf } from './participation.ts';
 import { rejoinThreadMutation } from './participation.generated.ts';
 import { setReplyControlMutation } from './operations.generated.ts';
 
 /** Shows a thread's reply controls, and a button to leave or rejoin it. */
-export function ThreadBar({ id }: { readonly id: string }) {
+export function ThreadBar({ post }: { readonly post: Post }) {
+  const { id, channel } = post;
   const { whoMayAnswer: rule, viewerMayAnswer, viewerBeganThread, viewerInThread, viewerLeftThread: hasLeft } = participationOf(id) ?? {};
+  if (mustJoin(post))
+    return (
+      <div class="thread-bar">
+        <JoinToReply post={post} />
+      </div>
+    );
+  const labels = channel ? { ...replyControlLabels, EVERYBODY: t('channels.membersCanReply') } : replyControlLabels;
   if (!viewer.value && (rule ?? 'EVERYBODY') === 'EVERYBODY') return null;
   return (
     <div class="thread-bar">
       {rule && viewerBeganThread ? (
-        <ReplyControlPicker rule={rule} onChange={(whoMayAnswer) => void changeThread(setReplyControlMutation, { id, whoMayAnswer })} />
+        <ReplyControlPicker
+          rule={rule}
+          isInChannel={channel !== null}
+          onChange={(whoMayAnswer) => void changeThread(setReplyControlMutation, { id, whoMayAnswer })}
+        />
       ) : (
-        <span>
-          {rule && (rule === 'EVERYBODY' && viewer.value && !viewerMayAnswer ? t('threads.limitedByAuthor') : replyControlLabels[rule])}
-        </span>
+        <span>{rule && (rule === 'EVERYBODY' && viewer.value && !viewerMayAnswer ? t('threads.limitedByAuthor') : labels[rule])}</span>
       )}
       {(viewerInThread || hasLeft) && (
         <button

@@ -6,7 +6,7 @@ import { loadParticipation } from './participation.ts';
 import { withReply, withoutRedundant } from './reply-tree.ts';
 import type { PagedState } from '../../model/pagination.ts';
 import { isMutedOrBlocked } from '../../model/users.ts';
-import { refreshPost, storePost, cachedPost, recordReply } from '../../model/posts.ts';
+import { refreshPost, storePost, cachedPost, idAtPath, recordReply } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { threadQuery, threadChangesSubscription, moreRepliesQuery, type ThreadLine } from './operations.generated.ts';
@@ -62,7 +62,9 @@ export function createThread(path: string, topReplyId: () => string | undefined)
 
   function requirePost<Found>({ postByUrl }: { readonly postByUrl: Found | null }): Found {
     if (postByUrl) return postByUrl;
-    if (tree.peek()[0]) cachedPost(tree.peek()[0]!.id).value = null;
+    // A timeline may have cached the post while the viewer could still read it.
+    const id = tree.peek()[0]?.id ?? idAtPath(path);
+    if (id) cachedPost(id).value = null;
     throw new ApiError(t('posts.unavailable'), 'NOT_FOUND');
   }
 

@@ -13,6 +13,7 @@ import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
 import { RequestsLink } from '../../graph/follow-requests/requests.tsx';
+import { PendingChannelsLink } from '../../content/channels/pending.tsx';
 import { ModerationNotices } from '../../moderation/account-status/notices.tsx';
 import { changePreferences, changedAt, preferences, loadPreferences } from '../../graph/filters/preferences.ts';
 import { FilterSettings } from '../../graph/filters/settings.tsx';
@@ -70,6 +71,7 @@ export function Notifications() {
         ))}
       </div>
       <RequestsLink />
+      <PendingChannelsLink />
       {tab === 'ALL' && <ModerationNotices />}
       {since.value === undefined ? (
         <div class="list-end">

@@ -9,6 +9,7 @@ import { postPath, cachedPost } from '../../model/posts.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Names, NameWithHost } from '../../components/names.tsx';
 import { summaryOf } from '../../content/posts/summary.ts';
+import { ChannelLabel } from '../../content/channels/label.tsx';
 import { Excerpt } from '../../components/rich-text.tsx';
 import { cardLinkProps } from '../../navigation/router.ts';
 
@@ -61,6 +62,7 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
             })}
           </a>
         </p>
+        {post?.channel && <ChannelLabel channel={post.channel} isPrivate={post.visibility === 'FOLLOWERS'} />}
         {post && (
           <p class="notification-post">
             <Excerpt text={summaryOf(post)} />

@@ -86,10 +86,17 @@ export const bookmarkedPostsQuery = (
 ) as Operation<BookmarkedPostsQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type HomeChangesSubscription = {
-  readonly change: { readonly position: string } | { readonly position: string; readonly cursor: string; readonly id: string } | { readonly position: string; readonly edge: Edge };
+  readonly change: {
+    readonly position: string;
+    readonly edge: {
+      readonly cursor: string;
+      readonly repostedBy: { readonly handle: string; readonly name: string } | null;
+      readonly node: Post;
+    };
+  } | { readonly position: string } | { readonly position: string; readonly cursor: string; readonly id: string };
 };
 export const homeChangesSubscription = (
-  "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{...Edge}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + edgeFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{cursor repostedBy{handle name}node{...Post}}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<HomeChangesSubscription, { readonly since?: string | null }>;
 
 export type PublicPostsSubscription = { readonly edge: Edge };

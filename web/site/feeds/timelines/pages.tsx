@@ -5,6 +5,8 @@ import { outbox } from '../../model/outbox.ts';
 import { publicTimeline, getTimeline, type Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
 import { CommunityTabs } from '../../components/community-tabs.tsx';
+import { Badge } from '../../components/badge.tsx';
+import { pendingChannels } from '../../model/unread.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { followsNobody, hasFollowedSuggestion } from '../suggestions/suggestions.ts';
 import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
@@ -34,7 +36,12 @@ export function Home() {
   const showsEmptyState = useEmptyState(timeline);
   return (
     <>
-      <PageHeader title={t('nav.home')} />
+      <PageHeader title={t('nav.home')}>
+        <a class="button small home-channels" href={siteUrl('/channels')}>
+          {t('channels.title')}
+          <Badge count={pendingChannels.value} />
+        </a>
+      </PageHeader>
       {announcements.value?.some(({ viewerDismissed }) => !viewerDismissed) && <UnreadAnnouncements />}
       <div class="home-composer">
         <Composer />

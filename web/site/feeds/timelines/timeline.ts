@@ -25,6 +25,10 @@ export type TimelineSource<Variables> = WithVariables<NoInfer<Variables>> & {
   readonly query: PageQuery<PostPage | GroupedPage, Variables>;
   /** The subscription for new entries. It receives the same variables, and the point at which to resume. */
   readonly live?: Operation<TimelineEvent, NoInfer<Variables> & { readonly since?: string }>;
+  /** Ignores the replies that the subscription sends. */
+  readonly omitsReplies?: boolean;
+  /** Called when the server ends the subscription. */
+  readonly onError?: () => void;
 };
 
 export interface Timeline {
@@ -53,7 +57,8 @@ export function publicTimeline(): Timeline {
   return getTimeline('everyone', { query: publicTimelineQuery, live: publicPostsSubscription });
 }
 
-function createTimeline<Variables extends PageVariables>({ query, live, variables }: TimelineSource<Variables>): Timeline {
+function createTimeline<Variables extends PageVariables>(source: TimelineSource<Variables>): Timeline {
+  const { query, live, variables, omitsReplies, onError } = source;
   let isGrouped = false;
   const { pages, state, startPosition, more, reload } = createPagedBy(query, variables!, (page) => {
     isGrouped = 'grouped' in page;
@@ -92,6 +97,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
   }
 
   function add(edge: Edge): void {
+    if (omitsReplies && edge.node.isReply) return;
     // After a reset, events can overlap with the reloaded page.
     if (pages.peek()[0]?.some(({ cursor }) => cursor === edge.cursor)) return;
     arrived.value = [storeEntry(edge), ...arrived.peek()];
@@ -131,6 +137,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
       query: live,
       variables: () => ({ ...variables!, ...(resumeFrom ?? { since: startPosition() }) }),
       onNext: onEvent,
+      onError,
       onReset(position) {
         [resumeFrom, staleSince] = [undefined, position];
         void refresh();

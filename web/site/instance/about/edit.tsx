@@ -8,6 +8,7 @@ import { navigate } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Contact, Paragraph, Rules } from './about.tsx';
 import { LinkPreviewsSetting } from './link-previews.tsx';
+import { ChannelCreatorsSetting } from './channel-creators.tsx';
 import { LogoField } from './logo-field.tsx';
 import { Query } from '../../components/query.tsx';
 import { identity, postLength } from '../../../base/site.ts';
@@ -108,6 +109,7 @@ function Editor({ about }: { readonly about: About }) {
           <Paragraph text={newer.privacy} />
         </div>
       )}
+      <ChannelCreatorsSetting />
       <LinkPreviewsSetting />
     </div>
   );

@@ -3,9 +3,13 @@ import type { Operation } from '../../../base/operation.ts';
 
 export type Role = 'MODERATOR' | 'OPERATOR';
 
-export type RoleAndNoticesQuery = { readonly viewerRole: Role | null; readonly unreadStanding: number };
+export type RoleAndNoticesQuery = {
+  readonly viewerRole: Role | null;
+  readonly unreadStanding: number;
+  readonly pendingChannelCount: number;
+};
 export const roleAndNoticesQuery = (
-  "{viewerRole unreadStanding}"
+  "{viewerRole unreadStanding pendingChannelCount}"
 ) as Operation<RoleAndNoticesQuery, Record<string, never>>;
 
 export type QueueLengthQuery = { readonly moderation: { readonly waiting: number } };

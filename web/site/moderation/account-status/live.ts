@@ -1,12 +1,12 @@
 import { effect, signal, untracked } from '@preact/signals';
 import { execute, token } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
-import { unreadNotices } from '../../model/unread.ts';
+import { pendingChannels, unreadNotices } from '../../model/unread.ts';
 import { suspensionPass } from '../../model/suspension-pass.ts';
 import { role } from '../../identity/roles/role.ts';
 import { roleAndNoticesQuery, queueLengthQuery, accountStatusChangesSubscription } from './live.generated.ts';
 
-// Keeps the viewer's role and the moderation counters up to date on every page.
+// Keeps the viewer's role, the moderation counters and the count of channel invitations and requests up to date on every page.
 
 /** The number of open cases, appeals and requests to join. */
 export const queueLength = signal(0);
@@ -19,13 +19,14 @@ async function loadCounters(): Promise<void> {
     const queue = status.viewerRole && (await execute(queueLengthQuery));
     if (requestToken !== token.peek()) return;
     [role.value, unreadNotices.value, queueLength.value] = [status.viewerRole, status.unreadStanding, queue?.moderation.waiting ?? 0];
+    pendingChannels.value = status.pendingChannelCount;
   } catch {
     // The next poll tries again.
   }
 }
 
 effect(() => {
-  [role.value, unreadNotices.value, queueLength.value, suspensionPass.value] = [null, 0, 0, null];
+  [role.value, unreadNotices.value, queueLength.value, pendingChannels.value, suspensionPass.value] = [null, 0, 0, 0, null];
   if (token.value === null) return undefined;
   void loadCounters();
   return untracked(() =>

@@ -2,6 +2,7 @@ import { siteUrl } from '../../../base/urls.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
+import { ChannelLabel } from '../../content/channels/label.tsx';
 import { Handle, PlainText } from './text.tsx';
 import type { ModeratedUser, Evidence } from './fragments.generated.ts';
 
@@ -55,6 +56,7 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
         )}
         {post.url && <a href={siteUrl(post.url.slice(post.url.lastIndexOf('/@')))}>{t('moderation.viewPost')}</a>}
       </p>
+      {post.channel && <ChannelLabel channel={post.channel} isPrivate={post.channel.access !== 'OPEN'} />}
       {post.erased && <p class="mod-meta">{t('moderation.erased')}</p>}
       <PlainText text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
       <PostData data={post.data} />

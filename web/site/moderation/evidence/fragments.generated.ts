@@ -1,5 +1,7 @@
 // Generated from fragments.graphql by `npm run generate`. Do not edit.
 
+export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
+
 export type Role = 'MODERATOR' | 'OPERATOR';
 
 export type Evidence = {
@@ -14,6 +16,7 @@ export type Evidence = {
   readonly data: object | string | number | boolean | null;
   readonly deleted: boolean;
   readonly erased: boolean;
+  readonly channel: { readonly id: string; readonly name: string; readonly access: ChannelAccess } | null;
   readonly pictures: ReadonlyArray<{
     readonly url: string;
     readonly description: string | null;
@@ -32,7 +35,7 @@ export type Evidence = {
     readonly createdAt: string;
   }>;
 };
-export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted erased pictures{url description playback{url}}linkPreview{url title description siteName}edits{text contentWarning data createdAt}}";
+export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted erased channel{id name access}pictures{url description playback{url}}linkPreview{url title description siteName}edits{text contentWarning data createdAt}}";
 
 export type ModeratedUser = {
   readonly handle: string;

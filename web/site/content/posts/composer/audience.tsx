@@ -2,11 +2,12 @@ import { useEffect, useId, useState } from 'preact/hooks';
 import { isMembersOnly, site } from '../../../../base/site.ts';
 import { t } from '../../../../base/texts.ts';
 import { Icon } from '../../../../ui/icon.tsx';
-import { draftOf, isDraftEmpty, saveDraft } from '../../../model/drafts.ts';
+import { draftOf, isDraftEmpty, saveDraft, type DraftChannel } from '../../../model/drafts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import { ReplyControlPicker } from '../../threads/audience.tsx';
 import { visibilityOf } from './visibility.ts';
 import { lazy } from '../../../../ui/lazy.tsx';
+import { ChannelChoices, describeChannel } from '../../channels/audience.tsx';
 import './audience.css';
 
 const QuotePolicyField = lazy(async () => (await import('../../quotes/policy.tsx')).QuotePolicyField, { hideSpinner: true });
@@ -18,12 +19,19 @@ const visibilities = () =>
     FOLLOWERS: { icon: 'lock', name: t('posts.followersOnly'), hint: t('composer.followersOnlyHint') },
   }) as const;
 
+interface AudienceProps {
+  readonly draftKey: string;
+  readonly fixedChannel: DraftChannel | undefined;
+  readonly isReply: boolean;
+}
+
 /** A button that states who can see a draft and reply to it, and expands to change that. A reply follows its thread's reply control. */
-export function AudienceControl({ draftKey, isReply }: { readonly draftKey: string; readonly isReply: boolean }) {
+export function AudienceControl({ draftKey, fixedChannel, isReply }: AudienceProps) {
   const [isOpen, setOpen] = useState(false);
   const { whoMayAnswer = 'EVERYBODY', quotePolicy = 'EVERYBODY' } = draftOf(draftKey);
   const visibility = visibilityOf(draftKey);
-  const isFollowersOnly = visibility === 'FOLLOWERS';
+  const channel = fixedChannel ?? draftOf(draftKey).channel;
+  const isFollowersOnly = !channel && visibility === 'FOLLOWERS';
   const hasContent = !isDraftEmpty(draftOf(draftKey));
   // Store the choice, so that the draft stays followers-only if its parent is deleted.
   useEffect(
@@ -32,31 +40,48 @@ export function AudienceControl({ draftKey, isReply }: { readonly draftKey: stri
   );
   // The panel closes when the draft is posted.
   useEffect(() => (hasContent ? () => setOpen(false) : undefined), [hasContent]);
-  const { icon, name, hint } = visibilities()[visibility];
+  const { icon, name, hint } = channel ? describeChannel(channel) : visibilities()[visibility];
   const isReplyLimited = !isReply && whoMayAnswer !== 'EVERYBODY';
-  const isQuoteLimited = !isFollowersOnly && quotePolicy !== 'EVERYBODY';
+  const isQuotable = !channel && !isFollowersOnly;
+  const isQuoteLimited = isQuotable && quotePolicy !== 'EVERYBODY';
   const summary = [name, isReplyLimited && t('composer.repliesLimited'), isQuoteLimited && t('quotePolicy.limited')]
     .filter(Boolean)
     .join(' · ');
+  const label = (
+    <>
+      <Icon name={icon} />
+      <span>{t('composer.audience', { summary })}</span>
+    </>
+  );
+  if (channel && isReply)
+    return (
+      <div class="audience">
+        <p>{label}</p>
+      </div>
+    );
   return (
     <div class="audience">
       <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-        <Icon name={icon} />
-        <span>{t('composer.audience', { summary })}</span>
+        {label}
       </button>
       {isOpen && (
         <div class="audience-panel">
-          <VisibilityChoices draftKey={draftKey} />
+          {fixedChannel ? <small>{hint}</small> : <VisibilityChoices draftKey={draftKey} offersChannels={!isReply} />}
           {!isReply && (
             <label class="audience-field">
               {t('threads.whoCanReply')}
-              <ReplyControlPicker rule={whoMayAnswer} onChange={(rule) => saveDraft(draftKey, { whoMayAnswer: rule })} />
+              <ReplyControlPicker
+                rule={whoMayAnswer}
+                isInChannel={channel !== undefined}
+                onChange={(rule) => saveDraft(draftKey, { whoMayAnswer: rule })}
+              />
             </label>
           )}
-          {!isFollowersOnly && <QuotePolicyField draftKey={draftKey} />}
-          {site.federates && <small>{t('fediverse.audienceNote')}</small>}
+          {isQuotable && <QuotePolicyField draftKey={draftKey} />}
+          {site.federates && !channel && <small>{t('fediverse.audienceNote')}</small>}
         </div>
       )}
+      {channel && hasContent && !isOpen && <small>{hint}</small>}
       {isFollowersOnly && hasContent && (
         <small>
           {!isOpen && hint} {!viewer.value?.locked && t('privateAccount.off')}
@@ -66,7 +91,7 @@ export function AudienceControl({ draftKey, isReply }: { readonly draftKey: stri
   );
 }
 
-function VisibilityChoices({ draftKey }: { readonly draftKey: string }) {
+function VisibilityChoices({ draftKey, offersChannels }: { readonly draftKey: string; readonly offersChannels: boolean }) {
   const group = useId();
   return (
     <div role="radiogroup" aria-label={t('composer.visibility')}>
@@ -75,14 +100,17 @@ function VisibilityChoices({ draftKey }: { readonly draftKey: string }) {
           <input
             type="radio"
             name={group}
-            checked={value === visibilityOf(draftKey)}
-            onChange={() => saveDraft(draftKey, { isForFollowers: value === 'FOLLOWERS', isUnlisted: value === 'UNLISTED' })}
+            checked={!draftOf(draftKey).channel && value === visibilityOf(draftKey)}
+            onChange={() =>
+              saveDraft(draftKey, { channel: undefined, isForFollowers: value === 'FOLLOWERS', isUnlisted: value === 'UNLISTED' })
+            }
           />
           <span>
             {name} <small>{hint}</small>
           </span>
         </label>
       ))}
+      {offersChannels && <ChannelChoices draftKey={draftKey} group={group} />}
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { FurtherPosts } from './further-posts.tsx';
 import { overflowIndex } from './post-length.ts';
 import { TextField } from './text-field.tsx';
 import { attach } from '../../../instance/media/attach.ts';
-import { draftOf, saveDraft, type Attachment } from '../../../model/drafts.ts';
+import { draftOf, saveDraft, type Attachment, type DraftChannel } from '../../../model/drafts.ts';
 import { publishDraft } from '../publish.ts';
 import { cachedPost } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
@@ -23,13 +23,17 @@ import { participationOf } from '../../threads/participation.ts';
 import { guessLanguage } from './language.ts';
 import { findScheduleProblem, ScheduleToggle } from '../../scheduled-posts/toggle.tsx';
 import { DraftSchedule } from '../../scheduled-posts/draft.tsx';
+import { JoinToReply } from '../../channels/join-to-reply.tsx';
+import { mustJoin } from '../../channels/membership.ts';
 import './composer.css';
 import { postLength } from '../../../../base/site.ts';
 
 interface ComposerProps {
   /** The id of the post being replied to. */
   readonly inReplyTo?: string;
-  /** Defaults to the parent's id for a reply, and to "new" otherwise. */
+  /** Posts to this channel, and offers no other audience. */
+  readonly channel?: DraftChannel | undefined;
+  /** Defaults to the parent's id for a reply. Each channel has one draft, and any other post has the key "new". */
   readonly draftKey?: string | undefined;
   readonly isFocused?: boolean;
   readonly onPosted?: () => void;
@@ -38,11 +42,21 @@ interface ComposerProps {
 }
 
 /** The form for writing a post. It saves a draft on every keystroke, and submits through the outbox, which retries. */
-export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused = false, onPosted, onDetach }: ComposerProps) {
+export function Composer({
+  inReplyTo,
+  channel: fixedChannel,
+  draftKey = inReplyTo ?? (fixedChannel ? `channel ${fixedChannel.id}` : 'new'),
+  isFocused = false,
+  onPosted,
+  onDetach,
+}: ComposerProps) {
   const { text, further = [], warning, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(draftKey);
   const { scheduledAt, quote, poll } = draftOf(draftKey);
+  const channel = fixedChannel ?? draftOf(draftKey).channel;
+  const parent = inReplyTo === undefined ? null : cachedPost(inReplyTo).value;
+  const isOutsider = parent !== null && mustJoin(parent);
   const participation = inReplyTo === undefined ? undefined : participationOf(inReplyTo);
-  const isReplyForbidden = participation?.viewerMayAnswer === false;
+  const isReplyForbidden = !isOutsider && participation?.viewerMayAnswer === false;
   const hasContent = text.trim() !== '' || pictures.length > 0;
   const [attachError, setAttachError] = useState<string>();
   const form = useRef<HTMLFormElement>(null);
@@ -51,6 +65,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
   const fits = [text, ...further].every((each) => overflowIndex(each, postLength.value) === undefined);
   const canPost =
     hasContent &&
+    !isOutsider &&
     !isReplyForbidden &&
     fits &&
     pictures.every(isPostable) &&
@@ -77,18 +92,18 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
     if (!canPost) return;
     setAttachError(undefined);
     const language = guessLanguage(text, navigator.languages);
-    publishDraft(draftKey, {
+    const input = {
       text: text.trim(),
-      visibility: visibilityOf(draftKey),
+      ...(channel ? { channel: channel.id } : { visibility: visibilityOf(draftKey), quotePolicy: draftOf(draftKey).quotePolicy }),
       ...(inReplyTo !== undefined && { inReplyTo }),
       ...(inReplyTo !== undefined && without.length > 0 && { without }),
       ...(inReplyTo === undefined && whoMayAnswer !== 'EVERYBODY' && { whoMayAnswer }),
       ...(warning?.trim() && { contentWarning: warning.trim() }),
       ...(quote && { quote }),
-      quotePolicy: draftOf(draftKey).quotePolicy,
       ...(poll && { poll: withoutEmptyOptions(poll) }),
       ...(language !== undefined && { language }),
-    });
+    };
+    publishDraft(draftKey, input, channel);
     // Keep focus for the next post, except on phones, where the keyboard would cover the new post.
     if (matchMedia('(hover: none)').matches) field.current?.blur();
     else field.current?.focus();
@@ -113,7 +128,6 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
     field.current?.focus();
     saveDraft(draftKey, { warning: warning === null ? '' : null });
   };
-  const parent = inReplyTo === undefined ? null : cachedPost(inReplyTo).value;
   const label = parent ? t('composer.replyTo', { name: parent.author.name }) : t('composer.placeholder');
   const postLabel = further.length > 0 ? t('composer.postAll') : inReplyTo === undefined ? t('composer.post') : t('posts.reply');
   return (
@@ -158,6 +172,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
         <DraftQuote draftKey={draftKey} />
         <FurtherPosts draftKey={draftKey} inReplyTo={inReplyTo} />
         {inReplyTo !== undefined && <Addressees to={inReplyTo} draftKey={draftKey} />}
+        {isOutsider && <JoinToReply post={parent} />}
         {isReplyForbidden && (
           <p class="replies-closed">
             <span class="error" role="alert">
@@ -171,7 +186,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
           </p>
         )}
         {scheduledAt !== undefined && <DraftSchedule draftKey={draftKey} />}
-        <AudienceControl draftKey={draftKey} isReply={inReplyTo !== undefined} />
+        <AudienceControl draftKey={draftKey} fixedChannel={fixedChannel} isReply={inReplyTo !== undefined} />
         <footer>
           <AttachButton onFiles={onFiles} />
           <FilePicker class="round-button composer-camera" label={t('media.camera')} from="camera" onFiles={onFiles}>

@@ -2,18 +2,21 @@ import { useEffect, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
 import { Dialog } from '../../../../ui/dialog.tsx';
 import { refreshPost, cachedPost } from '../../../model/posts.ts';
+import { draftOf, isDraftEmpty } from '../../../model/drafts.ts';
+import { JoinToReply } from '../../channels/join-to-reply.tsx';
+import { mustJoin } from '../../channels/membership.ts';
 import { Composer } from './composer.tsx';
 import { PostText } from '../post-text.tsx';
 import { composeDetached, composerState } from './open.ts';
 
 export function ComposerDialog() {
   if (!composerState.value) return null;
-  const { to, draftKey } = composerState.value;
+  const { to, draftKey, channel } = composerState.value;
   const close = () => (composerState.value = null);
   if (to !== undefined) return <ReplyDialog to={to} draftKey={draftKey} onClose={close} />;
   return (
     <Dialog title={t('composer.title')} onClose={close}>
-      <Composer draftKey={draftKey} isFocused onPosted={close} />
+      <Composer draftKey={draftKey} channel={channel} isFocused onPosted={close} />
     </Dialog>
   );
 }
@@ -46,7 +49,11 @@ function ReplyDialog({ to, draftKey, onClose }: ReplyDialogProps) {
           <PostText post={post} />
         </blockquote>
       )}
-      <Composer inReplyTo={to} draftKey={draftKey} onDetach={composeDetached} isFocused onPosted={onClose} />
+      {post && mustJoin(post) && isDraftEmpty(draftOf(draftKey ?? to)) ? (
+        <JoinToReply post={post} />
+      ) : (
+        <Composer inReplyTo={to} draftKey={draftKey} onDetach={composeDetached} isFocused onPosted={onClose} />
+      )}
     </Dialog>
   );
 }

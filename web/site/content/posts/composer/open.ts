@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { draftOf, isDraftEmpty, saveDraft } from '../../../model/drafts.ts';
+import { draftOf, isDraftEmpty, saveDraft, type DraftChannel } from '../../../model/drafts.ts';
 import { restoreDraft, type PendingPost } from '../../../model/outbox.ts';
 import { cachedPost } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
@@ -10,14 +10,18 @@ interface ComposerState {
   readonly to?: string | undefined;
   /** The key of the draft, if it is not the default for a reply or a new post. */
   readonly draftKey?: string | undefined;
+  readonly channel?: DraftChannel | undefined;
 }
+
+/** The channel whose page is open, if the viewer can post in it. A new post then goes there. */
+export const channelInView = signal<DraftChannel | undefined>(undefined);
 
 /** The state of the composer dialog, or null while it is closed. */
 export const composerState = signal<ComposerState | null>(null);
 
 /** Opens the composer dialog. Logged-out visitors are sent to the sign-up page. */
 export function openComposer(to?: string): void {
-  if (viewer.peek()) composerState.value = { to };
+  if (viewer.peek()) composerState.value = { to, channel: channelInView.peek() };
   else navigate('/join');
 }
 

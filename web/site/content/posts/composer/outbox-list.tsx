@@ -5,11 +5,15 @@ import { toCreatePostInput } from '../publish.ts';
 import { uploadOf } from '../../../instance/media/uploads.ts';
 import { Thumbnail } from '../../../instance/media/attachments.tsx';
 import { UserAvatar } from '../../../components/user-avatar.tsx';
+import { ChannelLabel } from '../../channels/label.tsx';
 import { editFailedPost } from './open.ts';
 
-/** Lists pending posts. With `parentIds`, it lists only replies to those posts. */
-export function Outbox({ parentIds }: { readonly parentIds?: readonly string[] }) {
-  const pendingPosts = outbox.value.filter(({ input }) => parentIds === undefined || parentIds.includes(input.inReplyTo!));
+/** Lists pending posts. With `parentIds`, it lists only replies to those posts, and with `channelId`, only the posts in that channel. */
+export function Outbox({ parentIds, channelId }: { readonly parentIds?: readonly string[]; readonly channelId?: string }) {
+  const pendingPosts = outbox.value.filter(
+    ({ input }) =>
+      (parentIds === undefined || parentIds.includes(input.inReplyTo!)) && (channelId === undefined || input.channel === channelId),
+  );
   return (
     <>
       {pendingPosts.map((pending) => (
@@ -23,12 +27,14 @@ function PendingPostRow({ pending }: { readonly pending: PendingPost }) {
   const { commandId, author, input, refusal } = pending;
   const draft = draftOf(commandId);
   const { text, pictures = [] } = isDraftEmpty(draft) ? { ...pending, ...input } : draft;
+  const { channel } = isDraftEmpty(draft) ? pending : draft;
   const further = (isDraftEmpty(draft) ? pending.further?.map((next) => next.text) : draft.further) ?? [];
   const delay = pictures.map(({ key }) => uploadOf(key)).find((upload) => upload.state === 'waiting');
   return (
     <article class={`post waiting${refusal === undefined ? '' : ' rejected'}`}>
       <UserAvatar handle={author} />
       <div>
+        {channel && <ChannelLabel channel={channel} isPrivate={channel.isPrivate} />}
         <p class="post-text" dir="auto">
           {[text, ...further].join('\n\n')}
         </p>

@@ -1,0 +1,122 @@
+import { beforeAll, expect, test } from 'vitest';
+import { tokenOf } from '../../support/lived-in/log-in.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
+import { axeViolations, type Window } from '../../support/windows.ts';
+import type { Stage } from './stage.ts';
+
+const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
+const link = (window: Window, name: string | RegExp) => window.getByRole('link', { name }).first();
+const post = (window: Window, text: string) => window.locator('article[data-post]', { hasText: text }).first();
+const confirm = (window: Window, name: string) => window.getByRole('dialog').getByRole('button', { name, exact: true }).click();
+
+async function choose(window: Window, menu: ReturnType<typeof button>, name: string): Promise<void> {
+  await menu.click();
+  await window.getByRole('menuitem', { name, exact: true }).click();
+}
+
+export function channels(stage: () => Stage): void {
+  let [chair, treasurer, guest] = [] as unknown as [Window, Window, Window];
+  let channelUrl: string;
+
+  async function open({ token }: Pick<UserClient, 'token'>, path: string): Promise<Window> {
+    const { system, windows } = stage();
+    const window = await windows.open({ viewport: { width: 390, height: 800 } });
+    await window.logInWithToken(system.urls[0], token);
+    await window.goto(system.urls[0] + path);
+    return window;
+  }
+
+  beforeAll(async () => {
+    const [url] = stage().system.urls;
+    const users = await signUp(url, 'bittern', 'crake', 'garganey');
+    const operator = await open({ token: await tokenOf(url, 'asha') }, '/settings/site');
+    await operator.getByLabel('Who can create channels').selectOption('Everyone');
+    await operator.getByText('Saved.').waitFor();
+    [chair, treasurer, guest] = [await open(users[0], '/'), await open(users[1], '/'), await open(users[2], '/')];
+  });
+
+  test('a chair creates a channel, invites one member and approves another', async () => {
+    await link(chair, 'Channels').click();
+    await button(chair, 'Create a channel').click();
+    await chair.getByLabel('Name', { exact: true }).fill('Hide committee');
+    await chair.getByLabel('Private, by approval').check();
+    expect(await axeViolations(chair, 'dialog')).toEqual([]);
+    await confirm(chair, 'Create');
+    await chair.getByLabel('What’s happening?').fill('The roof will cost 900.');
+    channelUrl = chair.url();
+    await button(chair, 'Post').click();
+    await choose(chair, post(chair, 'The roof').getByRole('button', { name: 'More' }), 'Pin in channel');
+    await chair.getByText('Pinned', { exact: true }).waitFor();
+    await link(chair, 'Invite people').click();
+    await chair.getByLabel('Username').fill('@crake');
+    await button(chair, 'Invite').click();
+    await button(chair, 'Withdraw crake').waitFor();
+
+    await link(treasurer, 'Notifications').click();
+    await link(treasurer, 'Channel invitations and requests').click();
+    await link(treasurer, 'Hide committee').click();
+    await treasurer.getByText('New members can read all earlier posts').waitFor();
+    await button(treasurer, 'Accept invitation').click();
+    await post(treasurer, 'The roof').waitFor();
+
+    await guest.follow(channelUrl);
+    await button(guest, 'Ask to join').click();
+    await guest.getByText('Your request is waiting').waitFor();
+    expect(await guest.getByText('The roof').count()).toBe(0);
+    await button(chair, 'Requests').click();
+    await button(chair, 'Approve garganey').click();
+    await chair.getByText('Member', { exact: true }).waitFor();
+  });
+
+  test('a draft keeps its channel through a reload, the outbox and a thread, and replies stay in it', async () => {
+    await link(treasurer, /^Home/).click();
+    await button(treasurer, 'Audience: Public').click();
+    await treasurer.getByRole('radio', { name: 'Hide committee' }).check();
+    await treasurer.getByLabel('What’s happening?').fill('We have 700.');
+    await button(treasurer, 'Start the next post here').click();
+    await treasurer.getByLabel('Post 2 of 2').fill('The rest is pledged.');
+    await treasurer.reload();
+    await button(treasurer, 'Audience: Hide committee').waitFor();
+    await treasurer.route('**/graphql', (route) => route.abort());
+    await button(treasurer, 'Post all').click();
+    await treasurer.locator('.waiting').getByText('In Hide committee').waitFor();
+    await treasurer.unrouteAll();
+    await post(treasurer, 'The rest is pledged.').getByText('In Hide committee').waitFor();
+
+    await guest.goto(channelUrl);
+    expect(await post(guest, 'We have 700.').getByRole('button', { name: 'Repost' }).isDisabled()).toBe(true);
+    await post(guest, 'We have 700.').getByRole('button', { name: 'Reply' }).click();
+    await guest.getByRole('dialog').getByText('Audience: Hide committee').waitFor();
+    await guest.getByRole('dialog').getByRole('textbox').fill('I will tell the newspaper.');
+    await confirm(guest, 'Reply');
+    await guest.getByText('Posted.').waitFor();
+    await link(guest, /^Home/).click();
+    await post(guest, 'I will tell').getByText('In Hide committee').waitFor();
+  });
+
+  test('an expelled member sees no cached posts, keeps their draft private, and can delete their own post', async () => {
+    await button(guest, 'Audience: Public').click();
+    await guest.getByRole('radio', { name: 'Hide committee' }).check();
+    await guest.getByLabel('What’s happening?').fill('One more thing');
+    await button(chair, 'Members').click();
+    await choose(chair, button(chair, 'More options for garganey'), 'Remove member');
+    await confirm(chair, 'Remove member');
+    await chair.getByText('Not a member').waitFor();
+
+    await button(guest, 'Post').click();
+    await guest.locator('.rejected').getByRole('button', { name: 'Edit' }).click();
+    await guest.getByRole('dialog').getByText('Audience: Hide committee').waitFor();
+    await confirm(guest, 'Close');
+    await guest.follow(channelUrl);
+    await guest.getByText('This channel is private').waitFor();
+    await guest.goBack();
+    await guest.getByRole('heading', { name: 'Home' }).waitFor();
+    expect(await guest.getByText(/The roof|We have 700/).count()).toBe(0);
+    await link(guest, 'Channels').click();
+    await link(guest, 'Your posts in channels').click();
+    await choose(guest, post(guest, 'I will tell').getByRole('button', { name: 'More' }), 'Delete');
+    await confirm(guest, 'Delete');
+    await guest.getByText('Deleted.').waitFor();
+    expect([chair, treasurer, guest].flatMap(({ complaints }) => complaints)).toEqual([]);
+  });
+}

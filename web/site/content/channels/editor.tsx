@@ -1,0 +1,121 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
+import { FilePicker, useObjectUrl } from '../../instance/media/file-picker.tsx';
+import { sendImage } from '../../instance/media/send-image.ts';
+import { mutate } from '../../model/mutate.ts';
+import { navigate } from '../../navigation/router.ts';
+import {
+  createChannelMutation,
+  updateChannelMutation,
+  type Channel,
+  type ChannelAccess,
+  type ChannelPosting,
+  type CreateChannelInput,
+} from './operations.generated.ts';
+import type { ChannelProps } from './state.ts';
+import { accessNames, ChannelImage } from './summary.tsx';
+
+const accessHints: Readonly<Record<ChannelAccess, string>> = {
+  OPEN: t('channels.openHint'),
+  APPROVAL: t('channels.byApprovalHint'),
+  INVITATION: t('channels.byInvitationHint'),
+};
+
+export function CreateDialog({ onClose }: { readonly onClose: () => void }) {
+  const create = async (input: CreateChannelInput) => {
+    const { channel } = await mutate(createChannelMutation, input);
+    navigate(channel ? `/channels/${channel.id}` : '/channels');
+  };
+  return (
+    <Dialog title={t('channels.create')} onClose={onClose}>
+      <Editor submit={t('channels.createSubmit')} onSave={create} />
+    </Dialog>
+  );
+}
+
+export function EditDialog({ channel, change, onClose }: ChannelProps & { readonly onClose: () => void }) {
+  const [before] = useState(channel);
+  // Sending only what changed preserves another manager's edit.
+  const save = async (input: CreateChannelInput) => {
+    const changed = Object.entries(input).filter(([name, value]) => value !== before[name as keyof Channel]);
+    await change(updateChannelMutation, { id: channel.id, ...Object.fromEntries(changed) });
+    onClose();
+  };
+  return (
+    <Dialog title={t('channels.edit')} onClose={onClose}>
+      <Editor channel={before} submit={t('common.save')} onSave={save} />
+    </Dialog>
+  );
+}
+
+interface EditorProps {
+  readonly channel?: Channel;
+  readonly submit: string;
+  readonly onSave: (input: CreateChannelInput) => Promise<void>;
+}
+
+function Editor({ channel, submit, onSave }: EditorProps) {
+  /** Undefined keeps the current image, and null removes it. */
+  const [file, setFile] = useState<File | null>();
+  const [progress, setProgress] = useState<number>();
+  const closing = useMemo(() => new AbortController(), []);
+  useEffect(() => () => closing.abort(), []);
+  const preview = useObjectUrl(file ?? undefined);
+  const source = file === undefined ? channel?.picture?.previewUrl : file ? preview : undefined;
+  const save = async ({ name = '', description = '', access = 'OPEN', posting }: FormValues) => {
+    const picture =
+      file &&
+      (await sendImage(file, { purpose: 'avatar', onProgress: setProgress, signal: closing.signal }).finally(() => setProgress(undefined)));
+    await onSave({ name, description, picture, access: access as ChannelAccess, posting: (posting ?? 'MEMBERS') as ChannelPosting });
+  };
+  return (
+    <Form submit={submit} onSubmit={save}>
+      <div class="channel-buttons">
+        <ChannelImage id={channel?.id ?? ''} source={source} />
+        <FilePicker class="button small" label={t('channels.chooseImage')} onFiles={([chosen]) => setFile(chosen)}>
+          {t('channels.chooseImage')}
+        </FilePicker>
+        {source && (
+          <button class="button small" type="button" onClick={() => setFile(null)}>
+            {t('common.remove')}
+          </button>
+        )}
+      </div>
+      <label class="field">
+        <span>{t('common.name')}</span>
+        <input class="input" name="name" dir="auto" autocomplete="off" required defaultValue={channel?.name} />
+      </label>
+      <label class="field">
+        <span>{t('channels.description')}</span>
+        <textarea class="input" name="description" dir="auto" rows={2} defaultValue={channel?.description} />
+      </label>
+      {channel?.access !== 'OPEN' && <AccessField current={channel?.access} />}
+      <label class="check">
+        <input type="checkbox" name="posting" value="MANAGERS" defaultChecked={channel?.posting === 'MANAGERS'} />
+        {t('channels.managersPost')}
+      </label>
+      {progress !== undefined && <progress class="progress" aria-label={t('profile.uploading')} value={progress} />}
+    </Form>
+  );
+}
+
+/** A new channel has no default, because the choice between open and private is permanent. */
+function AccessField({ current }: { readonly current: ChannelAccess | undefined }) {
+  const choices = (['OPEN', 'APPROVAL', 'INVITATION'] as const).filter((access) => !current || access !== 'OPEN');
+  return (
+    <fieldset class="channel-access">
+      <legend>{t('channels.access')}</legend>
+      {choices.map((access) => (
+        <label key={access} class="check">
+          <input type="radio" name="access" value={access} required defaultChecked={access === current} />
+          <span>
+            {accessNames[access]} <small>{accessHints[access]}</small>
+          </span>
+        </label>
+      ))}
+      <small>{t('channels.accessFixed')}</small>
+    </fieldset>
+  );
+}

@@ -1,0 +1,11 @@
+import { signal } from '@preact/signals';
+import type { Post } from '../../model/fragments.generated.ts';
+import type { PostChannel } from '../../model/types.ts';
+
+export const isMember = ({ viewerRole }: Pick<PostChannel, 'viewerRole'>): boolean => viewerRole === 'MEMBER' || viewerRole === 'MANAGER';
+
+/** Only the members of a post's channel can reply to the post or edit it. */
+export const mustJoin = ({ channel }: Post): boolean => channel !== null && !isMember(channel);
+
+/** The ids of the pinned posts of each channel that has been loaded. */
+export const pinnedIds = signal<Readonly<Record<string, readonly string[]>>>({});

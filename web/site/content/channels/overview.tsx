@@ -1,0 +1,114 @@
+import { useEffect, useState } from 'preact/hooks';
+import { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { siteUrl } from '../../../base/urls.ts';
+import { Spinner } from '../../../ui/spinner.tsx';
+import { Empty } from '../../components/empty.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
+import { Query } from '../../components/query.tsx';
+import { createPagedBy, type Paged } from '../../model/pagination.ts';
+import { viewer } from '../../model/viewer.ts';
+import { CreateDialog } from './editor.tsx';
+import { isMember } from './membership.ts';
+import { channelsQuery, mayCreateChannelsQuery, type ChannelList, type ListedChannel } from './operations.generated.ts';
+import { refreshPendingChannels } from './pending.tsx';
+import { AccessLabel, ChannelImage } from './summary.tsx';
+
+const titles = { INVITED: t('channels.invitations'), JOINED: t('channels.yours'), ALL: t('channels.others') };
+
+function createList(list: ChannelList): Paged<ListedChannel> {
+  const belongs = (channel: ListedChannel) => list !== 'ALL' || !(isMember(channel) || channel.viewerRole === 'INVITED');
+  return createPagedBy(channelsQuery, { list }, ({ edges }) => edges.map(({ node }) => node).filter(belongs));
+}
+
+/** The viewer's invitations and channels, followed by the other channels. */
+export function ChannelsOverview() {
+  const [sections] = useState(() =>
+    (viewer.peek() ? (['INVITED', 'JOINED', 'ALL'] as const) : (['ALL'] as const)).map((name) => ({ name, list: createList(name) })),
+  );
+  useEffect(() => {
+    for (const { list } of sections) void list.more();
+    void refreshPendingChannels();
+  }, []);
+  const isLoaded = sections.every(({ list }) => list.pages.value.length > 0 || list.state.value instanceof ApiError);
+  const shown = sections.filter(({ list }) => list.state.value !== 'end' || list.pages.value.flat().length > 0);
+  return (
+    <>
+      <PageHeader title={t('channels.title')} hasBack />
+      <div class="channel-intro">
+        <p>{t('channels.intro')}</p>
+        {viewer.value && (
+          <Query query={mayCreateChannelsQuery}>{({ mayCreateChannels }) => <Actions mayCreate={mayCreateChannels} />}</Query>
+        )}
+      </div>
+      {isLoaded ? shown.map(({ name, list }) => <Section key={name} title={viewer.value && titles[name]} list={list} />) : <Spinner />}
+      {shown.length === 0 && <Empty title={t('channels.empty')} />}
+    </>
+  );
+}
+
+function Actions({ mayCreate }: { readonly mayCreate: boolean }) {
+  const [isCreating, setCreating] = useState(false);
+  return (
+    <div class="channel-buttons">
+      {mayCreate && (
+        <button class="button small main" type="button" onClick={() => setCreating(true)}>
+          {t('channels.create')}
+        </button>
+      )}
+      <a class="button small" href={siteUrl('/channels/posts')}>
+        {t('channels.ownPosts')}
+      </a>
+      {isCreating && <CreateDialog onClose={() => setCreating(false)} />}
+    </div>
+  );
+}
+
+/** Further pages load on request, because an endless list would hide the sections below it. */
+function Section({ title, list }: { readonly title: string | null; readonly list: Paged<ListedChannel> }) {
+  const state = list.state.value;
+  return (
+    <section class="channel-list">
+      {title && <h2>{title}</h2>}
+      <ul>
+        {list.pages.value.flat().map((channel) => (
+          <Row key={channel.id} channel={channel} />
+        ))}
+      </ul>
+      {state instanceof ApiError && <p role="alert">{state.message}</p>}
+      {state !== 'end' && (
+        <button class="button small" type="button" aria-disabled={state === 'loading'} onClick={() => void list.more()}>
+          {state instanceof ApiError ? t('common.retry') : t('common.showMore')}
+        </button>
+      )}
+    </section>
+  );
+}
+
+function Row({ channel }: { readonly channel: ListedChannel }) {
+  const { id, name, description, picture, status, memberCount, viewerRole, requestCount } = channel;
+  return (
+    <li>
+      <a href={siteUrl(`/channels/${id}`)}>
+        <ChannelImage id={id} source={picture?.previewUrl} />
+        <div>
+          <b>
+            <bdi>{name}</bdi>
+          </b>
+          <p class="channel-facts">
+            <AccessLabel channel={channel} />
+            {memberCount !== null && <span>{t('lists.memberCount', { count: memberCount })}</span>}
+            {viewerRole === 'REQUESTED' && <span>{t('follows.requested')}</span>}
+            {status === 'SUSPENDED' && <strong>{t('channels.suspended')}</strong>}
+            {requestCount > 0 && <strong>{t('channels.requestCount', { count: requestCount })}</strong>}
+          </p>
+          {description && (
+            <p class="channel-excerpt">
+              <bdi>{description}</bdi>
+            </p>
+          )}
+        </div>
+      </a>
+    </li>
+  );
+}

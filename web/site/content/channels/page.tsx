@@ -1,0 +1,156 @@
+import type { ComponentType } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { rich, t } from '../../../base/texts.ts';
+import { siteUrl } from '../../../base/urls.ts';
+import { Spinner } from '../../../ui/spinner.tsx';
+import { Empty } from '../../components/empty.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
+import { RichText } from '../../components/rich-text.tsx';
+import { UserHandle } from '../../components/user-handle.tsx';
+import { viewer } from '../../model/viewer.ts';
+import { route } from '../../navigation/router.ts';
+import { Composer, Outbox } from '../posts/composer/lazy.tsx';
+import { channelInView } from '../posts/composer/open.ts';
+import { toDraftChannel } from './audience.tsx';
+import { Joining } from './joining.tsx';
+import { ChannelMembers, membersPath } from './members.tsx';
+import { isMember } from './membership.ts';
+import { ChannelMenu } from './menu.tsx';
+import type { Channel } from './operations.generated.ts';
+import { Options } from './options.tsx';
+import { canRead, useChannel, type ChannelProps } from './state.ts';
+import { AccessLabel, ChannelImage } from './summary.tsx';
+
+/** `Posts` renders the timeline, which belongs to a later area. */
+export function ChannelPage({ id, Posts }: { readonly id: string; readonly Posts: ComponentType<ChannelProps> }) {
+  const { channel, error, ...actions } = useChannel(id);
+  if (!channel)
+    return (
+      <>
+        <PageHeader title={t('channels.title')} hasBack parentPath="/channels" />
+        {channel === null ? <NotFound /> : error ? <LoadError message={error.message} retry={actions.reload} /> : <Spinner />}
+      </>
+    );
+  const props = { channel, ...actions };
+  if (route.value.query.has('people') && canRead(channel)) return <ChannelMembers {...props} />;
+  return (
+    <>
+      <PageHeader title={channel.name} hasBack parentPath="/channels">
+        <div class="head-end">
+          <ChannelMenu {...props} />
+        </div>
+      </PageHeader>
+      <Card {...props} />
+      {channel.viewerMayPost && <ChannelComposer channel={channel} />}
+      {viewer.value && <Outbox channelId={id} />}
+      {canRead(channel) ? <Posts {...props} /> : <Unreadable channel={channel} />}
+    </>
+  );
+}
+
+function Card(props: ChannelProps) {
+  const { channel } = props;
+  const { id, name, description, picture, status, posting, memberCount, viewerRole, requestCount, hasManager } = channel;
+  const isActive = status === 'ACTIVE';
+  const members = memberCount !== null && t('lists.memberCount', { count: memberCount });
+  return (
+    <section class="channel-card">
+      <header>
+        <ChannelImage id={id} source={picture?.previewUrl} />
+        <div>
+          <h2>
+            <bdi>{name}</bdi>
+          </h2>
+          <p class="channel-facts">
+            <AccessLabel channel={channel} />
+            {members && (canRead(channel) ? <a href={siteUrl(membersPath(id))}>{members}</a> : <span>{members}</span>)}
+          </p>
+        </div>
+      </header>
+      {description && (
+        <p class="post-text" dir="auto">
+          <RichText text={description} />
+        </p>
+      )}
+      {isActive && posting === 'MANAGERS' && <small>{t('channels.managersPost')}</small>}
+      {isActive && !hasManager && <small>{t('channels.noManager')}</small>}
+      {isActive && viewerRole === 'MANAGER' && (
+        <div class="channel-buttons">
+          {requestCount > 0 && (
+            <a class="button small main" href={siteUrl(membersPath(id, 'REQUESTED'))}>
+              {t('channels.requestCount', { count: requestCount })}
+            </a>
+          )}
+          <a class="button small" href={siteUrl(membersPath(id, 'INVITED'))}>
+            {t('channels.invitePeople')}
+          </a>
+        </div>
+      )}
+      {isActive && (isMember(channel) ? <Options {...props} /> : <Joining {...props} />)}
+    </section>
+  );
+}
+
+function ChannelComposer({ channel }: { readonly channel: Channel }) {
+  useEffect(() => {
+    channelInView.value = toDraftChannel(channel);
+    return () => void (channelInView.value = undefined);
+  }, [channel]);
+  return (
+    <div class="home-composer">
+      <Composer channel={toDraftChannel(channel)} />
+    </div>
+  );
+}
+
+function Unreadable({ channel: { status, viewerRole, suspendedBy } }: { readonly channel: Channel }) {
+  if (status === 'SUSPENDED')
+    return (
+      <Empty title={t('channels.suspendedTitle')} text={t('channels.suspendedHint')}>
+        {suspendedBy && <p>{rich('channels.suspendedBy', { name: <UserHandle handle={suspendedBy} /> })}</p>}
+        <OwnPostsLink />
+      </Empty>
+    );
+  return (
+    <Empty
+      title={viewerRole === 'BANNED' ? t('channels.bannedTitle') : t('channels.privateTitle')}
+      text={viewerRole === 'BANNED' ? t('channels.bannedHint') : t('channels.privateHint')}
+    >
+      {(viewerRole === 'NONE' || viewerRole === 'BANNED') && <OwnPostsLink />}
+    </Empty>
+  );
+}
+
+function NotFound() {
+  return (
+    <Empty title={t('channels.notFound')} text={t('channels.notFoundHint')}>
+      {viewer.value ? (
+        <OwnPostsLink />
+      ) : (
+        <a class="button main" href={siteUrl('/login')}>
+          {t('login.logIn')}
+        </a>
+      )}
+    </Empty>
+  );
+}
+
+function OwnPostsLink() {
+  if (!viewer.value) return null;
+  return (
+    <a class="button small" href={siteUrl('/channels/posts')}>
+      {t('channels.ownPosts')}
+    </a>
+  );
+}
+
+function LoadError({ message, retry }: { readonly message: string; readonly retry: () => Promise<void> }) {
+  return (
+    <div class="list-end" role="alert">
+      <p>{message}</p>
+      <button class="button" type="button" onClick={() => void retry()}>
+        {t('common.retry')}
+      </button>
+    </div>
+  );
+}
