@@ -21,10 +21,10 @@ export interface CommandEnvelope {
 
 export type CommandReply =
   /**
-   * `repeated` is true if nothing was appended, because the command was a retry or changed nothing.
+   * `repeated` is true if the command was a retry or changed nothing. With `noted`, the log still grew, to record the client's command id.
    * `position` is that of the command's last event, or the head of the user's stream if it has no events.
    */
-  | ({ readonly outcome: 'accepted'; readonly position: Position; readonly repeated: boolean } & ReplyFields)
+  | ({ readonly outcome: 'accepted'; readonly position: Position; readonly repeated: boolean; readonly noted?: true } & ReplyFields)
   | { readonly outcome: 'rejected'; readonly rejection: Rejection }
   /** The command was not executed. Retry after `retryAfterMs`. */
   | { readonly outcome: 'overloaded'; readonly retryAfterMs: number }

@@ -120,6 +120,7 @@ export type CommandResult =
       readonly position: Position;
       readonly commandId: CommandId;
       readonly repeated: boolean;
+      readonly noted?: true;
     } & ReplyFields)
   | { readonly accepted: false; readonly rejection: Rejection; readonly commandId: CommandId };
 

@@ -8,7 +8,7 @@ import type { CommandReply, CommandEnvelope } from '../messages.ts';
 import { ActorStream, type ActorStreamPorts } from './actor-stream.ts';
 import { hashCommandId } from './recent-commands.ts';
 import { Mailbox } from './mailbox.ts';
-import { acceptedReply, createCommit, decideCommand, findOriginalReply } from './decide.ts';
+import { appendedReply, createCommit, decideCommand, findOriginalReply } from './decide.ts';
 import { decideBatch, takeBatch, type DecidedBatch } from './command-batch.ts';
 import { pendingCommands, type PendingCommand } from './pending-command.ts';
 import type { CachedStream } from './cached-stream.ts';
@@ -163,7 +163,7 @@ export class Actor {
     // Check the deadline immediately before appending: a sender that has timed out may rely on the command not starting later.
     if (hasExpired(envelope.deadline, clock)) return isOutcomeUnknown ? outcomeUnknown : deadlinePassed;
     const [head] = await this.#stream.append(cached, [{ commit: createCommit(envelope, decision, clock.now(), decider), idHash }]);
-    return acceptedReply(head.position, envelope.command, decider);
+    return appendedReply(head.position, envelope.command, decider, decision);
   }
 
   /**
@@ -181,8 +181,8 @@ export class Actor {
       else {
         // A successful append confirms the head, so it also satisfies rule 2 for the commands that append nothing.
         const heads = await this.#stream.append(cached, [first, ...others]);
-        for (const [index, { pending }] of toAppend.entries())
-          pending.reply(acceptedReply(heads[index]!.position, pending.envelope.command, this.#ports.decider));
+        for (const [index, { pending, commit }] of toAppend.entries())
+          pending.reply(appendedReply(heads[index]!.position, pending.envelope.command, this.#ports.decider, commit.events));
       }
       for (const { pending, reply } of withoutAppend) pending.reply(reply);
       return individual;

@@ -35,20 +35,24 @@ export function createCommit(
   return { events, time, metadata: { commandId, fingerprint: fingerprintOf(command, decider) } };
 }
 
-/**
- * Builds an `accepted` reply. If nothing was appended, pass the events of the original execution (or an empty array) as `originalEvents`.
- */
+/** Builds the reply for a command whose `events` have just been appended. */
+export function appendedReply(position: Position, command: Command, decider: Decider, events: NewCommit['events']): CommandReply {
+  const reply = acceptedReply(position, command, decider, []);
+  return events[0].type === 'CommandNoted' ? { ...reply, noted: true } : { ...reply, repeated: false };
+}
+
+/** Builds the reply for a command that appended nothing. `originalEvents` are those of its first execution, if this is a retry. */
 export function acceptedReply(
   position: Position,
   command: Command,
   decider: Decider,
-  originalEvents?: readonly DomainEvent[],
-): CommandReply {
+  originalEvents: readonly DomainEvent[],
+): Extract<CommandReply, { outcome: 'accepted' }> {
   return {
     outcome: 'accepted',
     position,
-    repeated: originalEvents !== undefined,
-    ...definitionOf(command, decider).replyFields?.(command, originalEvents ?? []),
+    repeated: true,
+    ...definitionOf(command, decider).replyFields?.(command, originalEvents),
   };
 }
 

@@ -114,8 +114,9 @@ describe('a command', () => {
     const [registered] = await node.commitsOf(ann);
     expect(plain).toEqual({ outcome: 'accepted', repeated: true, position: lastPositionOf(node.realLog.id, registered!) });
     const chosen = await node.send(ann, unfollowBob, { commandId: 'c1' });
+    expect(chosen).toMatchObject({ repeated: true, noted: true });
     await node.send(ann, followBob);
-    expect(await node.send(ann, unfollowBob, { commandId: 'c1' })).toEqual({ ...chosen, repeated: true });
+    expect(await node.send(ann, unfollowBob, { commandId: 'c1' })).toEqual({ ...chosen, noted: undefined });
     expect(types(await node.commitsOf(ann))).toEqual(['UserRegistered', 'CommandNoted', 'UserFollowed']);
   });
 

@@ -178,7 +178,7 @@ function except(dropped: readonly Charge[], charges: readonly Charge[]): Charge[
   return charges.filter(({ key }) => !dropped.some((other) => other.key === key));
 }
 
-const isNewlyAccepted = (result: CommandResult): boolean => result.accepted && !result.repeated;
+const isNewlyAccepted = (result: CommandResult): boolean => result.accepted && (!result.repeated || result.noted === true);
 
 function toRateLimitError({ rate, max, retryAfterMs }: ExceededLimit): Error {
   return apiError('RATE_LIMITED', serverMessage(messageIds[rate], { max, minutes: Math.ceil(retryAfterMs / 60_000) }), { retryAfterMs });

@@ -174,3 +174,18 @@ test('a suspension hides the posts until it is lifted, and members can still lea
   await act(site.mod, 'suspendChannel', 'suspended: false');
   expect([await page(ann), await page(ben)]).toEqual([['Hello'], []]);
 });
+
+test('a user who was removed can come back with a command id, to a channel and to an account', async () => {
+  const { ann, ben, act, roleOf, setRole } = await openClub('OPEN');
+  await setRole(ann, 'NONE');
+  await act(ann, 'joinChannel', 'commandId: "back"');
+  expect(await roleOf(ann)).toBe('MEMBER');
+
+  expect([
+    await ann.act('follow', `handle: "${ben.handle}"`),
+    await ben.act('removeFollower', `handle: "${ann.handle}"`),
+    await ann.act('follow', `handle: "${ben.handle}" commandId: "again"`),
+  ]).toEqual(['ok', 'ok', 'ok']);
+  const { user } = await ann.ask(`{ user(handle: "${ben.handle}") { followers { edges { node { handle } } } } }`);
+  expect(handlesOf(user.followers)).toEqual([ann.handle]);
+});
