@@ -38,7 +38,8 @@ async function openStore(server: NatsServer, space = 'test', replicas = 1) {
     clock: systemClock,
   });
   cleanups.push(() => store.close());
-  await store.openBucket();
+  // A server that has just joined is not offered for replicas until it has reported its capacity.
+  await expect.poll(() => store.openBucket(), { timeout: 30_000 }).toBeUndefined();
   return store;
 }
 

@@ -63,7 +63,7 @@ export function outputPattern(output: string): RegExp {
   return new RegExp(
     escaped
       .replaceAll(/\s*…\s*/g, '.*')
-      .replaceAll(/\d+(\\\.\d+)?/g, '[\\d.]+')
+      .replaceAll(/\d+(,\d{3})*(\\\.\d+)?/g, '[\\d.,]+')
       .replaceAll(/ +/g, ' +'),
     's',
   );

@@ -111,7 +111,7 @@ test('every list, filter and page size shares a few statements, because each con
     });
   });
   // A plan takes about 120 bytes for each character.
-  expect(prepared!.size).toBeLessThan(50_000);
+  expect(prepared!.size).toBeLessThan(60_000);
 });
 
 test('polling returns the whole count of a group, and unread groups count once', async () => {

@@ -55,6 +55,8 @@ test('passes the whole post to the rule, including what an edit leaves unchanged
     altTexts: [],
     visibility: 'UNLISTED',
     quotedPostId: null,
+    channelId: null,
+    topics: [],
   };
   expect(drafts).toEqual([
     { ...same, id: null, text: 'One' },

@@ -56,7 +56,11 @@ function setUp(namespace = '00000000-0000-4000-8000-000000000000') {
 describe('the format', () => {
   it('publishes each stored event under at most one name', () => {
     const unconditional = publicEvents.filter((each) => !('when' in each));
-    for (const { from } of unconditional) expect(publicEvents.filter((each) => each.from === from)).toHaveLength(1);
+    for (const { from, ofChannels } of unconditional)
+      expect(
+        publicEvents.filter((each) => each.from === from && each.ofChannels === ofChannels),
+        from,
+      ).toHaveLength(1);
   });
 
   it('never changes the id of an event', async () => {

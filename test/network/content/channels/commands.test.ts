@@ -1,0 +1,92 @@
+import { describe, test } from 'vitest';
+import { limits } from '../../../../src/config/limits.ts';
+import type { UserEvent } from '../../../../src/events/event-types.ts';
+import type { UserId } from '../../../../src/events/ids.ts';
+import { annRegistered, bob, given, post1 } from '../../../support/given.ts';
+
+const cy = '0c0c0c0c-0000-5000-8000-000000000003' as UserId;
+const created: UserEvent = { type: 'ChannelCreated', access: 'APPROVAL', posting: 'MEMBERS' };
+const manager = (userId: UserId): UserEvent => ({ type: 'ChannelManagerAdded', userId });
+const demoted = (userId: UserId): UserEvent => ({ type: 'ChannelManagerRemoved', userId });
+const invited = (userId: UserId): UserEvent => ({ type: 'ChannelInvitationSent', userId });
+const removed = (followerId: UserId): UserEvent => ({ type: 'FollowerRemoved', followerId });
+const suspended: UserEvent = { type: 'AccountSuspended' };
+const bobsChannel = [created, manager(bob)];
+
+describe('CreateChannel', () => {
+  const create = { type: 'CreateChannel', profile: { name: 'Bees' }, access: 'APPROVAL', posting: 'MEMBERS', managerId: bob } as const;
+  test('locks a private channel in its first commit, and invites its manager', () =>
+    given()
+      .when(create)
+      .isAcceptedWith(created, { type: 'ProfileChanged', name: 'Bees' }, { type: 'AccountLocked' }, manager(bob), invited(bob)));
+  test('ignores a repetition', () => given(created).when(create).isAcceptedWithNothingToRecord());
+  test('does not revive a deleted channel', () =>
+    given(created, { type: 'AccountDeleted' }).when(create).isRejectedWith('channel-not-found'));
+});
+
+describe('UpdateChannel', () => {
+  const update = { type: 'UpdateChannel', by: bob, profile: {}, access: 'INVITATION' } as const;
+  test('switches between the private kinds', () =>
+    given(...bobsChannel)
+      .when(update)
+      .isAcceptedWith({ type: 'ChannelRulesChanged', access: 'INVITATION', posting: 'MEMBERS' }));
+  test('never opens a private channel', () =>
+    given(...bobsChannel)
+      .when({ ...update, access: 'OPEN' })
+      .isRejectedWith('channel-access-fixed'));
+  test('rejects a former manager', () =>
+    given(...bobsChannel, demoted(bob))
+      .when(update)
+      .isRejectedWith('not-a-channel-manager'));
+  test('rejects a suspended channel', () =>
+    given(...bobsChannel, suspended)
+      .when(update)
+      .isRejectedWith('channel-suspended'));
+});
+
+test('DeleteChannel cannot delete a user', () => given(annRegistered).when({ type: 'DeleteChannel' }).isRejectedWith('channel-not-found'));
+
+describe('SetChannelRole', () => {
+  const set = { type: 'SetChannelRole', userId: cy, absent: [] } as const;
+  test('a ban ends the rights and the membership in one commit', () =>
+    given(...bobsChannel, manager(cy))
+      .when({ ...set, by: bob, role: 'BANNED' })
+      .isAcceptedWith(demoted(cy), removed(cy), { type: 'UserBlocked', blockedId: cy }));
+  test('the last manager cannot step down', () =>
+    given(...bobsChannel)
+      .when({ ...set, by: bob, userId: bob, role: 'MEMBER' })
+      .isRejectedWith('last-channel-manager'));
+  test('staff appoint a manager only if the others are absent', () => {
+    const appoint = { ...set, role: 'MANAGER', ifUnmanaged: true } as const;
+    given(...bobsChannel)
+      .when(appoint)
+      .isRejectedWith('not-a-channel-manager');
+    given(...bobsChannel)
+      .when({ ...appoint, absent: [bob] })
+      .isAcceptedWith(manager(cy));
+  });
+  test('rejects a manager beyond the limit', () => {
+    const others = Array.from({ length: limits.channelManagersMax }, (_, at) => manager(`${bob.slice(0, -4)}${1000 + at}` as UserId));
+    given(created, ...others)
+      .when({ ...set, role: 'MANAGER' })
+      .isRejectedWith('too-many-channel-managers');
+  });
+});
+
+describe('UseChannelInvitation', () => {
+  const use = { type: 'UseChannelInvitation', userId: cy } as const;
+  test('accepts an invited user', () => given(created, invited(cy)).when(use).isAcceptedWith({ type: 'FollowerAccepted', followerId: cy }));
+  test('ignores a withdrawn invitation', () => given(created, invited(cy), removed(cy)).when(use).isAcceptedWithNothingToRecord());
+});
+
+describe('LeaveChannel', () => {
+  const leave = { type: 'LeaveChannel', userId: bob, absent: [], byOperator: true } as const;
+  test('works in a suspended channel', () => given(created, suspended).when(leave).isAcceptedWith(removed(bob)));
+  test('rejects the only manager who can still act', () =>
+    given(...bobsChannel, manager(cy))
+      .when({ ...leave, absent: [cy] })
+      .isRejectedWith('last-channel-manager'));
+});
+
+test('RemoveChannelPost ignores a post that is gone', () =>
+  given(annRegistered).when({ type: 'RemoveChannelPost', postId: post1, byOperator: true }).isAcceptedWithNothingToRecord());
