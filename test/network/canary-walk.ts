@@ -54,6 +54,7 @@ export function forgetRoutes(): void {
 const hubs: Readonly<Record<string, { readonly below: string; readonly near: string }>> = {
   Post: { below: 'post', near: 'media { url description } inReplyTo { id text }' },
   User: { below: 'user', near: '' },
+  Channel: { below: 'channel', near: '' },
 };
 
 /** Returns one selection for each path through the schema from each root field. */

@@ -33,6 +33,8 @@ import { serverIdentityStream } from '../../src/network/federation/server/events
 import { systemStreamsOf } from '../../src/operations/jobs/system-streams.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
 import { deliveryProgressStream } from '../../src/network/federation/outbox/events.ts';
+import { channelCreators } from '../../src/network/content/channels/setting.ts';
+import { deriveChannelId } from '../../src/network/model/channel.ts';
 import { postLength } from '../../src/network/content/post-length/setting.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
@@ -56,6 +58,7 @@ const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
   [deliveryProgressStream, { type: 'RetractionsDelivered', until: 2, behind: [['down.example', 1]] }],
   [linkPreviewsStream, { type: 'LinkPreviewsSet', enabled: false }],
   [postLength.stream, { type: 'PostLengthSet', length: 2_000 }],
+  [channelCreators.stream, { type: 'ChannelCreatorsSet', creators: 'EVERYONE' }],
 ];
 
 test('data from every feature stays consistent through a backup, a restore and log copy --forget', async () => {
@@ -95,6 +98,7 @@ test('data from every feature stays consistent through a backup, a restore and l
   const before = await inspect(system, token);
   expect(before.faults).toEqual([]);
   expect(before.seen.user.privateNote).toBe('private_june_moves');
+  expect(before.seen.channels.edges).toMatchObject([{ node: { viewerRole: 'MANAGER', pinnedPosts: [{ text: 'private_june_moves' }] } }]);
   await system.runJob({ job: 'backup', arguments: { file } }, quiet);
   await stop();
 
@@ -132,6 +136,8 @@ async function inspect(system: WholeSystem, token: string | undefined) {
     user(handle: "${friend}") { privateNote }
     followed: user(handle: "${friend}") { viewerFollowOptions { notify hideReposts } }
     defaultQuotePolicy
+    followedTopics
+    channels(list: JOINED) { edges { node { name access viewerRole memberCount pinnedPosts { text topics } posts { edges { node { text } } } } } }
     scheduledPosts { text scheduledAt failure { code } }
     announcements { text viewerDismissed }
     homeTimeline { edges { node { text visibility } } } notifications { edges { node { kind } } } }`;
@@ -190,7 +196,36 @@ async function addRemoteData({ node }: WholeSystem): Promise<void> {
   });
 }
 
-async function doEverything({ node }: WholeSystem, handle: (typeof handles)[number]): Promise<void> {
+/** The channel is deleted, unless it is the first user's. */
+async function runChannel({ node }: WholeSystem, handle: (typeof handles)[number]): Promise<void> {
+  const { idOf, newId } = createTown(node, node.random, quiet.signal);
+  const [me, other, id] = [idOf(handle), idOf(friend), deriveChannelId(handle, node.log.namespace)];
+  const execute = async (type: Command['type'], fields: object, sender = id) =>
+    expect((await node.commands.send(sender, { type, ...fields } as Command)).reply, type).toMatchObject({ outcome: 'accepted' });
+  const [secret, postId, removedId] = [`private_${handle}`, newId(), newId()];
+
+  await execute('CreateChannel', {
+    profile: { name: 'private_first_name' },
+    access: 'APPROVAL',
+    posting: 'MEMBERS',
+    externalId: secret,
+    managerId: me,
+  });
+  await execute('UpdateChannel', { by: me, profile: { name: secret, bio: secret }, access: 'INVITATION' });
+  for (const member of [me, other]) await execute('FollowUser', { followeeId: id }, member);
+  await execute('UseChannelInvitation', { userId: me });
+  await execute('SetChannelRole', { by: me, userId: other, role: 'MANAGER', absent: [], isWaiting: true });
+  await execute('CreatePost', { postId, text: secret, channel: { id }, details: { topics: [`book:${secret}`] } }, me);
+  await execute('PinChannelPost', { by: me, postId, pinned: true, deleted: [] });
+  await execute('CreatePost', { postId: removedId, text: 'said_out_of_turn', channel: { id } }, other);
+  await execute('RemoveChannelPost', { postId: removedId, managerId: me, byOperator: true }, other);
+  await execute('SetChannelRole', { by: me, userId: other, role: 'BANNED', absent: [] });
+  for (const suspended of [true, false]) await execute('SuspendChannel', { suspended, byOperator: true });
+  if (handle !== handles[0]) await execute('DeleteChannel', { by: me });
+}
+
+async function doEverything(system: WholeSystem, handle: (typeof handles)[number]): Promise<void> {
+  const { node } = system;
   const { send, say, follow, idOf, newId, clock } = createTown(node, node.random, quiet.signal);
   const execute = async (type: Command['type'], fields: object = {}, sender: string = handle) =>
     expect([type, await send(sender, { type, ...fields } as Command).catch(String)]).toEqual([type, true]);
@@ -311,6 +346,9 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   await execute('ArchiveConversation', { conversationId, messageId: messageIds[0] });
   for (const muted of [false, true]) await execute('MuteConversation', { conversationId, muted, unarchive: messageIds[0] });
   await execute('DeleteMessage', { messageId: messageIds[0] });
+
+  await execute('FollowTag', { tag: `book:${secret}` });
+  await runChannel(system, handle);
 
   await execute('ChangeLock', { locked: true });
   await follow(friend, handle);

@@ -43,6 +43,8 @@ let readers: UserClient[];
 /** The public posts of the thread. */
 let root: CreatedPost, reply: CreatedPost;
 let since: string;
+/** privacy-canary-channels.slow.test.ts has the secrets of channels. */
+let openChannelId: string;
 const secretPosts: CreatedPost[] = [];
 /** Maps the ids and URLs of private content to its canary word. */
 const secretIds = new Map<string, string>();
@@ -76,6 +78,8 @@ beforeAll(async () => {
     }[];
     owned.set(user.handle, { list: made.list.id, listNumber: lists[0]!.id, tracker: launched.tracker.id });
   }
+  const create = 'mutation { createChannel(input: { name: "Hall", access: OPEN }) { channel { id } } }';
+  openChannelId = (await stranger.ask(create)).createChannel.channel.id;
   root = await stranger.post('An open moth');
   reply = await ada.post('An open answer', { inReplyTo: root.id });
   since = (await ada.ask('mutation { lockAccount { position } }')).lockAccount.position;
@@ -111,6 +115,7 @@ function valuesFor({ handle }: UserClient): Values {
     ...each('* :part', ['none']),
     others: ['moth', ids.at(-1)!, numberOf(posts.at(-1)!)],
     'node.id': [...secretPosts.map(({ id }) => id), directMessage.id],
+    ...each('channel.id channelTimeline.id', [openChannelId]),
     'threadChanges.id': [root.id],
     'message.id': [directMessage.id, directMessage.number],
     'conversation.id': [directMessage.conversation.id],

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Command } from '../../src/actors/decider.ts';
-import { userIdOf } from '../../src/events/ids.ts';
+import { userIdOf, type UserId } from '../../src/events/ids.ts';
+import { deriveChannelId } from '../../src/network/model/channel.ts';
 import { newPostId, type PostId } from '../../src/network/model/post-id.ts';
 import type { Node } from '../../src/node/node.ts';
 import { systemClock } from '../../src/platform/clock.ts';
@@ -14,6 +15,8 @@ export interface DirectPost {
   /** Makes it a post that was fetched or imported, with this date. */
   readonly historyAt?: number;
   readonly details?: object;
+  /** The id of a private channel. */
+  readonly channel?: string;
   readonly inReplyTo?: { readonly postId: string; readonly authorId: string };
 }
 
@@ -21,17 +24,21 @@ export interface DirectPost {
 export function directWrites(node: Node) {
   const idOf = (handle: string) => userIdOf(handle as Handle, node.log.namespace);
 
-  async function send(handle: string, command: object): Promise<void> {
-    const { reply } = await node.commands.send(idOf(handle), command as Command);
-    if (reply.outcome !== 'accepted') throw new Error(`${JSON.stringify(command)} by ${handle}: ${JSON.stringify(reply)}`);
+  const send = (handle: string, command: object) => sendTo(idOf(handle), command);
+
+  async function sendTo(id: UserId, command: object): Promise<void> {
+    const { reply } = await node.commands.send(id, command as Command);
+    if (reply.outcome !== 'accepted') throw new Error(`${JSON.stringify(command)} to ${id}: ${JSON.stringify(reply)}`);
   }
 
   return {
     idOf,
+    channelIdOf: (seed: string) => deriveChannelId(seed, node.log.namespace),
     send,
+    sendTo,
     /** Creates `NAME@remote.example`. */
     addRemoteUser: (name: string) => send(`${name}@remote.example`, storeRemoteActor(name)),
-    async post(handle: string, { text = 'Hello', hasMedia, historyAt, inReplyTo, ...more }: DirectPost = {}): Promise<PostId> {
+    async post(handle: string, { text = 'Hello', hasMedia, historyAt, inReplyTo, channel, ...more }: DirectPost = {}): Promise<PostId> {
       const postId = newPostId(systemClock, node.random);
       const uri = `https://remote.example/posts/${postId}`;
       const details = {
@@ -40,7 +47,15 @@ export function directWrites(node: Node) {
         ...(hasMedia && { media: [{ id: randomBytes(16).toString('hex'), width: 1, height: 1, animated: false, blurhash: '000000' }] }),
       };
       const origin = historyAt === undefined ? { type: 'CreatePost' } : { type: 'ImportPost', history: { publishedAt: historyAt } };
-      await send(handle, { ...origin, postId, text, inReplyTo, closed: false, ...(Object.keys(details).length > 0 && { details }) });
+      await send(handle, {
+        ...origin,
+        postId,
+        text,
+        inReplyTo,
+        closed: false,
+        ...(channel && { channel: { id: channel } }),
+        ...(Object.keys(details).length > 0 && { details }),
+      });
       return postId;
     },
   };

@@ -1,8 +1,9 @@
 import type { Command } from '../../../src/actors/decider.ts';
 import { allMeasures } from '../../../src/network/moderation/decisions/events.ts';
 import type { Turn } from './choices.ts';
-import { anyPost, newEdit, newPost, newPreview } from './random-posts.ts';
+import { anyPost, newEdit, newPost, newPostAnywhere, newPreview } from './random-posts.ts';
 import { conversationOf } from '../../../src/network/messaging/direct-messages/events.ts';
+import { anyChannel } from './random-channels.ts';
 import { newRemoteActor, remoteContent } from './random-remote.ts';
 
 /** Returns the fields of a command. The command's own parser drops extra fields, and an invalid or rejected command is skipped. */
@@ -61,7 +62,7 @@ const groupChange: Generator = ({ any, pick, id, marker, below, otherId, state }
   return { messageId: id(), conversationId: conversationOf(message, message.owner!), to, text, change, standing: 'answered' };
 };
 
-/** Every command needs a generator. Put a `marker()` in each personal field. */
+/** Every command needs a generator, here or in random-channels.ts. Put a `marker()` in each personal field. */
 export const generators: Partial<Record<Command['type'], Generator>> = {
   RegisterUser: ({ all, marker, digest, pick, otherId }) => ({
     inviterId: otherId,
@@ -109,7 +110,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   MigratePostingDefault: postingDefault,
   SetRateLimitExemption: ({ oneIn }) => ({ exempt: oneIn(2) }),
 
-  FollowUser: ({ otherId, oneIn }) => ({ followeeId: otherId, again: oneIn(3) }),
+  FollowUser: (turn) => ({ followeeId: (turn.oneIn(4) && anyChannel(turn)?.id) || turn.otherId, again: turn.oneIn(3) }),
   UnfollowUser: otherUser,
   SetFollowOptions: ({ own, oneIn }) => ({ ...own('UserFollowed'), notify: oneIn(2), hideReposts: oneIn(2) }),
   AcceptNotificationSender: ({ otherId }) => ({ senderId: otherId }),
@@ -132,7 +133,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   UnmuteWord: ({ own }) => ({ word: own('WordMuted')?.word.toLowerCase() }),
   BlockDomain: ({ pick }) => ({ domain: pick(['remote.example', 'other.example']) }),
   UnblockDomain: ({ own }) => own('DomainBlocked'),
-  FollowTag: ({ pick, marker, own }) => ({ tag: pick([marker(), own('TagFollowed')?.tag]) }),
+  FollowTag: ({ pick, marker, own }) => ({ tag: pick([marker(), `book:${marker()}`, own('TagFollowed')?.tag]) }),
   UnfollowTag: ({ own }) => own('TagFollowed'),
   CreateFilter: newFilter,
   MigrateFilter: newFilter,
@@ -153,16 +154,21 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   AddToList: ({ own }) => ({ ...own('ListCreated'), memberId: own('UserFollowed')?.followeeId }),
   RemoveFromList: ({ own }) => own('ListMemberAdded'),
 
-  CreatePost: newPost,
+  CreatePost: newPostAnywhere,
   ImportPost: (turn) => ({ ...newPost(turn), history: turn.pick([{}, { editedAt: 1_000 }]) }),
   EditPost: newEdit,
-  SchedulePost: (turn) => ({ ...newPost(turn), scheduleId: turn.id(), scheduledAt: turn.time }),
+  SchedulePost: (turn) => ({ ...newPostAnywhere(turn), scheduleId: turn.id(), scheduledAt: turn.time }),
   UpdateScheduledPost: (turn) => ({ ...turn.own('PostScheduled'), postId: turn.id(), text: turn.marker() }),
   CancelScheduledPost: ({ own }) => own('PostScheduled'),
   PublishScheduledPost: ({ own, id }) => ({ ...own('PostScheduled'), postId: id() }),
   FailScheduledPost: ({ own, marker }) => ({ ...own('PostScheduled'), code: 'post-rejected', ruleMessage: marker() }),
   DeletePost: ownPost,
   ExpirePost: ownPost,
+  RemoveChannelPost: ({ all, pick, state, otherId }) => ({
+    ...pick(all('PostCreated').filter(({ owner, details }) => owner === state.userId && details?.channel)),
+    managerId: otherId,
+    byOperator: true,
+  }),
   PurgeMessage: ({ own }) => own('MessageSent'),
   PurgeReaction: ({ own }) => ({ ...own('PostLiked'), isRepost: false }),
   PurgeProfile: newRemoteActor,
@@ -298,10 +304,11 @@ export const weights: Partial<Record<Command['type'], number>> = {
   RestoreAccount: 25,
   StoreRemoteActor: 10,
   Vote: 10,
-  CreatePost: 20,
+  CreatePost: 25,
+  RemoveChannelPost: 2,
   EditPost: 15,
   DeletePost: 10,
-  FollowUser: 15,
+  FollowUser: 20,
   LikePost: 10,
   Repost: 10,
   MuteWord: 15,

@@ -10,6 +10,8 @@ import { createWriter, startTime } from '../projections/writer.ts';
 import { createChoices, markersIn, type Past, type Turn } from './choices.ts';
 import { nextAnnouncementEvent } from './random-announcements.ts';
 import { generators, weights } from './random-commands.ts';
+import { deriveChannelId } from '../../../src/network/model/channel.ts';
+import { channelGenerators } from './random-channels.ts';
 import { nextInvitationEvent } from './random-invitations.ts';
 import { handleOfUser } from './random-remote.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
@@ -25,6 +27,7 @@ export interface History {
 
 const steps = 2_500;
 const concurrentUsers = 6;
+const concurrentChannels = 2;
 
 /** Decides random commands with the real decider. A new user registers for each one who leaves. */
 export async function writeRandomHistory(seed: number): Promise<History> {
@@ -33,6 +36,7 @@ export async function writeRandomHistory(seed: number): Promise<History> {
   const { pick, below } = choices;
   const round = (Object.keys(generators) as Command['type'][]).flatMap((type) => Array.from({ length: weights[type] ?? 5 }, () => type));
   const users: UserState[] = [];
+  const channels: UserState[] = [];
   const past: Past<EventType>[] = [];
   const commandTypes = new Set<string>();
   const all = <Type extends EventType>(...types: Type[]) =>
@@ -56,7 +60,9 @@ export async function writeRandomHistory(seed: number): Promise<History> {
   async function send(type: Command['type'], turn: Turn): Promise<void> {
     const { state, time } = turn;
     // As between nodes, JSON drops the fields that are undefined.
-    const command = decider.definitions.get(type)!.parse(JSON.parse(JSON.stringify(generators[type]!(turn) ?? {})));
+    const command = decider.definitions
+      .get(type)!
+      .parse(JSON.parse(JSON.stringify((generators[type] ?? channelGenerators[type])!(turn) ?? {})));
     const decision = command && decider.decide(command, state);
     if (!command || !decision?.accepted) return;
     const isChange = decision.events.length > 0;
@@ -95,6 +101,17 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     past.push({ ...event, owner: turn.state.userId });
   }
 
+  /** A new channel is created for each one that is deleted. */
+  function changeChannel(time: number): Promise<void> {
+    const present = channels.filter(({ standing }) => standing !== 'deleted');
+    if (present.length >= concurrentChannels) {
+      const type = pick(Object.keys(channelGenerators) as Command['type'][])!;
+      return send(type, turnOf(pick(choices.oneIn(20) ? channels : present)!, time));
+    }
+    channels.push(decider.initial(deriveChannelId(String(channels.length), log.namespace)));
+    return send('CreateChannel', turnOf(channels.at(-1)!, time));
+  }
+
   await startRun(1, startTime);
   for (let step = 0; step < steps; step++) {
     // Clocks disagree, so times are not in log order.
@@ -110,6 +127,7 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     const unused = step > steps / 3 && choices.oneIn(5) ? round.filter((type) => !commandTypes.has(type)) : [];
     const [type, user] = [pick(unused) ?? pick(round)!, pick(choices.oneIn(20) ? users : present)!];
     if (step % 100 === 50) await changeAnnouncement(turnOf(user, time));
+    if (step % 12 === 0) await changeChannel(time);
     if (step % 100 === 0) await changeInvitation(turnOf(user, time));
     // The first three users stay, so that their content is erased only by its own rules.
     if (users.indexOf(user) >= 3 || !/^Delete\w*Account$/.test(type)) await send(type, turnOf(user, time));

@@ -1,5 +1,6 @@
-import { mentionedHandles } from '../../../src/network/content/posts/details.ts';
+import { isPublicOrUnlisted, mentionedHandles } from '../../../src/network/content/posts/details.ts';
 import type { Turn } from './choices.ts';
+import { anyChannel } from './random-channels.ts';
 import { remoteContent } from './random-remote.ts';
 
 /** Makes up the fields of `CreatePost`. */
@@ -22,12 +23,17 @@ export function newPost(turn: Turn) {
   };
 }
 
+/** Like `newPost`, but it may be in a channel. */
+export function newPostAnywhere(turn: Turn) {
+  return { ...newPost(turn), ...(turn.oneIn(4) && { channel: anyChannel(turn) }) };
+}
+
 /** Builds `EditPost` from the latest version, as a gateway does. It can bring back an image that an earlier edit removed. */
 export function newEdit(turn: Turn) {
   const { own, all, oneIn, image, marker } = turn;
   const post = own('PostCreated');
   if (post === undefined) return undefined;
-  const { visibility, poll, media: original = [] } = post.details ?? {};
+  const { visibility, channel, poll, media: original = [] } = post.details ?? {};
   const versions = all('PostCreated', 'PostEdited').filter(({ postId }) => postId === post.postId);
   const media = [...original, image()].filter(() => oneIn(2));
   return {
@@ -41,6 +47,7 @@ export function newEdit(turn: Turn) {
       ...editableDetails(turn),
       ...remoteContent(turn, post.details?.remote?.uri),
       visibility,
+      channel,
       ...(media.length > 0 && { media }),
       ...(poll && oneIn(2) && { poll: { ...poll, options: [marker(), marker()] } }),
     },
@@ -55,7 +62,7 @@ export function newPreview({ own, all, marker, image }: Turn) {
   return {
     postId: post.postId,
     version: changes.filter(({ type }) => type === 'PostEdited').length,
-    followersOnly: post.details?.visibility === 'followers',
+    followersOnly: !isPublicOrUnlisted(post.details),
     preview: { url: marker(), title: marker(), description: marker(), siteName: marker(), image: image() },
   };
 }
@@ -70,5 +77,6 @@ const textOf = ({ marker, any }: Turn) => `${marker()} #${marker()} @${marker()}
 const editableDetails = ({ oneIn, marker, below, any }: Turn) => ({
   ...(oneIn(4) && { mentions: [any('UserRegistered')!.handle, `${marker()}@remote.example`] }),
   ...(oneIn(3) && { contentWarning: marker(), sensitive: true, language: marker() }),
+  ...(oneIn(4) && { topics: [`book:${marker()}`] }),
   ...(oneIn(2) && { data: JSON.stringify({ note: marker(), run: { meters: oneIn(4) ? 'invalid' : below(9_000) } }) }),
 });

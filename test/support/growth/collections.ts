@@ -1,6 +1,7 @@
 // The data of the growth test. Each fan adds one item to every collection.
 
 import { eventually } from '../wait-for.ts';
+import { channelAccounts, createChannels, growChannels } from './channels.ts';
 import type { Site } from './site.ts';
 
 /** Only this share of the fans joins the list, which is limited to 500 members, and takes the steps that are costly. */
@@ -35,6 +36,7 @@ const accounts = [
   'replier',
   // Filters notifications from strangers, and is mentioned by every fan.
   'shy',
+  ...channelAccounts,
 ];
 
 /** Creates the accounts, posts and other owners of the collections. */
@@ -70,6 +72,7 @@ export async function createOwners(site: Site): Promise<void> {
   for (const [index, name] of ['poll', 'quoted', 'post'].entries()) ids[`mastodon.${name}`] = statuses[index].id;
   ids['mastodon.list'] = (await site.get('friend', '/api/v1/lists')).body[0].id;
   ids['mastodon.veteran'] = (await site.get('reader', `/api/v1/accounts/lookup?acct=${veteran}`)).body.id;
+  await createChannels(site);
 }
 
 async function followRemote({ direct }: Site, handle: string): Promise<void> {
@@ -130,9 +133,12 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   const parent = { postId: await site.post('root'), authorId: idOf('root') };
   await step(() => post('replier', { inReplyTo: parent }));
   const posts = new Map<string, string>();
-  await step(async (fan) => posts.set(fan, await post('star', { text: 'Another sunrise #birds @hermit' })));
+  await step(async (fan) =>
+    posts.set(fan, await post('star', { text: 'Another sunrise #birds @hermit', details: { topics: ['sky:sun'] } })),
+  );
   await step((fan) => send('reader', { type: 'LikePost', ...byStar(posts.get(fan)) }));
   await step((fan) => send('reader', { type: 'BookmarkPost', ...byStar(posts.get(fan)) }));
+  await growChannels(site, step);
 
   await step((fan) => site.mutate(fan, 'sendMessage', { to: ['friend'], text: 'Hello' }));
   await step((fan) => site.mutate(fan, 'sendMessage', { to: ['private'], text: 'Hello' }));

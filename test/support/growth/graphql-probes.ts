@@ -9,6 +9,8 @@ const notifications = edges(`kind actor { ${user} } post { ${post} }`);
 const conversations = edges('unread isRequest others { handle } lastMessage { text }');
 const ofPost = (selection: string, id = '<post>') => `post(id: "${id}") { ${selection} }`;
 const ofUser = (handle: string, selection: string) => `user(handle: "${handle}") { ${selection} }`;
+const ofChannel = (selection: string, id = '<channel>') => `channel(id: "${id}") { ${selection} }`;
+const channels = edges('name viewerRole memberCount hasManager');
 const search = (type: string, text: string) => `search(type: ${type}, text: "${text}", $page) ${edges('__typename')}`;
 
 export const graphqlProbes: readonly Probe[] = [
@@ -25,6 +27,7 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Query.hashtagTimeline, mostly remote', 'reader', `hashtagTimeline(tag: "world", $page) ${posts}`),
   fieldPages('Query.hashtagTimeline', 'reader', `hashtagTimeline(tag: "birds", $page) ${posts}`),
   fieldPages('Query.hashtagTimeline, many blocks', 'hermit', `hashtagTimeline(tag: "birds", $page) ${posts}`),
+  fieldPages('Query.hashtagTimeline, topic', 'reader', `hashtagTimeline(tag: "sky:sun", $page) ${posts}`),
   fieldPages('Query.listTimeline', 'friend', `listTimeline(id: "<list>", $page) ${posts}`, { share: smallShare, caches: true }),
   fieldPages('Query.likedPosts', 'reader', `likedPosts($page) ${posts}`),
   fieldPages('Query.bookmarkedPosts', 'reader', `bookmarkedPosts($page) ${posts}`),
@@ -60,6 +63,32 @@ export const graphqlProbes: readonly Probe[] = [
   field('List.memberCount', 'friend', 'list(id: "<list>") { memberCount }', {
     exemption: 'It checks up to limits.listMembersMax members.',
   }),
+
+  fieldPages('Query.channels', 'reader', `channels($page) ${channels}`),
+  fieldPages('Query.channels, staff', 'root', `channels($page) ${channels}`),
+  fieldPages('Query.channels, joined', 'joiner', `channels(list: JOINED, $page) ${channels}`),
+  field('Query.channels, none joined', 'friend', `channels(list: JOINED) ${channels}`, { isZero: true }),
+  fieldPages('Query.channels, invited', 'joiner', `channels(list: INVITED, $page) ${channels}`),
+  fieldPages('Query.ownChannelPosts', 'star', `ownChannelPosts($page) ${posts}`),
+  field('Query.ownChannelPosts, none', 'replier', `ownChannelPosts ${posts}`, { isZero: true }),
+  field('Query.pendingChannelCount, invitations', 'joiner', 'pendingChannelCount'),
+  field('Query.pendingChannelCount, requests', 'star', 'pendingChannelCount'),
+  field('Channel.memberCount', 'member', ofChannel('memberCount')),
+  field('Channel.requestCount', 'star', ofChannel('requestCount', '<forum>')),
+  field('Channel.pinnedPosts', 'member', ofChannel(`pinnedPosts { ${post} }`, '<forum>')),
+  fieldPages('Channel.posts', 'member', ofChannel(`posts($page) ${posts}`)),
+  fieldPages('Channel.posts, behind replies', 'member', ofChannel(`posts($page) ${posts}`, '<forum>'), { share: 0 }),
+  fieldPages('Channel.posts, with replies', 'member', ofChannel(`posts(replies: true, $page) ${posts}`, '<forum>')),
+  field('Channel.posts, outsider', 'reader', ofChannel(`posts ${posts}`), { isZero: true }),
+  fieldPages('Channel.members', 'member', ofChannel(`members($page) ${users}`)),
+  field('Channel.members, managers', 'member', ofChannel(`members(role: MANAGER) ${users}`)),
+  fieldPages('Channel.members, requests', 'star', ofChannel(`members(role: REQUESTED, $page) ${users}`, '<forum>')),
+  fieldPages('Channel.members, banned', 'star', ofChannel(`members(role: BANNED, $page) ${users}`, '<closed>')),
+  fieldPages('Query.homeTimeline, channel', 'listener', `homeTimeline($page) ${posts}`),
+  fieldPages('Query.homeTimeline, hidden channel', 'hider', `homeTimeline($page) ${posts}`),
+  fieldPages('Query.notifications, channel threads', 'member', `notifications($page) ${notifications}`),
+  field('Query.unreadNotifications, channel threads', 'member', 'unreadNotifications'),
+  fieldPages('User.following, behind channels', 'reader', ofUser('joiner', `following($page) ${users}`), { share: 0 }),
 
   fieldPages('Post.likedBy', 'reader', ofPost(`likedBy($page) ${users}`)),
   fieldPages('Post.repostedBy', 'reader', ofPost(`repostedBy($page) ${users}`)),

@@ -25,6 +25,11 @@ function toggle(on: string, off: string, situation: string, input: (newcomer: st
 const text = 'Hello #birds';
 const follow = (user: string, handle: string): Mutation => [user, 'follow', { handle }];
 
+const join = (user: string, id = '<channel>'): Mutation => [user, 'joinChannel', { id }];
+const setRole = (user: string, role: string, id = '<channel>'): Mutation => ['star', 'setChannelRole', { id, user, role }];
+const admit = (user: string) => [join(user), setRole(user, 'MEMBER')];
+const postInChannel = (site: Site) => site.post('star', { channel: '<channel>' });
+
 export const mutationProbes: readonly Probe[] = [
   write('createPost', () => [['star', 'createPost', { text }, 'post { id }']]),
   write('createPost, reply', (user) => [[user, 'createPost', { text, inReplyTo: '<post>' }]]),
@@ -49,6 +54,24 @@ export const mutationProbes: readonly Probe[] = [
   toggle('mute', 'unmute', 'many conversations', (handle) => ({ handle }), 'friend'),
   write('addToList', (handle) => [follow('friend', handle), ['friend', 'addToList', { id: '<list>', handle }]]),
   write('updateProfile', (name) => [['star', 'updateProfile', { name }]]),
+
+  write('createChannel', (name) => [['joiner', 'createChannel', { name, access: 'OPEN' }]]),
+  write('updateChannel', (name) => [['star', 'updateChannel', { id: '<channel>', name }]]),
+  write('joinChannel, many requests', (user) => [join(user, '<forum>')]),
+  write('joinChannel, many members', (user) => [setRole(user, 'INVITED'), join(user)]),
+  write('leaveChannel', (user) => [...admit(user), [user, 'leaveChannel', { id: '<channel>' }]]),
+  write('setChannelRole, many requests', (user) => [join(user, '<forum>'), setRole(user, 'MEMBER', '<forum>')]),
+  write('setChannelRole, many members', (user) => [...admit(user), setRole(user, 'BANNED')]),
+  write('setChannelRole, many bans', (user) => [setRole(user, 'BANNED', '<closed>'), setRole(user, 'NONE', '<closed>')]),
+  write('setChannelOptions', (user) => [...admit(user), [user, 'setChannelOptions', { id: '<channel>', hideFromHome: true }]]),
+  write('createPost, channel', () => [['star', 'createPost', { text, channel: '<channel>' }, 'post { id }']]),
+  write('createPost, reply in a channel', () => [['member', 'createPost', { text, inReplyTo: '<thread>' }]]),
+  write('removeChannelPost', async (_, site) => [['star', 'removeChannelPost', { id: await postInChannel(site) }]]),
+  write('pinChannelPost', async (_, site) => {
+    const id = await postInChannel(site);
+    return [true, false].map((pinned) => ['star', 'pinChannelPost', { id, pinned }]);
+  }),
+  write('suspendChannel', () => [true, false].map((suspended) => ['root', 'suspendChannel', { id: '<channel>', suspended }])),
 
   write('sendMessage, many requests', (user) => [[user, 'sendMessage', { to: ['private'], text }]]),
   write('sendMessage, many conversations', (user) => [['friend', 'sendMessage', { to: [user], text }]]),

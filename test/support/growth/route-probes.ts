@@ -53,6 +53,8 @@ export const routeProbes: readonly Probe[] = [
   routePages(...v1('accounts/:id/statuses?exclude_replies=true', 'reader', 'replier'), { share: 0 }),
   routePages(...v1('accounts/:id/statuses?exclude_reblogs=true', 'reader', 'star')),
   routePages(...v1('accounts/:id/statuses?only_media=true', 'reader', 'replier'), firstPage),
+  route(...v1('accounts/:id/statuses?only_media=true, behind channel posts', 'reader', 'star')),
+  routePages(...v1('accounts/:id/statuses?tagged=birds', 'reader', 'star'), firstPage),
   routePages(...v1('accounts/:id/statuses?tagged=rare', 'reader', 'replier'), firstPage),
   routePages(...v1('accounts/:id/statuses, remote with history', 'reader', 'veteran')),
   route(...v1('accounts/:id/statuses?only_media=true&limit=40', 'reader', 'veteran')),

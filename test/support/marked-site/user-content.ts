@@ -74,7 +74,7 @@ export const writers: Readonly<Record<string, Writer>> = {
   async postData({ handle, send, mark, markPermanent }, site) {
     const externalId = markPermanent('external id');
     await clientOf(site, serverKey).send('linkUser', { handle, externalId }, 'position');
-    const input = toLiteral({ text: 'With data', data: { [mark('data key')]: mark('data value') } });
+    const input = toLiteral({ text: 'With data', topics: [`book:${mark('topic')}`], data: { [mark('data key')]: mark('data value') } });
     const { data, errors } = await gqlAs(site.url, externalId, `mutation { createPost(input: ${input}) { post { id } } }`);
     expect(errors).toEqual([]);
     const setData = (value: object | null) =>
@@ -85,6 +85,35 @@ export const writers: Readonly<Record<string, Writer>> = {
     await server.migrate([row]);
     const { postByExternalId } = await server.asUser(externalId).request(`{ postByExternalId(externalId: "${row.id}") { id } }`);
     return () => Promise.all([setData(null), send('deletePost', data.createPost.post), send('deletePost', postByExternalId)]);
+  },
+
+  /** The server deletes the channel of `leaver`, because a channel outlives its managers. */
+  async channel({ handle, send, mark, markPermanent, upload }, site) {
+    const server = clientOf(site, serverKey);
+    const { id } = await server
+      .mutate(
+        `createChannel(input: { name: "${mark('channel name')}", externalId: "${mark('channel id')}", access: APPROVAL })`,
+        'channel { id }',
+      )
+      .then(({ channel }) => channel);
+    await server.mutate(`setChannelRole(input: { id: "${id}", user: "${handle}", role: MANAGER })`);
+    await send('updateChannel', { id, description: mark('channel description'), picture: await upload('channel picture', 'avatar') });
+    await send('createPost', { channel: id, text: markPermanent('post that outlives its channel') }, 'position');
+    const input = { channel: id, text: mark('channel post'), media: [{ id: await upload('channel post image') }] };
+    const { post } = await send('createPost', input, 'post { id } position');
+    await send('editPost', { ...post, text: mark('edited channel post') });
+    await send('pinChannelPost', post);
+    async function remove(): Promise<void> {
+      await server.send('removeChannelPost', post);
+      await server.send('deleteChannel', { id });
+    }
+    if (handle === 'leaver') await remove();
+    return remove;
+  },
+
+  async followedTopic({ send, mark }) {
+    await send('followTag', { tag: `book:${mark('followed topic')}` });
+    return () => send('unfollowTag', { tag: `book:${mark('followed topic')}` });
   },
 
   async record({ mutate, mark }) {

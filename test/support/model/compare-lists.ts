@@ -5,7 +5,7 @@ import { limits } from '../../../src/config/limits.ts';
 import { readUserLists, type UserList } from '../../../src/network/graph/relationships/user-lists.ts';
 import type { CompareContext } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
-import type { ModelUser } from './model-rows.ts';
+import { canReadChannel, type ModelUser } from './model-rows.ts';
 import type { MarksModel } from './marks-model.ts';
 
 /** Maps each user id to the log place at which the user joined the list. */
@@ -55,7 +55,7 @@ export async function compareLists(
 
 /** Most recently added first. */
 function expectedPage(
-  { users }: NetworkModel,
+  { users, channels, posts }: NetworkModel,
   viewer: ModelUser,
   list: UserList,
   owner: string,
@@ -63,6 +63,8 @@ function expectedPage(
 ): readonly string[] {
   const isHidden = (id: string) => viewer.blocked.has(id as UserId) || viewer.blockedBy.has(id as UserId);
   if ((list === 'followers' || list === 'following') && isHidden(owner)) return [];
+  const channel = posts.get(owner as PostId)?.channel;
+  if (channel && !canReadChannel(channels.get(channel)!, viewer)) return [];
   return [...listed]
     .filter(([id]) => users.get(id as UserId)?.standing === 'active' && (list === 'blocked' || !isHidden(id)))
     .toSorted(([, one], [, other]) => Number(BigInt(other) - BigInt(one)))

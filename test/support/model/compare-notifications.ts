@@ -4,6 +4,8 @@ import { limits } from '../../../src/config/limits.ts';
 import { readNotifications } from '../../../src/network/feeds/notifications/queries.ts';
 import type { CompareContext } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
+import { canReadChannel } from './model-rows.ts';
+import { showsUsers } from './compare-timelines.ts';
 import type { MarksModel, ModelNotification } from './marks-model.ts';
 
 /** Compares the newest notifications of some users with the model, using the gateway's query. */
@@ -17,7 +19,11 @@ export async function compareNotifications(
   for (const [index, recipient] of recipients.entries()) {
     signal.throwIfAborted();
     const expected = new Set(
-      newest([...marks.notificationsOf(recipient)].filter((notification) => isVisible(model, recipient, notification))).map(nameOf),
+      newest(
+        [...marks.notificationsOf(recipient), ...newThreadsFor(model, recipient)].filter((notification) =>
+          isVisible(model, recipient, notification),
+        ),
+      ).map(nameOf),
     );
     const { rows } = await readNotifications(session, logId, recipient, { take: 'first', count: limits.pageSizeMax });
     const label = `notifications of ${model.users.get(recipient)!.handle}`;
@@ -41,14 +47,32 @@ function newest(all: readonly ModelNotification[]): readonly ModelNotification[]
   return all.toSorted((a, b) => (BigInt(a.place) < BigInt(b.place) ? 1 : -1)).slice(0, limits.pageSizeMax);
 }
 
-/** A notification is visible if its action has not been undone, and its actor is active and is not blocked or muted. */
-function isVisible({ users, posts }: NetworkModel, recipient: UserId, { kind, actor, postId }: ModelNotification): boolean {
+/** The threads that were started in a channel since the member chose `notify`. One that mentions the member counts only as a mention. */
+function newThreadsFor({ users, channels }: NetworkModel, recipient: UserId): ModelNotification[] {
+  const member = users.get(recipient)!;
+  const isActive = (id: UserId) => users.get(id)!.standing === 'active';
+  return [...member.followees].flatMap(([id, { acceptedAt = '0' }]) => {
+    const chosenAt = member.followOptions.get(id)?.notify;
+    if (chosenAt === undefined) return [];
+    return [...(channels.get(id)?.posts.values() ?? [])]
+      .filter(({ place, inReplyTo }) => inReplyTo === null && [chosenAt, acceptedAt].every((since) => BigInt(place) > BigInt(since)))
+      .filter(({ author, mentioned }) => ![author, ...mentioned].includes(recipient) && showsUsers(mentioned.filter(isActive), member))
+      .map(({ id: postId, author, place }) => ({ kind: 'POST', actor: author, postId, place }));
+  });
+}
+
+/**
+ * A notification is visible if its action has not been undone, its actor is active and is not blocked or muted, and the recipient can read
+ * the channel of its post.
+ */
+function isVisible({ users, channels, posts }: NetworkModel, recipient: UserId, { kind, actor, postId }: ModelNotification): boolean {
   const { blocked, blockedBy, muted } = users.get(recipient)!;
   if (blocked.has(actor) || blockedBy.has(actor) || muted.has(actor)) return false;
   if (users.get(actor)!.standing !== 'active') return false;
   if (postId === null) return users.get(actor)!.followees.has(recipient) || users.get(recipient)!.requests?.has(actor) === true;
   const post = posts.get(postId);
   if (post === undefined) return false;
+  if (post.channel && !canReadChannel(channels.get(post.channel)!, users.get(recipient)!)) return false;
   if (kind === 'LIKE') return post.likes.has(actor);
   return kind !== 'REPOST' || post.reposters.has(actor);
 }

@@ -28,20 +28,24 @@ export async function compareUsers({ session, model, findings, report, signal }:
     const user = model.users.get(row.id);
     if (user === undefined) findings.addFault('users', `${row.handle} (${row.id}): unexpected, the log has no such user`);
     else if (!unseen.delete(row.id)) findings.addFault('users', `${row.handle} (${row.id}): twice`);
-    else compareUser(user, row, findings);
+    else compareUser(model, user, row, findings);
   }
   report({ phase: 'users', done, total: done, unit: 'users' });
   for (const id of unseen) findings.addFault('users', `${model.users.get(id)!.handle} (${id}): missing`);
   findings.markChecked('read models', { users: done });
 }
 
-function compareUser(user: ModelUser, row: UserColumns, findings: Findings): void {
+function compareUser({ channels }: NetworkModel, user: ModelUser, row: UserColumns, findings: Findings): void {
   const label = `${user.handle} (${user.id})`;
   if (row.handle !== user.handle) findings.addFault('users', `${label}: the handle differs`);
   else if (row.place !== user.place || Number(row.created_at) !== user.createdAt)
     findings.addFault('users', `${label}: the position or time of registration differs`);
   else if (!isDeepStrictEqual(digestsOf(row), user.texts)) findings.addFault('users', `${label}: the name, bio or password differs`);
-  const counts = { posts: user.posts.size, followers: user.followers, following: user.followees.size };
+  const counts = {
+    posts: [...user.posts.values()].filter(({ channel }) => channel === null).length,
+    followers: user.followers,
+    following: [...user.followees.keys()].filter((id) => !channels.has(id)).length,
+  };
   const shown = { posts: row.post_count, followers: row.follower_count, following: row.following_count };
   for (const [what, count] of Object.entries(counts)) {
     const actual = shown[what as keyof typeof counts];

@@ -52,11 +52,14 @@ interface Expected {
 }
 
 /** Returns the newest entries that the home timeline should contain, keyed by place. */
-function expectedEntries({ users, posts }: NetworkModel, viewer: ModelUser): Map<string, Expected> {
-  const known = [viewer, ...[...viewer.followees.keys()].flatMap((followee) => users.get(followee) ?? [])];
+function expectedEntries({ users, channels, posts }: NetworkModel, viewer: ModelUser): Map<string, Expected> {
+  const shownChannel = (id: UserId) => (viewer.followOptions.get(id)?.hideReposts ? undefined : channels.get(id));
+  const known = [viewer, ...[...viewer.followees.keys()].flatMap((followee) => users.get(followee) ?? shownChannel(followee) ?? [])];
+  const isEntryOf = ({ id }: ModelUser, { author, channel }: ModelPost) =>
+    (channel ?? author) === id && users.get(author)!.standing === 'active';
   const owners = known.filter(({ standing }) => standing === 'active');
   const all = owners.flatMap((owner): Expected[] => [
-    ...newest([...owner.posts.values()], (post) => showsPost(post, viewer)).map((post) => ({
+    ...newest([...owner.posts.values()], (post) => isEntryOf(owner, post) && showsPost(post, viewer)).map((post) => ({
       post,
       place: post.place,
       what: 'post' as const,
@@ -98,7 +101,7 @@ function showsRepost(post: ModelPost, reposter: UserId, { time }: When, viewer: 
   return !wasSeen;
 }
 
-function showsUsers(userIds: readonly (UserId | null)[], { blocked, blockedBy, muted }: ModelUser): boolean {
+export function showsUsers(userIds: readonly (UserId | null)[], { blocked, blockedBy, muted }: ModelUser): boolean {
   return !userIds.some((id) => id !== null && (blocked.has(id) || blockedBy.has(id) || muted.has(id)));
 }
 

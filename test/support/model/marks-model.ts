@@ -50,7 +50,7 @@ export function createMarksModel(network: NetworkModel): MarksModel {
     notificationsOf: (recipient) => [...(notifications.get(recipient)?.values() ?? [])].map((each) => renewed(network, recipient, each)),
     apply({ stream, commit, events }) {
       const user = streamOwner(stream);
-      if (user === undefined || !network.users.has(user)) return;
+      if (user === undefined || !(network.users.has(user) || network.channels.has(user))) return;
       for (const [index, event] of events.entries())
         if (event.type !== 'RunStarted' && event.type !== 'RunEnded')
           applyEvent(state, user, event, packPosition({ logId: '' as never, commit, index }).toString());
@@ -125,7 +125,7 @@ function renewed({ users }: NetworkModel, recipient: UserId, notification: Model
 }
 
 function isDeleted({ network }: State, user: UserId): boolean {
-  return network.users.get(user)?.standing === 'deleted';
+  return (network.users.get(user) ?? network.channels.get(user))?.standing === 'deleted';
 }
 
 /** Removes a deleted user's rows, and other users' reactions to their posts. The network model has already removed those posts. */

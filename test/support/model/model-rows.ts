@@ -3,7 +3,7 @@ import type { Handle } from '../../../src/platform/handle.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 
-// The reference model's records of users and posts.
+// The reference model's records of users, channels and posts.
 
 export interface ModelUser {
   readonly id: UserId;
@@ -17,7 +17,9 @@ export interface ModelUser {
   followers: number;
   /** Pending follow requests, if the account is private. */
   requests?: Map<UserId, When> | undefined;
-  readonly followees: Map<UserId, { readonly place: string; readonly time: number }>;
+  readonly followees: Map<UserId, { readonly place: string; readonly time: number; readonly acceptedAt?: string }>;
+  /** For each followee, the place at which an option was turned on. */
+  readonly followOptions: Map<UserId, Partial<Record<'notify' | 'hideReposts', string | undefined>>>;
   /** Follows that a block ended or prevented. The user's actor still has them in its state, and may record an unfollow. */
   readonly lostFollows: Set<UserId>;
   readonly blocked: Set<UserId>;
@@ -28,9 +30,18 @@ export interface ModelUser {
   readonly reposts: Map<PostId, When>;
 }
 
+/** Members follow a channel, and a ban is a block. Its `posts` also belong to their authors. */
+export interface ModelChannel extends ModelUser {
+  access: string;
+  posting: string;
+  readonly managers: Set<UserId>;
+  readonly invited: Set<UserId>;
+}
+
 export interface ModelPost {
   readonly id: PostId;
   readonly author: UserId;
+  readonly channel: UserId | null;
   readonly commit: number;
   readonly place: string;
   readonly createdAt: number;
@@ -55,6 +66,10 @@ export interface UserTexts {
   name: string;
   bio: string;
   password_hash: string;
+}
+
+export function canReadChannel({ id, access, standing, blocked }: ModelChannel, reader: ModelUser): boolean {
+  return standing === 'active' && (access === 'OPEN' ? !blocked.has(reader.id) : reader.followees.has(id));
 }
 
 export function digestsOf({ name, bio, password_hash }: UserTexts): UserTexts {

@@ -6,24 +6,34 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import { packPosition } from '../../../src/events/position.ts';
 import { extractEntities } from '../../../src/text/entities.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
-import { digestOf, digestsOf, type ModelPost, type ModelUser, type When } from './model-rows.ts';
+import { digestOf, digestsOf, type ModelChannel, type ModelPost, type ModelUser, type UserTexts, type When } from './model-rows.ts';
 import { applyReport, type ReportModel } from './reports.ts';
 import { findSystemStream } from '../../../src/network/system-streams.ts';
 
-// A reference model of users, follows and posts. It applies one event at a time, as simply as possible, whereas the real projection uses
+// A reference model of users, channels, follows and posts. It applies one event at a time, as simply as possible, whereas the real projection uses
 // batches, SQL counters and bulk loading. Texts are stored as hashes to save memory.
 
 export interface NetworkModel {
   readonly users: ReadonlyMap<UserId, ModelUser>;
+  readonly channels: ReadonlyMap<UserId, ModelChannel>;
   readonly posts: ReadonlyMap<PostId, ModelPost>;
   readonly reports: ReportModel;
   apply(commit: RecordedCommit): void;
 }
 
 export function createNetworkModel(namespace: string, findings: Findings): NetworkModel {
-  const state: State = { namespace, users: new Map(), posts: new Map(), reports: new Map(), early: new Map() };
+  const state: State = {
+    namespace,
+    accounts: new Map(),
+    users: new Map(),
+    channels: new Map(),
+    posts: new Map(),
+    reports: new Map(),
+    early: new Map(),
+  };
   return {
     users: state.users,
+    channels: state.channels,
     posts: state.posts,
     reports: state.reports,
     apply(commit) {
@@ -44,7 +54,10 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
 
 interface State {
   readonly namespace: string;
+  /** Both users and channels. */
+  readonly accounts: Map<UserId, ModelUser>;
   readonly users: Map<UserId, ModelUser>;
+  readonly channels: Map<UserId, ModelChannel>;
   readonly posts: Map<PostId, ModelPost>;
   readonly reports: ReportModel;
   /** Follower counts of users who have not registered yet. This should stay empty. */
@@ -54,11 +67,20 @@ interface State {
 /** Applies one event. Returns a description of the problem if no actor could have produced it. */
 function applyEvent(state: State, id: UserId, event: UserEvent, when: When): string | undefined {
   if (event.type === 'UserRegistered') return register(state, id, event, when);
-  const user = state.users.get(id);
+  if (event.type === 'ChannelCreated') return createChannel(state, id, event, when);
+  const user = state.accounts.get(id);
   if (user === undefined) return 'comes before its user has registered';
+  const channel = state.channels.get(id);
+  if (channel) changeChannel(channel, event);
   switch (event.type) {
     case 'UserFollowed':
       return follow(state, user, event.followeeId, when);
+    case 'FollowOptionChosen':
+      user.followOptions.set(event.followeeId, {
+        ...user.followOptions.get(event.followeeId),
+        [event.option]: event.on ? when.place : undefined,
+      });
+      return undefined;
     case 'UserUnfollowed':
       if (endFollow(state, user, event.followeeId)) return undefined;
       return user.lostFollows.delete(event.followeeId) ? undefined : 'ends a follow that does not exist';
@@ -66,12 +88,12 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
       user.requests = new Map();
       return undefined;
     case 'AccountUnlocked':
-      for (const follower of user.requests?.keys() ?? []) acceptFollower(state, user, follower);
+      for (const follower of user.requests?.keys() ?? []) acceptFollower(state, user, follower, when);
       return (user.requests = undefined);
     case 'FollowerAccepted':
-      return acceptFollower(state, user, event.followerId);
+      return acceptFollower(state, user, event.followerId, when);
     case 'FollowerRemoved': {
-      const follower = state.users.get(event.followerId)!;
+      const follower = state.accounts.get(event.followerId)!;
       if (endFollow(state, follower, id)) follower.lostFollows.add(id);
       return undefined;
     }
@@ -79,7 +101,8 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
       return block(state, user, event.blockedId);
     case 'UserUnblocked':
       user.blocked.delete(event.blockedId);
-      state.users.get(event.blockedId)?.blockedBy.delete(id);
+      state.accounts.get(event.blockedId)?.followOptions.delete(id);
+      state.accounts.get(event.blockedId)?.blockedBy.delete(id);
       return undefined;
     case 'UserMuted':
       if (!isDeleted(state, event.mutedId)) user.muted.add(event.mutedId);
@@ -129,15 +152,38 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
 
 type EventOf<Type extends UserEvent['type']> = Extract<UserEvent, { type: Type }>;
 
-function register(state: State, id: UserId, event: EventOf<'UserRegistered'>, { place, time }: When): string | undefined {
-  if (state.users.has(id)) return 'registers a second time';
-  const { handle, name, passwordHash } = event;
+function newAccount(state: State, id: UserId, handle: Handle, texts: UserTexts, { place, time }: When): ModelUser {
   const followers = state.early.get(id) ?? 0;
-  const texts = digestsOf({ name, bio: '', password_hash: passwordHash });
   const sets = { lostFollows: new Set<UserId>(), blocked: new Set<UserId>(), blockedBy: new Set<UserId>(), muted: new Set<UserId>() };
-  const maps = { followees: new Map(), posts: new Map(), reposts: new Map() };
-  state.users.set(id, { id, handle, place, createdAt: time, texts, standing: 'active', followers, ...sets, ...maps });
+  const maps = { followees: new Map(), followOptions: new Map(), posts: new Map(), reposts: new Map() };
+  return { id, handle, place, createdAt: time, texts: digestsOf(texts), standing: 'active', followers, ...sets, ...maps };
+}
+
+function register(state: State, id: UserId, { handle, name, passwordHash }: EventOf<'UserRegistered'>, when: When): string | undefined {
+  if (state.accounts.has(id)) return 'registers a second time';
+  const user = newAccount(state, id, handle, { name, bio: '', password_hash: passwordHash }, when);
+  for (const map of [state.users, state.accounts]) map.set(id, user);
   return id === userIdOf(handle, state.namespace) ? undefined : 'registers a handle that belongs to another id';
+}
+
+function createChannel(state: State, id: UserId, { access, posting }: EventOf<'ChannelCreated'>, when: When): string | undefined {
+  if (state.accounts.has(id)) return 'reuses the id of another account';
+  const account = newAccount(state, id, '' as Handle, { name: '', bio: '', password_hash: '' }, when);
+  const channel = { ...account, access, posting, managers: new Set<UserId>(), invited: new Set<UserId>() };
+  state.channels.set(id, channel);
+  state.accounts.set(id, channel);
+  return undefined;
+}
+
+/** Applies what only a channel has. The rest is the same as for a user. */
+function changeChannel(channel: ModelChannel, event: UserEvent): void {
+  if (event.type === 'ChannelRulesChanged') Object.assign(channel, { access: event.access, posting: event.posting });
+  if (event.type === 'ChannelManagerAdded') channel.managers.add(event.userId);
+  if (event.type === 'ChannelManagerRemoved') channel.managers.delete(event.userId);
+  if (event.type === 'ChannelInvitationSent') channel.invited.add(event.userId);
+  if (event.type === 'FollowerAccepted' || event.type === 'FollowerRemoved') channel.invited.delete(event.followerId);
+  // The posts of a deleted channel stay with their authors.
+  if (event.type === 'AccountDeleted') for (const collection of [channel.managers, channel.invited, channel.posts]) collection.clear();
 }
 
 function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated'>, { commit, place, time }: When): string | undefined {
@@ -150,6 +196,7 @@ function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated
   const post = {
     id,
     author: author.id,
+    channel: event.details?.channel?.id ?? null,
     commit,
     place,
     createdAt: time,
@@ -161,15 +208,17 @@ function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated
   };
   state.posts.set(id, post);
   author.posts.set(id, post);
+  if (post.channel && !isDeleted(state, post.channel)) state.channels.get(post.channel)!.posts.set(id, post);
   const parentPost = inReplyTo && state.posts.get(inReplyTo.postId);
   if (parentPost) parentPost.replies += 1;
   return undefined;
 }
 
-function deletePost({ users, posts }: State, author: ModelUser, id: PostId): string | undefined {
+function deletePost({ users, channels, posts }: State, author: ModelUser, id: PostId): string | undefined {
   const post = author.posts.get(id);
   if (post === undefined) return 'deletes a post that the user does not own';
   author.posts.delete(id);
+  if (post.channel) channels.get(post.channel)!.posts.delete(id);
   posts.delete(id);
   for (const reposter of post.reposters) users.get(reposter)?.reposts.delete(id);
   const parentPost = post.inReplyTo === null ? undefined : posts.get(post.inReplyTo);
@@ -192,28 +241,29 @@ function follow(state: State, user: ModelUser, followee: UserId, when: When): st
     return undefined;
   }
   user.lostFollows.delete(followee);
-  if (state.users.get(followee)?.requests?.set(user.id, when)) return undefined;
+  if (state.accounts.get(followee)?.requests?.set(user.id, when)) return undefined;
   user.followees.set(followee, when);
   countFollower(state, followee, 1);
   return undefined;
 }
 
-function acceptFollower(state: State, user: ModelUser, follower: UserId): undefined {
+function acceptFollower(state: State, user: ModelUser, follower: UserId, { place }: When): undefined {
   const request = user.requests?.get(follower);
   if (!user.requests?.delete(follower) || isDeleted(state, follower)) return;
-  state.users.get(follower)!.followees.set(user.id, request!);
+  state.accounts.get(follower)!.followees.set(user.id, { ...request!, acceptedAt: place });
   countFollower(state, user.id, 1);
 }
 
 function endFollow(state: State, user: ModelUser, followee: UserId): boolean {
+  user.followOptions.delete(followee);
   const ended = user.followees.delete(followee);
   if (ended) countFollower(state, followee, -1);
-  return ended || state.users.get(followee)?.requests?.delete(user.id) === true;
+  return ended || state.accounts.get(followee)?.requests?.delete(user.id) === true;
 }
 
 function block(state: State, user: ModelUser, otherId: UserId): string | undefined {
   if (otherId === user.id) return 'is a self-block';
-  const other = state.users.get(otherId);
+  const other = state.accounts.get(otherId);
   if (isDeleted(state, otherId)) return undefined;
   user.blocked.add(otherId);
   other?.blockedBy.add(user.id);
@@ -222,8 +272,8 @@ function block(state: State, user: ModelUser, otherId: UserId): string | undefin
   return undefined;
 }
 
-function isDeleted({ users }: State, id: UserId): boolean {
-  return users.get(id)?.standing === 'deleted';
+function isDeleted({ accounts }: State, id: UserId): boolean {
+  return accounts.get(id)?.standing === 'deleted';
 }
 
 /** Removes all of a user's content and relationships. */
@@ -235,15 +285,15 @@ function deleteAccount(state: State, user: ModelUser): undefined {
   user.reposts.clear();
   for (const post of state.posts.values()) post.likes.delete(user.id);
   for (const followee of [...user.followees.keys()]) endFollow(state, user, followee);
-  for (const other of state.users.values()) {
+  for (const other of state.accounts.values()) {
     if (endFollow(state, other, user.id)) other.lostFollows.add(user.id);
     for (const set of [other.blocked, other.blockedBy, other.muted]) set.delete(user.id);
   }
   for (const set of [user.blocked, user.blockedBy, user.muted]) set.clear();
 }
 
-function countFollower({ users, early }: State, followee: UserId, change: 1 | -1): void {
-  const user = users.get(followee);
+function countFollower({ accounts, early }: State, followee: UserId, change: 1 | -1): void {
+  const user = accounts.get(followee);
   if (user) user.followers += change;
   else early.set(followee, (early.get(followee) ?? 0) + change);
 }

@@ -6,6 +6,7 @@ import { unpackCommitNumber } from '../../../src/events/position.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import type { SchemaName } from '../../../src/projections/projection.ts';
 import { findCheckpoint } from '../../../src/projections/runner/checkpoints.ts';
+import { compareChannels } from './compare-channels.ts';
 import { compareLists } from './compare-lists.ts';
 import { compareMarks } from './compare-marks.ts';
 import { compareNotifications } from './compare-notifications.ts';
@@ -54,6 +55,7 @@ export async function compareWithModel(log: EventLog, database: Database, viewer
     await compareReports(session, model.reports, findings);
     await compareMarks(comparing, marks);
     await compareTimelines(comparing, viewers);
+    await compareChannels(comparing, log.id, viewers);
     await compareLists(comparing, marks, log.id, viewers);
     await compareNotifications(comparing, marks, log.id, viewers);
     await statistics.compare(session);

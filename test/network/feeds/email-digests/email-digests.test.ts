@@ -1,19 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { readConfig } from '../../../../src/config/config.ts';
 import { limits } from '../../../../src/config/limits.ts';
-import { steps } from '../../../../src/network/feeds/email-digests/collect.ts';
-import { startDigestSender } from '../../../../src/network/feeds/email-digests/sender.ts';
-import { createAddressBook } from '../../../../src/network/identity/email/address-book.ts';
-import { startDependencyHealth } from '../../../../src/network/instance/health/health.ts';
 import type { JobName } from '../../../../src/operations/control/protocol.ts';
 import { createTown } from '../../../../src/operations/demo/town.ts';
 import { startSmtpServer, type ReceivedMail, type SmtpServer } from '../../../support/smtp-server.ts';
 import { signUp, type UserClient } from '../../../support/user-client.ts';
-import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
-import { runOnce } from '../../../support/run-job.ts';
-import { consumerJob } from '../../../../src/network/model/jobs/consume.ts';
-import { emailDigestsFeature } from '../../../../src/network/feeds/email-digests/feature.ts';
+import { queueDigests, sendDigests } from '../../../support/digests.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 let system: WholeSystem;
@@ -48,28 +40,10 @@ async function message(from: UserClient, to: UserClient): Promise<{ id: string; 
   return (await from.ask(`mutation { sendMessage(input: { ${input} }) { message { id conversation { id } } } }`)).sendMessage.message;
 }
 
-async function queue(): Promise<void> {
-  await system.caughtUp();
-  const job = consumerJob(emailDigestsFeature.consumers![0]!, await steps(system.services), system.services);
-  await Promise.all([runOnce(job), runOnce(job)]);
-}
+const queue = () => queueDigests(system);
 
-/** Skips the hour, and lets two senders compete. Those of the gateways would take until their next poll. */
 async function deliver(user: UserClient): Promise<ReceivedMail[]> {
-  await queue();
-  await sql('update starling.digests set due_at = now()');
-  const health = startDependencyHealth(system.services);
-  const ports = { ...system.services, health, addressBook: createAddressBook(system.services) };
-  const senders = [1, 2].map(() => startDigestSender(ports, readConfig(smtp.settings, {}, false).mail!, smtp.settings.publicUrl));
-  try {
-    await eventually(async () => {
-      for (const sender of senders) sender.wake();
-      return (await sql('select from starling.digests')).length === 0;
-    }, 'the queue is empty');
-  } finally {
-    await Promise.all(senders.map((sender) => sender.stop()));
-    await health.close();
-  }
+  await sendDigests(system, smtp);
   const mails: ReceivedMail[] = [];
   while (smtp.unreadOf(addressOf(user)).length > 0) mails.push(await smtp.next(addressOf(user)));
   return mails;

@@ -1,0 +1,46 @@
+import type { Command } from '../../../src/actors/decider.ts';
+import { channelAccesses, channelPostings, type PostChannel } from '../../../src/network/model/channel.ts';
+import type { Turn } from './choices.ts';
+
+/** A recent channel, which may have been deleted since. Remote users cannot reach one. */
+export function anyChannel({ all, pick, state }: Turn): PostChannel | undefined {
+  const created = state.isRemote ? undefined : pick(all('ChannelCreated').slice(-3));
+  return created && { id: created.owner!, ...(created.access === 'OPEN' && { open: true }) };
+}
+
+const profile = ({ oneIn, marker, image, pick }: Turn) => ({
+  ...(oneIn(2) && { name: marker() }),
+  ...(oneIn(2) && { bio: marker() }),
+  avatar: pick([image(), null, undefined]),
+});
+
+/** Usually someone who has asked to join. */
+const applicant = ({ all, pick, state, otherId }: Turn) =>
+  pick(all('UserFollowed').filter(({ followeeId }) => followeeId === state.userId))?.owner ?? otherId;
+
+/** The commands that a channel's actor receives. `turn.state` is that of the channel. */
+export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => object | undefined>> = {
+  CreateChannel: (turn) => ({
+    profile: { ...profile(turn), name: turn.marker() },
+    access: turn.pick(channelAccesses),
+    posting: 'MEMBERS',
+    ...turn.pick([{ externalId: turn.marker() }, { managerId: turn.otherId }]),
+  }),
+  UpdateChannel: (turn) => ({ profile: profile(turn), posting: turn.pick(channelPostings) }),
+  SetChannelRole: (turn) => ({
+    userId: applicant(turn),
+    role: turn.pick(['NONE', 'INVITED', 'MEMBER', 'MANAGER', 'BANNED']),
+    absent: [],
+    isWaiting: true,
+  }),
+  UseChannelInvitation: ({ own }) => own('ChannelInvitationSent'),
+  LeaveChannel: (turn) => ({ userId: applicant(turn), absent: [], byOperator: true }),
+  PinChannelPost: ({ all, pick, state, oneIn }) => ({
+    ...pick(all('PostCreated').filter(({ details }) => details?.channel?.id === state.userId)),
+    pinned: !oneIn(4),
+    deleted: [],
+  }),
+  SuspendChannel: ({ oneIn, otherId }) => ({ suspended: oneIn(4), staffId: otherId, byOperator: true }),
+  // Most attempts come from an outsider and are rejected, so that channels live long enough to accumulate content.
+  DeleteChannel: ({ oneIn, otherId }) => (oneIn(5) ? { byOperator: true } : { by: otherId }),
+};
