@@ -16,7 +16,7 @@ export function limitsPage(): string {
 const readConfigFile = (name: string): string => readFileSync(new URL(`../../src/config/${name}.ts`, import.meta.url), 'utf8');
 
 function rowsOf(section: string): string[][] {
-  return [...section.matchAll(/^ {2}(?:\/\*\*(.*?)\*\/\s+)?(\w+):/gms)].map(([, comment, name]) => {
+  return [...section.matchAll(/^ {2}(?:\/\*\*(.*?)\*\/\s+)?(\w+)[:,]/gms)].map(([, comment, name]) => {
     if (comment === undefined) throw new Error(`Add a doc comment to ${name} in src/config/limits.`);
     const [label, notes] = splitFirstSentence(comment.replaceAll(/\n\s*\*? ?/g, ' ').trim());
     return [label, formatLimit(name as keyof typeof limits), notes];

@@ -401,12 +401,12 @@ export const channelsTexts = {
     ar: 'عرض القناة',
   },
   'channels.joinToReply': {
-    en: 'Join the channel to reply.',
-    de: 'Tritt dem Kanal bei, um zu antworten.',
-    es: 'Únete al canal para responder.',
-    fr: 'Rejoins le canal pour répondre.',
-    ja: '返信するにはチャンネルに参加してください。',
-    ar: 'انضم إلى القناة لتتمكن من الرد.',
+    en: 'Only members of the channel can reply.',
+    de: 'Nur Mitglieder des Kanals können antworten.',
+    es: 'Solo los miembros del canal pueden responder.',
+    fr: 'Seuls les membres du canal peuvent répondre.',
+    ja: '返信できるのはチャンネルのメンバーだけです。',
+    ar: 'يمكن لأعضاء القناة فقط الرد.',
   },
   'channels.membersCanReply': {
     en: 'All members can reply',

@@ -75,7 +75,7 @@ export const posts = readModelTable({
   indexes: {
     // These two indexes set history and channels apart. Otherwise a timeline query would have to skip over such posts row by row.
     posts_by_author: '(author_id, in_channel, history, place)',
-    regular_posts_by_place: '(place) where not history and remote is null',
+    regular_posts_by_place: '(place) where not history and not in_channel and remote is null',
     remote_posts_by_place: '(place) where remote is not null',
     history_by_author: '(author_id, created_at, place) where history',
     // Lists a profile without skipping over its replies to other users.
@@ -88,7 +88,7 @@ export const posts = readModelTable({
     tagged_posts_by_author: '(author_id, place) where not history and not in_channel and tag_keys is not null',
     media_posts_by_author: `(author_id, place) where not history and not in_channel and ${hasMedia}`,
     media_history_by_author: `(author_id, created_at, place) where history and ${hasMedia}`,
-    local_media_posts_by_place: `(place) where not history and remote is null and ${hasMedia}`,
+    local_media_posts_by_place: `(place) where not history and not in_channel and remote is null and ${hasMedia}`,
     remote_media_posts_by_place: `(place) where not history and remote is not null and ${hasMedia}`,
   },
   addedBy: {
@@ -190,7 +190,8 @@ export const imageUses = readModelTable({
   key: ['id', 'place'],
   indexes: {
     picture_uses_shown_by: '(shown_by)',
-    picture_uses_of: '(owner, purpose)',
+    // The purpose is first, because PostgreSQL could otherwise end the uses of one post by reading all of its author's.
+    picture_uses_of: '(purpose, owner)',
     picture_uses_ended: '(owner, ended) where ended is not null',
   },
   readsSystemStreams: true,

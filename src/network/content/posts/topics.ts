@@ -17,7 +17,7 @@ export function parseTopics(
   if (input === null || input.length === 0) return null;
   if (areValidTopics(input)) return [...new Set(input)];
   throw badUserInput(
-    `"topics" can have at most ${limits.topicsMax} entries such as "book:9780141439518": a kind of lowercase letters, digits, "_" and "-", a colon, and an id without spaces or commas, in at most ${limits.topicBytesMax} bytes.`,
+    `"topics" can have at most ${limits.topicsMax} entries such as "book:9780141439518": a prefix of lowercase letters, digits, "_" and "-", a colon, and an id without spaces or commas, in at most ${limits.topicBytesMax} bytes.`,
   );
 }
 

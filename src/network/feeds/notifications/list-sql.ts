@@ -56,7 +56,7 @@ export function notificationsSql(reader: ReaderSql, within: string, order: Order
     (select place, kind, actor, post_id, notified_at from (${mergeByPlace(selectSources(recipient, within, filter), order)}) event
       where (${isFromWantedActor(reader)} and ${passesRulesOfKind(recipient)}) is true ${nearest})
     union all
-    select * from (${newPostsFor(recipient, hides, filter.actor, isWantedPost, nearest)}) new_posts where 'POST' = any(${filter.kinds})
+    select * from (${newPostsFor(recipient, hides, filter.actor, isWantedPost, order, limit)}) new_posts where 'POST' = any(${filter.kinds})
   ) events ${nearest}`;
 }
 

@@ -1,3 +1,4 @@
+import { mergeByPlace } from '../../model/merge-by-place.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { hadLeftThread } from '../../content/threads/rules.ts';
@@ -28,13 +29,22 @@ const approvedAt = `(select least(locks.ended, (select yes.place from ${live}.ac
 /** As in `postTime`, an id that is much older than its commit belongs to an imported post. */
 const isImported = `(posts.migrated_id is not null or posts.remote is null and posts.created_at - ('x' || left(replace(posts.id::text, '-', ''), 12))::bit(48)::bigint >= ${clockSkewMsMax})`;
 
-/** A post that also mentions, quotes or addresses the recipient counts only as that. `actor` may be null. `nearest` is the order and the limit. */
+/** `author.id` is a user or a channel, so one of the two is empty. */
+const selectPosts = (actor: string, condition: string): string[] =>
+  [
+    `author_id = author.id and (author.id = ${actor}) is not false and not history and not in_channel
+      and (in_reply_to is null or parent_author_id = author_id)`,
+    'channel_id = author.id and in_channel and in_reply_to is null',
+  ].map((source) => `select * from ${live}.posts where ${source} and place > author.since and ${condition}`);
+
+/** A post that also mentions, quotes or addresses the recipient counts only as that. `actor` may be null. */
 export const newPostsFor = (
   recipient: UserSql,
   hides: (other: UserSql) => string,
   actor: string,
   condition: string,
-  nearest: string,
+  order: Order,
+  limit: string,
 ): string => `
   select newest.* from (
     select chosen.followee as id, (select greatest(chosen.place, ${approvedAt}) from ${live}.follows
@@ -42,18 +52,15 @@ export const newPostsFor = (
     from ${live}.follow_options chosen
     where chosen.follower = ${recipient} and chosen.option = 'notify' and not ${hides('chosen.followee')} offset 0
   ) author cross join lateral (
-    select place, 'POST'::text, author_id, posts.id, created_at from (
-      select * from ${live}.posts where author_id = author.id and (author.id = ${actor}) is not false
-        and not history and not in_channel and (in_reply_to is null or parent_author_id = author_id)
-      union all select * from ${live}.posts where channel_id = author.id and in_channel and in_reply_to is null) posts
-    where place > author.since and (not in_channel or (author_id <> ${recipient} and (author_id = ${actor}) is not false
+    select place, 'POST'::text, author_id, posts.id, created_at from (${mergeByPlace(selectPosts(actor, condition), order)}) posts
+    where (not in_channel or (author_id <> ${recipient} and (author_id = ${actor}) is not false
         and not ${hides('posts.author_id')} and not ${isWithheld(recipient, 'posts.author_id')}))
       -- The OR keeps PostgreSQL from planning a join, which would lose the index order and read all of the author's posts.
       and not (${isImported} or ${hadLeftThread(recipient, 'posts.id', 'posts.place')})
       and not ${wasNotifiedAt(recipient, 'posts.place')}
       and not exists (select from ${live}.mentions join ${live}.users named using (handle) where mentions.post_id = posts.id
         and ((named.id = ${recipient} and mentions.place = posts.place) or (${hides('named.id')} and not ${isInactive('named.id')})) offset 0)
-      and ${condition} ${nearest}
+    order by place ${order} limit ${limit}
   ) newest`;
 
 /**

@@ -99,6 +99,11 @@ const matches = (matchCondition: string) => `
     ${selectMatchesWhere(matchCondition, `(select earliest <= latest - ${longSpansMax} from spans) and place >> ${spanBits.long} <= (select latest - ${longSpansMax} from spans)`)}
     order by place desc)`;
 
+/** Local and remote posts have separate indexes. */
+const newestOutsideChannels = ['not in_channel and remote is null', 'remote is not null']
+  .map((origin) => `(select * from ${live}.posts where not history and ${origin} and place < $1 and place > $2 order by place desc)`)
+  .join(' union all ');
+
 /**
  * `matchCondition` applies to a row of `post_words`. A common word fills the page from a scan of the newest posts. Other words use the
  * index.
@@ -114,7 +119,7 @@ const matchingPosts = (matchCondition: string, variant: string): List => ({
   page: ({ limit }) => `
     with newest as materialized (
       select place, id as post_id, null::uuid as reposted_by
-      from (select * from ${live}.posts where not history and place < $1 and place > $2 order by place desc limit ${limit * newestPerEntry}) posts
+      from (select * from (${newestOutsideChannels}) merged order by place desc limit ${limit * newestPerEntry}) posts
       where (select ${matchCondition} from ${searchSchema}.post_words found where ${isSameVersion}) and ${isSearchable}
       order by place desc limit ${limit})
     select * from newest where (select count(*) from newest) = ${limit}

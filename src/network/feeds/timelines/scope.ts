@@ -16,7 +16,7 @@ export function publicEntriesSql(scope: TimelineScope, viewer: UserSql, conditio
   const select = (origin: string): string =>
     `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
       where not history and ${origin} and ${onlyMedia ? hasMedia : true} and ${isListedFor(viewer)} and ${condition}`;
-  const [local, remote] = [select('remote is null'), select('remote is not null')];
+  const [local, remote] = [select('not in_channel and remote is null'), select('remote is not null')];
   // Local and remote posts have separate indexes.
   return { LOCAL: local, REMOTE: remote, ALL: `select * from ((${local}) union all (${remote})) entries where ${condition}` }[scope];
 }

@@ -27,8 +27,8 @@ export async function findNewFollowers(db: Queryable, logId: LogId, events: read
           when change.is_request then array(select change.follower::text where held.place is null)
           when change.follower is null then array(select follower::text from ${live}.follows
             where followee = change.followee and place between held.place and change.place)
-          else array(select follower::text from ${live}.follows
-            where (follower, followee) = (change.follower, change.followee) and place between held.place and change.place)
+          else array(select follower::text from (select * from ${live}.follows where (follower, followee) = (change.follower, change.followee) offset 0) one
+            where place between held.place and change.place)
         end as followers
       from unnest($1::boolean[], $2::uuid[], $3::uuid[], $4::bigint[]) with ordinality as change (is_request, follower, followee, place, number)
       left join lateral (select place from ${live}.locks

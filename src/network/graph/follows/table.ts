@@ -19,7 +19,7 @@ export const follows = readModelTable({
   key: ['follower', 'followee'],
   indexes: {
     followers_by_place: '(followee, place)',
-    following_by_place: '(follower, place)',
+    following_by_place: `(follower, place) where not ${isChannel('followee')}`,
     memberships_by_place: `(follower, place) where ${isChannel('followee')}`,
   },
   addedBy: {
