@@ -76,11 +76,7 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
     case 'UserFollowed':
       return follow(state, user, event.followeeId, when);
     case 'FollowOptionChosen':
-      user.followOptions.set(event.followeeId, {
-        ...user.followOptions.get(event.followeeId),
-        [event.option]: event.on ? when.place : undefined,
-      });
-      return undefined;
+      return chooseOption(user, event, when);
     case 'UserUnfollowed':
       if (endFollow(state, user, event.followeeId)) return undefined;
       return user.lostFollows.delete(event.followeeId) ? undefined : 'ends a follow that does not exist';
@@ -245,6 +241,12 @@ function follow(state: State, user: ModelUser, followee: UserId, when: When): st
   user.followees.set(followee, when);
   countFollower(state, followee, 1);
   return undefined;
+}
+
+/** Choosing an option that is already on changes nothing, so the notifications since the first choice remain. */
+function chooseOption({ followOptions }: ModelUser, { followeeId, option, on }: EventOf<'FollowOptionChosen'>, { place }: When): undefined {
+  const chosen = followOptions.get(followeeId);
+  followOptions.set(followeeId, { ...chosen, [option]: on ? (chosen?.[option] ?? place) : undefined });
 }
 
 function acceptFollower(state: State, user: ModelUser, follower: UserId, { place }: When): undefined {
