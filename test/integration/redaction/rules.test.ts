@@ -114,19 +114,21 @@ test('a vote is erased with its poll', async () => {
   expect(events.slice(1, 3)).toEqual([{ type: 'PollVoted', postId }, other]);
 });
 
-test('only threads, messages, moderation and decisions about followers still link a deleted account to others', async () => {
+test('only threads, messages, moderation, roles in channels and decisions about followers still link a deleted account to others', async () => {
   const { redacted } = await erase((await writeRandomHistory(1)).commits);
   const deleted = new Set(redacted.filter(({ events }) => events[0].type === 'AccountDeleted').map(({ stream }) => stream));
   const withIds = redacted.flatMap(({ stream, events }) =>
     deleted.has(stream) ? events.filter((event) => /-[\da-f]{12}"/.test(JSON.stringify(event))) : [],
   );
   const ownContent =
-    /^(Post(Created|Edited|Deleted|Pinned|Unpinned|Scheduled)|ScheduledPost|Quote(Policy|Held)|PollEnded|LinkPreview|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
+    /^(Post(Created|Edited|Deleted|Expired|Pinned|Unpinned|Scheduled)|ScheduledPost|Quote(Policy|Held)|PollEnded|LinkPreview|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
   const affectsOthers = /^(User(Blocked|Unblocked)|Follower|Quote(Revoked|Approved)|ReplyDetached)/;
-  const moderation = /^(Report|Moderation|Measures|Appeal|Note|Role|ResetLink|Admission)/;
+  // These are in the stream of a deleted channel, beside the `Follower` events of its members.
+  const channelRoles = /^Channel(Manager(Added|Removed)|InvitationSent)$/;
+  const moderation = /^(Report|Moderation|Measures|Appeal|Note|Role|ResetLink|Admission|Channel(Moderated|PostRemoved))/;
   const unexpected = withIds
     .map(({ type }) => type)
-    .filter((type) => ![ownContent, affectsOthers, moderation].some((kept) => kept.test(type)));
+    .filter((type) => ![ownContent, affectsOthers, channelRoles, moderation].some((kept) => kept.test(type)));
   expect([...new Set(unexpected)]).toEqual([]);
   expect(
     withIds.filter((event) => 'parentId' in event),
