@@ -17,14 +17,12 @@ import { fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-wal
 // learn that `fellow` is a member. The tests share state and must run in order.
 
 /**
- * `follower` follows Ada, `named` is mentioned, and `quoted` is quoted and has asked to join. `expelled` wrote `canaryown` as a member.
+ * `outsider` follows Ada, has asked to join, and is mentioned in one post and quoted in another. `expelled` wrote `canaryown` as a member.
  * `staff` is an operator, and may therefore see the name of an unlisted channel.
  */
 const allowedCanaries: Readonly<Record<string, readonly string[]>> = {
   member: ['canaryearly', 'canaryown', 'canaryplain', 'canarypoll', 'canaryreply', 'canarytitle', 'canaryunlisted'],
-  follower: [],
-  named: [],
-  quoted: [],
+  outsider: [],
   expelled: ['canaryown'],
   staff: ['canarytitle'],
   nobody: [],
@@ -37,7 +35,7 @@ let readers: UserClient[];
 let fellowId: string, adaNumber: string, since: string;
 /** The first is joined by approval, and the second by invitation. */
 const channelIds: string[] = [];
-let root: CreatedPost, own: CreatedPost;
+let root: CreatedPost, own: CreatedPost, early: CreatedPost;
 const secretPosts: CreatedPost[] = [];
 /** Maps the ids and URLs of private content to its canary word. */
 const secretIds = new Map<string, string>();
@@ -57,23 +55,23 @@ beforeAll(async () => {
   const logger = pino({ level: 'debug' }, { write: (line) => void logLines.push(line) });
   system = await startWholeSystem({ ...smtp.settings, pushServices: pushService.url, rates: 'off', logger });
   const [url] = system.urls;
-  [ada, fellow, ...readers] = await signUp(url, 'ada', 'fellow', 'member', 'follower', 'named', 'quoted', 'expelled', 'staff');
+  [ada, fellow, ...readers] = await signUp(url, 'ada', 'fellow', 'member', 'outsider', 'expelled', 'staff');
   readers.push(userClient(url, 'nobody'));
   await system.runJob({ job: 'set-operator', arguments: { handle: 'staff' } }, quiet);
   await eventually(async () => (await readerOf('staff').ask('{ viewerRole }')).viewerRole, 'the role arrives');
   await readerOf('staff').ask('mutation { setChannelCreators(creators: EVERYONE) { __typename } }');
-  await act(readerOf('follower'), 'follow', 'handle: "ada"');
-  await act(readerOf('follower'), 'setFollowOptions', 'handle: "ada", notify: true');
+  await act(readerOf('outsider'), 'follow', 'handle: "ada"');
+  await act(readerOf('outsider'), 'setFollowOptions', 'handle: "ada", notify: true');
   await setUpChannels();
   fellowId = (await fellow.ask('{ viewer { id } }')).viewer.id;
   adaNumber = ((await getJson('/api/v1/accounts/lookup?acct=ada', ada)) as { id: string }).id;
   for (const reader of loggedIn()) await setUpFeeds(reader);
 
-  root = await readerOf('quoted').post('An open moth');
+  root = await readerOf('outsider').post('An open moth');
   since = (await ada.ask('{ publicTimeline { pageInfo { position } } }')).publicTimeline.pageInfo.position;
   const expelled = readerOf('expelled');
   own = await postSecret(expelled, 'canaryown', { channel: channelIds[0] });
-  const early = await postSecret(ada, 'canaryearly', { channel: channelIds[0] }, '@expelled');
+  early = await postSecret(ada, 'canaryearly', { channel: channelIds[0] }, '@expelled');
   for (const reaction of ['like', 'bookmark']) await act(expelled, reaction, `id: "${early.id}"`);
   await act(fellow, 'like', `id: "${own.id}"`);
   await system.caughtUp();
@@ -93,7 +91,7 @@ async function setUpChannels(): Promise<void> {
       await act(user, 'setChannelOptions', `id: "${id}", notify: true`);
     }
   }
-  await act(readerOf('quoted'), 'joinChannel', `id: "${channelIds[0]}"`);
+  await act(readerOf('outsider'), 'joinChannel', `id: "${channelIds[0]}"`);
 }
 
 async function setUpFeeds(user: UserClient): Promise<void> {
@@ -123,22 +121,23 @@ async function postSecret(author: UserClient, word: string, more: object, text =
 async function writeSecrets(): Promise<void> {
   const [channel, unlisted] = channelIds;
   const media = [{ id: (await upload(system.urls[0], ada.token!)).id, description: 'canaryplain' }];
-  const plain = await postSecret(ada, 'canaryplain', { channel, media, quote: root.id }, '@named @member');
+  const plain = await postSecret(ada, 'canaryplain', { channel, media, quote: root.id }, '@member');
   const poll = { options: ['canarypoll', 'no'], seconds: 3_600 };
   const question = await postSecret(ada, 'canarypoll', { channel, poll, visibility: 'PUBLIC' });
   await postSecret(fellow, 'canaryreply', { inReplyTo: own.id, visibility: 'PUBLIC' }, '@expelled');
-  await postSecret(ada, 'canaryunlisted', { channel: unlisted }, '@named @staff');
+  await postSecret(ada, 'canaryunlisted', { channel: unlisted }, '@outsider @staff');
   await act(fellow, 'vote', `id: "${question.id}", choices: [0]`);
   await act(ada, 'pinChannelPost', `id: "${plain.id}"`);
-  for (const { id } of secretPosts.slice(1, 3))
-    await act(ada, 'editPost', `id: "${id}", text: "${secretIds.get(id)} anew moth #moth @named @follower @member"`);
+  await act(ada, 'editPost', `id: "${early.id}", text: "canaryearly anew moth #moth @outsider @member"`);
+  await act(ada, 'editPost', `id: "${plain.id}", text: "canaryplain anew moth #moth @member"`);
 }
 
 function valuesFor({ handle }: UserClient): Values {
-  const { list, listNumber, tracker } = owned.get(handle) ?? owned.get('follower')!;
+  const { list, listNumber, tracker } = owned.get(handle) ?? owned.get('outsider')!;
   const posts = [root, ...secretPosts];
   const [ids, numbers] = [posts.map(({ id }) => id), posts.map(numberOf)];
   const each = (names: string, values: Values[string]) => Object.fromEntries(names.split(' ').map((name) => [name, values]));
+  const idsOf = (...words: string[]) => ids.filter((id) => words.includes(secretIds.get(id)!));
   return {
     ...each('id ids postId :tweet_id', ids),
     ...each(':id :number', numbers),
@@ -153,6 +152,9 @@ function valuesFor({ handle }: UserClient): Values {
     ...each('* :part message.id conversation.id', ['none']),
     others: ['moth', ids.at(-1)!, numbers.at(-1)!],
     'node.id': [...ids.slice(1, 4), ...channelIds],
+    // Each combination costs about 70 requests, and `moderation` refuses everyone but staff before it reads them.
+    'case.handle': handle === 'staff' ? ['ada', 'fellow', channelIds[0]!] : ['fellow'],
+    'case.postId': handle === 'staff' ? idsOf('canaryplain', 'canaryreply', 'canaryunlisted') : idsOf('canaryreply'),
     'threadChanges.id': [own.id],
     'accounts/:id': [adaNumber],
     'feed/:user_id': [handle, channelIds[0]!],
@@ -239,7 +241,9 @@ test('no subscription delivers a secret to an outsider, live or on resume', asyn
     streams
       .filter((each) => each.reader === reader)
       .map(({ field, subscription }) => [field, JSON.stringify(subscription.entries)] as const);
-  await expect.poll(() => secretsIn(receivedBy(readerOf('member')).join())).toEqual(allowedCanaries['member']);
+  // The crawl selects `Post.channel` only in the query `post`, so no subscription has the channel's name.
+  const postWords = allowedCanaries['member']!.filter((word) => word !== 'canarytitle');
+  await expect.poll(() => secretsIn(receivedBy(readerOf('member')).join())).toEqual(postWords);
   for (const reader of readers) expect.soft(leaksTo(reader, receivedBy(reader))).toEqual([]);
 });
 
@@ -281,11 +285,24 @@ test('an author who was expelled is not notified about the reactions to their po
   expect(notifications.edges).toEqual([{ node: { actor: { handle: 'ada' } } }]);
 });
 
+test('staff learn who wrote a post only from a report, and still find that user after it is closed', async () => {
+  const { id } = await postSecret(fellow, 'canaryrude', { channel: channelIds[0] });
+  const [staff, about] = [readerOf('staff'), `handle: "fellow", postId: "${id}"`];
+  const read = async () => (await staff.ask(`{ moderation { case(${about}) { person { handle } post { text } } } }`)).moderation.case;
+  expect(await read()).toBeNull();
+  await act(readerOf('member'), 'report', `postId: "${id}", reason: "rude"`);
+  expect(await read()).toEqual({ person: { handle: 'fellow' }, post: { text: expect.stringContaining('canaryrude') } });
+  await act(staff, 'decide', `${about}, measures: []`);
+  expect(await read()).toEqual({ person: { handle: 'fellow' }, post: null });
+});
+
 test('the crawl detects a deliberate leak', async () => {
   const { database } = system.node.readSide!;
   await database.query({ text: `update ${live}.posts set closed = false` });
   const nobody = readerOf('nobody');
-  const requests = requestsOf(nobody).filter((request) => /^(post|\/rest)/.test(request));
+  // Reads by id use the gateway's cache, which does not notice the update.
+  const requests = requestsOf(nobody).filter((request) => /^(postByUrl|\/api\/v1\/statuses|\/@)/.test(request));
   const leaks = leaksTo(nobody, await walk(system.urls[0], undefined, requests)).join('\n');
-  for (const leak of ['canaryreply to nobody by post(', 'a member to nobody by post(', 'by /rest/']) expect(leaks).toContain(leak);
+  for (const leak of ['canaryreply to nobody by postByUrl(', 'a member to nobody by postByUrl(', 'by /api/v1/', 'by /@'])
+    expect.soft(leaks).toContain(leak);
 });

@@ -26,6 +26,16 @@ export async function countCases(db: Queryable, viewer: UserId): Promise<number>
   return Number(found!.count);
 }
 
+/** Whether a report, even a closed one, or an entry in the moderation record names the post. */
+export async function isKnownToStaff(db: Queryable, { userId, postId }: Case): Promise<boolean> {
+  const found = await db.query({
+    text: `select from ${live}.reports where user_id = $1 and post_id = $2
+      union all select from ${live}.mod_record where user_id = $1 and post_id = $2 limit 1`,
+    values: [userId, postId],
+  });
+  return found.length > 0;
+}
+
 /** Records that the viewer has the case open, for 30 seconds. Returns the other moderators who are viewing it. */
 export async function recordCaseView(db: Queryable, viewer: UserId, { userId, postId }: Case): Promise<Handle[]> {
   const others = await db.query<{ handle: Handle }>({

@@ -13,7 +13,7 @@ import type { RecordEntry } from '../../record/entry.ts';
 import { findDecision, findLastDecision, readAppealsBy, readHistory, readNotices } from '../../record/queries.ts';
 import { readOpenReports, readOtherReports, type Report } from '../../reports/open-reports.ts';
 import { findAppealRejection, hasSuspensionAuthority } from '../authority.ts';
-import { recordCaseView } from '../queries.ts';
+import { isKnownToStaff, recordCaseView } from '../queries.ts';
 import { requireCurrentModerator, requireReviewer } from './access.ts';
 
 export interface CaseInput {
@@ -21,7 +21,10 @@ export interface CaseInput {
   readonly postId?: string | null;
 }
 
-/** A case needs no report. If the viewer may not read the post, this returns the case of its author. */
+/**
+ * A case needs no report. If the viewer may not read the post, this returns the case of its author, unless that would reveal who writes in a
+ * private channel.
+ */
 export async function getCase(context: Context, input: CaseInput): Promise<Case | undefined> {
   return findCase(context, await requireReviewer(context), input);
 }
@@ -114,5 +117,7 @@ async function findCase(context: Context, viewerId: UserId, input: CaseInput): P
   const post = postId && (await findEvidence(context.services, postId));
   if (post?.authorId !== account.id) return undefined;
   const postCase = { userId: account.id, postId: post.postId };
-  return (await findCaseEvidence(context, postCase)) ? postCase : accountCase;
+  if (await findCaseEvidence(context, postCase)) return postCase;
+  const isAuthorSecret = post.inChannel && !post.inChannel.open && !(await isKnownToStaff(context.services.database, postCase));
+  return isAuthorSecret ? undefined : accountCase;
 }
