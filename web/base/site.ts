@@ -14,6 +14,9 @@ export const isMembersOnly = signal(metaContent('name="members-only"') !== undef
 export const postLength = signal(Number(metaContent('name="post-length"') ?? 500));
 /** Null if the site has no logo of its own. */
 export const logoUrl = signal(document.querySelector<HTMLLinkElement>('link[rel=icon][type="image/webp"]')?.href ?? null);
+const coverPath = metaContent('name="cover"');
+/** Null if the site has no cover picture. */
+export const coverUrl = signal(coverPath === undefined ? null : new URL(coverPath, document.baseURI).href);
 
 export const site = {
   /** With `--backend-only`, visitors can only log in. */
@@ -26,5 +29,8 @@ export const site = {
   },
   get name(): string {
     return identity.value.name;
+  },
+  get coverUrl(): string | null {
+    return coverUrl.value;
   },
 };
