@@ -40,7 +40,7 @@ test('shows an operator the nodes, shard owners and a post trace, behind a proxy
   const { page } = browser;
   const shown = () => page.evaluate<string>("document.body?.innerText ?? ''");
   await page.open(`${proxy.url}/machine-room`);
-  await eventually(async () => (await shown()).includes('Only operators'), 'the page denies access', 20_000);
+  await eventually(async () => (await shown()).includes('Only admins'), 'the page denies access', 20_000);
 
   expect(starling.output()).toContain('has no account yet. Create it with: npx starling user create chief');
   const data = join(directory.path, 'data');

@@ -43,7 +43,7 @@ describe.skipIf((await findBrowser()) === undefined)('a new community on phones 
 
   test('the directory, profiles and the About page show the staff', async () => {
     await guest.getByRole('link', { name: 'See all members' }).click();
-    await guest.getByRole('feed').getByText('Operator').waitFor();
+    await guest.getByRole('feed').getByText('Admin', { exact: true }).waitFor();
     expect(await axeViolations(guest, 'main')).toEqual([]);
     await guest.getByLabel('Sort by').selectOption('Newest');
     await guest.getByRole('feed').getByRole('article').first().getByText('@guest').waitFor();

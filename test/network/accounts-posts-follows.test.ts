@@ -109,7 +109,7 @@ describe('register', () => {
     [
       'a 51-character name',
       { handle: 'longy', password: 'correct horse', name: 'x'.repeat(51) },
-      'The name can have at most 50 characters (1024 bytes).',
+      'The name can have at most 50 characters.',
     ],
     [
       'a name with an unpaired surrogate',

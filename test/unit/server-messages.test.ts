@@ -4,6 +4,7 @@ import { serverMessage, serverTexts } from '../../src/i18n/server-message.ts';
 import { describeUserError, userErrorMessages } from '../../src/network/errors.ts';
 import type { UserErrorCode } from '../../src/network/model/user-errors.ts';
 import { readPage } from '../support/page-links.ts';
+import { lengthMessage, lengthMessageIds } from '../../src/i18n/length-message.ts';
 
 test('an error carries its English message, its id and its parameters', () => {
   const error = apiError('BAD_USER_INPUT', serverMessage('error.fieldTooLong', { field: '{max}$&', max: 5_000 }));
@@ -35,7 +36,25 @@ test.for(['OVERLOADED', 'RATE_LIMITED', 'TIMEOUT', 'NOT_CAUGHT_UP', 'INTERNAL', 
 );
 
 test('published message ids keep their names and parameters, because clients translate by them', () => {
-  const current = Object.entries(serverTexts).map(([id, { en }]) => [id, ...(en.match(/\{\w+\}/g) ?? []).toSorted()].join(' '));
+  const unshown = (id: string) => (lengthMessageIds.some((each) => each === id) ? ['{bytes}'] : []);
+  const current = Object.entries(serverTexts).map(([id, { en }]) =>
+    [id, ...[...(en.match(/\{\w+\}/g) ?? []), ...unshown(id)].toSorted()].join(' '),
+  );
   const published = readPage('test/released/message-ids.txt').trim().split('\n');
   expect(published.filter((line) => !current.includes(line))).toEqual([]);
+});
+
+test('a length error names bytes only when they are the cause, and always carries both limits', () => {
+  const describe = (text: string) => lengthMessage('error.nameTooLong', { max: 5, bytes: 20 }, text);
+  const messageParameters = [
+    { name: 'max', value: '5' },
+    { name: 'bytes', value: '20' },
+  ];
+  for (const text of ['abcdef', 'a'.repeat(30)])
+    expect(describe(text)).toEqual({
+      message: 'The name can have at most 5 characters.',
+      messageId: 'error.nameTooLong',
+      messageParameters,
+    });
+  expect(describe('🇩🇪🇫🇷🇯🇵')).toEqual({ message: expect.stringContaining('20 bytes'), messageId: 'error.tooManyBytes', messageParameters });
 });

@@ -627,12 +627,12 @@ export const channelsTexts = {
   },
   'channels.creatorsEveryone': { en: 'Everyone', de: 'Alle', es: 'Cualquiera', fr: 'Tout le monde', ja: '全員', ar: 'الجميع' },
   'channels.creatorsStaff': {
-    en: 'Operators and moderators',
-    de: 'Betreiber und Moderatoren',
+    en: 'Admins and moderators',
+    de: 'Admins und Moderatoren',
     es: 'Administradores y moderadores',
     fr: 'Administrateurs et modérateurs',
-    ja: '運営者とモデレーター',
-    ar: 'المشغّلون والمشرفون',
+    ja: '管理者とモデレーター',
+    ar: 'المسؤولون والمشرفون',
   },
   'channels.creatorsNobody': { en: 'No one', de: 'Niemand', es: 'Nadie', fr: 'Personne', ja: 'なし', ar: 'لا أحد' },
 } as const satisfies Texts;

@@ -10,12 +10,12 @@ export const clipTexts = {
     ar: 'الفيديو والصوت',
   },
   'clips.accepted': {
-    en: 'You can attach video and audio files of up to {max} MiB. A video can last up to {minutes} minutes.',
-    de: 'Du kannst Video- und Audiodateien bis {max} MiB anhängen. Ein Video darf bis zu {minutes} Minuten dauern.',
-    es: 'Puedes adjuntar vídeos y audios de hasta {max} MiB. Un vídeo puede durar hasta {minutes} minutos.',
-    fr: 'Tu peux joindre des fichiers vidéo et audio jusqu’à {max} Mio. Une vidéo peut durer jusqu’à {minutes} minutes.',
-    ja: '{max} MiB までの動画と音声を添付できます。動画の長さは {minutes} 分までです。',
-    ar: 'يمكنك إرفاق ملفات فيديو وصوت حتى {max} ميبيبايت. أقصى مدة للفيديو {minutes} دقيقة.',
+    en: 'You can attach video and audio files of up to {max} MB. A video can last up to {minutes} minutes.',
+    de: 'Du kannst Video- und Audiodateien bis {max} MB anhängen. Ein Video darf bis zu {minutes} Minuten dauern.',
+    es: 'Puedes adjuntar vídeos y audios de hasta {max} MB. Un vídeo puede durar hasta {minutes} minutos.',
+    fr: 'Tu peux joindre des fichiers vidéo et audio jusqu’à {max} Mo. Une vidéo peut durer jusqu’à {minutes} minutes.',
+    ja: '{max} MB までの動画と音声を添付できます。動画の長さは {minutes} 分までです。',
+    ar: 'يمكنك إرفاق ملفات فيديو وصوت حتى {max} ميغابايت. أقصى مدة للفيديو {minutes} دقيقة.',
   },
   'clips.add': {
     en: 'Add images, video or audio',
@@ -139,7 +139,7 @@ export const clipTexts = {
   },
   'clips.loadFailed': {
     en: 'Playback failed. Try again, or reload the page.',
-    de: 'Die Wiedergabe ist fehlgeschlagen. Versuche es erneut oder lade die Seite neu.',
+    de: 'Die Wiedergabe ist fehlgeschlagen. Versuch es erneut oder lade die Seite neu.',
     es: 'No se pudo reproducir. Inténtalo de nuevo o recarga la página.',
     fr: 'La lecture a échoué. Réessaie ou recharge la page.',
     ja: '再生できませんでした。もう一度試すか、ページを再読み込みしてください。',

@@ -373,7 +373,7 @@ export const dashboardTexts = {
     en: 'Blocks and mutes',
     de: 'Blockieren und Stummschalten',
     es: 'Bloqueos y silencios',
-    fr: 'Blocages et masquages',
+    fr: 'Blocages et sourdines',
     ja: 'ブロックとミュート',
     ar: 'الحظر والكتم',
   },

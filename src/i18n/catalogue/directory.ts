@@ -29,12 +29,12 @@ export const directoryTexts = {
   },
   'directory.newest': { en: 'Newest', de: 'Neueste', es: 'Más recientes', fr: 'Derniers arrivés', ja: '新着順', ar: 'الأحدث' },
   'directory.optOut': {
-    en: 'Choose whether you are listed',
-    de: 'Festlegen, ob du hier erscheinst',
-    es: 'Elige si apareces aquí',
-    fr: 'Choisir d’apparaître ici ou non',
-    ja: '自分を掲載するか設定',
-    ar: 'اختر ما إذا كنت تظهر هنا',
+    en: 'Hide me from this list',
+    de: 'Mich in dieser Liste ausblenden',
+    es: 'Ocultarme de esta lista',
+    fr: 'Me masquer dans cette liste',
+    ja: 'このリストに自分を表示しない',
+    ar: 'إخفائي من هذه القائمة',
   },
   'directory.manage': {
     en: 'Manage members',
@@ -54,7 +54,7 @@ export const directoryTexts = {
   },
   'directory.search': {
     en: 'Name or username',
-    de: 'Name oder Benutzername',
+    de: 'Name oder Nutzername',
     es: 'Nombre o nombre de usuario',
     fr: 'Nom ou nom d’utilisateur',
     ja: '名前またはユーザー名',

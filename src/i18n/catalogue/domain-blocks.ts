@@ -45,7 +45,7 @@ export const domainBlocksTexts = {
     en: 'Your followers there are removed, you stop following everyone there, and nobody there can follow you. They can still read your public posts.',
     de: 'Deine Follower von dort werden entfernt, du folgst dort niemandem mehr, und niemand von dort kann dir folgen. Deine öffentlichen Beiträge bleiben für sie lesbar.',
     es: 'Tus seguidores de allí se eliminan, dejas de seguir a todos allí y nadie de allí puede seguirte. Aún pueden leer tus publicaciones públicas.',
-    fr: 'Tes abonnés de ce domaine sont retirés, tu n’y suis plus personne, et personne ne peut t’y suivre. Tes publications publiques leur restent accessibles.',
+    fr: 'Tes abonnés de ce domaine sont retirés, tu n’y suis plus personne, et personne ne peut t’y suivre. Tes publications en mode public leur restent accessibles.',
     ja: 'そのドメインのフォロワーは削除され、あなたからのフォローも解除され、新たにフォローされることもなくなります。公開投稿は引き続き閲覧できます。',
     ar: 'سيُزال متابعوك من هناك، وستتوقف عن متابعة الجميع هناك، ولن يتمكن أحد هناك من متابعتك. وسيظل بإمكانهم قراءة منشوراتك العامة.',
   },

@@ -99,7 +99,7 @@ export const emailDigestsTexts = {
   },
   'unsubscribe.failed': {
     en: 'The site could not save this right now. Try again in a moment.',
-    de: 'Die Website konnte das gerade nicht speichern. Versuche es gleich noch einmal.',
+    de: 'Die Website konnte das gerade nicht speichern. Versuch es gleich noch einmal.',
     es: 'El sitio no ha podido guardar esto ahora. Inténtalo de nuevo en un momento.',
     fr: 'Le site n’a pas pu l’enregistrer. Réessaie dans un instant.',
     ja: '保存できませんでした。しばらくしてからもう一度お試しください。',

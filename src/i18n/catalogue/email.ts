@@ -157,11 +157,11 @@ export const emailTexts = {
     ar: 'عناوين البريد السابقة',
   },
   'email.previousHint': {
-    en: 'These addresses received a link that undoes the change and gives access to your account. If one is not yours, ask an operator to reset your password.',
-    de: 'Diese Adressen haben einen Link erhalten, der die Änderung rückgängig macht und Zugriff auf dein Konto gibt. Gehört eine nicht dir, bitte einen Betreiber, dein Passwort zurückzusetzen.',
+    en: 'These addresses received a link that undoes the change and gives access to your account. If one is not yours, ask an admin to reset your password.',
+    de: 'Diese Adressen haben einen Link erhalten, der die Änderung rückgängig macht und Zugriff auf dein Konto gibt. Gehört eine nicht dir, bitte einen Admin, dein Passwort zurückzusetzen.',
     es: 'Estas direcciones recibieron un enlace que deshace el cambio y da acceso a tu cuenta. Si alguna no es tuya, pide a un administrador que restablezca tu contraseña.',
     fr: 'Ces adresses ont reçu un lien qui annule le changement et donne accès à ton compte. Si l’une n’est pas à toi, demande à un administrateur de réinitialiser ton mot de passe.',
-    ja: 'これらのアドレスには、変更を取り消してアカウントにアクセスできるリンクが送られています。自分のものでないアドレスがあれば、運営者にパスワードの再設定を依頼してください。',
-    ar: 'تلقّت هذه العناوين رابطًا يلغي التغيير ويتيح الوصول إلى حسابك. إن لم يكن أحدها لك، فاطلب من أحد المشغّلين إعادة تعيين كلمة مرورك.',
+    ja: 'これらのアドレスには、変更を取り消してアカウントにアクセスできるリンクが送られています。自分のものでないアドレスがあれば、管理者にパスワードの再設定を依頼してください。',
+    ar: 'تلقّت هذه العناوين رابطًا يلغي التغيير ويتيح الوصول إلى حسابك. إن لم يكن أحدها لك، فاطلب من أحد المسؤولين إعادة تعيين كلمة مرورك.',
   },
 } as const satisfies Texts;

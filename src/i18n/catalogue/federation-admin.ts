@@ -26,12 +26,12 @@ export const federationAdminTexts = {
     ar: 'البحث حسب النطاق',
   },
   'peers.forbidden': {
-    en: 'Only operators can manage federation.',
-    de: 'Nur Betreiber können die Föderation verwalten.',
-    es: 'Solo los operadores pueden gestionar la federación.',
-    fr: 'Seuls les opérateurs peuvent gérer la fédération.',
-    ja: '連合を管理できるのは運営者だけです。',
-    ar: 'يمكن للمشغّلين فقط إدارة الاتحاد.',
+    en: 'Only admins can manage federation.',
+    de: 'Nur Admins können die Föderation verwalten.',
+    es: 'Solo los administradores pueden gestionar la federación.',
+    fr: 'Seuls les administrateurs peuvent gérer la fédération.',
+    ja: '連合を管理できるのは管理者だけです。',
+    ar: 'يمكن للمسؤولين فقط إدارة الاتحاد.',
   },
   'peers.off': {
     en: 'Federation is off or paused. You can prepare rules for when it is on.',
@@ -307,7 +307,7 @@ export const federationAdminTexts = {
   },
   'domains.incomingFollows': {
     en: 'Follows from them to your members',
-    de: 'Sie folgen deinen Mitgliedern',
+    de: 'Konten von dort, die deinen Mitgliedern folgen',
     es: 'Seguimientos a tus miembros',
     fr: 'Leurs abonnements à tes membres',
     ja: 'メンバーへのフォロー',

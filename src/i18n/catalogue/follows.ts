@@ -178,7 +178,7 @@ export const followsTexts = {
     en: 'New followers will need your approval, and new posts will be followers-only. You keep your current followers. Your profile, follows, likes and earlier public posts stay public.',
     de: 'Neue Follower brauchen deine Zustimmung, und neue Beiträge sind nur für Follower sichtbar. Deine Follower bleiben. Dein Profil, wer wem folgt, deine Likes und frühere öffentliche Beiträge bleiben öffentlich.',
     es: 'Los nuevos seguidores necesitarán tu aprobación, y las nuevas publicaciones serán para seguidores. Tus seguidores se quedan. Tu perfil, seguimientos, me gusta y publicaciones públicas anteriores siguen siendo públicos.',
-    fr: 'Il faudra demander à te suivre, et les nouvelles publications seront pour les abonnés. Tes abonnés restent. Ton profil, tes abonnements, tes j’aime et tes anciennes publications publiques restent publics.',
+    fr: 'Il faudra demander à te suivre, et les nouvelles publications seront pour les abonnés. Tes abonnés restent. Ton profil, tes abonnements, tes j’aime et tes anciennes publications en mode public restent publics.',
     ja: 'フォローは承認制になり、新しい投稿はフォロワー限定になります。今のフォロワーはそのままです。プロフィール、フォロー関係、いいね、これまでの公開投稿は公開されたままです。',
     ar: 'ستحتاج متابعتك إلى طلب، وتكون المنشورات الجديدة للمتابعين. يبقى متابعوك. يظل ملفك ومتابعاتك وإعجاباتك ومنشوراتك العامة السابقة علنية.',
   },

@@ -110,7 +110,7 @@ export const listsTexts = {
     en: 'Open a hashtag and follow it to see its public posts in your home timeline.',
     de: 'Öffne einen Hashtag und folge ihm, um seine öffentlichen Beiträge auf deiner Startseite zu sehen.',
     es: 'Sigue un hashtag desde su página y sus publicaciones públicas llegarán a tu inicio.',
-    fr: 'Suis un hashtag depuis sa page, et ses publications publiques arrivent sur ton accueil.',
+    fr: 'Suis un hashtag depuis sa page, et ses publications en mode public arrivent sur ton accueil.',
     ja: 'ハッシュタグのページでフォローすると、その公開投稿がホームに届きます。',
     ar: 'تابع وسمًا من صفحته لتصل منشوراته العامة إلى صفحتك الرئيسية.',
   },

@@ -51,11 +51,11 @@ export const loginTexts = {
     ar: 'أكّد هويتك',
   },
   'login.noMethod': {
-    en: 'None of your login methods work on this device. Try another device, or contact the site’s operators.',
-    de: 'Keine deiner Anmeldemethoden funktioniert auf diesem Gerät. Verwende ein anderes Gerät oder wende dich an die Betreiber.',
+    en: 'None of your login methods work on this device. Try another device, or contact the site’s admins.',
+    de: 'Keine deiner Anmeldemethoden funktioniert auf diesem Gerät. Verwende ein anderes Gerät oder wende dich an die Admins.',
     es: 'Ninguno de tus métodos de inicio de sesión funciona en este dispositivo. Prueba con otro o contacta con los administradores.',
-    fr: 'Aucun de tes moyens de connexion ne fonctionne ici. Essaie un autre appareil, ou contacte l’équipe du site.',
-    ja: 'ここで使えるログイン方法がありません。別の端末を試すか、運営者に相談してください。',
+    fr: 'Aucun de tes moyens de connexion ne fonctionne ici. Essaie un autre appareil, ou contacte les administrateurs du site.',
+    ja: 'ここで使えるログイン方法がありません。別の端末を試すか、管理者に相談してください。',
     ar: 'لا تعمل هنا أي من وسائل دخولك. جرّب جهازًا آخر، أو اسأل القائمين على الموقع.',
   },
   'login.otherDevice': {

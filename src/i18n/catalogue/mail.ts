@@ -19,7 +19,7 @@ export const mailTexts = {
   },
   'mail.moderation.notice': {
     en: 'The moderators of {site} have sent you a notice about your account:',
-    de: 'Die Moderation von {site} hat eine Mitteilung zu deinem Konto:',
+    de: 'Die Moderation von {site} hat einen Hinweis zu deinem Konto:',
     es: 'La moderación de {site} te ha enviado un aviso sobre tu cuenta:',
     fr: 'La modération de {site} t’a envoyé un avis concernant ton compte :',
     ja: '{site}のモデレーターから、あなたのアカウントについてのお知らせです。',
@@ -194,12 +194,12 @@ export const mailTexts = {
     ar: 'إن لم تكن أنت من فعل ذلك فتراجع عنه خلال أسبوع:',
   },
   'mail.addressChanged.contact': {
-    en: 'If this was not you, contact the site’s operators.',
-    de: 'Wenn du das nicht warst, wende dich an die Betreiber der Website.',
+    en: 'If this was not you, contact the site’s admins.',
+    de: 'Wenn du das nicht warst, wende dich an die Admins der Website.',
     es: 'Si no fuiste tú, contacta con los administradores del sitio.',
     fr: 'Si ce n’était pas toi, contacte les administrateurs du site.',
-    ja: '心当たりがない場合は、サイトの運営者に連絡してください。',
-    ar: 'إن لم تكن أنت، فتواصل مع مشغّلي الموقع.',
+    ja: '心当たりがない場合は、サイトの管理者に連絡してください。',
+    ar: 'إن لم تكن أنت، فتواصل مع مسؤولي الموقع.',
   },
   'mail.reset.subject': {
     en: 'Reset your password for {site}',

@@ -1,7 +1,7 @@
 import type { Texts } from '../text.ts';
 
 export const mediaTexts = {
-  'media.images': { en: 'Images', de: 'Bilder', es: 'Imágenes', fr: 'Images', ja: '画像', ar: 'الصور' },
+  'media.images': { en: 'Media', de: 'Medien', es: 'Multimedia', fr: 'Médias', ja: 'メディア', ar: 'الوسائط' },
   'media.drop': {
     en: 'Drop files to attach them',
     de: 'Dateien zum Anhängen hier ablegen',
@@ -153,12 +153,12 @@ export const mediaTexts = {
     ar: 'تشغل صورك ومقاطع الفيديو والملفات الصوتية {size} من {max}. لتوفير مساحة، احذف منشورات أو رسائل تحتوي على وسائط.',
   },
   'media.tooLarge': {
-    en: 'Images can be up to 16 MiB. Choose a smaller one.',
-    de: 'Ein Bild darf bis zu 16 MiB groß sein. Wähle ein kleineres.',
-    es: 'Una imagen puede tener hasta 16 MiB. Elige una más pequeña.',
-    fr: 'Une image peut faire jusqu’à 16 Mio. Choisis-en une plus petite.',
-    ja: '画像は 16 MiB までです。小さいものを選んでください。',
-    ar: 'أقصى حجم للصورة 16 ميبيبايت. اختر صورة أصغر.',
+    en: 'Images can be up to 16 MB. Choose a smaller one.',
+    de: 'Ein Bild darf bis zu 16 MB groß sein. Wähle ein kleineres.',
+    es: 'Una imagen puede tener hasta 16 MB. Elige una más pequeña.',
+    fr: 'Une image peut faire jusqu’à 16 Mo. Choisis-en une plus petite.',
+    ja: '画像は 16 MB までです。小さいものを選んでください。',
+    ar: 'أقصى حجم للصورة 16 ميغابايت. اختر صورة أصغر.',
   },
   'media.tooLargeForSite': {
     en: 'This file is too large for this site. Choose a smaller one.',

@@ -21,7 +21,7 @@ export const membersOnlyTexts = {
     en: 'Visitors and search engines can see profiles and public posts.',
     de: 'Besucher und Suchmaschinen sehen Profile und öffentliche Beiträge.',
     es: 'Los visitantes y los buscadores pueden ver los perfiles y las publicaciones públicas.',
-    fr: 'Les visiteurs et les moteurs de recherche voient les profils et les publications publiques.',
+    fr: 'Les visiteurs et les moteurs de recherche voient les profils et les publications en mode public.',
     ja: '訪問者や検索エンジンがプロフィールと公開投稿を閲覧できます。',
     ar: 'يمكن للزوار ومحركات البحث رؤية الملفات الشخصية والمنشورات العامة.',
   },
@@ -43,7 +43,7 @@ export const membersOnlyTexts = {
   },
   'membersOnly.openRegistration': {
     en: 'Sign-ups are open, so anyone can create an account and read along. To keep the site private, require an invitation or approval.',
-    de: 'Die Registrierung ist offen, also können alle ein Konto erstellen und mitlesen. Verlange eine Einladung oder Freigabe, damit die Seite privat bleibt.',
+    de: 'Die Registrierung ist offen, also können alle ein Konto erstellen und mitlesen. Verlange eine Einladung oder Freigabe, damit die Website privat bleibt.',
     es: 'El registro está abierto, así que cualquiera puede crear una cuenta y leer. Para que el sitio sea privado, exige invitación o aprobación.',
     fr: 'Les inscriptions sont ouvertes, donc tout le monde peut créer un compte et lire. Pour garder le site privé, exige une invitation ou une approbation.',
     ja: '登録が開放されているため、誰でもアカウントを作成して閲覧できます。非公開に保つには、招待制または承認制にしてください。',
@@ -59,7 +59,7 @@ export const membersOnlyTexts = {
   },
   'membersOnly.enable': {
     en: 'Make the site members-only',
-    de: 'Seite auf Mitglieder beschränken',
+    de: 'Website auf Mitglieder beschränken',
     es: 'Limitar el sitio a los miembros',
     fr: 'Réserver le site aux membres',
     ja: 'サイトをメンバー限定にする',
@@ -67,7 +67,7 @@ export const membersOnlyTexts = {
   },
   'membersOnly.disable': {
     en: 'Make the site public',
-    de: 'Seite öffentlich machen',
+    de: 'Website öffentlich machen',
     es: 'Hacer público el sitio',
     fr: 'Rendre le site public',
     ja: 'サイトを公開する',
@@ -83,7 +83,7 @@ export const membersOnlyTexts = {
   },
   'membersOnly.logInToSee': {
     en: 'This site is for members only. Log in to see this page.',
-    de: 'Diese Seite ist nur für Mitglieder. Melde dich an, um sie zu sehen.',
+    de: 'Diese Website ist nur für Mitglieder. Melde dich an, um sie zu sehen.',
     es: 'Este sitio es solo para miembros. Inicia sesión para ver esta página.',
     fr: 'Ce site est réservé aux membres. Connecte-toi pour voir cette page.',
     ja: 'このサイトはメンバー限定です。このページを見るにはログインしてください。',
@@ -98,11 +98,11 @@ export const membersOnlyTexts = {
     ar: 'أعد تحميل الصفحة لرؤية الصور ومقاطع الفيديو من جديد.',
   },
   'membersOnly.privacy': {
-    en: 'This site is for members only, so “anyone” and “public” on this page refer to members who are logged in. The operators can change that, also for earlier posts.',
-    de: 'Diese Seite ist nur für Mitglieder. „Alle“ und „öffentlich“ beziehen sich hier deshalb auf angemeldete Mitglieder. Die Betreiber können das ändern, auch für frühere Beiträge.',
-    es: 'Este sitio es solo para miembros, así que aquí «cualquiera» y «público» se refieren a los miembros que han iniciado sesión. Los operadores pueden cambiarlo, también para las publicaciones anteriores.',
-    fr: 'Ce site est réservé aux membres. Ici, « tout le monde » et « public » désignent donc les membres connectés. Les responsables peuvent changer cela, y compris pour les anciennes publications.',
-    ja: 'このサイトはメンバー限定のため、このページの「誰でも」「公開」はログインしたメンバーを指します。運営者はこの設定を変更でき、変更は過去の投稿にも適用されます。',
-    ar: 'هذا الموقع للأعضاء فقط، لذا يُقصد بعبارتي «أي شخص» و«عام» هنا الأعضاء الذين سجّلوا الدخول. يمكن للمشغّلين تغيير ذلك، حتى للمنشورات السابقة.',
+    en: 'This site is for members only, so “anyone” and “public” on this page refer to members who are logged in. The admins can change that, also for earlier posts.',
+    de: 'Diese Website ist nur für Mitglieder. „Alle“ und „öffentlich“ beziehen sich hier deshalb auf angemeldete Mitglieder. Die Admins können das ändern, auch für frühere Beiträge.',
+    es: 'Este sitio es solo para miembros, así que aquí «cualquiera» y «público» se refieren a los miembros que han iniciado sesión. Los administradores pueden cambiarlo, también para las publicaciones anteriores.',
+    fr: 'Ce site est réservé aux membres. Ici, « tout le monde » et « public » désignent donc les membres connectés. Les administrateurs peuvent changer cela, y compris pour les anciennes publications.',
+    ja: 'このサイトはメンバー限定のため、このページの「誰でも」「公開」はログインしたメンバーを指します。管理者はこの設定を変更でき、変更は過去の投稿にも適用されます。',
+    ar: 'هذا الموقع للأعضاء فقط، لذا يُقصد بعبارتي «أي شخص» و«عام» هنا الأعضاء الذين سجّلوا الدخول. يمكن للمسؤولين تغيير ذلك، حتى للمنشورات السابقة.',
   },
 } as const satisfies Texts;

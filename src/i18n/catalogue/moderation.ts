@@ -126,12 +126,12 @@ export const moderationTexts = {
     ar: 'لا يمكنك الإشراف على حسابك.',
   },
   'moderation.staffAccount': {
-    en: 'Only operators can take action against moderators and operators.',
-    de: 'Über Moderation und Betreiber entscheiden nur Betreiber.',
-    es: 'Solo la administración decide sobre quienes moderan o administran.',
-    fr: 'Seule l’administration décide au sujet de ceux qui modèrent ou administrent.',
-    ja: 'モデレーターと運営者について決定できるのは運営者だけです。',
-    ar: 'المشغّلون وحدهم يقررون بشأن المشرفين والمشغّلين.',
+    en: 'Only admins can take action against moderators and admins.',
+    de: 'Über Moderation und Admins entscheiden nur Admins.',
+    es: 'Solo los administradores pueden tomar medidas contra moderadores y administradores.',
+    fr: 'Seuls les administrateurs peuvent sanctionner les modérateurs et les administrateurs.',
+    ja: 'モデレーターと管理者について決定できるのは管理者だけです。',
+    ar: 'المسؤولون وحدهم يقررون بشأن المشرفين والمسؤولين.',
   },
   'moderation.otherReports': {
     en: 'Other reports',
@@ -240,7 +240,7 @@ export const moderationTexts = {
     ja: 'ダイレクトメッセージ',
     ar: 'رسالة خاصة',
   },
-  'moderation.operator': { en: 'Operator', de: 'Betreiber', es: 'Administración', fr: 'Administration', ja: '運営者', ar: 'مشغّل' },
+  'moderation.operator': { en: 'Admin', de: 'Admin', es: 'Administrador', fr: 'Administrateur', ja: '管理者', ar: 'مسؤول' },
   'moderation.moderator': { en: 'Moderator', de: 'Moderation', es: 'Moderación', fr: 'Modération', ja: 'モデレーター', ar: 'مشرف' },
   'moderation.viewPost': {
     en: 'View post',
@@ -265,5 +265,13 @@ export const moderationTexts = {
     fr: 'Données de l’application',
     ja: 'アプリからのデータ',
     ar: 'بيانات من التطبيق',
+  },
+  'accountStatus.reportReviewed': {
+    en: 'Your report was reviewed',
+    de: 'Deine Meldung wurde geprüft',
+    es: 'Tu denuncia se ha revisado',
+    fr: 'Ton signalement a été examiné',
+    ja: '通報が確認されました',
+    ar: 'تمت مراجعة بلاغك',
   },
 } as const satisfies Texts;

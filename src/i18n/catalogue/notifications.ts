@@ -3,7 +3,7 @@ import type { Texts } from '../text.ts';
 export const notificationsTexts = {
   'notifications.title': {
     en: 'Notifications',
-    de: 'Mitteilungen',
+    de: 'Benachrichtigungen',
     es: 'Notificaciones',
     fr: 'Notifications',
     ja: '通知',
@@ -30,7 +30,7 @@ export const notificationsTexts = {
   },
   'notifications.filterHint': {
     en: 'Notifications from people you do not follow go to the Filtered tab without alerting you. The senders will not know.',
-    de: 'Mitteilungen von Personen, denen du nicht folgst, landen lautlos im Tab „Gefiltert“. Die Absender erfahren das nicht.',
+    de: 'Benachrichtigungen von Personen, denen du nicht folgst, landen lautlos im Tab „Gefiltert“. Die Absender erfahren das nicht.',
     es: 'Las notificaciones de personas que no sigues van a la pestaña Filtradas sin avisarte. Esas personas no lo sabrán.',
     fr: 'Les notifications des personnes que tu ne suis pas vont dans l’onglet Filtrées, sans alerte. Ces personnes ne le sauront pas.',
     ja: 'フォローしていない人からの通知は「フィルター済み」タブに振り分けられます。相手には知らされません。',
@@ -47,7 +47,7 @@ export const notificationsTexts = {
   },
   'notifications.filter': {
     en: 'Filter notifications from people you do not follow',
-    de: 'Mitteilungen von Personen filtern, denen du nicht folgst',
+    de: 'Benachrichtigungen von Personen filtern, denen du nicht folgst',
     es: 'Filtrar las notificaciones de quienes no sigues',
     fr: 'Filtrer les notifications des personnes que tu ne suis pas',
     ja: 'フォローしていない人からの通知をフィルター',

@@ -140,10 +140,10 @@ export const passwordTexts = {
   },
   'password.contact': {
     en: 'Contact the people who run this site',
-    de: 'Kontakt zu den Betreibern dieser Website',
+    de: 'Kontakt zu den Admins dieser Website',
     es: 'Contactar con quienes llevan este sitio',
     fr: 'Contacter les administrateurs du site',
-    ja: 'サイトの運営者に連絡する',
+    ja: 'サイトの管理者に連絡する',
     ar: 'تواصل مع القائمين على الموقع',
   },
 } as const satisfies Texts;

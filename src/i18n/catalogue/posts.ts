@@ -77,7 +77,7 @@ export const postsTexts = {
     ja: '「みんな」、ハッシュタグ、検索には表示されません',
     ar: 'لا يظهر في «الجميع» والوسوم والبحث',
   },
-  'posts.unlisted': { en: 'Unlisted', de: 'Ungelistet', es: 'Sin listar', fr: 'Non listé', ja: '未収載', ar: 'غير مدرج' },
+  'posts.unlisted': { en: 'Unlisted', de: 'Nicht gelistet', es: 'No listada', fr: 'Non listé', ja: '未収載', ar: 'غير مدرج' },
   'posts.unpin': { en: 'Unpin', de: 'Nicht mehr anheften', es: 'Dejar de fijar', fr: 'Désépingler', ja: '固定を解除', ar: 'إلغاء التثبيت' },
   'posts.pin': {
     en: 'Pin to profile',

@@ -47,7 +47,7 @@ export const profileTexts = {
     en: 'You muted this account. Its posts appear only here.',
     de: 'Stummgeschaltet: Diese Beiträge siehst du nur hier.',
     es: 'Cuenta silenciada: solo ves sus publicaciones aquí.',
-    fr: 'Compte masqué : tu ne vois ses publications qu’ici.',
+    fr: 'Compte en sourdine : tu ne vois ses publications qu’ici.',
     ja: 'ミュート中：投稿はここにだけ表示されます。',
     ar: 'مكتوم: لا ترى هذه المنشورات إلا هنا.',
   },

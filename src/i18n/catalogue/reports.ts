@@ -158,12 +158,12 @@ export const reportsTexts = {
     ar: 'ما سبب الإبلاغ؟',
   },
   'reports.reasonHint': {
-    en: 'Only moderators and operators can see your report. The person you report is not told who reported them.',
-    de: 'Nur Moderation und Betreiber sehen deine Meldung. Die gemeldete Person erfährt nicht, von wem sie stammt.',
+    en: 'Only moderators and admins can see your report. The person you report is not told who reported them.',
+    de: 'Nur Moderation und Admins sehen deine Meldung. Die gemeldete Person erfährt nicht, von wem sie stammt.',
     es: 'Solo los moderadores y administradores ven tu denuncia. La persona denunciada no sabrá quién la hizo.',
     fr: 'Seuls les modérateurs et les administrateurs voient ton signalement. La personne signalée ne saura pas qui l’a fait.',
-    ja: '通報はモデレーターと運営者だけが見られます。誰が通報したかは相手に知らされません。',
-    ar: 'لا يرى بلاغك إلا المشرفون والمشغّلون، ولن يُخبَر الشخص بمن أبلغ عنه.',
+    ja: '通報はモデレーターと管理者だけが見られます。誰が通報したかは相手に知らされません。',
+    ar: 'لا يرى بلاغك إلا المشرفون والمسؤولون، ولن يُخبَر الشخص بمن أبلغ عنه.',
   },
   'reports.yours': {
     en: 'Your reports',

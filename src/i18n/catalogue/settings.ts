@@ -30,7 +30,7 @@ export const settingsTexts = {
     en: 'Private account, filters, mutes, blocks',
     de: 'Privates Konto, Filter, Stummschalten, Blockieren',
     es: 'Cuenta privada, filtros, silenciados, bloqueos',
-    fr: 'Compte privé, filtres, comptes masqués et bloqués',
+    fr: 'Compte privé, filtres, sourdines, blocages',
     ja: '非公開アカウント、フィルター、ミュート、ブロック',
     ar: 'الحساب الخاص والتصفية والكتم والحظر',
   },

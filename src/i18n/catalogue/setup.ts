@@ -18,12 +18,12 @@ export const setupTexts = {
     ar: 'الخطوة {step} من {total}',
   },
   'setup.accountHint': {
-    en: 'Start with your own account. It becomes the operator, who manages the site and its members.',
-    de: 'Beginne mit deinem eigenen Konto. Es wird zum Betreiber, der die Website und ihre Mitglieder verwaltet.',
-    es: 'Empieza por tu propia cuenta. Será la administradora del sitio y de sus miembros.',
-    fr: 'Commence par ton compte. Il deviendra l’administrateur du site et de ses membres.',
-    ja: 'まず自分のアカウントを用意します。このアカウントが、サイトとメンバーを管理する運営者になります。',
-    ar: 'ابدأ بحسابك. سيصبح حساب المشغّل الذي يدير الموقع وأعضاءه.',
+    en: 'Start with your own account. You will be the admin, who manages the site and its members.',
+    de: 'Beginne mit deinem eigenen Konto. Als Admin verwaltest du die Website und ihre Mitglieder.',
+    es: 'Empieza por tu propia cuenta. Con ella administrarás el sitio y gestionarás sus miembros.',
+    fr: 'Commence par ton compte. En tant qu’administrateur, tu géreras le site et les inscriptions.',
+    ja: 'まず自分のアカウントを用意します。このアカウントが、サイトとメンバーを管理する管理者になります。',
+    ar: 'ابدأ بحسابك. سيصبح حساب المسؤول الذي يدير الموقع وأعضاءه.',
   },
   'setup.createAccount': {
     en: 'Create account',

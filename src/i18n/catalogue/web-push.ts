@@ -3,7 +3,7 @@ import type { Texts } from '../text.ts';
 export const webPushTexts = {
   'push.title': {
     en: 'Push notifications',
-    de: 'Push-Mitteilungen',
+    de: 'Push-Benachrichtigungen',
     es: 'Notificaciones push',
     fr: 'Notifications push',
     ja: 'プッシュ通知',
@@ -35,7 +35,7 @@ export const webPushTexts = {
   },
   'push.unsupported': {
     en: 'This browser does not support push notifications. On an iPhone, tap Share, then Add to Home Screen, and open the site from there.',
-    de: 'Dieser Browser unterstützt keine Push-Mitteilungen. Wähle am iPhone „Teilen“ und „Zum Home-Bildschirm“ und öffne die Seite von dort.',
+    de: 'Dieser Browser unterstützt keine Push-Benachrichtigungen. Wähle am iPhone „Teilen“ und „Zum Home-Bildschirm“ und öffne die Website von dort.',
     es: 'Este navegador no admite notificaciones push. En un iPhone, elige Compartir y Añadir a pantalla de inicio, y abre el sitio desde allí.',
     fr: 'Ce navigateur ne gère pas les notifications push. Sur iPhone, choisis Partager puis Sur l’écran d’accueil, et ouvre le site de là.',
     ja: 'このブラウザーはプッシュ通知に対応していません。iPhone では「共有」から「ホーム画面に追加」を選び、そこから開いてください。',
@@ -43,7 +43,7 @@ export const webPushTexts = {
   },
   'push.needsHttps': {
     en: 'Push notifications are only available over HTTPS.',
-    de: 'Push-Mitteilungen sind nur über HTTPS verfügbar.',
+    de: 'Push-Benachrichtigungen sind nur über HTTPS verfügbar.',
     es: 'Las notificaciones push requieren HTTPS.',
     fr: 'Les notifications push nécessitent HTTPS.',
     ja: 'プッシュ通知には HTTPS が必要です。',
@@ -51,7 +51,7 @@ export const webPushTexts = {
   },
   'push.denied': {
     en: 'Notifications are blocked for this site. Allow them in your browser settings.',
-    de: 'Der Browser lässt keine Mitteilungen dieser Website zu. Erlaube sie in seinen Einstellungen.',
+    de: 'Der Browser lässt keine Benachrichtigungen dieser Website zu. Erlaube sie in seinen Einstellungen.',
     es: 'Las notificaciones de este sitio están bloqueadas. Permítelas en los ajustes del navegador.',
     fr: 'Le navigateur bloque les notifications de ce site. Autorise-les dans ses paramètres.',
     ja: 'このサイトの通知が許可されていません。ブラウザーの設定で許可してください。',
@@ -67,7 +67,7 @@ export const webPushTexts = {
   },
   'push.intro': {
     en: 'Get notifications on this device even when the site is not open. They stop when you log out.',
-    de: 'Erhalte Mitteilungen auf diesem Gerät, auch wenn die Website nicht geöffnet ist. Sie enden, wenn du dich abmeldest.',
+    de: 'Erhalte Benachrichtigungen auf diesem Gerät, auch wenn die Website nicht geöffnet ist. Sie enden, wenn du dich abmeldest.',
     es: 'Recibe notificaciones en este dispositivo aunque el sitio no esté abierto. Se desactivan al cerrar sesión.',
     fr: 'Reçois des notifications sur cet appareil même quand le site n’est pas ouvert. Elles cessent à la déconnexion.',
     ja: 'サイトを閉じていても、この端末に通知が届きます。ログアウトすると止まります。',
@@ -83,7 +83,7 @@ export const webPushTexts = {
   },
   'push.enable': {
     en: 'Turn on push notifications',
-    de: 'Push-Mitteilungen aktivieren',
+    de: 'Push-Benachrichtigungen aktivieren',
     es: 'Activar notificaciones',
     fr: 'Activer les notifications',
     ja: '通知をオンにする',

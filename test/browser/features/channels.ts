@@ -73,7 +73,7 @@ export function channels(stage: () => Stage): void {
     await button(treasurer, 'Audience: Public').click();
     await treasurer.getByRole('radio', { name: 'Hide committee' }).check();
     await treasurer.getByLabel('What’s happening?').fill('We have 700.');
-    await button(treasurer, 'Start the next post here').click();
+    await button(treasurer, 'Add to thread').click();
     await treasurer.getByLabel('Post 2 of 2').fill('The rest is pledged.');
     await treasurer.reload();
     await button(treasurer, 'Audience: Hide committee').waitFor();

@@ -122,7 +122,7 @@ export function mediaTests(stage: () => { site: string; gateway: string; windows
     await poll(() => loaded(feed.getByRole('img'))).toEqual(['From last week', 'From a tunnel']);
 
     await transferFile(carla.getByLabel('What’s happening?'), 'drop', 16 * 1024 * 1024 + 1);
-    await carla.getByText('up to 16 MiB').waitFor();
+    await carla.getByText('up to 16 MB').waitFor();
     await choose(carla, addImages, 'location.jpg');
     await poll(() => storedFiles(carla)).toBe(1);
     await carla.getByRole('link', { name: 'Settings' }).click();

@@ -68,10 +68,10 @@ export function composing(stage: () => Stage): void {
     await page.getByRole('textbox', { name: 'What’s happening?' }).fill(long);
     expect(await page.locator('.composer mark').textContent()).toBe(long.slice(500));
     await button('Split into a thread').press('Enter');
-    await button('Start the next post here').click();
+    await button('Add to thread').click();
     await page.keyboard.type('Ebb.');
     await button('Merge with previous post').last().click();
-    await button('Start the next post here').click();
+    await button('Add to thread').click();
     await page.reload();
     await page.getByRole('button', { name: 'Audience' }).click();
     await page.getByRole('radio', { name: 'Followers only' }).check();
@@ -104,7 +104,7 @@ export function composing(stage: () => Stage): void {
       route.continue({ postData: route.request().postData()?.replace('Refused', 'x'.repeat(501)) }),
     );
     for (const text of ['Refused', 'Third']) {
-      await button('Start the next post here').click();
+      await button('Add to thread').click();
       await page.keyboard.insertText(text);
     }
     await press('Control+Enter');

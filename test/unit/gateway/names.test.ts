@@ -14,8 +14,8 @@ describe('text validation', () => {
     expect(parseName('  Ada Lovelace ')).toBe('Ada Lovelace');
     expect(parseName(' \t ')).toBeUndefined();
     expect(parseName('👩‍👩‍👧'.repeat(50))).toHaveLength(400);
-    expect(() => parseName('x'.repeat(51))).toThrow('The name can have at most 50 characters (1024 bytes).');
-    expect(() => parseName(`a${'\u0301'.repeat(1_000)}`)).toThrow('The name can have at most 50 characters (1024 bytes).');
+    expect(() => parseName('x'.repeat(51))).toThrow('The name can have at most 50 characters.');
+    expect(() => parseName(`a${'\u0301'.repeat(1_000)}`)).toThrow('This text is larger than 1024 bytes.');
   });
 
   test('rejects display names with line breaks, control characters or bidi overrides', () => {

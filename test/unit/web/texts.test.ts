@@ -4,6 +4,7 @@ import { parseAst } from 'vite';
 import { expect, test } from 'vitest';
 import { catalogue, translationsOf, translatorOf } from '../../../src/i18n/catalogue.ts';
 import type { Texts, Translation } from '../../../src/i18n/text.ts';
+import { glossary } from './glossary.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const filesIn = (folder: string) =>
@@ -36,6 +37,20 @@ test.for(['de', 'es', 'fr', 'ja', 'ar'] as const)('%s has every message, placeho
     return problems.map((problem) => `${id} ${problem}`);
   });
   expect(allProblems).toEqual([]);
+});
+
+test.for(['en', 'de', 'es', 'fr', 'ja', 'ar'] as const)('%s follows its glossary', (language) => {
+  const wordsOf = (translation: Translation) =>
+    Object.values(formsOf(translation))
+      .join(' ')
+      .replaceAll(/\{\w+\}/g, '…');
+  const problems = Object.entries(catalogue as Texts).flatMap(([id, message]) =>
+    glossary[language].flatMap(({ use, insteadOf, translating = /^/, except = [] }) => {
+      const [found] = insteadOf.exec(wordsOf(message[language])) ?? [];
+      return found && translating.test(wordsOf(message.en)) && !except.includes(id) ? `${id}: write "${use}" instead of "${found}"` : [];
+    }),
+  );
+  expect(problems).toEqual([]);
 });
 
 test('ids are unique, and have the form that the bundler looks for', async () => {

@@ -2,7 +2,7 @@ import type { Role } from '../../../network/identity/roles/roles.ts';
 
 /** The ids are those of Mastodon's default roles. */
 const badges = {
-  OPERATOR: { id: '3', name: 'Operator', color: '' },
+  OPERATOR: { id: '3', name: 'Admin', color: '' },
   MODERATOR: { id: '1', name: 'Moderator', color: '' },
 } as const;
 

@@ -28,7 +28,7 @@ export const channelErrorTexts = {
   'error.channelAudienceDiffers': {
     en: 'A reply stays where its thread is, and everyone can read an open channel. Choose another audience.',
     de: 'Eine Antwort bleibt dort, wo ihr Thread ist, und einen offenen Kanal können alle lesen. Wähle eine andere Sichtbarkeit.',
-    es: 'Una respuesta se queda donde está su hilo, y cualquiera puede leer un canal abierto. Elige otra audiencia.',
+    es: 'Una respuesta se queda donde está su hilo, y cualquiera puede leer un canal abierto. Elige otra visibilidad.',
     fr: 'Une réponse reste là où se trouve son fil, et tout le monde peut lire un canal ouvert. Choisis une autre visibilité.',
     ja: '返信はスレッドと同じ場所に投稿され、公開チャンネルは誰でも読めます。別の公開範囲を選んでください。',
     ar: 'يبقى الرد حيث توجد سلسلته، ويمكن للجميع قراءة القناة المفتوحة. اختر جمهورًا آخر.',

@@ -2,12 +2,12 @@ import type { Texts } from '../../text.ts';
 
 export const clipErrorTexts = {
   'error.clipsDisabled': {
-    en: 'This site does not accept video or audio. The operator can enable them by installing ffmpeg.',
-    de: 'Diese Website nimmt keine Video- und Audiodateien an. Der Betreiber kann sie aktivieren, indem er ffmpeg installiert.',
-    es: 'Este sitio no acepta vídeo ni audio. El operador puede activarlos instalando ffmpeg.',
-    fr: 'Ce site n’accepte ni vidéo ni audio. L’opérateur peut les activer en installant ffmpeg.',
-    ja: 'このサイトでは動画と音声を投稿できません。運営者が ffmpeg をインストールすると有効になります。',
-    ar: 'لا يقبل هذا الموقع الفيديو أو الصوت. يمكن للمشغّل تفعيلهما بتثبيت ffmpeg.',
+    en: 'This site does not accept video or audio. The admin can enable them by installing ffmpeg.',
+    de: 'Diese Website nimmt keine Video- und Audiodateien an. Der Admin kann sie aktivieren, indem er ffmpeg installiert.',
+    es: 'Este sitio no acepta vídeo ni audio. El administrador puede activarlos instalando ffmpeg.',
+    fr: 'Ce site n’accepte ni vidéo ni audio. L’administrateur peut les activer en installant ffmpeg.',
+    ja: 'このサイトでは動画と音声を投稿できません。管理者が ffmpeg をインストールすると有効になります。',
+    ar: 'لا يقبل هذا الموقع الفيديو أو الصوت. يمكن للمسؤول تفعيلهما بتثبيت ffmpeg.',
   },
   'error.clipDamaged': {
     en: 'This video or audio file is incomplete or damaged. Save or download it again, and attach the new copy.',
@@ -34,12 +34,12 @@ export const clipErrorTexts = {
     ar: 'صيغة الفيديو أو الصوت هذه غير مدعومة. حوّل الملف إلى MP4 بترميز H.264 أو إلى MP3.',
   },
   'error.clipFileTooLarge': {
-    en: 'A video or audio file can be at most {max} MiB. Shorten it, or choose a lower quality.',
-    de: 'Eine Video- oder Audiodatei darf höchstens {max} MiB groß sein. Kürze sie oder wähle eine geringere Qualität.',
-    es: 'Un archivo de vídeo o audio puede ocupar como máximo {max} MiB. Acórtalo o elige una calidad menor.',
-    fr: 'Un fichier vidéo ou audio ne peut pas dépasser {max} Mio. Raccourcis-le ou choisis une qualité inférieure.',
-    ja: '動画と音声ファイルは {max} MiB までです。短くするか、品質を下げてください。',
-    ar: 'الحد الأقصى لحجم ملف الفيديو أو الصوت {max} ميبيبايت. قصّره أو اختر جودة أقل.',
+    en: 'A video or audio file can be at most {max} MB. Shorten it, or choose a lower quality.',
+    de: 'Eine Video- oder Audiodatei darf höchstens {max} MB groß sein. Kürze sie oder wähle eine geringere Qualität.',
+    es: 'Un archivo de vídeo o audio puede ocupar como máximo {max} MB. Acórtalo o elige una calidad menor.',
+    fr: 'Un fichier vidéo ou audio ne peut pas dépasser {max} Mo. Raccourcis-le ou choisis une qualité inférieure.',
+    ja: '動画と音声ファイルは {max} MB までです。短くするか、品質を下げてください。',
+    ar: 'الحد الأقصى لحجم ملف الفيديو أو الصوت {max} ميغابايت. قصّره أو اختر جودة أقل.',
   },
   'error.videoTooLarge': {
     en: 'A video can have a resolution of up to 8K. Scale it down.',
@@ -75,7 +75,7 @@ export const clipErrorTexts = {
   },
   'error.clipNotReady': {
     en: 'A video or audio file is still being processed. Try again in a moment.',
-    de: 'Eine Video- oder Audiodatei wird noch verarbeitet. Versuche es gleich noch einmal.',
+    de: 'Eine Video- oder Audiodatei wird noch verarbeitet. Versuch es gleich noch einmal.',
     es: 'Todavía se está procesando un vídeo o audio. Inténtalo de nuevo en un momento.',
     fr: 'Un fichier vidéo ou audio est encore en cours de traitement. Réessaie dans un instant.',
     ja: '動画または音声ファイルを処理中です。しばらくしてからもう一度お試しください。',
@@ -83,7 +83,7 @@ export const clipErrorTexts = {
   },
   'error.clipsOverloaded': {
     en: 'The server is busy processing other videos. Try again in a few minutes.',
-    de: 'Der Server verarbeitet gerade andere Videos. Versuche es in ein paar Minuten erneut.',
+    de: 'Der Server verarbeitet gerade andere Videos. Versuch es in ein paar Minuten erneut.',
     es: 'El servidor está ocupado procesando otros vídeos. Inténtalo de nuevo en unos minutos.',
     fr: 'Le serveur traite d’autres vidéos. Réessaie dans quelques minutes.',
     ja: 'サーバーは他の動画を処理中です。数分後にもう一度お試しください。',
@@ -98,16 +98,16 @@ export const clipErrorTexts = {
     ar: 'يمكنك رفع {max} ملفات فيديو أو صوت كحد أقصى في آن واحد. انتظر حتى يجهز أحدها.',
   },
   'error.storageQuotaExceeded': {
-    en: 'This file does not fit in your {max} MB of storage. Delete some of your posts or messages with media, or ask the site’s operator for more space. Files that you deleted recently can still count for a day.',
-    de: 'Diese Datei passt nicht mehr in deine {max} MB Speicherplatz. Lösche einige deiner Beiträge oder Nachrichten mit Medien, oder bitte den Betreiber um mehr Platz. Kürzlich gelöschte Dateien können noch einen Tag lang mitzählen.',
+    en: 'This file does not fit in your {max} MB of storage. Delete some of your posts or messages with media, or ask the site’s admin for more space. Files that you deleted recently can still count for a day.',
+    de: 'Diese Datei passt nicht mehr in deine {max} MB Speicherplatz. Lösche einige deiner Beiträge oder Nachrichten mit Medien, oder bitte den Admin um mehr Platz. Kürzlich gelöschte Dateien können noch einen Tag lang mitzählen.',
     es: 'Este archivo no cabe en tus {max} MB de almacenamiento. Elimina algunas de tus publicaciones o mensajes con archivos, o pide más espacio a quien administra el sitio. Los archivos eliminados hace poco pueden seguir contando durante un día.',
     fr: 'Ce fichier ne tient pas dans tes {max} Mo de stockage. Supprime des publications ou des messages avec des médias, ou demande plus d’espace à l’administrateur du site. Les fichiers supprimés récemment peuvent encore compter pendant un jour.',
-    ja: 'このファイルはストレージ容量（{max} MB）に収まりません。メディア付きの投稿やメッセージを削除するか、運営者に容量の追加を依頼してください。最近削除したファイルは、1日間は使用量に含まれることがあります。',
-    ar: 'لا تتسع مساحتك التخزينية ({max} ميغابايت) لهذا الملف. احذف بعض منشوراتك أو رسائلك التي تحتوي على وسائط، أو اطلب مساحة أكبر من مشغّل الموقع. قد تبقى الملفات المحذوفة حديثًا محسوبة لمدة يوم.',
+    ja: 'このファイルはストレージ容量（{max} MB）に収まりません。メディア付きの投稿やメッセージを削除するか、管理者に容量の追加を依頼してください。最近削除したファイルは、1日間は使用量に含まれることがあります。',
+    ar: 'لا تتسع مساحتك التخزينية ({max} ميغابايت) لهذا الملف. احذف بعض منشوراتك أو رسائلك التي تحتوي على وسائط، أو اطلب مساحة أكبر من مسؤول الموقع. قد تبقى الملفات المحذوفة حديثًا محسوبة لمدة يوم.',
   },
   'error.unusedUploadsTooLarge': {
     en: 'You have uploaded too many large files without posting them. Post some of them, or try again tomorrow.',
-    de: 'Du hast zu viele große Dateien hochgeladen, ohne sie zu posten. Poste einige davon oder versuche es morgen erneut.',
+    de: 'Du hast zu viele große Dateien hochgeladen, ohne sie zu posten. Poste einige davon oder versuch es morgen erneut.',
     es: 'Has subido demasiados archivos grandes sin publicarlos. Publica algunos o inténtalo mañana.',
     fr: 'Tu as envoyé trop de gros fichiers sans les publier. Publies-en quelques-uns ou réessaie demain.',
     ja: '未投稿の大きなファイルが多すぎます。いくつか投稿するか、明日もう一度お試しください。',

@@ -2,20 +2,20 @@ import type { Texts } from '../../text.ts';
 
 export const directMessageErrorTexts = {
   'error.messageEmpty': {
-    en: 'A message needs some text or an image.',
-    de: 'Eine Nachricht braucht Text oder ein Bild.',
-    es: 'Un mensaje necesita texto o una imagen.',
-    fr: 'Un message doit contenir du texte ou une image.',
-    ja: 'メッセージには本文か画像が必要です。',
-    ar: 'تحتاج الرسالة إلى نص أو صورة.',
+    en: 'A message needs some text or an attachment.',
+    de: 'Eine Nachricht braucht Text oder einen Anhang.',
+    es: 'Un mensaje necesita texto o un archivo adjunto.',
+    fr: 'Un message doit contenir du texte ou une pièce jointe.',
+    ja: 'メッセージには本文か添付ファイルが必要です。',
+    ar: 'تحتاج الرسالة إلى نص أو مرفق.',
   },
   'error.messageTooLong': {
-    en: 'A message can have at most {max} characters ({bytes} bytes).',
-    de: 'Eine Nachricht darf höchstens {max} Zeichen ({bytes} Bytes) lang sein.',
-    es: 'Un mensaje puede tener como máximo {max} caracteres ({bytes} bytes).',
-    fr: 'Un message ne peut pas dépasser {max} caractères ({bytes} octets).',
-    ja: 'メッセージは{max}文字（{bytes}バイト）以内にしてください。',
-    ar: 'الحد الأقصى لعدد أحرف الرسالة هو {max} ({bytes} بايت).',
+    en: 'A message can have at most {max} characters.',
+    de: 'Eine Nachricht darf höchstens {max} Zeichen lang sein.',
+    es: 'Un mensaje puede tener como máximo {max} caracteres.',
+    fr: 'Un message ne peut pas dépasser {max} caractères.',
+    ja: 'メッセージは{max}文字以内にしてください。',
+    ar: 'الحد الأقصى لعدد أحرف الرسالة هو {max}.',
   },
   'error.messageNotFound': {
     en: 'Message not found.',

@@ -26,12 +26,12 @@ export const federationErrorTexts = {
     ar: 'الحد الأقصى لقواعد النطاقات هو {max}. أزل بعضها أولًا.',
   },
   'error.restrictedByDomain': {
-    en: 'This account is restricted by a domain rule, which an operator can change, or its own server has suspended it.',
-    de: 'Dieses Konto ist durch eine Domain-Regel eingeschränkt, die Betreiber ändern können, oder sein eigener Server hat es gesperrt.',
-    es: 'Esta cuenta está restringida por una regla de dominio, que un operador puede cambiar, o su propio servidor la ha suspendido.',
-    fr: 'Ce compte est restreint par une règle de domaine, qu’un opérateur peut modifier, ou son propre serveur l’a suspendu.',
-    ja: 'このアカウントは、運営者が変更できるドメインルールで制限されているか、所属サーバーによって停止されています。',
-    ar: 'هذا الحساب مقيّد بقاعدة نطاق يمكن للمشغّل تغييرها، أو أن خادمه قد علّقه.',
+    en: 'This account is restricted by a domain rule, which an admin can change, or its own server has suspended it.',
+    de: 'Dieses Konto ist durch eine Domain-Regel eingeschränkt, die Admins ändern können, oder sein eigener Server hat es gesperrt.',
+    es: 'Esta cuenta está restringida por una regla de dominio, que un administrador puede cambiar, o su propio servidor la ha suspendido.',
+    fr: 'Ce compte est restreint par une règle de domaine, qu’un administrateur peut modifier, ou son propre serveur l’a suspendu.',
+    ja: 'このアカウントは、管理者が変更できるドメインルールで制限されているか、所属サーバーによって停止されています。',
+    ar: 'هذا الحساب مقيّد بقاعدة نطاق يمكن للمسؤول تغييرها، أو أن خادمه قد علّقه.',
   },
   'error.notFederating': {
     en: 'This site is not connected to other servers.',
@@ -59,7 +59,7 @@ export const federationErrorTexts = {
   },
   'error.serverUnreachable': {
     en: '{host} did not respond. Check the address, or try again later.',
-    de: '{host} hat nicht geantwortet. Prüfe die Adresse oder versuche es später erneut.',
+    de: '{host} hat nicht geantwortet. Prüfe die Adresse oder versuch es später erneut.',
     es: '{host} no respondió. Comprueba la dirección o inténtalo más tarde.',
     fr: '{host} n’a pas répondu. Vérifie l’adresse ou réessaie plus tard.',
     ja: '{host} から応答がありません。アドレスを確認するか、後でもう一度お試しください。',

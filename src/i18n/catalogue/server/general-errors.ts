@@ -27,7 +27,7 @@ export const generalErrorTexts = {
   },
   'error.rebuilding': {
     en: 'The site is rebuilding its database. Try again in a few minutes.',
-    de: 'Die Website baut ihre Datenbank neu auf. Versuche es in ein paar Minuten noch einmal.',
+    de: 'Die Website baut ihre Datenbank neu auf. Versuch es in ein paar Minuten noch einmal.',
     es: 'El sitio está reconstruyendo su base de datos. Inténtalo de nuevo en unos minutos.',
     fr: 'Le site reconstruit sa base de données. Réessaie dans quelques minutes.',
     ja: 'データベースを再構築しています。数分後にもう一度お試しください。',
@@ -122,12 +122,12 @@ export const generalErrorTexts = {
     ar: 'الحد الأقصى لعدد أحرف «{field}» هو {max}.',
   },
   'error.fieldTooLarge': {
-    en: '"{field}" can have at most {max} characters ({bytes} bytes).',
-    de: '„{field}“ darf höchstens {max} Zeichen ({bytes} Bytes) lang sein.',
-    es: '«{field}» puede tener como máximo {max} caracteres ({bytes} bytes).',
-    fr: '« {field} » ne peut pas dépasser {max} caractères ({bytes} octets).',
-    ja: '「{field}」は{max}文字（{bytes}バイト）以内で入力してください。',
-    ar: 'الحد الأقصى لعدد أحرف «{field}» هو {max} ({bytes} بايت).',
+    en: '"{field}" can have at most {max} characters.',
+    de: '„{field}“ darf höchstens {max} Zeichen lang sein.',
+    es: '«{field}» puede tener como máximo {max} caracteres.',
+    fr: '« {field} » ne peut pas dépasser {max} caractères.',
+    ja: '「{field}」は{max}文字以内で入力してください。',
+    ar: 'الحد الأقصى لعدد أحرف «{field}» هو {max}.',
   },
   'error.fieldHasControlCharacter': {
     en: '"{field}" contains a control character. Enter plain text.',
@@ -144,5 +144,13 @@ export const generalErrorTexts = {
     fr: '« {field} » doit être un nombre entre 1 et {max}.',
     ja: '「{field}」は1〜{max}の数値で入力してください。',
     ar: 'يجب أن يكون «{field}» عددًا موجبًا لا يتجاوز {max}.',
+  },
+  'error.tooManyBytes': {
+    en: 'This text is larger than {bytes} bytes. Emoji and long links take up more space than letters, so remove some.',
+    de: 'Dieser Text ist größer als {bytes} Bytes. Emojis und lange Links brauchen mehr Platz als Buchstaben, entferne also einige.',
+    es: 'Este texto ocupa más de {bytes} bytes. Los emojis y los enlaces largos ocupan más que las letras, así que quita algunos.',
+    fr: 'Ce texte dépasse {bytes} octets. Les émojis et les liens longs prennent plus de place que les lettres : retires-en quelques-uns.',
+    ja: 'テキストが{bytes}バイトを超えています。絵文字や長いリンクは容量が大きいため、いくつか削除してください。',
+    ar: 'حجم هذا النص أكبر من {bytes} بايت. تشغل الرموز التعبيرية والروابط الطويلة مساحة أكبر من الحروف، فاحذف بعضها.',
   },
 } as const satisfies Texts;

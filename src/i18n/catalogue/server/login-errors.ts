@@ -3,7 +3,7 @@ import type { Texts } from '../../text.ts';
 export const loginErrorTexts = {
   'error.membersOnly': {
     en: 'This site is for members only. Log in to continue.',
-    de: 'Diese Seite ist nur für Mitglieder. Melde dich an, um fortzufahren.',
+    de: 'Diese Website ist nur für Mitglieder. Melde dich an, um fortzufahren.',
     es: 'Este sitio es solo para miembros. Inicia sesión para continuar.',
     fr: 'Ce site est réservé aux membres. Connecte-toi pour continuer.',
     ja: 'このサイトはメンバー限定です。続けるにはログインしてください。',

@@ -27,7 +27,7 @@ export const moveErrorTexts = {
   },
   'error.aliasRequired': {
     en: 'The new account does not list this one as an alias. Add the alias there, and try again in a few minutes.',
-    de: 'Das neue Konto führt dieses nicht als Alias. Füge den Alias dort hinzu und versuche es in ein paar Minuten erneut.',
+    de: 'Das neue Konto führt dieses nicht als Alias. Füge den Alias dort hinzu und versuch es in ein paar Minuten erneut.',
     es: 'La cuenta nueva no tiene esta como alias. Añade el alias allí y vuelve a intentarlo en unos minutos.',
     fr: 'Le nouveau compte n’a pas celui-ci comme alias. Ajoute l’alias là-bas, puis réessaie dans quelques minutes.',
     ja: '新しいアカウントにこのアカウントのエイリアスがありません。引っ越し先で追加し、数分後にもう一度お試しください。',

@@ -19,7 +19,7 @@ export const setupErrorTexts = {
   },
   'error.setupLinkInUse': {
     en: 'Someone else is using this setup link right now, so nothing was saved. Try again in a moment.',
-    de: 'Jemand anderes verwendet diesen Einrichtungslink gerade, daher wurde nichts gespeichert. Versuche es gleich noch einmal.',
+    de: 'Jemand anderes verwendet diesen Einrichtungslink gerade, daher wurde nichts gespeichert. Versuch es gleich noch einmal.',
     es: 'Otra persona está usando este enlace de configuración, así que no se ha guardado nada. Inténtalo de nuevo en un momento.',
     fr: 'Quelqu’un d’autre utilise ce lien de configuration, rien n’a donc été enregistré. Réessaie dans un instant.',
     ja: 'ほかの人がこのセットアップリンクを使用中のため、何も保存されませんでした。しばらくしてからもう一度お試しください。',

@@ -1,10 +1,11 @@
 import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
+import { lengthMessage } from '../../../i18n/length-message.ts';
 
 export const postErrors = {
   'not-the-author': 'You can only change or delete your own posts.',
   'post-empty': serverMessage('error.postEmpty'),
-  'post-too-long': serverMessage('error.postTooLong', { max: limits.postGraphemesMax, bytes: limits.postBytesMax }),
+  'post-too-long': lengthMessage('error.postTooLong', { max: limits.postGraphemesMax, bytes: limits.postBytesMax }),
   'post-rejected': serverMessage('error.postRejected'),
   'post-closed': serverMessage('error.postFollowersOnly'),
 };

@@ -3,11 +3,11 @@ import type { Context } from '../../model/context.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
-import { serverMessage } from '../../../i18n/server-message.ts';
 import { checkStorable } from '../../model/storable.ts';
 import type { IdempotentInput } from '../../model/result.ts';
 import type { PostDetails } from './details.ts';
 import { longestPostText } from './text-rules.ts';
+import { lengthMessage } from '../../../i18n/length-message.ts';
 
 export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
 
@@ -41,7 +41,7 @@ function parseContentWarning(input: string): string {
   const warning = input.trim();
   if (isVisible(warning) && Buffer.byteLength(warning) <= limits.postBytesMax && !hasMoreGraphemes(warning, limits.postGraphemesMax))
     return warning;
-  throw badUserInput(serverMessage('error.contentWarningInvalid', { max: limits.postGraphemesMax, bytes: limits.postBytesMax }));
+  throw badUserInput(lengthMessage('error.contentWarningInvalid', { max: limits.postGraphemesMax, bytes: limits.postBytesMax }, warning));
 }
 
 /** Returns the canonical form of a BCP 47 tag. */

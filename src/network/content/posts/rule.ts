@@ -11,7 +11,7 @@ import type { PostRow } from '../../model/post-row.ts';
 import { postLength } from '../post-length/setting.ts';
 import { limits } from '../../../config/limits.ts';
 import { postBytesFor } from './text-rules.ts';
-import { serverMessage } from '../../../i18n/server-message.ts';
+import { lengthMessage } from '../../../i18n/length-message.ts';
 
 /** A post as it would be published. For an edit, this includes the fields that stay unchanged. */
 export interface PostDraft {
@@ -78,7 +78,7 @@ export async function sendPostCommand(
   const limited = lengthMax === limits.postGraphemesMax ? command : { ...command, lengthMax };
   const outcome = await sendCommand(context, refusal ? { ...limited, refused: true } : limited, commandId);
   if (!outcome.accepted && outcome.rejection === 'post-too-long' && !command.details?.remote) {
-    const message = serverMessage('error.postTooLong', { max: lengthMax, bytes: postBytesFor(lengthMax) });
+    const message = lengthMessage('error.postTooLong', { max: lengthMax, bytes: postBytesFor(lengthMax) }, command.text);
     return { ok: false, commandId: outcome.commandId, error: { code: 'post-too-long', message, field: ['text'] } };
   }
   if (!refusal || outcome.accepted || outcome.rejection !== 'post-rejected') return { ok: true, outcome };

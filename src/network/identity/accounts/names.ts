@@ -4,6 +4,7 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import type { ProfileField } from '../../model/user-row.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { checkStorable } from '../../model/storable.ts';
+import { lengthMessage } from '../../../i18n/length-message.ts';
 
 /** Line breaks, control characters and bidirectional controls. A name must not affect the surrounding text. */
 const forbiddenInName = /[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u2069]/u;
@@ -16,7 +17,7 @@ export function parseBio(text: string): string {
   checkStorable(text, 'bio');
   const bio = text.trim();
   if (Buffer.byteLength(bio) > limits.bioBytesMax || hasMoreGraphemes(bio, limits.bioGraphemesMax)) {
-    throw badUserInput(serverMessage('error.bioTooLong', { max: limits.bioGraphemesMax, bytes: limits.bioBytesMax }));
+    throw badUserInput(lengthMessage('error.bioTooLong', { max: limits.bioGraphemesMax, bytes: limits.bioBytesMax }, bio));
   }
   return bio;
 }
@@ -30,7 +31,7 @@ export function parseName(text: string): string | undefined {
   const name = text.trim();
   if (forbiddenInName.test(name)) throw badUserInput(serverMessage('error.nameInvalid'));
   if (Buffer.byteLength(name) > limits.nameBytesMax || hasMoreGraphemes(name, limits.nameGraphemesMax)) {
-    throw badUserInput(serverMessage('error.nameTooLong', { max: limits.nameGraphemesMax, bytes: limits.nameBytesMax }));
+    throw badUserInput(lengthMessage('error.nameTooLong', { max: limits.nameGraphemesMax, bytes: limits.nameBytesMax }, name));
   }
   return isVisible(name) ? name : undefined;
 }
@@ -64,6 +65,6 @@ function parseFieldText(entered: string): string {
   const text = entered.split(forbiddenInName).filter(Boolean).join(' ').trim();
   const { profileFieldGraphemesMax: max, profileFieldBytesMax: bytes } = limits;
   if (Buffer.byteLength(text) > bytes || hasMoreGraphemes(text, max))
-    throw badUserInput(serverMessage('error.profileFieldTooLong', { max, bytes }));
+    throw badUserInput(lengthMessage('error.profileFieldTooLong', { max, bytes }, text));
   return isVisible(text) ? text : '';
 }

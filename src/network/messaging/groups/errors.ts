@@ -1,12 +1,13 @@
 import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
+import { lengthMessage } from '../../../i18n/length-message.ts';
 
 export const groupErrors = {
   'not-a-group': serverMessage('error.notAGroup'),
   'group-left': serverMessage('error.groupLeft'),
   'group-full': serverMessage('error.groupFull', { max: limits.conversationPeopleMax }),
   'group-members-changed': serverMessage('error.groupMembersChanged'),
-  'group-name-invalid': serverMessage('error.groupNameInvalid', { max: limits.groupNameGraphemesMax, bytes: limits.groupNameBytesMax }),
+  'group-name-invalid': lengthMessage('error.groupNameInvalid', { max: limits.groupNameGraphemesMax, bytes: limits.groupNameBytesMax }),
   'already-in-group': serverMessage('error.alreadyInGroup'),
   'group-member-blocked': serverMessage('error.groupMemberBlocked'),
   'group-rejoin-forbidden': serverMessage('error.groupRejoinForbidden'),

@@ -17,6 +17,7 @@ import { recordSetting, updateMarkers, type MarkerResult } from '../direct-messa
 import { isValidName, type ChangeGroup } from './commands.ts';
 import type { GroupRow } from './group-sql.ts';
 import { findAdditionFacts, isVoidAddition, type AdditionFacts } from './queries.ts';
+import { lengthMessage } from '../../../i18n/length-message.ts';
 
 export interface GroupInput extends IdempotentInput {
   readonly id: string;
@@ -34,7 +35,10 @@ export async function renameGroup(context: Context, input: GroupInput & { readon
   if ('error' in found) return found;
   checkStorable(input.name, 'name');
   const text = input.name.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
-  if (!isValidName(text)) return fail('group-name-invalid', 'name');
+  if (!isValidName(text)) {
+    const message = lengthMessage('error.groupNameInvalid', { max: limits.groupNameGraphemesMax, bytes: limits.groupNameBytesMax }, text);
+    return { ok: false, error: { code: 'group-name-invalid', message, field: ['name'] } };
+  }
   return changeGroup(context, found, { change: { kind: 'rename' }, text }, input);
 }
 

@@ -4,6 +4,7 @@ import { serverMessage, type ServerMessage } from '../../../i18n/server-message.
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { allMeasures, isStrike, type DecisionFields, type Measure } from './events.ts';
+import { lengthMessage } from '../../../i18n/length-message.ts';
 
 export interface MeasuresInput {
   readonly postId?: string | null;
@@ -46,7 +47,7 @@ export function parseModerationText(input: string | null | undefined, field = 'w
   const words = input?.trim() ?? '';
   checkStorable(words, field);
   if (Buffer.byteLength(words) > bytesMax || hasMoreGraphemes(words, graphemesMax))
-    throw badUserInput(serverMessage('error.fieldTooLarge', { field, max: graphemesMax, bytes: bytesMax }));
+    throw badUserInput(lengthMessage('error.fieldTooLarge', { field, max: graphemesMax, bytes: bytesMax }, words));
   return isVisible(words) ? words : '';
 }
 

@@ -115,7 +115,7 @@ test('visitors see the active staff and a contact account, except on a members-o
     { handle: 'root', staffRole: 'OPERATOR' },
     { handle: 'mod', staffRole: 'MODERATOR' },
   ]);
-  for (const contact of await contacts()) expect(contact).toMatchObject({ acct: 'root', roles: [{ name: 'Operator' }] });
+  for (const contact of await contacts()) expect(contact).toMatchObject({ acct: 'root', roles: [{ name: 'Admin' }] });
   await site.root.ask('mutation { setMembersOnly(enabled: true) { __typename } }');
   expect(await errorOf(query)).toBe('UNAUTHENTICATED');
   expect(await contacts()).toEqual([null, null]);

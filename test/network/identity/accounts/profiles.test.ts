@@ -32,9 +32,9 @@ test('the name and bio can be changed independently, and are public', async () =
 });
 
 test.each([
-  [{ name: 'n'.repeat(51) }, 'The name can have at most 50 characters (1024 bytes).'],
+  [{ name: 'n'.repeat(51) }, 'The name can have at most 50 characters.'],
   [{ name: 'two\nlines' }, 'The name cannot contain line breaks or control characters.'],
-  [{ bio: 'b'.repeat(501) }, 'Your bio can have at most 500 characters (8192 bytes).'],
+  [{ bio: 'b'.repeat(501) }, 'Your bio can have at most 500 characters.'],
   [{ bio: 'nul \0' }, '"bio" contains an invalid character: NUL or an unpaired surrogate.'],
 ])('rejects an invalid name or bio (case %#)', async (input, message) => {
   const { token } = await system.register(`refused_${Object.values(input)[0]!.length}`);

@@ -6,9 +6,12 @@ import { isForFollowers } from '../posts/composer/visibility.ts';
 import { loadParticipation, participationOf } from './participation.ts';
 import type { WhoMayAnswer } from './participation.generated.ts';
 import './audience.css';
+import { isMembersOnly } from '../../../base/site.ts';
 
 const choices: Readonly<Record<WhoMayAnswer, string>> = {
-  EVERYBODY: t('threads.allowEveryone'),
+  get EVERYBODY() {
+    return isMembersOnly.value ? t('channels.membersCanReply') : t('threads.allowEveryone');
+  },
   FOLLOWED: t('threads.allowFollowed'),
   MENTIONED: t('threads.allowMentioned'),
   NOBODY: t('threads.allowNobody'),
@@ -16,7 +19,9 @@ const choices: Readonly<Record<WhoMayAnswer, string>> = {
 
 /** The reply controls as described to users other than the thread's author. */
 export const replyControlLabels: typeof choices = {
-  ...choices,
+  get EVERYBODY() {
+    return choices.EVERYBODY;
+  },
   FOLLOWED: t('threads.onlyFollowed'),
   MENTIONED: t('threads.onlyMentioned'),
   NOBODY: t('threads.closed'),

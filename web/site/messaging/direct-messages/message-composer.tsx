@@ -43,7 +43,11 @@ export function MessageComposer({ draftKey, onSend }: { readonly draftKey: strin
     <form class="message-composer" ref={form} onSubmit={submit}>
       <div>
         <Attachments pictures={pictures} onChange={(changed) => saveDraft(draftKey, { pictures: changed })} />
-        {isTooLong && <p role="alert">{t('messages.tooLong', { max: graphemesMax, bytes: bytesMax })}</p>}
+        {isTooLong && (
+          <p role="alert">
+            {isLongerThan(text, graphemesMax) ? t('messages.tooLong', { max: graphemesMax }) : t('error.tooManyBytes', { bytes: bytesMax })}
+          </p>
+        )}
       </div>
       <AttachButton onFiles={onFiles} />
       <textarea

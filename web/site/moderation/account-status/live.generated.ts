@@ -21,3 +21,8 @@ export type AccountStatusChangesSubscription = { readonly change: { readonly unr
 export const accountStatusChangesSubscription = (
   "subscription{change:standingChanges{unread}}"
 ) as Operation<AccountStatusChangesSubscription, Record<string, never>>;
+
+export type UnreadNoticeIdsQuery = { readonly standing: { readonly unread: ReadonlyArray<{ readonly id: string }> } };
+export const unreadNoticeIdsQuery = (
+  "{standing{unread{id}}}"
+) as Operation<UnreadNoticeIdsQuery, Record<string, never>>;

@@ -22,6 +22,7 @@ import { claimAttachments, type MediaInput } from '../../../instance/media/servi
 import { all } from '../../../../platform/maybe-promise.ts';
 import { checkReach } from '../../../identity/privacy/reach.ts';
 import { findContinuedGroup } from './continued-group.ts';
+import { lengthMessage } from '../../../../i18n/length-message.ts';
 
 /** Needs either `to` or `conversationId`. */
 export interface SendMessageInput extends IdempotentInput {
@@ -70,6 +71,10 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
   };
   const reply = await sendCommand(context, command, input.commandId);
   if (refusal && !reply.accepted && reply.rejection === 'conversation-closed') return { ...refusal, commandId: reply.commandId };
+  if (!reply.accepted && reply.rejection === 'message-too-long') {
+    const message = lengthMessage('error.messageTooLong', { max: limits.messageGraphemesMax, bytes: limits.postBytesMax }, command.text);
+    return { ok: false, commandId: reply.commandId, error: { code: reply.rejection, message, field: ['text'] } };
+  }
   // A retry returns the id from the first attempt.
   const messageId = (reply.accepted && reply.messageId) || command.messageId;
   return toResult(reply, 'text', { messageId });

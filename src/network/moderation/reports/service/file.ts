@@ -3,7 +3,6 @@ import type { Position } from '../../../../events/position.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { serverMessage } from '../../../../i18n/server-message.ts';
 import { hasMoreGraphemes, isVisible } from '../../../../text/visible-text.ts';
 import { enforceAttemptLimit } from '../../../identity/accounts/check-password.ts';
 import type { Context } from '../../../model/context.ts';
@@ -15,6 +14,7 @@ import { notifyStaff } from '../../decisions/notify.ts';
 import { readOpenReports } from '../open-reports.ts';
 import { findSubject, type ReportTarget } from '../subject.ts';
 import { isSiteFederating } from '../../../model/fediverse.ts';
+import { lengthMessage } from '../../../../i18n/length-message.ts';
 
 /** Needs exactly one of `postId`, `messageId` and `handle`. */
 export interface ReportInput extends IdempotentInput {
@@ -103,7 +103,7 @@ function parseReason(text: string, category = ''): string {
   const reason = [category, comment].filter((part) => part !== '').join(': ');
   checkStorable(reason, 'reason');
   if (Buffer.byteLength(reason) <= bytesMax && !hasMoreGraphemes(comment, graphemesMax) && isVisible(reason)) return reason;
-  throw badUserInput(serverMessage('error.reportReasonInvalid', { max: graphemesMax, bytes: bytesMax }));
+  throw badUserInput(lengthMessage('error.reportReasonInvalid', { max: graphemesMax, bytes: bytesMax }, reason));
 }
 
 /** @throws BAD_USER_INPUT unless the input names exactly one target. */

@@ -14,7 +14,11 @@ const QuotePolicyField = lazy(async () => (await import('../../quotes/policy.tsx
 
 const visibilities = () =>
   ({
-    PUBLIC: { icon: 'globe', name: isMembersOnly.value ? t('membersOnly.audience') : t('composer.public'), hint: t('composer.publicHint') },
+    PUBLIC: {
+      icon: isMembersOnly.value ? 'flock' : 'globe',
+      name: isMembersOnly.value ? t('membersOnly.audience') : t('composer.public'),
+      hint: t('composer.publicHint'),
+    },
     UNLISTED: { icon: 'quiet', name: t('posts.unlisted'), hint: t('composer.unlistedHint') },
     FOLLOWERS: { icon: 'lock', name: t('posts.followersOnly'), hint: t('composer.followersOnlyHint') },
   }) as const;
