@@ -1,9 +1,10 @@
 import { createReadStream } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
+import { decode as pixelsOfBlurhash } from 'blurhash';
 import type { Decoder } from '../decoder.ts';
 import { digestOf } from '../digest.ts';
-import type { Encoded } from '../image.ts';
+import { MediaError, type Encoded } from '../image.ts';
 import type { Probed } from './probe.ts';
 import { runFfmpeg, type ClipTools, type Options } from './run-ffmpeg.ts';
 import { transcode } from './transcode.ts';
@@ -43,9 +44,18 @@ export async function encodeClip(tools: ClipTools, decoder: Decoder, job: ClipJo
     return decoder.encode({ path: frame, folder });
   }
 
+  /** Videos often begin in black. A render that fails leaves the files of the one before. */
+  async function chooseFrame(): Promise<Encoded> {
+    const seconds = durationMs / 1_000;
+    const frameAt = (start: number) => render(output, { vf: shrink }, start);
+    // The first frame may be the only one.
+    let frame = await frameAt(Math.min(1, seconds / 4)).catch(() => frameAt(0));
+    for (const share of [0.4, 0.65, 0.9]) if (isBlack(frame)) frame = await frameAt(share * seconds).catch(keep(frame));
+    return frame;
+  }
+
   function createPoster(): Promise<Encoded> {
-    // The first frame is often black, but it may be the only one.
-    if (video) return render(output, { vf: shrink }, Math.min(1, durationMs / 4_000)).catch(() => render(output, { vf: shrink }));
+    if (video) return chooseFrame();
     const drawWaveform = () => render(output, { filter_complex: waveform });
     return source.coverIndex === undefined
       ? drawWaveform()
@@ -59,3 +69,15 @@ export async function encodeClip(tools: ClipTools, decoder: Decoder, job: ClipJo
   const playback = { type, durationMs, ...(video && { frameRate: video.frameRate }) };
   return { width, height, animated: false, blurhash: poster.blurhash, playback, files: { original, small: poster.files.small } };
 }
+
+/** Of 255. A night sky with a few lights is brighter. */
+const blackLevelMax = 20;
+
+const isBlack = ({ blurhash }: Encoded): boolean =>
+  pixelsOfBlurhash(blurhash, 4, 4).every((level, index) => index % 4 === 3 || level <= blackLevelMax);
+
+/** There may be no frame at that time. Any other failure may have damaged the files. */
+const keep = (frame: Encoded) => (error: unknown) => {
+  if (error instanceof MediaError && error.code !== 'media-unavailable') return frame;
+  throw error;
+};

@@ -83,6 +83,13 @@ describe('transcoding', () => {
     expect((await transcode(await generateClip(extension, options))).tracks[0]).toMatchObject(expected);
   });
 
+  test('chooses a poster after a black opening, and accepts a video that stays black', async () => {
+    const blackUntil = async (seconds: number) =>
+      (await transcode(await generateClip('mp4', `${pattern('64x48', 4)} -vf drawbox=t=fill:c=black:enable=lt(t\\,${seconds})`))).poster;
+    expect((await sharp(await blackUntil(2)).stats()).channels[0]!.mean).toBeGreaterThan(60);
+    expect((await sharp(await blackUntil(9)).stats()).channels[0]!.mean).toBeLessThan(5);
+  });
+
   test('does not fill a gap between frames with copies', async () => {
     const { uploaded, tracks } = await transcode(await generateClip('mkv', `${pattern()} -vf setpts=PTS+gte(N\\,9)*1140/TB`));
     expect({ ...uploaded.playback, ...tracks[0] }).toMatchObject({ seconds: expect.closeTo(1_141, 0), nb_frames: '10' });
@@ -147,6 +154,8 @@ describe('transcoding', () => {
     ['an HLS playlist', 'playlist', () => Buffer.from('#EXTM3U\n#EXT-X-TARGETDURATION:1\n#EXTINF:1,\npart.ts\n')],
     ['a concat script', 'playlist', () => Buffer.from('ffconcat version 1.0\nfile a\n')],
     ['a playlist behind an MP3 tag', 'not supported', () => Buffer.from(`ID3\x03${'\0'.repeat(6)}ffconcat version 1.0\nfile part.mp4\n`)],
+    ['a camcorder file', 'video or audio format', () => generateClip('mts', `${pattern()} -f mpegts -mpegts_m2ts_mode 1`)],
+    ['a transport stream', 'video or audio format', () => generateClip('ts', pattern())],
     ['an unlisted codec', 'not supported', () => generateClip('mkv', `${pattern()} -c:v ffv1`)],
     ['an hour of audio in 3,600 samples', 'not supported', () => generateClip('wav', '-f lavfi -i sine=r=1:d=3600')],
     ['a long video', '20 minutes', () => generateClip('mp4', pattern('16x16', 1_300, 0.01))],
