@@ -9,6 +9,7 @@ import { addRestRoutes } from './rest/routes.ts';
 import { readSchemaText } from './graphql/schema-text.ts';
 import { addSiteRoutes } from './pages/routes.ts';
 import { addGraphiqlRoutes } from './pages/graphiql.ts';
+import { addAccentRoute } from './pages/accent.ts';
 import { addManifestRoute } from './pages/manifest.ts';
 import { unsubscribeRoutes } from './pages/unsubscribe.ts';
 import { instanceRoutes } from './mastodon/discovery/instance.ts';
@@ -36,6 +37,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     await app.register(migrationRoutes(services, clientInfoOf));
     await app.register(eventRoutes(services, clientInfoOf));
     addManifestRoute(app, services.about);
+    addAccentRoute(app);
     await app.register(unsubscribeRoutes(services, gateway));
     await addRestRoutes(app, services, gateway);
     await app.register(mediaRoutes(services, clientInfoOf));

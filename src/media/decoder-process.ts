@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { lowerPriority } from '../platform/disk/process-priority.ts';
-import type { Job, Outcome } from './decoder.ts';
-import { drawBlurhash, encode } from './encode.ts';
+import type { Drawing, Job, Outcome } from './decoder.ts';
+import { drawBlurhash, drawSvg, encode } from './encode.ts';
 import { MediaError } from './image.ts';
 
 // The child process started by `decoder.ts`. It sends one result for each job.
@@ -13,8 +13,8 @@ await deprioritize();
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => undefined);
 // An ordinary exit would wait for libvips.
 process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
-process.on('message', (job: Job) => {
-  void runJob(job)
+process.on('message', (job: Job | Drawing) => {
+  void ('svg' in job ? draw(job) : runJob(job))
     .catch((error: unknown): Outcome =>
       error instanceof MediaError ? { rejected: error.code, message: error.reason } : { failed: String(error) },
     )
@@ -26,6 +26,10 @@ async function runJob({ path, folder, crop, pixelsPerByteMax, placeholder }: Job
   const { original, small, ...metadata } = await encode(path, crop, pixelsPerByteMax);
   const files = { original: await write(join(folder, 'original'), original), small: await write(join(folder, 'small'), small) };
   return { encoded: { ...metadata, files } };
+}
+
+async function draw({ svg }: Drawing): Promise<Outcome> {
+  return { encoded: (await drawSvg(svg)).toString('base64') };
 }
 
 async function write(path: string, content: Buffer) {

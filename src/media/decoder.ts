@@ -3,7 +3,7 @@ import type { Clock } from '../platform/clock.ts';
 import { limits } from '../config/limits.ts';
 import { serverMessage, type ServerMessage } from '../i18n/server-message.ts';
 import { Semaphore } from '../platform/semaphore.ts';
-import { MediaError, type Encoded, type MediaErrorCode, type Size } from './image.ts';
+import { MediaError, type Crop, type Encoded, type MediaErrorCode, type Size } from './image.ts';
 
 /** The build output of `decoder-process.ts`. */
 const program = new URL('../../dist/bundle/decoder.js', import.meta.url);
@@ -16,15 +16,18 @@ export interface Job {
   readonly path: string;
   /** The output directory for the files `original` and `small`. */
   readonly folder: string;
-  /** Produces a still image of exactly this size. */
-  readonly crop?: Size | undefined;
+  readonly crop?: Crop | undefined;
   /** Replaces `limits.mediaPixelsPerByteMax`. */
   readonly pixelsPerByteMax?: number;
   /** First draws this blurhash into `path`. */
   readonly placeholder?: Size & { readonly blurhash: string };
 }
-export type Outcome =
-  | { readonly encoded: Encoded }
+export interface Drawing {
+  readonly svg: string;
+}
+/** The result of a `Drawing` is a PNG in base64. */
+export type Outcome<Result = Encoded | string> =
+  | { readonly encoded: Result }
   | { readonly rejected: MediaErrorCode; readonly message?: ServerMessage }
   | { readonly failed: string };
 
@@ -50,9 +53,21 @@ export class Decoder {
    * `isWanted` is checked just before the job starts.
    * @throws {MediaError}
    */
-  async encode(job: Job, isWanted = () => true): Promise<Encoded> {
+  encode(job: Job, isWanted = () => true): Promise<Encoded> {
+    return this.#enqueue(job, isWanted);
+  }
+
+  /**
+   * Returns a PNG. The SVG is trusted, so it must not contain anything that a user wrote.
+   * @throws {MediaError}
+   */
+  async draw(svg: string): Promise<Buffer> {
+    return Buffer.from(await this.#enqueue<string>({ svg }, () => true), 'base64');
+  }
+
+  async #enqueue<Result>(job: Job | Drawing, isWanted: () => boolean): Promise<Result> {
     if (this.waiting >= limits.mediaWaitingMax) throw new MediaError('media-unavailable', serverMessage('error.mediaOverloaded'));
-    const outcome = await this.#semaphore.run<Outcome>(async () =>
+    const outcome = await this.#semaphore.run<Outcome<Result>>(async () =>
       isWanted() && !this.#closed ? this.#runJob(job) : { rejected: 'media-unavailable' },
     );
     if ('encoded' in outcome) return outcome.encoded;
@@ -66,11 +81,11 @@ export class Decoder {
     await this.#semaphore.run(async () => this.#cancelKill?.());
   }
 
-  #runJob(job: Job): Promise<Outcome> {
+  #runJob<Result>(job: Job | Drawing): Promise<Outcome<Result>> {
     const child = (this.#child ??= this.#start());
     this.#killAfter(limits.mediaDecodeMs);
     return new Promise((resolve) => {
-      const finish = (outcome: Outcome) => {
+      const finish = (outcome: Outcome<Result>) => {
         child.off('message', finish).off('close', fail).off('error', fail);
         this.#killAfter(idleMs);
         resolve(outcome);

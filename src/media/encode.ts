@@ -4,7 +4,7 @@ import sharp, { type Metadata, type Sharp, type WebpOptions } from 'sharp';
 import { limits } from '../config/limits.ts';
 import { serverMessage } from '../i18n/server-message.ts';
 import { composeApng, parseApng, type Apng } from './apng.ts';
-import { MediaError, type Encoded, type Size } from './image.ts';
+import { MediaError, type Crop, type Encoded, type Size } from './image.ts';
 import { unreadableFileError } from './unreadable.ts';
 
 /** The maximum length of the longer side, in pixels. The first is for previews, and the second is WebP's limit. */
@@ -27,12 +27,12 @@ sharp.cache(false);
 sharp.concurrency(1);
 
 /**
- * Re-encodes an image from its pixels: auto-rotated, in sRGB and without metadata. `crop` produces a still image of exactly that size.
+ * Re-encodes an image from its pixels: auto-rotated, in sRGB and without metadata. `crop` produces a still image.
  * @throws {MediaError}
  */
 export async function encode(
   path: string,
-  crop: Size | undefined,
+  crop: Crop | undefined,
   pixelsPerByteMax: number = limits.mediaPixelsPerByteMax,
 ): Promise<EncodedFiles> {
   const file = await readFile(path);
@@ -49,13 +49,24 @@ export function drawBlurhash(blurhash: string, size: Size): Promise<Buffer> {
     .toBuffer();
 }
 
-async function reencode(file: Buffer, crop: Size | undefined, extraPixelsMax: number): Promise<EncodedFiles> {
+/** Renders an SVG that Starling wrote as a PNG. No other job may run meanwhile, because an upload must never reach the SVG loader. */
+export async function drawSvg(svg: string): Promise<Buffer> {
+  const loader = { operation: ['VipsForeignLoadSvg'] };
+  sharp.unblock(loader);
+  try {
+    return await sharp(Buffer.from(svg)).png().toBuffer();
+  } finally {
+    sharp.block(loader);
+  }
+}
+
+async function reencode(file: Buffer, crop: Crop | undefined, extraPixelsMax: number): Promise<EncodedFiles> {
   const header = await sharp(file, { limitInputPixels: false, failOn: 'error' }).metadata();
   const apng = crop === undefined && header.format === 'png' ? parseApng(file, limits.mediaFramesMax) : undefined;
   const frames = crop || header.format === 'heif' ? 1 : (apng?.frames.length ?? header.pages ?? 1);
   const animated = frames > 1;
   checkHeader(header, frames, extraPixelsMax);
-  const { width, height } = crop ?? sizeWithinLimits(animated ? header : header.autoOrient);
+  const { width, height } = storedSizeOf(animated ? header : header.autoOrient, crop);
 
   // Warnings are ignored, because valid photos from some phones trigger them. Animations cannot be auto-rotated.
   const pixels = apng
@@ -67,7 +78,9 @@ async function reencode(file: Buffer, crop: Size | undefined, extraPixelsMax: nu
   else pixels.jpeg({ quality: 82, chromaSubsampling: isGraphic ? '4:4:4' : '4:2:0' });
   const original = await compress(pixels, isGraphic);
 
-  const preview = sharp(original).resize({ ...scaled({ width, height }, smallSide / Math.max(width, height)), fit: 'fill' });
+  const preview = crop?.keepsShape
+    ? sharp(original).resize(crop.width, crop.height, { fit: 'contain', background: 'transparent' })
+    : sharp(original).resize({ ...scaled({ width, height }, smallSide / Math.max(width, height)), fit: 'fill' });
   const small = await compress(preview.webp({ effort: 2, smartSubsample: isGraphic }), isGraphic);
   const tiny = await sharp(small).resize(32, 32, { fit: 'fill' }).flatten({ background: 'white' }).ensureAlpha().raw().toBuffer();
   return { width, height, animated, blurhash: blurhashOf(new Uint8ClampedArray(tiny), 32, 32, 4, 4), original, small };
@@ -110,7 +123,8 @@ function checkHeader({ format, compression, width, height, isProgressive }: Meta
     throw new MediaError('media-too-large', serverMessage('error.imageNearlyBlank'));
 }
 
-function sizeWithinLimits({ width, height }: Size): Size {
+function storedSizeOf({ width, height }: Size, crop: Crop | undefined): Size {
+  if (crop) return crop.keepsShape ? scaled({ width, height }, 2 * Math.min(crop.width / width, crop.height / height)) : crop;
   return scaled({ width, height }, Math.min(Math.sqrt(limits.mediaPixelsKept / (width * height)), sideMax / Math.max(width, height)));
 }
 

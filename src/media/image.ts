@@ -8,6 +8,12 @@ export interface Size {
   readonly height: number;
 }
 
+/** The size of a still image that is made from an upload. */
+export interface Crop extends Size {
+  /** Cuts nothing off. `original` keeps its proportions within twice this size, and `small` is padded to exactly this size. */
+  readonly keepsShape?: boolean;
+}
+
 /** What a clip, which is a video or audio file, has in addition to an image's metadata. */
 export interface Playback {
   readonly type: 'video' | 'audio';

@@ -70,8 +70,14 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     const buffer = await sharp({ create: { width: 300, height: 200, channels: 3, background: 'tomato' } })
       .png()
       .toBuffer();
-    await window.locator('[type=file]').setInputFiles({ name: 'logo.png', mimeType: 'image/png', buffer });
+    await window.locator('.logo-field [type=file]').setInputFiles({ name: 'logo.png', mimeType: 'image/png', buffer });
     await window.getByRole('button', { name: 'Remove logo' }).waitFor();
+    await window.locator('.cover-field [type=file]').setInputFiles({ name: 'cover.png', mimeType: 'image/png', buffer });
+    await window.getByRole('button', { name: 'Remove cover picture' }).waitFor();
+    // The accessibility checks of all later screens see this color, which is unreadable on white.
+    const buttonColor = () => window.evaluate(`getComputedStyle(document.querySelector('main .main')).backgroundColor`);
+    await window.locator('[type=color]').fill('#ffff00');
+    await expect.poll(buttonColor).toMatch(/^rgb\((\d+), \1, 0\)$/);
     await window.reload();
     await inspect(window, 'setup-site', '.logo-field img[src*="/sky/logo/"]');
     await submit(window);
@@ -97,7 +103,10 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     const window = await windows.open({ viewport });
     await window.goto(link);
     await inspect(window, 'setup-used', 'text=already been used');
-    await expect.poll(() => window.evaluate(`document.querySelector('.brand img').naturalWidth`)).toBe(512);
+    await expect.poll(() => window.evaluate(`document.querySelector('.brand img').naturalWidth`)).toBe(300);
+    await window.goto(`${proxy.url}/`);
+    await inspect(window, 'setup-front-page', '.welcome-cover[src*="/sky/cover/"] + div .welcome-logo');
+    expect(await window.locator('.welcome canvas').count()).toBe(0);
     await window.goto(invitation);
     await enterCredentials(window, 'ben');
     await window.locator('.code-card').waitFor();

@@ -35,6 +35,7 @@ import type { DomainEvent } from '../../src/events/event-types.ts';
 import { deliveryProgressStream } from '../../src/network/federation/outbox/events.ts';
 import { channelCreators } from '../../src/network/content/channels/setting.ts';
 import { deriveChannelId } from '../../src/network/model/channel.ts';
+import { accentSetting, coverSetting } from '../../src/network/instance/about/settings.ts';
 import { postLength } from '../../src/network/content/post-length/setting.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
@@ -57,6 +58,8 @@ const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
   [rewindsStream, { type: 'SiteResumed' }],
   [deliveryProgressStream, { type: 'RetractionsDelivered', until: 2, behind: [['down.example', 1]] }],
   [linkPreviewsStream, { type: 'LinkPreviewsSet', enabled: false }],
+  [coverSetting.stream, { type: 'SiteCoverChanged', cover: null }],
+  [accentSetting.stream, { type: 'SiteAccentChanged', color: '#b4552b' }],
   [postLength.stream, { type: 'PostLengthSet', length: 2_000 }],
   [channelCreators.stream, { type: 'ChannelCreatorsSet', creators: 'EVERYONE' }],
 ];

@@ -1,3 +1,4 @@
+import { seedOf } from '../../src/media/plumage.ts';
 import type { Need, Recording, Step } from './steps.ts';
 
 /** Changes a copy of a set's recording in place. The file itself is never edited. */
@@ -8,7 +9,18 @@ export const correctV3: Correction = ({ steps }) => {
   for (const { query, answer } of steps) if (query === 'statistics') delete answer.statistics.amount;
 };
 
-export const correctV4: Correction = ({ steps }, available) => {
+/** Apps now get the generated avatar of a user who has not uploaded one. */
+export const correctAvatars: Correction = ({ steps, commands }) => {
+  for (const step of [...steps, ...commands].filter(({ answer }) => answer !== undefined))
+    step.answer = JSON.parse(JSON.stringify(step.answer), function (this: { acct?: string }, key, value: unknown) {
+      const isAvatar = key.startsWith('avatar') && typeof value === 'string' && this.acct !== undefined && this.acct !== '-';
+      return isAvatar ? value.replace('original/missing', String(seedOf(this.acct!))) : value;
+    });
+};
+
+export const correctV4: Correction = (recording, available) => {
+  correctAvatars(recording, available);
+  const { steps } = recording;
   const step = (name: string) => find(steps, name);
 
   // That release did not group notifications.

@@ -27,10 +27,10 @@ export function violations(rules: readonly Rule[], files: readonly SourceFile[])
 /** `places` are files or folders. */
 const isIn = (path: string, places: readonly string[]): boolean => places.some((place) => `${path}/`.startsWith(`${place}/`));
 
-const sharedWithSite = ['src/text', 'src/i18n', 'src/media/signatures.ts'];
+const sharedWithSite = ['src/text', 'src/i18n', 'src/media/signatures.ts', 'src/media/plumage.ts'];
 
 const siteImports: Rule = {
-  name: 'the site shares only text handling, translations and file signatures with the server',
+  name: 'the site shares only text handling, translations, file signatures and generated avatars with the server',
   instead: 'give the site everything else through the API',
   bad: { path: 'web/x.ts', text: "import { x } from '../src/config/x.ts';" },
   find: (file) =>
@@ -61,7 +61,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   '@fastify/static': ['src/api/pages'],
   '@fastify/busboy': ['src/media/receive.ts', 'src/api/mastodon/transport'],
   sharp: ['src/media/encode.ts'],
-  blurhash: ['src/media/encode.ts'],
+  blurhash: ['src/media/encode.ts', 'src/media/clips/encode-clip.ts'],
   aws4fetch: ['src/media/store'],
   graphql: ['src/gateway', 'src/network/model/graphql', 'src/api/graphql', 'src/api/access', 'src/operations/load'],
   dataloader: ['src/gateway', 'src/network', 'src/api'],

@@ -12,11 +12,10 @@ export const identity = signal({
 export const isMembersOnly = signal(metaContent('name="members-only"') !== undefined);
 /** The most graphemes in a post. */
 export const postLength = signal(Number(metaContent('name="post-length"') ?? 500));
-/** Null if the site has no logo of its own. */
-export const logoUrl = signal(document.querySelector<HTMLLinkElement>('link[rel=icon][type="image/webp"]')?.href ?? null);
-const coverPath = metaContent('name="cover"');
+/** The logo, which may be wide. Null if the site has none of its own. */
+export const logoUrl = signal(imageUrl('logo'));
 /** Null if the site has no cover picture. */
-export const coverUrl = signal(coverPath === undefined ? null : new URL(coverPath, document.baseURI).href);
+export const coverUrl = signal(imageUrl('cover'));
 
 export const site = {
   /** With `--backend-only`, visitors can only log in. */
@@ -34,3 +33,8 @@ export const site = {
     return coverUrl.value;
   },
 };
+
+function imageUrl(name: string): string | null {
+  const path = metaContent(`name="${name}"`);
+  return path ? new URL(path, document.baseURI).href : null;
+}

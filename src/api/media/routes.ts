@@ -8,7 +8,7 @@ import { playableExtensions } from '../../media/clips/playable.ts';
 import { MediaError } from '../../media/image.ts';
 import { receiveForm } from '../../media/receive.ts';
 import { createFileServer } from '../../media/serve.ts';
-import { addLogoRoutes } from './logo.ts';
+import { addSiteImageRoutes } from './site-images.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
@@ -39,7 +39,7 @@ export function mediaRoutes(services: NetworkServices, clientInfoOf: ClientInfoO
     app.removeAllContentTypeParsers();
     app.addContentTypeParser('*', (_, __, done) => done(null));
     handleErrors(app, services);
-    addLogoRoutes(app, services);
+    addSiteImageRoutes(app, services);
     addUpload(app, services, clientInfoOf);
     addDownload(app, services);
   };
@@ -89,7 +89,7 @@ function respond(context: Context, reply: FastifyReply, state: UploadState): obj
 function parseFields(fields: ReadonlyMap<string, string>) {
   const purpose = fields.get('purpose') || 'post';
   if (!Object.hasOwn(crops, purpose))
-    throw new MediaError('media-field-invalid', '"purpose" must be "post", "avatar", "header" or "logo".');
+    throw new MediaError('media-field-invalid', '"purpose" must be "post", "avatar", "header", "logo" or "cover".');
   const rawFocus = fields.get('focus');
   const [, x, y] = /^([^,]+),([^,]+)$/.exec(rawFocus ?? '') ?? [];
   const focus = rawFocus ? { x: Number(x), y: Number(y) } : undefined;

@@ -1,14 +1,13 @@
 import type { FastifyInstance } from 'fastify';
-import type { AboutSite } from '../../network/instance/about/about.ts';
-import { findLogoUrl } from '../../network/instance/about/logo.ts';
-
-const backgroundColor = '#fbf9f5';
+import { imageUrlsOf, type AboutSite } from '../../network/instance/about/about.ts';
+import { paletteOf, themes } from '../../network/instance/about/accent.ts';
 
 /** Serves the web app manifest, which makes the site installable. Its URLs are relative, so they work behind a path prefix. */
-export function addManifestRoute(app: FastifyInstance, about: Pick<AboutSite, 'read' | 'logoId'>): void {
+export function addManifestRoute(app: FastifyInstance, about: Pick<AboutSite, 'read' | 'appearance'>): void {
   app.get('/manifest.webmanifest', async (_, reply) => {
     const { name, description, language } = await about.read();
-    const logo = await findLogoUrl(about, '.');
+    const appearance = await about.appearance();
+    const { iconUrl } = imageUrlsOf(appearance, '.');
     const manifest = {
       name,
       description,
@@ -16,10 +15,10 @@ export function addManifestRoute(app: FastifyInstance, about: Pick<AboutSite, 'r
       start_url: './',
       scope: './',
       display: 'standalone',
-      background_color: backgroundColor,
-      theme_color: backgroundColor,
-      icons: logo
-        ? [{ src: logo, type: 'image/webp', sizes: '512x512' }]
+      background_color: themes.light.background,
+      theme_color: appearance.accentColor ? paletteOf(appearance.accentColor).light.accent : themes.light.background,
+      icons: iconUrl
+        ? [{ src: iconUrl, type: 'image/webp', sizes: '512x512' }]
         : [
             { src: 'icon.svg', type: 'image/svg+xml', sizes: 'any' },
             ...[192, 512].map((size) => ({

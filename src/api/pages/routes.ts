@@ -172,7 +172,7 @@ export async function addSiteRoutes(
   ): Promise<FastifyReply> {
     const site = await siteFor(request);
     void reply.header('vary', 'Origin, Accept-Language');
-    const logoId = await about.logoId();
+    const appearance = await about.appearance();
     return sendPage(
       reply,
       status,
@@ -180,7 +180,7 @@ export async function addSiteRoutes(
         pathOf(request),
         renderContent(site),
         publicUrlOf(request.raw, publicUrl),
-        { ...site, logoId, postLength: services.settings.current(postLength) },
+        { ...site, ...appearance, postLength: services.settings.current(postLength) },
         membersOnly.isOn,
       ),
       policy,

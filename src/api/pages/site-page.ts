@@ -1,7 +1,10 @@
 import { translatorOf } from '../../i18n/catalogue.ts';
 import { directionOf } from '../../i18n/text.ts';
+import { imageUrlsOf, type Appearance } from '../../network/instance/about/about.ts';
+import { paletteOf } from '../../network/instance/about/accent.ts';
 import type { About } from '../../network/instance/about/settings.ts';
 import { html, type Content, type Html } from '../../platform/html.ts';
+import { linkToAccent } from './accent.ts';
 
 /** A page's server-rendered content, for visitors without JavaScript and for link previews. */
 export interface PageContent {
@@ -42,11 +45,10 @@ export function createSitePage(
   path: string,
   content: PageContent,
   publicUrl: string,
-  site: About & { readonly logoId: string | null; readonly postLength: number },
+  site: About & Appearance & { readonly postLength: number },
   isMembersOnly: boolean,
 ) => string {
   const title = /<title>[^<]*<\/title>/;
-  const icons = /<link rel="(icon|apple-touch-icon)"[^>]*>/g;
   const mode = backendOnly ? '<meta name="backend-only" content="true" />' : '';
   const federation = federationHost ? html`<meta name="federation-host" content="${federationHost}" />`.markup : '';
   return (path, content, publicUrl, site, isMembersOnly) => {
@@ -56,18 +58,36 @@ export function createSitePage(
     const base = html`<base href="${'../'.repeat(depth) || './'}" />`.markup;
     const noscript = html`<noscript><main class="plain">${content.body}${renderFooter(site)}</main></noscript>`.markup;
     const postLength = html`<meta name="post-length" content="${site.postLength}" />`.markup;
-    const logo = site.logoId === null ? undefined : { url: `${publicUrl}/logo/${site.logoId}`, description: site.name };
-    const image = content.image ??
-      logo ?? {
-        url: `${publicUrl}/preview.png`,
-        description: translatorOf(site.language)('page.previewAlt'),
-      };
-    return (logo ? index.replace(icons, `<link rel="$1" href="./logo/${site.logoId}" type="image/webp" />`) : index)
+    const image = content.image ?? previewImageOf(site, publicUrl);
+    return applyAppearance(index, site)
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
       .replace(title, () => renderHead(content, image, site).markup)
       .replace('<head>', (head) => head + base + mode + federation + postLength + (isMembersOnly ? membersOnlyTags : ''))
       .replace('<body>', (body) => body + noscript);
   };
+}
+
+function previewImageOf(site: About & Appearance, publicUrl: string): PreviewImage {
+  const { coverUrl, iconUrl } = imageUrlsOf(site, publicUrl);
+  if (coverUrl) return { url: coverUrl, description: site.name, isLarge: true };
+  if (iconUrl) return { url: iconUrl, description: site.name };
+  return { url: `${publicUrl}/preview.png`, description: translatorOf(site.language)('page.previewAlt') };
+}
+
+function applyAppearance(index: string, appearance: Appearance): string {
+  const { iconUrl, wideLogoUrl, coverUrl } = imageUrlsOf(appearance, '.');
+  let page = index;
+  if (iconUrl) page = page.replace(/<link rel="(icon|apple-touch-icon)"[^>]*>/g, `<link rel="$1" href="${iconUrl}" type="image/webp" />`);
+  if (appearance.accentColor) {
+    const { light, dark } = paletteOf(appearance.accentColor);
+    page = page.replace(/(?<=<meta name="theme-color" content=")[^"]*(?=[^>]*(light|dark))/g, (_, theme) =>
+      theme === 'light' ? light.accent : dark.soft,
+    );
+  }
+  const images = Object.entries({ logo: wideLogoUrl, cover: coverUrl }).map(
+    ([name, url]) => url && html`<meta name="${name}" content="${url}" />`,
+  );
+  return page.replace('</head>', (end) => html`${images}${linkToAccent(appearance.accentColor)}`.markup + end);
 }
 
 function renderFooter({ name, language }: About): Html {

@@ -9,6 +9,7 @@ import { nearestLanguage } from '../../network/instance/mail/recipient.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
 import { html } from '../../platform/html.ts';
 import { createNetworkContext } from '../context.ts';
+import { linkToAccent } from './accent.ts';
 
 type Notice = 'unsubscribe.question' | 'unsubscribe.done' | 'unsubscribe.invalid' | 'unsubscribe.failed';
 
@@ -25,14 +26,14 @@ export function unsubscribeRoutes(services: NetworkServices, { admit, clientInfo
       url: '/unsubscribe',
       onRequest: admit,
       async handler({ method, query, raw }, reply) {
-        const site = await services.about.read();
+        const site = { ...(await services.about.read()), ...(await services.about.appearance()) };
         const language = typeof query.language === 'string' ? nearestLanguage(query.language) : site.language;
         const show = (status: number, notice: Notice): FastifyReply =>
           reply
             .code(status)
             .headers({ 'content-security-policy': policy, 'cache-control': 'no-store' })
             .type('text/html; charset=utf-8')
-            .send(renderPage(site.name, language, notice));
+            .send(renderPage(site.name, site.accentColor, language, notice));
         const userId = parseUnsubscribeToken(query.token, services.namespace);
         if (userId === undefined) return show(404, 'unsubscribe.invalid');
         if (method !== 'POST') return show(200, 'unsubscribe.question');
@@ -47,7 +48,7 @@ export function unsubscribeRoutes(services: NetworkServices, { admit, clientInfo
   };
 }
 
-function renderPage(siteName: string, language: Language, notice: Notice): string {
+function renderPage(siteName: string, accentColor: string | null, language: Language, notice: Notice): string {
   const t = translatorOf(language);
   const hasButton = notice === 'unsubscribe.question' || notice === 'unsubscribe.failed';
   return html`<!doctype html>
@@ -58,6 +59,7 @@ function renderPage(siteName: string, language: Language, notice: Notice): strin
         <title>${t('unsubscribe.button')} · ${siteName}</title>
         <link rel="icon" href="./logo" />
         <link rel="stylesheet" href="./notice.css" />
+        ${linkToAccent(accentColor)}
       </head>
       <body>
         <main>

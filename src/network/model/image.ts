@@ -31,7 +31,8 @@ export const crops = {
   post: undefined,
   avatar: { width: 400, height: 400 },
   header: { width: 1_500, height: 500 },
-  logo: { width: 512, height: 512 },
+  logo: { width: 512, height: 512, keepsShape: true },
+  cover: { width: 1_500, height: 750 },
 } as const;
 export type Purpose = keyof typeof crops;
 

@@ -210,7 +210,7 @@ describe('writing', () => {
     });
     for (const image of ['avatar', 'header']) {
       expect((await download(account[image])).headers['content-type']).toBe('image/jpeg');
-      expect((await cat.delete(`profile/${image}`))[image]).toMatch(/missing\.png$/);
+      expect((await cat.delete(`profile/${image}`))[image]).toMatch(image === 'avatar' ? /avatars\/\d+\.png$/ : /missing\.png$/);
     }
   });
 

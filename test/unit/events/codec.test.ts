@@ -714,6 +714,8 @@ const version1: Record<
   ],
   EmailDigestsChosen: written('["EmailDigestsChosen",1,true]', { type: 'EmailDigestsChosen', enabled: true }),
   OperatorsChanged: written(`["OperatorsChanged",1,["${otherId}"]]`, { type: 'OperatorsChanged', operatorIds: [otherId] }),
+  SiteCoverChanged: written('["SiteCoverChanged",1,null]', { type: 'SiteCoverChanged', cover: null }),
+  SiteAccentChanged: written('["SiteAccentChanged",1,"#b4552b"]', { type: 'SiteAccentChanged', color: '#b4552b' }),
   SiteLogoChanged: written('["SiteLogoChanged",1,null]', { type: 'SiteLogoChanged', logo: null }),
   SiteDescribed: [
     `[1,"site",3,8,1763700000123,null,[["SiteDescribed",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21","Be kind","7b","A class","Room 4","None","de"]]]`,
@@ -1083,6 +1085,8 @@ describe('the codec', () => {
       EmailDigestsChosen: [],
       OperatorsChanged: [],
       SiteLogoChanged: [],
+      SiteCoverChanged: [],
+      SiteAccentChanged: [],
       SiteDescribed: ['description', 'contact', 'privacy'],
       RunStarted: [],
       RunEnded: [],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { plumageOf } from '../../../web/ui/plumage.ts';
+import { plumageOf } from '../../../src/media/plumage.ts';
 
 test('generates distinct, stable avatars for 300 handles', () => {
   const handles = Array.from({ length: 300 }, (_, index) => `user${index}`);

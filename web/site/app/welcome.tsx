@@ -4,7 +4,7 @@ import { siteUrl } from '../../base/urls.ts';
 import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../ui/murmuration.tsx';
 import { SiteLinks } from '../instance/about/links.tsx';
-import { identity, isMembersOnly } from '../../base/site.ts';
+import { identity, isMembersOnly, logoUrl, site } from '../../base/site.ts';
 import { useTitle } from '../components/page-header.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { DemoUsers } from '../identity/accounts/demo-users.tsx';
@@ -19,13 +19,16 @@ export function Welcome() {
   const timeline = isMembersOnly.value ? undefined : publicTimeline();
   const { name, description } = identity.value;
   const obstacle = useSignUpObstacle();
+  const isOwn = (site.coverUrl ?? logoUrl.value) !== null;
   useTitle('');
   return (
     <>
-      <section class="hero">
-        <Murmuration beat={timeline?.waiting.value.length ?? 0} />
+      <section class={isOwn ? 'welcome own' : 'welcome hero'}>
+        {site.coverUrl && <img class="welcome-cover" src={site.coverUrl} alt="" width="1500" height="750" />}
+        {!isOwn && <Murmuration beat={timeline?.waiting.value.length ?? 0} />}
         <div>
-          <h1 dir="auto">{name === 'Starling' ? t('welcome.headline') : name}</h1>
+          {logoUrl.value && <img class="welcome-logo" src={logoUrl.value} alt="" />}
+          <h1 dir="auto">{name === 'Starling' && !isOwn ? t('welcome.headline') : name}</h1>
           <p dir="auto">{description || t('welcome.tagline')}</p>
           <a class="button main" href={siteUrl(obstacle ? '/login' : '/join')}>
             {obstacle ? t('login.logIn') : t('welcome.createAccount')}

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { Avatar } from '../../ui/avatar.tsx';
-import { plumageOf } from '../../ui/plumage.ts';
+import { plumageOf } from '../../../src/media/plumage.ts';
 import { cachedUser } from '../model/users.ts';
 import { formerViewer, viewer } from '../model/viewer.ts';
 import type { Profile } from '../model/fragments.generated.ts';

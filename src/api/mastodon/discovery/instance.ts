@@ -46,9 +46,9 @@ function instanceV2(site: SiteInfo, contact: Account | null) {
     source_url: `${root}/about`,
     api_versions: { mastodon: reported.api },
     usage: { users: { active_month: counts.activeUsers } },
-    thumbnail: { url: site.logoUrl ?? `${root}/preview.png`, blurhash: null, versions: {} },
-    icon: site.logoUrl
-      ? [{ src: site.logoUrl, size: '512x512' }]
+    thumbnail: { url: site.thumbnailUrl, blurhash: null, versions: {} },
+    icon: site.iconUrl
+      ? [{ src: site.iconUrl, size: '512x512' }]
       : [192, 512].map((size) => ({ src: `${root}/icon-${size}.png`, size: `${size}x${size}` })),
     registrations: {
       enabled: isOpen,
@@ -71,7 +71,7 @@ function instanceV1(site: SiteInfo, contact: Account | null, servers: readonly s
     short_description: about.description,
     urls: { streaming_api: common.configuration.urls.streaming },
     stats: { user_count: counts.users, status_count: counts.posts, domain_count: Math.max(1, servers.length) },
-    thumbnail: site.logoUrl ?? `${root}/preview.png`,
+    thumbnail: site.thumbnailUrl,
     registrations: isOpen,
     approval_required: needsApproval,
     invites_enabled: false,

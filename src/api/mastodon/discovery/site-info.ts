@@ -1,5 +1,5 @@
 import { getRegistrationMode } from '../../../network/identity/registration/service/mode.ts';
-import { findLogoUrl } from '../../../network/instance/about/logo.ts';
+import { imageUrlsOf } from '../../../network/instance/about/about.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { getSiteCounts } from '../../../network/reporting/statistics/site-counts.ts';
 import { readVersion } from '../../../platform/version.ts';
@@ -12,9 +12,9 @@ let version: string | undefined;
 /** The data shared by the instance and NodeInfo documents. */
 export async function readSiteInfo(context: Context) {
   const { services, clientInfo } = context;
-  const [about, logoUrl, mode, counts, pushKey, uploadLimits] = await Promise.all([
+  const [about, appearance, mode, counts, pushKey, uploadLimits] = await Promise.all([
     services.about.read(),
-    findLogoUrl(services.about, clientInfo.publicUrl),
+    services.about.appearance(),
     getRegistrationMode(context),
     getSiteCounts(services),
     services.webPush.publicKey(),
@@ -22,9 +22,11 @@ export async function readSiteInfo(context: Context) {
   ]);
   version ??= readVersion().version;
   const registration = { isOpen: mode === 'OPEN' || mode === 'APPROVAL', needsApproval: mode === 'APPROVAL' };
+  const { iconUrl, coverUrl } = imageUrlsOf(appearance, clientInfo.publicUrl);
   return {
     about,
-    logoUrl,
+    iconUrl,
+    thumbnailUrl: coverUrl ?? iconUrl ?? `${clientInfo.publicUrl}/preview.png`,
     postLength: services.settings.current(postLength),
     counts,
     pushKey,

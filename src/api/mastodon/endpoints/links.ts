@@ -24,6 +24,13 @@ export const linkRoutes = [
       reply.type('image/png').header('cache-control', 'public, max-age=604800').send(Buffer.from(png, 'base64')),
     ),
   ),
+  // The URL has a hash instead of the handle, so it reveals nothing about who has an account.
+  route('GET /avatars/:seed.png', null, async ({ params, context, reply }) => {
+    const seed = Number(orNotFound(/^\d{1,10}$/.exec(params.required('seed')))[0]);
+    const png = await context.services.images.drawAvatar(seed).catch(() => undefined);
+    if (png === undefined) return reply.redirect('./original/missing.png');
+    return reply.type('image/png').header('cache-control', 'public, max-age=604800').send(png);
+  }),
   route('GET /users/:handle', null, async ({ params, context, reply }) => {
     const user = orNotFound(await getUser(context, { handle: params.required('handle') }));
     return reply.redirect(profileUrl(context.clientInfo.publicUrl, user));

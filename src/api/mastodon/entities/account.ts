@@ -17,6 +17,7 @@ import { lineToHtml, textToHtml } from '../../../network/model/text-html.ts';
 import { joinedAt, type UserRow } from '../../../network/model/user-row.ts';
 import { addressOfHandle } from '../../../text/addresses.ts';
 import { shownUserCounts } from '../../../network/federation/remote-content/counts.ts';
+import { seedOf } from '../../../media/plumage.ts';
 import { toEmojis } from './emoji.ts';
 import { scaledToMemory } from '../../../platform/machine-memory.ts';
 
@@ -30,6 +31,8 @@ interface CachedAccount {
   readonly urlVersion: number;
   readonly account: Account;
 }
+
+const unavailableHandle = '-' as Handle;
 
 const bytesMax = 16 * 1024 ** 2;
 
@@ -90,7 +93,7 @@ function toCachedAccount(user: UserRow, context: Context): MaybePromise<Account>
 export async function toUnavailableAccount(id: UserId, context: Context): Promise<Account> {
   const t = translatorOf((await context.services.about.read()).language);
   const counts = { followerCount: 0, followingCount: 0, postCount: 0 };
-  const user: UserRow = { id, handle: '-' as Handle, name: t('profile.unavailable'), bio: '', createdAt: 0, ...counts };
+  const user: UserRow = { id, handle: unavailableHandle, name: t('profile.unavailable'), bio: '', createdAt: 0, ...counts };
   return {
     ...serialize(
       user,
@@ -140,7 +143,8 @@ function serialize(user: UserRow, summary: AccountSummary, role: Role | null, co
 }
 
 /** Apps treat a URL that ends in `missing.png` as no image. */
-function imageUrlsOf(kind: 'avatar' | 'header', { [kind]: image }: UserRow, context: Context): [original: string, still: string] {
-  const url = image ? imageUrl(context, image, 'original') : `${context.clientInfo.publicUrl}/${kind}s/original/missing.png`;
+function imageUrlsOf(kind: 'avatar' | 'header', { [kind]: image, handle }: UserRow, context: Context): [original: string, still: string] {
+  const fallback = kind === 'avatar' && handle !== unavailableHandle ? seedOf(handle) : 'original/missing';
+  const url = image ? imageUrl(context, image, 'original') : `${context.clientInfo.publicUrl}/${kind}s/${fallback}.png`;
   return [url, image?.animated ? imageUrl(context, image, 'small') : url];
 }

@@ -4,7 +4,7 @@ import { createdAtOf, editedElsewhereAt } from './history.ts';
 import { isPublicOrUnlisted, isPublic, mentionedHandles, isSilent } from './details.ts';
 import type { PostContent } from './events.ts';
 import { isErasedPreview } from '../link-previews/events.ts';
-import { logoOwner } from '../../instance/about/events.ts';
+import { siteImageOwner } from '../../instance/about/events.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { changedHandles } from '../edits/events.ts';
 import { isRemoteImage, uploadsAmong } from '../../model/image.ts';
@@ -174,6 +174,9 @@ const toImageRows = ({ postId, details }: PostContent, { user }: EventContext) =
     open: isPublicOrUnlisted(details),
   }));
 
+const toSiteImageRows = (image: { readonly id: string } | null, purpose: 'logo' | 'cover') =>
+  image ? [{ id: image.id, ended: null, owner: siteImageOwner, shown_by: siteImageOwner, purpose, open: true }] : [];
+
 /** Where each image is or was used. This determines who may download its files, and when they are deleted. */
 export const imageUses = readModelTable({
   name: 'picture_uses',
@@ -196,8 +199,8 @@ export const imageUses = readModelTable({
   },
   readsSystemStreams: true,
   addedBy: {
-    SiteLogoChanged: ({ logo }) =>
-      logo ? { id: logo.id, ended: null, owner: logoOwner, shown_by: logoOwner, purpose: 'logo', open: true } : [],
+    SiteLogoChanged: ({ logo }) => toSiteImageRows(logo, 'logo'),
+    SiteCoverChanged: ({ cover }) => toSiteImageRows(cover, 'cover'),
     PostCreated: toImageRows,
     PostEdited: toImageRows,
     PostScheduled: ({ scheduleId, details }, { user }) =>
@@ -219,7 +222,8 @@ export const imageUses = readModelTable({
     PostScheduled: ({ scheduleId }, { user }) => ({ shown_by: scheduleId, owner: user }),
     ScheduledPostCanceled: ({ scheduleId }, { user }) => ({ shown_by: scheduleId, owner: user }),
     ScheduledPostPublished: ({ scheduleId }, { user }) => ({ shown_by: scheduleId, owner: user }),
-    SiteLogoChanged: () => ({ shown_by: logoOwner, purpose: 'logo' }),
+    SiteLogoChanged: () => ({ shown_by: siteImageOwner, purpose: 'logo' }),
+    SiteCoverChanged: () => ({ shown_by: siteImageOwner, purpose: 'cover' }),
     PostEdited: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     PostDeleted: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     ProfileChanged: (event, { user }) =>

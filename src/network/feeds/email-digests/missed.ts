@@ -3,7 +3,8 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { unpackPosition, positionParameter } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { PageRange } from '../../../projections/pages.ts';
-import { findConversation } from '../../messaging/direct-messages/queries/conversations.ts';
+import { findPosts } from '../../content/posts/queries.ts';
+import { findConversation, type ConversationRow } from '../../messaging/direct-messages/queries/conversations.ts';
 import { readInbox } from '../../messaging/inbox/messages.ts';
 import { readNotifications } from '../notifications/queries.ts';
 import { buildPushMessage, truncateMessage, type Reads } from '../web-push/message.ts';
@@ -21,6 +22,8 @@ export interface Digest {
 export interface MissedItem {
   readonly title: string;
   readonly body?: string;
+  /** A post's content warning, which is shown instead of its text. */
+  readonly warning?: string;
   readonly path: string;
 }
 
@@ -43,7 +46,10 @@ export async function findMissedPosts(ports: Ports, digest: Digest, t: Translate
   const items: MissedItem[] = [];
   for (const notification of missed.slice(0, limits.digestItemsMax + 1)) {
     const message = await buildPushMessage(ports, notification, { mentions: true, answers: true }, t);
-    if (message) items.push({ ...truncateMessage(message), path: message.path });
+    if (message === undefined) continue;
+    const [post] = await findPosts(database, logId, [{ id: notification.postId!, viewer: digest.userId }]);
+    const { title, body } = truncateMessage(message);
+    items.push({ title, path: message.path, ...(message.body === post?.contentWarning ? { warning: body } : { body }) });
   }
   return items;
 }
@@ -56,11 +62,17 @@ export async function findMissedConversations(ports: Ports, digest: Digest, t: T
   for (const { conversationId, sender, createdAt } of rows) {
     if (seen.has(conversationId) || createdAt < digest.since) continue;
     seen.add(conversationId);
-    if (!(await findConversation(ports.database, digest.userId, conversationId))?.unread) continue;
-    items.push({ title: t('digest.message', { name: sender.name }), path: `messages/${conversationId}` });
+    const conversation = await findConversation(ports.database, digest.userId, conversationId);
+    if (!conversation?.unread) continue;
+    items.push({ title: describeMessage(sender.name, conversation, t), path: `messages/${conversationId}` });
     if (items.length > limits.digestItemsMax) break;
   }
   return items;
+}
+
+function describeMessage(name: string, { group }: ConversationRow, t: Translate): string {
+  if (group === null) return t('digest.message', { name });
+  return group.name ? t('digest.groupMessage', { name, group: group.name.text }) : t('digest.unnamedGroupMessage', { name });
 }
 
 /** Lists are ordered newest first, and their bounds are exclusive. */

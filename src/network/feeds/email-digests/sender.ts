@@ -3,7 +3,7 @@ import { translatorOf } from '../../../i18n/catalogue.ts';
 import type { AboutSite } from '../../instance/about/about.ts';
 import { createDeliveryQueue, type AttemptResult, type Lease } from '../../instance/delivery/queue.ts';
 import { startDeliveryWorker, type DeliveryWorker } from '../../instance/delivery/worker.ts';
-import { compose } from '../../instance/mail/compose.ts';
+import { compose, readMailSite } from '../../instance/mail/compose.ts';
 import { defineMailQueue, type QueuedMail } from '../../instance/mail/queue.ts';
 import { createMailAttempt, type SenderPorts } from '../../instance/mail/sender.ts';
 import type { ReadMarkers } from '../notifications/read-markers.ts';
@@ -19,7 +19,7 @@ import type { JobServices } from '../../model/jobs/job.ts';
 const readModelWaitMs = 1_000;
 
 interface Ports extends SenderPorts, Pick<JobServices, 'log' | 'caughtUp' | 'numericIds'> {
-  readonly about: Pick<AboutSite, 'read'>;
+  readonly about: Pick<AboutSite, 'read' | 'appearance'>;
   readonly readMarkers: ReadMarkers;
 }
 
@@ -58,6 +58,6 @@ async function render(ports: Ports, digest: Digest, publicUrl: string): Promise<
   const [posts, conversations] = await Promise.all([findMissedPosts(reads, digest, t), findMissedConversations(reads, digest, t)]);
   if (posts.length + conversations.length === 0) return undefined;
   const unsubscribePath = `unsubscribe?language=${language}&token=${unsubscribeTokenOf(digest.userId, log.namespace)}`;
-  const site = { name: (await about.read()).name, url: publicUrl };
+  const site = await readMailSite(about, publicUrl);
   return { address, message: compose(digestMail({ handle, posts, conversations, unsubscribePath }), language, site).message };
 }

@@ -15,16 +15,24 @@ interface DigestContent {
 export function digestMail({ handle, posts, conversations, unsubscribePath }: DigestContent): MailTemplate {
   return (t, site) => ({
     subject: t('digest.subject', { site }),
-    text: [...renderItems(conversations, 'messages', t), ...renderItems(posts, 'notifications', t), t('digest.footer', { handle })],
+    text: [
+      ...renderItems(conversations, t('digest.openConversation'), 'messages', t),
+      ...renderItems(posts, t('digest.openPost'), 'notifications', t),
+      t('digest.footer', { handle }),
+    ],
     path: unsubscribePath,
+    label: t('unsubscribe.button'),
     unsubscribePath,
   });
 }
 
-/** A post is quoted on one line, so that its author cannot imitate a paragraph from the site. */
-function renderItems(items: readonly MissedItem[], morePath: string, t: Translate): MailContent['text'] {
+function renderItems(items: readonly MissedItem[], label: string, morePath: string, t: Translate): MailContent['text'] {
   const listed = items
     .slice(0, limits.digestItemsMax)
-    .flatMap(({ title, body, path }) => [body ? `${sanitizeLine(title)}\n> ${sanitizeLine(body)}` : sanitizeLine(title), { path }]);
+    .flatMap(({ title, body, warning, path }) => [
+      warning ? `${sanitizeLine(title)}\n${t('digest.warning', { warning: sanitizeLine(warning) })}` : sanitizeLine(title),
+      ...(body ? [{ quote: body }] : []),
+      { path, label },
+    ]);
   return items.length > limits.digestItemsMax ? [...listed, t('digest.more'), { path: morePath }] : listed;
 }

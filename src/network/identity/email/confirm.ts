@@ -37,7 +37,7 @@ export async function sendConfirmationLink(
     if (link === undefined) return;
     await send({ ...recipient, userId }, (t, site) => ({
       subject: t('mail.confirm.subject', { site }),
-      text: [t('mail.confirm.body', { handle, site }), link, t('mail.ignore')],
+      text: [t('mail.confirm.body', { handle, site }), { path: link.path, label: t('mail.confirm.link') }, t('mail.ignore')],
       ttlMs,
     }));
   });
@@ -135,7 +135,9 @@ function addressChanged(handle: string, undo?: { readonly path: string }): MailT
     subject: t('mail.addressChanged.subject', { site }),
     text: [
       t('mail.addressChanged.body', { handle, site }),
-      ...(undo ? [t('mail.addressChanged.undo'), undo] : [t('mail.addressChanged.contact')]),
+      ...(undo
+        ? [t('mail.addressChanged.undo'), { path: undo.path, label: t('mail.addressChanged.link') }]
+        : [t('mail.addressChanged.contact')]),
     ],
     ttlMs: limits.undoLinkMs,
   });

@@ -32,7 +32,10 @@ function mailTo({ mail, random }: NetworkServices, owners: readonly OwnedAddress
     if (links.length === 0) return;
     await send(owners[0]!, (t, site) => ({
       subject: t('mail.reset.subject', { site }),
-      text: [...links.flatMap(({ handle, path }) => [t('mail.reset.body', { handle }), { path }]), t('mail.ignore')],
+      text: [
+        ...links.flatMap(({ handle, path }) => [t('mail.reset.body', { handle }), { path, label: t('mail.reset.link') }]),
+        t('mail.ignore'),
+      ],
       ttlMs,
     }));
   });

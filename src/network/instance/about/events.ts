@@ -3,6 +3,7 @@ import { field } from '../../../events/fields.ts';
 import type { StreamName, UserId } from '../../../events/ids.ts';
 import type { Language } from '../../../i18n/text.ts';
 import { isImage } from '../../model/image.ts';
+import { isColor } from './accent.ts';
 
 /** This stream belongs to no user, so it survives the deletion of an operator's account. */
 export const siteStream = 'site' as StreamName;
@@ -23,13 +24,25 @@ export type SiteDescribed = { readonly type: 'SiteDescribed'; readonly by: UserI
 
 export const logoStream = 'site-logo' as StreamName;
 
-/** Stands in for a user as the owner of the logo, which must outlast the account of the operator who uploaded it. */
-export const logoOwner = '00000000-0000-0000-0000-000000000000' as UserId;
+/** Stands in for a user as the owner of the logo and the cover, which must outlast the account of the operator who uploaded them. */
+export const siteImageOwner = '00000000-0000-0000-0000-000000000000' as UserId;
 
 export const aboutEvents = {
   SiteLogoChanged: defineEvent('SiteLogoChanged', {
     generation: 5,
     fields: { logo: field.matching(isImage).orNull() },
+    affects: ['cache'],
+    ifUndone: 'harmless',
+  }),
+  SiteCoverChanged: defineEvent('SiteCoverChanged', {
+    generation: 6,
+    fields: { cover: field.matching(isImage).orNull() },
+    affects: ['cache'],
+    ifUndone: 'harmless',
+  }),
+  SiteAccentChanged: defineEvent('SiteAccentChanged', {
+    generation: 6,
+    fields: { color: field.matching(isColor).orNull() },
     affects: ['cache'],
     ifUndone: 'harmless',
   }),

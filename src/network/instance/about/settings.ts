@@ -27,3 +27,21 @@ export const logoSetting = new FollowedSetting({
   untilLoaded: null,
   fromLast: ({ logo }) => logo?.id ?? null,
 });
+
+/** The image id of the site's cover picture. */
+export const coverSetting = new FollowedSetting({
+  stream: 'site-cover',
+  events: ['SiteCoverChanged'],
+  initial: null as string | null,
+  untilLoaded: null,
+  fromLast: ({ cover }) => cover?.id ?? null,
+});
+
+/** The accent color as the operator chose it. */
+export const accentSetting = new FollowedSetting({
+  stream: 'site-accent',
+  events: ['SiteAccentChanged'],
+  initial: null as string | null,
+  untilLoaded: null,
+  fromLast: ({ color }) => color,
+});

@@ -1,14 +1,18 @@
 import { translatorOf } from '../../../i18n/catalogue.ts';
-import { directionOf, type Language } from '../../../i18n/text.ts';
+import type { Language } from '../../../i18n/text.ts';
 import { sanitizeLine } from '../../../text/control-characters.ts';
+import { imageUrlsOf, type AboutSite, type Appearance } from '../about/about.ts';
+import { renderHtml, type Block } from './html.ts';
 
 /** The content of an email. Paths are relative to the site's URL and are rendered as links. */
 export interface MailContent {
   readonly subject: string;
-  /** Paragraphs. */
-  readonly text: readonly (string | { readonly path: string })[];
+  /** Paragraphs. A quote is put on one line, so that its author cannot imitate a paragraph from the site. */
+  readonly text: readonly (string | { readonly quote: string } | { readonly path: string; readonly label?: string | undefined })[];
   /** A link to show below the text. */
   readonly path?: string;
+  /** The text of that link in HTML. The default invites the reader to open the site. */
+  readonly label?: string;
   /** Where a POST request unsubscribes the recipient (RFC 8058). */
   readonly unsubscribePath?: string;
   /** The email is dropped if it cannot be sent within this time. */
@@ -28,24 +32,42 @@ export interface Message {
   readonly unsubscribeUrl?: string;
 }
 
-/** Renders the same content as text and HTML. The HTML part is needed because plain text cannot declare a right-to-left direction. */
-export function compose(template: MailTemplate, language: Language, site: { readonly name: string; readonly url: string }) {
-  const { subject, text, path, unsubscribePath, ttlMs } = template(translatorOf(language), site.name);
-  // A name can be in any paragraph. Translations use isolates themselves, and those cannot reverse letters.
-  const withoutOverrides = text.map((part) => (typeof part === 'string' ? part.replaceAll(/[\u202A-\u202E]/g, '') : part));
-  const parts = [...withoutOverrides, ...(path === undefined ? [] : [{ path }])];
-  const plain = (part: (typeof parts)[number]) => (typeof part === 'string' ? part : `${site.url}/${part.path}`);
-  const paragraphs = parts.map((part) => {
-    const escaped = plain(part).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
-    return typeof part === 'string' ? `<p>${escaped.replaceAll('\n', '<br>')}</p>` : `<p><a dir="ltr" href="${escaped}">${escaped}</a></p>`;
+export interface MailSite extends Partial<Appearance> {
+  readonly name: string;
+  readonly url: string;
+}
+
+export async function readMailSite(about: Pick<AboutSite, 'read' | 'appearance'>, url: string): Promise<MailSite> {
+  return { name: (await about.read()).name, url, ...(await about.appearance()) };
+}
+
+/** Renders the same content as text and HTML. */
+export function compose(template: MailTemplate, language: Language, site: MailSite) {
+  const t = translatorOf(language);
+  const name = sanitizeLine(site.name);
+  const { subject, text, path, label, unsubscribePath, ttlMs } = template(t, site.name);
+  const blocks = [...text, ...(path === undefined ? [] : [{ path, label }])].map((part): Block => {
+    if (typeof part === 'string') return { text: withoutOverrides(part) };
+    if ('quote' in part) return { quote: sanitizeLine(part.quote) };
+    return { url: `${site.url}/${part.path}`, label: part.label ?? t('mail.open', { site: name }) };
   });
+  const logoUrl = imageUrlsOf(site, site.url).wideLogoUrl;
+  const heading = sanitizeLine(subject);
   const message: Message = {
-    senderName: sanitizeLine(site.name),
+    senderName: name,
     language,
-    subject: sanitizeLine(subject),
-    text: `${parts.map(plain).join('\n\n')}\n`,
-    html: `<div lang="${language}" dir="${directionOf(language)}">\n${paragraphs.join('\n')}\n</div>\n`,
+    subject: heading,
+    text: `${blocks.map(toPlainText).join('\n\n')}\n`,
+    html: renderHtml({ language, name, logoUrl, accentColor: site.accentColor ?? null, heading, blocks }),
     ...(unsubscribePath && { unsubscribeUrl: `${site.url}/${unsubscribePath}` }),
   };
   return { message, ttlMs };
+}
+
+/** A name can be in any paragraph. Translations use isolates themselves, and those cannot reverse letters. */
+const withoutOverrides = (text: string): string => text.replaceAll(/[\u202A-\u202E]/g, '');
+
+function toPlainText(block: Block): string {
+  if ('quote' in block) return `> ${block.quote}`;
+  return 'url' in block ? block.url : block.text;
 }

@@ -2,7 +2,8 @@ import type { UserId } from '../../../events/ids.ts';
 import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { compose, type MailTemplate } from './compose.ts';
+import type { AboutSite } from '../about/about.ts';
+import { compose, readMailSite, type MailTemplate } from './compose.ts';
 import { enqueue } from './queue.ts';
 import type { Recipient } from './recipient.ts';
 import { startSender, type SenderPorts } from './sender.ts';
@@ -28,7 +29,7 @@ export interface Mail {
 }
 
 interface MailPorts extends SenderPorts {
-  readonly about: { read(): Promise<{ readonly name: string }> };
+  readonly about: Pick<AboutSite, 'read' | 'appearance'>;
 }
 
 const backgroundMax = 1_000;
@@ -42,7 +43,7 @@ export function startMail(
   const background = { count: 0, done: Promise.resolve() };
 
   const transaction: Mail['transaction'] = async (work) => {
-    const site = { name: (await about.read()).name, url: publicUrl };
+    const site = await readMailSite(about, publicUrl);
     const result = await database.transaction({}, (db) =>
       work(db, async ({ userId = null, address, language }, template) => {
         const { message, ttlMs = limits.mailKeptMs } = compose(template, language, site);

@@ -8,6 +8,7 @@ function attachedImages(event: DomainEvent): readonly Image[] {
   if (event.type === 'PostCreated' || event.type === 'PostEdited' || event.type === 'PostScheduled') return event.details?.media ?? [];
   if (event.type === 'LinkPreviewAttached') return event.preview.image ? [event.preview.image] : [];
   if (event.type === 'SiteLogoChanged') return event.logo ? [event.logo] : [];
+  if (event.type === 'SiteCoverChanged') return event.cover ? [event.cover] : [];
   if (event.type === 'MessageSent') return event.media ?? [];
   return event.type === 'ProfileChanged' ? [event.avatar, event.header].flatMap((image) => image ?? []) : [];
 }

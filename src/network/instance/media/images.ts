@@ -10,6 +10,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { StoreJob } from '../../../media/store/media-store.ts';
 import type { DependencyHealth } from '../health/health.ts';
 import { monitorStorage } from '../health/storage.ts';
+import { createAvatarDrawer } from './generated-avatars.ts';
 import { createIntake, type IntakePorts, type IntakeSettings, type UploadSource } from './intake.ts';
 
 export interface ImagePorts extends IntakePorts {
@@ -65,6 +66,7 @@ export async function startImages(ports: ImagePorts, settings: ImageSettings, jo
     ...intake,
     storage,
     requireStorage,
+    drawAvatar: createAvatarDrawer(intake.draw),
     // The namespace serves as the signing key: every node has it, clients never see it, and it survives the loss of PostgreSQL.
     signatures: createUrlSigner(log.namespace, clock),
     urlOf: (id: string, variant: FileName, publicUrl: string) => `${mediaUrl ?? publicUrl}/media/${id}/${variant}`,

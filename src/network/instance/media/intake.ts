@@ -142,6 +142,7 @@ export function createIntake(ports: IntakePorts, storage: () => Storage, setting
     quota,
     acceptsClips: transcoder.isAvailable,
     findFfmpeg: transcoder.findInstallation,
+    draw: (svg: string): Promise<Buffer> => decoder.draw(svg),
 
     /** Resolves once the files are stored. */
     upload: (owner: UserId, source: UploadSource): Promise<Image> => receive(owner, source, (received) => encodeAndStore(received, source)),

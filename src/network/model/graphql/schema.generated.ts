@@ -763,8 +763,10 @@ export interface WhoMayAnswerInput {
 
 export interface ObjectTypes {
   About: {
+    readonly accentColor?: string | null;
     readonly channelCreators: ChannelCreators;
     readonly contact: string;
+    readonly coverUrl?: string | null;
     readonly description: string;
     readonly erasedWithinDays?: number | null;
     readonly federates: boolean;
@@ -778,6 +780,7 @@ export interface ObjectTypes {
     readonly privacy: string;
     readonly rules: ReadonlyArray<string>;
     readonly version: number;
+    readonly wideLogoUrl?: string | null;
   };
   AboutPayload: {
     readonly about: Source<'About'>;
@@ -1530,6 +1533,7 @@ export interface ObjectTypes {
     readonly revokeQuote: Source<'PostPayload'>;
     readonly schedulePost: Source<'ScheduledPostPayload'>;
     readonly sendMessage: Source<'MessagePayload'>;
+    readonly setAccentColor: Source<'AboutPayload'>;
     readonly setChannelCreators: Source<'AboutPayload'>;
     readonly setChannelOptions: Source<'ChannelPayload'>;
     readonly setChannelRole: Source<'ChannelPayload'>;
@@ -1545,6 +1549,7 @@ export interface ObjectTypes {
     readonly setPostLength: Source<'AboutPayload'>;
     readonly setPrivateNote: Source<'PrivateNotePayload'>;
     readonly setQuotePolicy: Source<'PostPayload'>;
+    readonly setSiteCover: Source<'AboutPayload'>;
     readonly setSiteLogo: Source<'AboutPayload'>;
     readonly setWhoMayAnswer: Source<'PostPayload'>;
     readonly stopTracker: Source<'TrackerPayload'>;
@@ -2703,6 +2708,9 @@ export interface FieldArguments {
   'Mutation.sendMessage': {
     readonly input: SendMessageInput;
   };
+  'Mutation.setAccentColor': {
+    readonly color?: string | null;
+  };
   'Mutation.setChannelCreators': {
     readonly creators: ChannelCreators;
   };
@@ -2747,6 +2755,9 @@ export interface FieldArguments {
   };
   'Mutation.setQuotePolicy': {
     readonly input: SetQuotePolicyInput;
+  };
+  'Mutation.setSiteCover': {
+    readonly mediaId?: string | null;
   };
   'Mutation.setSiteLogo': {
     readonly mediaId?: string | null;

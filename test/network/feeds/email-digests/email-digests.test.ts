@@ -62,7 +62,8 @@ test("collects an hour's mentions and messages in one email in the user's langua
   expect(await sql(`select due_at > now() + interval '30 minutes' as waits from starling.digests`)).toEqual([{ waits: true }]);
   smtp.injectFaults(addressOf(ada), '450 try again');
   const mails = await deliver(ada);
-  expect(quotesIn(mails)).toEqual([['Spoiler', '@ada <b>look</b> here']]);
+  expect(quotesIn(mails)).toEqual([['@ada <b>look</b> here']]);
+  expect(mails[0]!.text).toContain('Der Beitrag hat eine Inhaltswarnung: Spoiler');
   const { subject, links, parsed } = mails[0]!;
   expect(subject).toBe('Was du auf Starling verpasst hast');
   expect(links.filter((link) => link.includes('/messages'))).toEqual([`https://starling.example/messages/${conversation.id}`]);
@@ -70,6 +71,19 @@ test("collects an hour's mentions and messages in one email in the user's langua
 
   await ben.post('@ada later');
   expect(quotesIn(await deliver(ada))).toEqual([['@ada later']]);
+});
+
+test('names the group of a message', async () => {
+  const gus = await subscriber('gus');
+  await signUp(system.urls[0], 'hal');
+  const send = 'mutation { sendMessage(input: { to: ["gus", "hal"], text: "secret words" }) { message { conversation { id } } } }';
+  const { id } = (await ben.ask(send)).sendMessage.message.conversation;
+  expect((await deliver(gus))[0]!.text).toContain('ben wrote in one of your groups');
+  await ben.act('renameGroup', `id: "${id}", name: "Committee"`);
+  await ben.ask(`mutation { sendMessage(input: { conversationId: "${id}", text: "secret words" }) { message { id } } }`);
+  const [{ text, parsed }] = (await deliver(gus)) as [ReceivedMail];
+  expect(text).toContain('ben wrote in the group “Committee”');
+  expect(parsed.html).toContain('>Open the conversation</a>');
 });
 
 test('leaves out requests, and whatever was read, deleted, filtered, muted, blocked or suspended after it was queued', async () => {

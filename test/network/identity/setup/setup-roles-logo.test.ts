@@ -95,7 +95,8 @@ test('removing an operator ends their invitations for good, and a site without a
   const { code } = (await ask('mutation { createInvitation(input: {}) { invitation { code } } }', ben)).createInvitation.invitation;
   await run('set-operator', { handle: 'ben', remove: true });
   await waitForRole(ben, null);
-  await expect(ask('mutation { setSiteLogo { userErrors { code } } }', ben)).rejects.toThrow('FORBIDDEN');
+  for (const mutation of ['setSiteLogo', 'setSiteCover', 'setAccentColor'])
+    await expect(ask(`mutation { ${mutation} { userErrors { code } } }`, ben)).rejects.toThrow('FORBIDDEN');
   await run('suspend-user', founder.user);
   expect(await offer()).toEqual({ hasOperator: false });
   await run('set-operator', { handle: 'ben' });
@@ -103,19 +104,26 @@ test('removing an operator ends their invitations for good, and a site without a
   expect(await ask(`{ invitationValid(code: "${code}") }`)).toEqual({ invitationValid: false });
 });
 
-describe('the logo', () => {
-  const statusOf = async (id: string, url = system.urls[1]) => (await fetch(`${url}/logo/${id}`, { method: 'HEAD' })).status;
+describe('the logo, the cover picture and the accent color', () => {
+  const statusOf = async (id: string, url = system.urls[1], kind = 'logo') =>
+    (await fetch(`${url}/${kind}/${id}`, { method: 'HEAD' })).status;
   const setLogo = (id: string | null, token: string) =>
     ask(`mutation { setSiteLogo(mediaId: ${JSON.stringify(id)}) { about { logoUrl } } }`, token);
-  let logo: string;
+  const setCover = (id: string | null, token: string) =>
+    ask(`mutation { setSiteCover(mediaId: ${JSON.stringify(id)}) { about { coverUrl } } }`, token);
+  const setColor = (color: string | null) =>
+    ask(`mutation { setAccentColor(color: ${JSON.stringify(color)}) { about { accentColor } } }`, ben);
+  const textAt = async (path: string) => (await fetch(`${system.urls[0]}/${path}`)).text();
+  const imageAt = async (path: string) => sharp(await (await fetch(`${system.urls[0]}/${path}`)).arrayBuffer());
+  let logo: string, cover: string;
 
-  async function uploadLogo(token: string): Promise<string> {
-    const body = formOf(sample('location.jpg'), { purpose: 'logo' });
+  async function uploadLogo(token: string, purpose = 'logo', file: Buffer = sample('location.jpg')): Promise<string> {
+    const body = formOf(file, { purpose });
     const response = await fetch(`${system.urls[0]}/media`, { method: 'POST', body, headers: { authorization: `Bearer ${token}` } });
     return ((await response.json()) as { id: string }).id;
   }
 
-  test('is re-encoded, and reaches visitors and apps on a members-only site', async () => {
+  test('the logo is re-encoded, and reaches visitors and apps on a members-only site', async () => {
     const [url] = system.urls;
     await ask('mutation { setMembersOnly(enabled: true) { userErrors { code } } }', ben);
     logo = await uploadLogo(ben);
@@ -129,19 +137,52 @@ describe('the logo', () => {
     expect(await (await fetch(`${url}/login`)).text()).toContain(`<link rel="icon" href="./logo/${logo}"`);
   });
 
-  test('outlasts the erasure of its uploader, while the sweeper deletes the one it replaced', async () => {
+  test('a wide logo keeps its shape, and is padded to make the icon', async () => {
+    const wide = sharp({ create: { width: 1_500, height: 300, channels: 3, background: 'tomato' } });
+    logo = await uploadLogo(ben, 'logo', await wide.jpeg().toBuffer());
+    await setLogo(logo, ben);
+    expect(await (await imageAt(`logo/${logo}/original`)).metadata()).toMatchObject({ width: 1_024, height: 205 });
+    const icon = await imageAt(`logo/${logo}`);
+    expect(await icon.metadata()).toMatchObject({ format: 'webp', width: 512, height: 512 });
+    const alpha = await icon.extractChannel('alpha').raw().toBuffer();
+    expect([alpha[0], alpha[256 * 512]]).toEqual([0, 255]);
+  });
+
+  test('the cover reaches visitors of a members-only site, but only once it is chosen', async () => {
+    cover = await uploadLogo(ben, 'cover');
+    for (const id of [cover, logo]) expect(await statusOf(id, system.urls[1], 'cover')).toBe(404);
+    await expect(setCover(logo, ben)).rejects.toThrow('BAD_USER_INPUT');
+    const { coverUrl } = (await setCover(cover, ben)).setSiteCover.about;
+    expect(await (await imageAt(`cover/${cover}`)).metadata()).toMatchObject({ width: 1_500, height: 750 });
+    expect(await textAt('')).toContain(`<meta name="cover" content="./cover/${cover}"`);
+    expect(JSON.parse(await textAt('api/v2/instance')).thumbnail.url).toBe(coverUrl);
+  });
+
+  test('the color is in the head of every page and in the manifest, and nothing but a color is accepted', async () => {
+    for (const color of ['red', '#fff', '#8c2f4f;}']) await expect(setColor(color)).rejects.toThrow('BAD_USER_INPUT');
+    expect((await setColor('#8C2F4F')).setAccentColor.about.accentColor).toBe('#8c2f4f');
+    expect(await textAt('login')).toMatch(/name="theme-color" content="#8c2f4f".*href="\.\/accent\/8c2f4f\.css" \/><\/head>/s);
+    expect(await textAt('accent/8c2f4f.css')).toContain('--light-accent:#8c2f4f;');
+    expect((await fetch(`${system.urls[0]}/accent/red.css`)).status).toBe(404);
+    expect(JSON.parse(await textAt('manifest.webmanifest')).theme_color).toBe('#8c2f4f');
+  });
+
+  test('the images outlast the erasure of their uploader, while the sweeper deletes those they replaced', async () => {
     const { token } = await redeem({ token: secretOf(await run('setup-link')), account: { handle: 'cyd', password } });
     logo = await uploadLogo(token);
     await setLogo(logo, token);
+    cover = await uploadLogo(token, 'cover');
+    await setCover(cover, token);
     await run('delete-user', { handle: 'cyd' });
     await sql(`update starling.uploads set lease_ends = now() - interval '1 day'`);
     await sweep({ ...system.services, log: system.node.log });
     await run('erase', { graceMs: 0 });
-    expect(await sql('select id from starling.uploads')).toEqual([{ id: logo }]);
+    expect(await sql('select id from starling.uploads order by purpose')).toEqual([{ id: cover }, { id: logo }]);
+    expect(await statusOf(cover, system.urls[1], 'cover')).toBe(200);
     expect(await statusOf(logo)).toBe(200);
   });
 
-  test('survives a restore, as do stored operators and their invitations beside --operators', async () => {
+  test('they survive a restore, as do stored operators and their invitations beside --operators', async () => {
     const { code } = (await ask('mutation { createInvitation(input: {}) { invitation { code } } }', ben)).createInvitation.invitation;
     const folder = await tempDir('setup');
     const [file, data] = [join(folder, 'backup'), join(folder, 'restored')];
@@ -154,6 +195,8 @@ describe('the logo', () => {
       const query = `{ viewerRole invitationValid(code: "${code}") }`;
       expect(await gql(restored.urls[0], query, {}, ben)).toEqual({ viewerRole: 'OPERATOR', invitationValid: true });
       expect(await statusOf(logo, restored.urls[0])).toBe(200);
+      expect(await statusOf(cover, restored.urls[0], 'cover')).toBe(200);
+      expect(await gql(restored.urls[0], '{ about { accentColor } }')).toEqual({ about: { accentColor: '#8c2f4f' } });
       const ports = { log: restored.node.log, database: restored.services.database };
       expect((await verifySystem(ports, { sample: { users: 3, seed: 1 } }, quiet)).faults.filter(({ count }) => count > 0)).toEqual([]);
     } finally {
@@ -161,8 +204,12 @@ describe('the logo', () => {
     }
   });
 
-  test('can be removed', async () => {
+  test('they can be removed', async () => {
     expect((await setLogo(null, ben)).setSiteLogo.about.logoUrl).toBeNull();
     expect(await statusOf(logo, system.urls[0])).toBe(404);
+    expect((await setCover(null, ben)).setSiteCover.about.coverUrl).toBeNull();
+    expect(await statusOf(cover, system.urls[0], 'cover')).toBe(404);
+    await setColor(null);
+    expect(await textAt('login')).not.toMatch(/id="accent"|name="(logo|cover)"/);
   });
 });

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { plumageOf } from '../../../ui/plumage.ts';
+import { plumageOf } from '../../../../src/media/plumage.ts';
 import type { ChannelAccess, ListedChannel } from './operations.generated.ts';
 import './channels.css';
 

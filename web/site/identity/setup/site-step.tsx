@@ -3,7 +3,7 @@ import { identity, site } from '../../../base/site.ts';
 import { language, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { Query } from '../../components/query.tsx';
-import { LogoField } from '../../instance/about/logo-field.tsx';
+import { AppearanceFields } from '../../instance/about/appearance-fields.tsx';
 import { aboutQuery, describeSiteMutation, type About } from '../../instance/about/operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 import { navigate } from '../../navigation/router.ts';
@@ -38,7 +38,7 @@ function SiteForm({ about }: { readonly about: About }) {
         <input class="input" name="contact" dir="auto" value={contact} onInput={onInput} />
         <small>{t('about.contactHint')}</small>
       </label>
-      <LogoField />
+      <AppearanceFields />
     </Form>
   );
 }

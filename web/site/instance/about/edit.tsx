@@ -9,7 +9,7 @@ import { Empty } from '../../components/empty.tsx';
 import { Contact, Paragraph, Rules } from './about.tsx';
 import { LinkPreviewsSetting } from './link-previews.tsx';
 import { ChannelCreatorsSetting } from './channel-creators.tsx';
-import { LogoField } from './logo-field.tsx';
+import { AppearanceFields } from './appearance-fields.tsx';
 import { Query } from '../../components/query.tsx';
 import { identity, postLength } from '../../../base/site.ts';
 import { describeSiteMutation, setPostLengthMutation, aboutQuery, type About } from './operations.generated.ts';
@@ -47,7 +47,7 @@ function Editor({ about }: { readonly about: About }) {
   };
   return (
     <div class="about">
-      <LogoField />
+      <AppearanceFields />
       <Form submit={t('common.save')} onSubmit={save}>
         <label class="field">
           <span>{t('common.name')}</span>

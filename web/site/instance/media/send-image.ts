@@ -16,7 +16,7 @@ export const tooLarge = t('media.tooLarge');
 const idleTimeoutMs = 120_000;
 
 interface UploadOptions {
-  readonly purpose?: 'post' | 'avatar' | 'header' | 'logo';
+  readonly purpose?: 'post' | 'avatar' | 'header' | 'logo' | 'cover';
   /** From 0 to 1. */
   readonly onProgress: (part: number) => void;
   readonly signal: AbortSignal;

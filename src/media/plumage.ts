@@ -1,4 +1,6 @@
-// Color palettes for generated avatars: background, body and wing.
+// The generated avatar: a starling whose colors and shape are derived from the handle. The website uses this file too.
+
+/** Color palettes: background, body and wing. */
 const plumages = [
   ['#cfe6e4', '#14545c', '#0c3238'],
   ['#f7dcc0', '#7a3b2e', '#4a1f1a'],
@@ -46,8 +48,35 @@ export interface Plumage {
   readonly looksLeft: boolean;
 }
 
-export function plumageOf(handle: string): Plumage {
-  const next = seededRandom(handle);
+/** SVG elements for a view box of 40 by 40. They contain only constants and numbers. */
+export function drawBird(seed: number): string {
+  const { sky, body, wing, speckles, looksLeft, beak, scene, breast, crest } = choosePlumage(seed);
+  const path = (shape: string, fill: string) => (fill ? `<path d="${shape}" fill="${fill}"/>` : '');
+  return [
+    path('M0 0h40v40H0z', sky),
+    looksLeft ? '<g transform="translate(40 0) scale(-1 1)">' : '<g>',
+    `<path d="${scene}" fill="#fff" opacity=".5"/>`,
+    path(crest, wing),
+    path('M30.5 14.8 36.5 17.6 30 19.6z', beak),
+    path('M2 38c3.5-4 6-8.5 8-13.5C12.8 16.5 17.5 9 24.5 9c5 0 8 3.6 8 8.3 0 5-1.5 9.2-4 12.7-2.5 3.5-5 6-6 10H2z', body),
+    path('M32.2 20c-.5 4-1.8 7.3-3.7 10-2.5 3.5-5 6-6 10h-5c1.5-7 5-12 8.5-15.5C28 22.5 30 21 32.2 20z', breast),
+    path('M0 40c5-3.5 8-9 10.5-14 2.6-5.2 7-7.2 11-5.7C20.5 30 14 37 8 40z', wing),
+    '<circle cx="26.8" cy="15.5" r="1.5" fill="#fff"/><circle cx="27.2" cy="15.5" r=".8" fill="#111"/>',
+    `<path d="${speckles}" stroke="#fff" stroke-width="1.3" stroke-linecap="round" opacity=".75"/></g>`,
+  ].join('');
+}
+
+export const plumageOf = (handle: string): Plumage => choosePlumage(seedOf(handle));
+
+/** An unsigned 32-bit hash (FNV-1a). */
+export function seedOf(handle: string): number {
+  let hash = 0x811c9dc5;
+  for (const character of handle) hash = Math.imul(hash ^ character.codePointAt(0)!, 0x01000193);
+  return hash >>> 0;
+}
+
+function choosePlumage(seed: number): Plumage {
+  const next = seededRandom(seed);
   const [, body, wing] = plumages[next(plumages.length)]!;
   const [sky] = plumages[next(plumages.length)]!;
   const speckles = Array.from({ length: 7 }, (_, index) => `M${9 + index * 1.7 + next(20) / 10} ${34 - index * 1.9 - next(45) / 10}h.01`);
@@ -57,10 +86,9 @@ export function plumageOf(handle: string): Plumage {
   return { sky, body, wing, speckles: speckles.join(''), looksLeft, beak, scene, breast, crest };
 }
 
-/** A random number generator seeded by the text (FNV-1a, then xorshift). */
-function seededRandom(text: string): (below: number) => number {
-  let state = 0x811c9dc5;
-  for (const character of text) state = Math.imul(state ^ character.codePointAt(0)!, 0x01000193);
+/** A random number generator (xorshift). */
+function seededRandom(seed: number): (below: number) => number {
+  let state = seed;
   return (below) => {
     state ^= state << 13;
     state ^= state >>> 17;
