@@ -52,10 +52,7 @@ export async function runUntilStopped(
     // Without a terminal, the log shows the progress, and the banner gives a supervisor the URL to probe meanwhile.
     const { describeUnfinishedLoad, showInitialLoad } = await import('../output/initial-load.ts');
     if (terminal.motion) await showInitialLoad(running.node, terminal, stopping);
-    const demo =
-      wantsDemo && !stopping.aborted
-        ? await (await import('../../operations/demo/demo.ts')).startDemo(running.node, { signal: interrupts.signal, logger })
-        : undefined;
+    const demo = wantsDemo && !stopping.aborted ? await loadDemo(running.node, interrupts.signal) : undefined;
     const extraLines = [
       ...(demo?.welcome ?? []),
       ...(await missingOperators(running.node, config)),
@@ -72,6 +69,14 @@ export async function runUntilStopped(
   }
   terminal.notice('stopped');
   return crash.exitCode();
+}
+
+async function loadDemo(node: Node, signal: AbortSignal) {
+  const [{ startDemo }, { openStudio }] = await Promise.all([
+    import('../../operations/demo/demo.ts'),
+    import('../../operations/demo/studio.ts'),
+  ]);
+  return startDemo(node, { signal, logger: node.logger, openStudio: (stopping) => openStudio(node, stopping) });
 }
 
 const videoNeedsMemory = `  Video      off, and so is audio, because transcoding needs a machine with ${limits.videoMemoryBytesMin / 2 ** 20} MiB of memory  (--ffmpeg)`;

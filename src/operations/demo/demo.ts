@@ -7,6 +7,7 @@ import { findFirstRegistration } from '../jobs/first-registration.ts';
 import { readExamples } from './examples.ts';
 import { forEachConcurrently, simulateActivity, seedTown } from './simulation.ts';
 import { formerHandles, handles, people } from './people.ts';
+import type { Studio } from './studio.ts';
 import { createTown, type DemoNode } from './town.ts';
 
 const password = 'murmuration';
@@ -17,11 +18,18 @@ export interface Demo {
   stop(): Promise<void>;
 }
 
+interface DemoOptions {
+  readonly signal: AbortSignal;
+  readonly logger: Logger;
+  /** Without a studio, the demo has only text. */
+  readonly openStudio?: (signal: AbortSignal) => Promise<Studio | undefined>;
+}
+
 /**
  * Seeds an empty system with the users of a fictional harbor town and simulates their activity. Resumes the simulation if an earlier demo
  * seeded the system. A system with real users is left unchanged.
  */
-export async function startDemo(node: DemoNode, options: { signal: AbortSignal; logger: Logger }): Promise<Demo> {
+export async function startDemo(node: DemoNode, options: DemoOptions): Promise<Demo> {
   const stopping = new AbortController();
   const signal = AbortSignal.any([options.signal, stopping.signal]);
   const first = await findFirstRegistration(node.log);
@@ -52,7 +60,13 @@ export async function startDemo(node: DemoNode, options: { signal: AbortSignal; 
     if (signal.aborted) throw error;
     return { welcome: [`Could not create the demo data: ${String(error)}.`], stop: async () => undefined };
   }
-  const simulation = simulateActivity(town, examples, node.random, signal, options.logger);
+  const { logger } = options;
+  const studio = await options
+    .openStudio?.(signal)
+    .catch((error: unknown) => void logger.warn({ error: String(error) }, 'the demo has no media'));
+  const simulation = simulateActivity(town, examples, { studio, isNew, random: node.random, signal, logger }).finally(() =>
+    studio?.close(),
+  );
   const summary = `${isNew ? 'Created' : 'Resumed'} the demo with ${handles.length} users.`;
   return {
     welcome: [

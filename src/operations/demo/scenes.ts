@@ -5,7 +5,34 @@ import type { Town } from './town.ts';
 
 // Each scene demonstrates one feature, and all are visible to `june_moves`. The texts were written by a language model.
 
-export const scenes = [listsAndTags, messages, mutedWord, privateAccount, replyControls, hiddenReply, editAndQuote, poll];
+export const scenes = [hashtags, choir, listsAndTags, messages, mutedWord, privateAccount, replyControls, hiddenReply, editAndQuote, poll];
+
+async function hashtags({ say }: Town): Promise<void> {
+  const posts: readonly (readonly [Person, string])[] = [
+    ['harbour_market', 'Stalls open at eight. The cheese queue opened at seven. #MarketDay'],
+    ['priya_grows', 'Bringing whatever the slugs have left. Small stall. #MarketDay'],
+    ['kofi_rides', 'Twelve kilometres for one slice of plum cake. Fair. #MarketDay'],
+    ['tom_tides', 'He has had three of my mackerel and has not said thank you. #SealWatch'],
+    ['jonkeeper', 'Berth nine is occupied until further notice. #SealWatch'],
+    ['hannah_teaches', 'Twenty-six drawings of the seal. One is a sausage. #SealWatch'],
+    ['tessa_reads', 'A mystery that somebody returned with the last page missing. #NowReading'],
+    ['bookshop_at_7', 'Whichever one the cat is not lying on. #NowReading'],
+  ];
+  for (const [author, text] of posts) await say(author, text);
+}
+
+async function choir({ send, sendTo, say, idOf, channelIdOf }: Town): Promise<void> {
+  const channel = { id: channelIdOf('choir'), open: true } as const;
+  const profile = { name: 'Harbour Choir', bio: 'Thursdays at seven in the boat shed. No audition, some draught.' };
+  const managerId = idOf('amara_sings');
+  await sendTo(channel.id, { type: 'CreateChannel', profile, access: 'OPEN', posting: 'MEMBERS', managerId });
+  const members: Person[] = ['amara_sings', 'june_moves', 'mabel_1948', 'coach_ben', 'tessa_reads', 'tom_tides'];
+  await Promise.all(members.map((member) => send(member, { type: 'FollowUser', followeeId: channel.id })));
+  await sendTo(channel.id, { type: 'UseChannelInvitation', userId: managerId });
+  const parent = await say('amara_sings', 'This Thursday: sea shanties. We are short of tenors and of chairs.', { channel });
+  await say('june_moves', 'I can be a chair donor.', { channel, parent });
+  await say('coach_ben', 'Is shouting from the touchline a kind of tenor?', { channel });
+}
 
 async function listsAndTags({ send, say, follow, idOf, newId }: Town): Promise<void> {
   const lists: Record<string, Person[]> = {

@@ -2,8 +2,10 @@ import type { Logger } from '../../platform/logger.ts';
 import type { Random } from '../../platform/random.ts';
 import type { Examples } from './examples.ts';
 import { handles, people } from './people.ts';
+import { mediaAuthors, mediaScenes } from './media-scenes.ts';
 import { scenes } from './scenes.ts';
 import { seedThreads, liveThreads } from './threads.ts';
+import type { Studio } from './studio.ts';
 import type { Town } from './town.ts';
 
 const initialLikes = 200;
@@ -16,6 +18,9 @@ const actionIntervalMs = 2_000;
 
 /** The simulation stops after about half a day, so that a forgotten demo cannot fill the disk. */
 const threadsMax = 3_500;
+
+/** One post with media follows this many threads, so that the newest pages always have some. */
+const threadsPerMediaScene = 8;
 
 /** Creates the profiles, follows and posts at the first start. */
 export async function seedTown(town: Town, { follows, threads }: Examples): Promise<void> {
@@ -32,6 +37,7 @@ export async function seedTown(town: Town, { follows, threads }: Examples): Prom
     ),
   );
   await forEachConcurrently([...follows, ...friends], ([follower, followee]) => town.follow(follower, followee));
+  await forEachConcurrently(mediaAuthors, (author) => town.follow('june_moves', author));
   await forEachConcurrently(threads, (thread) => town.postThread(thread));
   await forEachConcurrently(Array.from({ length: initialReposts }), () => town.react('Repost'));
   // Alternate threads and scenes, so that the first page shows both.
@@ -43,13 +49,19 @@ export async function seedTown(town: Town, { follows, threads }: Examples): Prom
   await forEachConcurrently(Array.from({ length: initialLikes }), () => town.react('LikePost'));
 }
 
+interface Simulation {
+  readonly studio: Studio | undefined;
+  readonly isNew: boolean;
+  readonly random: Random;
+  readonly signal: AbortSignal;
+  readonly logger: Logger;
+}
+
 /** Simulates ongoing activity. No thread is repeated until all have been posted. */
 export async function simulateActivity(
   town: Town,
   { threads }: Examples,
-  random: Random,
-  signal: AbortSignal,
-  logger: Logger,
+  { studio, isNew, random, signal, logger }: Simulation,
 ): Promise<void> {
   const all = [...liveThreads, ...threads, ...seedThreads];
   const pause = () => town.clock.sleep(actionIntervalMs * (0.5 + random.float()), signal);
@@ -61,10 +73,17 @@ export async function simulateActivity(
     await (roll < 0.05 ? town.follow(town.anybody(), town.anybody()) : town.react(roll < 0.2 ? 'Repost' : 'LikePost'));
     await pause();
   }
-  for (let count = 0; count < threadsMax && !signal.aborted; count += 1)
-    await town
-      .postThread(all[count % all.length]!, actBetweenPosts)
-      .catch((error: unknown) => logger.debug({ error: String(error) }, 'demo thread ended early'));
+  const report = (error: unknown) => logger.debug({ error: String(error) }, 'demo thread ended early');
+  async function postMedia(index: number): Promise<void> {
+    if (studio && !signal.aborted) await mediaScenes[index % mediaScenes.length]!(town, studio).catch(report);
+  }
+
+  // Media takes a few seconds to encode, so it is posted after the start.
+  if (isNew) for (const index of mediaScenes.keys()) await postMedia(index);
+  for (let count = 1; count <= threadsMax && !signal.aborted; count += 1) {
+    await town.postThread(all[(count - 1) % all.length]!, actBetweenPosts).catch(report);
+    if (count % threadsPerMediaScene === 0) await postMedia(count / threadsPerMediaScene - 1);
+  }
 }
 
 /** Runs `work` in concurrent batches, in order. After a failure, it waits for the current batch to settle and then throws. */

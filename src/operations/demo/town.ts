@@ -1,6 +1,7 @@
 import type { Command } from '../../actors/decider.ts';
 import { newTimedId, parseHandle, userIdOf, type UserId } from '../../events/ids.ts';
 import { isPublicOrUnlisted, type PostDetails } from '../../network/content/posts/details.ts';
+import { deriveChannelId } from '../../network/model/channel.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { Node } from '../../node/node.ts';
 import type { Random } from '../../platform/random.ts';
@@ -30,25 +31,33 @@ export function createTown(node: DemoNode, random: Random, signal: AbortSignal) 
   const anybody = () => handles[Math.floor(random.float() * handles.length)]!;
 
   /** Returns false if the command is rejected, which is expected because visitors can change demo accounts. */
-  async function send(handle: string, command: Command): Promise<boolean> {
+  async function sendTo(id: UserId, command: Command): Promise<boolean> {
     signal.throwIfAborted();
-    const { outcome } = (await node.commands.send(idOf(handle), command)).reply;
+    const { outcome } = (await node.commands.send(id, command)).reply;
     if (outcome !== 'accepted' && outcome !== 'rejected') throw new Error(`a command failed with the outcome "${outcome}"`);
     return outcome === 'accepted';
   }
 
+  const send = (handle: string, command: Command) => sendTo(idOf(handle), command);
+
   async function say(
     actor: Person,
     text: string,
-    { parent, ...overrides }: PostDetails & { readonly parent?: PublishedPost | undefined } = {},
+    { parent, channel, ...overrides }: PostDetails & { readonly parent?: PublishedPost | undefined } = {},
   ): Promise<PublishedPost> {
     const post = { postId: newId() as PostId, authorId: idOf(actor) };
     const alreadyNotified = [post.authorId, ...(parent ? [parent.post.authorId] : []), ...extractEntities(text).handles.map(idOf)];
     const to = parent?.participants.filter((id) => !alreadyNotified.includes(id)) ?? [];
     const details = { language: 'en', ...overrides, ...(to.length > 0 && { to }) };
-    const content = { text, details, closed: !isPublicOrUnlisted(details), ...(parent && { inReplyTo: parent.post }) };
+    const content = {
+      text,
+      details,
+      closed: !isPublicOrUnlisted(details),
+      ...(parent && { inReplyTo: parent.post }),
+      ...(channel && { channel }),
+    };
     if (!(await send(actor, { type: 'CreatePost', postId: post.postId, ...content }))) throw new Error(`${actor} could not post`);
-    if (isPublicOrUnlisted(details) && recent.unshift(post) > recentPostsMax) recent.pop();
+    if (isPublicOrUnlisted(details) && !channel && recent.unshift(post) > recentPostsMax) recent.pop();
     return { post, participants: [...new Set([...alreadyNotified, ...to])] };
   }
 
@@ -58,6 +67,8 @@ export function createTown(node: DemoNode, random: Random, signal: AbortSignal) 
     newId,
     anybody,
     send,
+    sendTo,
+    channelIdOf: (name: string) => deriveChannelId(`demo ${name}`, node.log.namespace),
     say,
     follow: (follower: string, followee: Person) => send(follower, { type: 'FollowUser', followeeId: idOf(followee) }),
 

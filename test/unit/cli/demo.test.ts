@@ -52,11 +52,11 @@ test('the demo covers the main features in six languages, and is seeded only onc
   const { seedDemo, count } = await startSystem();
   await seedDemo(Infinity);
   expect((await seedDemo(Infinity)).welcome.join()).toContain('Resumed the demo');
-  for (const type of ['AnswerHidden', 'WordMuted', 'AccountLocked', 'TagFollowed', 'PostEdited'])
+  for (const type of ['AnswerHidden', 'WordMuted', 'AccountLocked', 'TagFollowed', 'PostEdited', 'ChannelCreated'])
     expect(await count((event) => event.type === type), type).toBe(1);
   for (const type of ['PostLiked', 'PostReposted', 'ListMemberAdded', 'PollVoted', 'MessageSent'])
     expect(await count((event) => event.type === type), type).toBeGreaterThan(4);
-  for (const detail of ['to', 'answers', 'visibility', 'quote', 'poll'])
+  for (const detail of ['to', 'answers', 'visibility', 'quote', 'poll', 'channel'])
     expect(await count((event) => event.type === 'PostCreated' && detail in event.details!), detail).toBeGreaterThan(0);
   for (const language of ['en', 'de', 'es', 'fr', 'ja', 'ar'])
     expect(await count((event) => event.type === 'PostCreated' && event.details?.language === language), language).toBeGreaterThan(1);
