@@ -13,7 +13,7 @@ import { readPage } from '../support/page-links.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
 import { createTempDir, type TempDir } from '../support/temp-dir.ts';
-import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
+import { axeViolations, openFromMore, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
 const password = 'correct horse';
@@ -105,7 +105,7 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
     await submit(window, 'New password', 'another horse');
     expect(await window.locator('.secret code').innerText()).not.toBe(code);
     await press(window, 'I have saved my code');
-    await window.getByRole('link', { name: 'Settings' }).first().click();
+    await openFromMore(window, 'Settings');
     await window.getByRole('link', { name: 'Account and security' }).click();
     await press(window, 'Link to Acme');
     await submit(window, 'Who at Acme', 'forgetful');
@@ -153,7 +153,7 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
     await expectText(window, 'Continue with Acme');
     await expectUsable(window, 'dialog[open]');
     await press(window, 'Use a passkey');
-    await window.getByRole('link', { name: 'Settings' }).first().click();
+    await openFromMore(window, 'Settings');
     await window.getByRole('link', { name: 'Account and security' }).click();
     await expectText(window, 'Set a password');
     await expireReauthentication();

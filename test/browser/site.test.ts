@@ -6,7 +6,7 @@ import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
 import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { translator } from '../support/translator.ts';
-import { openWindows, type Window, type Windows } from '../support/windows.ts';
+import { openFromMore, openWindows, type Window, type Windows } from '../support/windows.ts';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { mediaTests } from './features/media.ts';
 
@@ -181,7 +181,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     expect(await text.inputValue()).toBe('No joke');
 
     // The parent is deleted. Both rejected replies are kept, and so is the existing draft.
-    await fritz.getByRole('link', { name: 'Everyone' }).click();
+    await fritz.getByRole('link', { name: 'Community' }).click();
     await fritz.getByText('Soon gone').waitFor();
     await gql(starling.url, 'mutation ($id: ID!) { deletePost(input: { id: $id }) { position } }', { id: post.id }, author);
     for (const reply of ['To nobody', 'To no one']) {
@@ -209,7 +209,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     await fritz.follow(`${proxy.url}/@dana`);
     await fritz.getByText('There are no posts to show here.').waitFor();
 
-    await fritz.getByRole('link', { name: 'Settings' }).click();
+    await openFromMore(fritz, 'Settings');
     await fritz.getByRole('link', { name: 'Account and security' }).click();
     await fritz.getByText('your username cannot be used again').waitFor();
     await button('Log out').click();
@@ -323,13 +323,13 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     await mia.goto(`${proxy.url}/search`);
     await mia.getByLabel('Search').fill('zoe');
     await mia.getByRole('region', { name: 'People and hashtags' }).getByRole('link', { name: 'zoe @zoe' }).click();
-    await mia.getByRole('link', { name: 'Everyone' }).click();
+    await mia.getByRole('link', { name: 'Community' }).click();
     const post = mia.getByRole('article').first();
     await post.getByRole('button', { name: 'Reply' }).click();
     await mia.getByRole('dialog').getByRole('textbox').fill('A thought');
     await mia.goBack();
     await mia.getByRole('dialog').waitFor({ state: 'detached' });
-    await mia.getByRole('heading', { name: 'Everyone' }).waitFor();
+    await mia.getByRole('heading', { name: 'Community' }).waitFor();
 
     const path = new URL((await post.locator('.post-time').getAttribute('href'))!, proxy.url).href;
     const text = post.locator('.post-text');
@@ -427,15 +427,15 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     await window.getByText('Unavailable post').waitFor();
     expect(await texts()).toEqual(written.slice(2));
     await window.getByText('You muted @kind. They will not be notified.').waitFor();
-    await window.getByRole('link', { name: 'Everyone' }).click();
-    await window.getByRole('heading', { name: 'Everyone' }).waitFor();
+    await window.getByRole('link', { name: 'Community' }).click();
+    await window.getByRole('heading', { name: 'Community' }).waitFor();
     expect(await suggestions.filter({ hasText: /@rude|@kind/ }).count()).toBe(0);
 
     // A muted user's profile shows the mute, and still lists their posts.
     await window.follow(`${proxy.url}/@kind`);
     await window.getByRole('feed').getByText('Bread is ready').waitFor();
     await window.getByRole('main').getByRole('button', { name: 'Unmute kind' }).waitFor();
-    await window.getByRole('link', { name: 'Settings' }).click();
+    await openFromMore(window, 'Settings');
     await window.getByRole('link', { name: 'Privacy and safety' }).click();
     for (const [list, end, begin] of [
       ['Muted', 'Unmute kind', 'Mute kind'],

@@ -137,3 +137,9 @@ export async function axeViolations(window: Window, part: string | { exclude: st
   return window.evaluate(`axe.run(${JSON.stringify(part)}, ${JSON.stringify(options)}).then(({ violations }) =>
     violations.map(({ id, nodes }) => id + ': ' + nodes.map(({ html }) => html).join(' ')))`);
 }
+
+/** Opens a page that the navigation lists under More. */
+export async function openFromMore(window: Page, name: string): Promise<void> {
+  await window.getByRole('navigation', { name: 'Main' }).getByRole('button', { name: 'More' }).click();
+  await window.getByRole('dialog', { name: 'More' }).getByRole('link', { name }).click();
+}

@@ -7,27 +7,29 @@ import { reloadIfReachable } from './reload.ts';
 
 type View<Props> = (props: Props) => ComponentChildren;
 
+type LazyView<Props> = View<Props> & {
+  /** Loads the code, so that the component then renders at once. It never rejects. */
+  preload(): Promise<void>;
+};
+
 /**
  * A component whose code loads when it is first rendered: `lazy(async () => (await import('./x.tsx')).X)`.
  * `hideSpinner` omits the loading spinner, for example for a dialog.
  */
-export function lazy<Props extends object = object>(load: () => Promise<View<Props>>, { hideSpinner = false } = {}): View<Props> {
+export function lazy<Props extends object = object>(load: () => Promise<View<Props>>, { hideSpinner = false } = {}): LazyView<Props> {
   const loaded = signal<View<Props> | 'failed' | undefined>(undefined);
-  return function Lazy(props) {
-    useLayoutEffect(() => {
-      if (typeof loaded.peek() === 'function') return;
-      void load().then(
-        (view) => {
-          loaded.value = view;
-          if (!hideSpinner) queueMicrotask(focusLateField);
-        },
-        () => (loaded.value = 'failed'),
-      );
-    }, []);
+  async function preload(): Promise<void> {
+    if (typeof loaded.peek() === 'function') return;
+    loaded.value = await load().catch(() => 'failed' as const);
+    if (!hideSpinner) queueMicrotask(focusLateField);
+  }
+  function Lazy(props: Props) {
+    useLayoutEffect(() => void preload(), []);
     const Loaded = loaded.value;
     if (Loaded === undefined) return hideSpinner ? null : <Spinner />;
     return Loaded === 'failed' ? <NotLoaded /> : <Loaded {...props} />;
-  };
+  }
+  return Object.assign(Lazy, { preload });
 }
 
 function focusLateField(): void {

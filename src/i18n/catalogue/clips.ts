@@ -129,6 +129,16 @@ export const clipTexts = {
     ja: '音声を再生',
     ar: 'تشغيل الصوت',
   },
+  'clips.video': { en: 'Video', de: 'Video', es: 'Vídeo', fr: 'Vidéo', ja: '動画', ar: 'فيديو' },
+  'clips.audio': { en: 'Audio file', de: 'Audiodatei', es: 'Archivo de audio', fr: 'Fichier audio', ja: '音声', ar: 'ملف صوتي' },
+  'clips.position': {
+    en: 'Playback position',
+    de: 'Wiedergabeposition',
+    es: 'Posición de reproducción',
+    fr: 'Position de lecture',
+    ja: '再生位置',
+    ar: 'موضع التشغيل',
+  },
   'clips.openOriginal': {
     en: 'Open the file on its own server',
     de: 'Datei auf ihrem eigenen Server öffnen',

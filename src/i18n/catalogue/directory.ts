@@ -2,6 +2,14 @@ import type { Texts } from '../text.ts';
 
 export const directoryTexts = {
   'directory.title': { en: 'Members', de: 'Mitglieder', es: 'Miembros', fr: 'Membres', ja: 'メンバー', ar: 'الأعضاء' },
+  'directory.newMembers': {
+    en: 'New members',
+    de: 'Neue Mitglieder',
+    es: 'Nuevos miembros',
+    fr: 'Nouveaux membres',
+    ja: '新しいメンバー',
+    ar: 'الأعضاء الجدد',
+  },
   'directory.seeAll': {
     en: 'See all members',
     de: 'Alle Mitglieder ansehen',

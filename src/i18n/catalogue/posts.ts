@@ -147,6 +147,22 @@ export const postsTexts = {
     ar: 'ردًا على {name}',
   },
   'posts.likes': { en: 'Likes', de: 'Gefällt mir', es: 'Me gusta', fr: 'J’aime', ja: 'いいね', ar: 'الإعجابات' },
+  'posts.likeCount': {
+    en: { one: '{count} like', other: '{count} likes' },
+    de: { one: '{count} Person gefällt das', other: '{count} Personen gefällt das' },
+    es: { one: '{count} me gusta', other: '{count} me gusta' },
+    fr: { one: '{count} j’aime', other: '{count} j’aime' },
+    ja: '{count}件のいいね',
+    ar: { one: 'إعجاب واحد', two: 'إعجابان', few: '{count} إعجابات', many: '{count} إعجابًا', other: '{count} إعجاب' },
+  },
+  'posts.repostCount': {
+    en: { one: '{count} repost', other: '{count} reposts' },
+    de: { one: '{count}-mal geteilt', other: '{count}-mal geteilt' },
+    es: { one: 'Compartida {count} vez', other: 'Compartida {count} veces' },
+    fr: { one: '{count} repartage', other: '{count} repartages' },
+    ja: '{count}件のリポスト',
+    ar: { one: 'إعادة نشر واحدة', two: 'إعادتا نشر', few: '{count} إعادات نشر', many: '{count} إعادة نشر', other: '{count} إعادة نشر' },
+  },
   'posts.reposts': {
     en: 'Reposts',
     de: 'Geteilte Beiträge',

@@ -91,7 +91,6 @@ export const profileTexts = {
     ja: '{month}から利用',
     ar: 'انضم في {month}',
   },
-  'profile.ownPages': { en: 'Your pages', de: 'Deine Seiten', es: 'Tus páginas', fr: 'Tes pages', ja: '自分のページ', ar: 'صفحاتك' },
   'profile.blocked': {
     en: '@{handle} is blocked',
     de: '@{handle} ist blockiert',
@@ -155,6 +154,15 @@ export const profileTexts = {
     fr: 'Avec les réponses',
     ja: '投稿と返信',
     ar: 'المنشورات والردود',
+  },
+  'profile.media': { en: 'Media', de: 'Medien', es: 'Multimedia', fr: 'Médias', ja: 'メディア', ar: 'الوسائط' },
+  'profile.noMedia': {
+    en: 'No images, videos or audio yet',
+    de: 'Noch keine Bilder, Videos oder Audiodateien',
+    es: 'Aún no hay imágenes, vídeos ni audios',
+    fr: 'Pas encore d’images, de vidéos ni de fichiers audio',
+    ja: '画像、動画、音声はまだありません',
+    ar: 'لا توجد صور أو مقاطع فيديو أو صوت بعد',
   },
   'profile.timeline': {
     en: 'Posts by {handle}',

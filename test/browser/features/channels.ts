@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
-import { axeViolations, type Window } from '../../support/windows.ts';
+import { axeViolations, openFromMore, type Window } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
@@ -36,7 +36,7 @@ export function channels(stage: () => Stage): void {
   });
 
   test('a chair creates a channel, invites one member and approves another', async () => {
-    await link(chair, 'Channels').click();
+    await openFromMore(chair, 'Channels');
     await button(chair, 'Create a channel').click();
     await chair.getByLabel('Name', { exact: true }).fill('Hide committee');
     await chair.getByLabel('Private, by approval').check();
@@ -112,7 +112,7 @@ export function channels(stage: () => Stage): void {
     await guest.goBack();
     await guest.getByRole('heading', { name: 'Home' }).waitFor();
     expect(await guest.getByText(/The roof|We have 700/).count()).toBe(0);
-    await link(guest, 'Channels').click();
+    await openFromMore(guest, 'Channels');
     await link(guest, 'Your posts in channels').click();
     await choose(guest, post(guest, 'I will tell').getByRole('button', { name: 'More' }), 'Delete');
     await confirm(guest, 'Delete');

@@ -3,7 +3,7 @@ import type { Locator } from 'playwright-core';
 import sharp from 'sharp';
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import { gql, register } from '../../support/graphql-client.ts';
-import { axeViolations, type Window, type Windows } from '../../support/windows.ts';
+import { axeViolations, openFromMore, type Window, type Windows } from '../../support/windows.ts';
 
 const addImages = /^Add images/;
 const phone = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true };
@@ -125,7 +125,7 @@ export function mediaTests(stage: () => { site: string; gateway: string; windows
     await carla.getByText('up to 16 MB').waitFor();
     await choose(carla, addImages, 'location.jpg');
     await poll(() => storedFiles(carla)).toBe(1);
-    await carla.getByRole('link', { name: 'Settings' }).click();
+    await openFromMore(carla, 'Settings');
     await button(carla, 'Log out').click();
     await button(carla, 'Discard and log out').click();
     await poll(() => storedFiles(carla)).toBe(0);

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { gql, register } from '../../support/graphql-client.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { axeViolations, type Window, type Windows } from '../../support/windows.ts';
+import { axeViolations, openFromMore, type Window, type Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
 export function mutes(stage: () => Stage): void {
@@ -104,7 +104,7 @@ export function mutes(stage: () => Stage): void {
     await window.getByRole('menuitem', { name: 'Mute temporarily' }).click();
     await press(window, 'Mute');
     await window.getByText('good night').waitFor({ state: 'detached' });
-    await window.getByRole('link', { name: 'Settings' }).click();
+    await openFromMore(window, 'Settings');
     await window.getByRole('link', { name: 'Privacy and safety' }).click();
     await window.getByText('Muted', { exact: true }).click();
     await window.getByText('Muted until').waitFor();

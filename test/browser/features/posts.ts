@@ -122,11 +122,11 @@ export function composing(stage: () => Stage): void {
     await act('wr_any', 'like', `id: "${root.id}"`);
     await act('wr_friend', 'repost', `id: "${root.id}"`, 'post { id }');
     await page.goto(root.url);
-    await button('Likes').press('Enter');
+    await button('1 like').press('Enter');
     await page.getByRole('dialog').getByText('@wr_any').waitFor();
     expect(await axeViolations(page, 'dialog[open]')).toEqual([]);
     await press('Escape');
-    await button('Reposts').click();
+    await button('1 repost').click();
     await page.getByRole('dialog').getByText('@wr_friend').click();
     await page.waitForURL('**/@wr_friend');
   });

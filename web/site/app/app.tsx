@@ -28,9 +28,9 @@ export function App() {
 /** Shown until the server has identified the session's user. */
 function LoggingIn() {
   return (
-    <main>
+    <main class="signing-in">
       <Spinner />
-      <p class="signing-in">{cannotLogIn.value ? t('connection.unreachableRetrying', { site: site.name }) : t('common.wait')}</p>
+      <p>{cannotLogIn.value ? t('connection.unreachableRetrying', { site: site.name }) : t('common.wait')}</p>
     </main>
   );
 }

@@ -27,7 +27,7 @@ import { route } from '../navigation/router.ts';
 import { useHistoryState } from '../navigation/use-history-state.ts';
 import { Empty } from '../components/empty.tsx';
 import { profileQuery } from './operations.generated.ts';
-import { userTimelineQuery } from '../feeds/timelines/operations.generated.ts';
+import { userMediaQuery, userTimelineQuery } from '../feeds/timelines/operations.generated.ts';
 import { followOptionItems } from '../graph/follow-options/menu-items.ts';
 import { isRemoteHandle } from '../../../src/text/addresses.ts';
 import { site } from '../../base/site.ts';
@@ -175,25 +175,6 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
       {profile.remote && <RemoteNote kind="profile" url={profile.remote.url} />}
       {!profile.remote && !profile.movedTo && site.federates && (isOwn || !viewer.value) && <ProfileAddress handle={handle} />}
       {!isOwn && viewer.value && <PrivateNote handle={handle} />}
-      {isOwn && (
-        <nav class="profile-own" aria-label={t('profile.ownPages')}>
-          <a class="button small" href={siteUrl('/bookmarks')}>
-            <Icon name="bookmark" /> {t('posts.bookmarks')}
-          </a>
-          <a class="button small" href={siteUrl('/likes')}>
-            <Icon name="heart" /> {t('posts.likes')}
-          </a>
-          <a class="button small" href={siteUrl('/scheduled')}>
-            <Icon name="clock" /> {t('scheduled.title')}
-          </a>
-          <a class="button small" href={siteUrl('/lists')}>
-            <Icon name="list" /> {t('lists.title')}
-          </a>
-          <a class="button small" href={siteUrl('/settings')}>
-            <Icon name="settings" /> {t('settings.title')}
-          </a>
-        </nav>
-      )}
       {isListsDialogOpen && <ListsDialog handle={handle} onClose={() => setListsDialogOpen(false)} />}
       {profile.remote && viewer.value && <DomainMenuItem handle={handle} onItems={setDomainItems} />}
       {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
@@ -201,37 +182,44 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
   );
 }
 
+const tabs = { posts: t('posts.title'), replies: t('profile.withReplies'), media: t('profile.media') };
+type Tab = keyof typeof tabs;
+
 function ProfilePosts({ handle }: { readonly handle: string }) {
-  const [hasReplies, setReplies] = useHistoryState('replies', false);
+  const [tab, setTab] = useHistoryState<Tab>('tab', 'posts');
+  const hasReplies = tab === 'replies';
   const { key } = route.value;
   const user = cachedUser(handle).value;
   const timeline = useMemo(
-    () => getTimeline(`@${handle} ${hasReplies} ${key}`, { query: userTimelineQuery, variables: { handle, replies: hasReplies } }),
-    [handle, hasReplies, key],
+    () =>
+      tab === 'media'
+        ? getTimeline(`@${handle} ${tab} ${key}`, { query: userMediaQuery, variables: { handle } })
+        : getTimeline(`@${handle} ${tab} ${key}`, { query: userTimelineQuery, variables: { handle, replies: hasReplies } }),
+    [handle, tab, key],
   );
   if (user?.viewerBlocks) return <Empty title={t('profile.blocked', { handle })} text={t('profile.blockedHint')} />;
   if (user?.viewerBlocksDomain) return <Empty title={t('profile.noVisiblePosts')} />;
   // The count includes posts that the viewer cannot see, but not those that never reached this site.
   const hasNoPosts = user?.postCount === 0 && !user.remote;
   const visitorHint = hasNoPosts ? t('profile.empty', { handle }) : t('profile.noVisiblePosts');
-  const empty = (
-    <Empty title={hasNoPosts ? t('common.empty') : t('profile.noPosts')} text={isViewer(handle) ? t('profile.emptyOwn') : visitorHint} />
-  );
-  const posts = (
-    <TimelineView key={String(hasReplies)} label={t('profile.timeline', { handle })} timeline={timeline} empty={empty} showsMuted />
-  );
+  const empty =
+    tab === 'media' ? (
+      <Empty title={t('profile.noMedia')} />
+    ) : (
+      <Empty title={hasNoPosts ? t('common.empty') : t('profile.noPosts')} text={isViewer(handle) ? t('profile.emptyOwn') : visitorHint} />
+    );
+  const posts = <TimelineView key={tab} label={t('profile.timeline', { handle })} timeline={timeline} empty={empty} showsMuted />;
   return (
     <>
-      <div class="tabs" role="group" aria-label={t('profile.tabs')}>
-        <button type="button" aria-pressed={!hasReplies} onClick={() => setReplies(false)}>
-          {t('posts.title')}
-        </button>
-        <button type="button" aria-pressed={hasReplies} onClick={() => setReplies(true)}>
-          {t('profile.withReplies')}
-        </button>
+      <div class="tabs profile-tabs" role="group" aria-label={t('profile.tabs')}>
+        {(Object.keys(tabs) as Tab[]).map((name) => (
+          <button key={name} type="button" aria-pressed={tab === name} onClick={() => setTab(name)}>
+            {tabs[name]}
+          </button>
+        ))}
       </div>
-      {!hasReplies && user?.pinnedPosts?.map(({ id }) => <PostRow key={id} id={id} isPinned showsMuted />)}
-      {user?.remote && viewer.value ? (
+      {tab === 'posts' && user?.pinnedPosts?.map(({ id }) => <PostRow key={id} id={id} isPinned showsMuted />)}
+      {user?.remote && viewer.value && tab !== 'media' ? (
         <ProfileBackfill
           key={`${handle} ${hasReplies} ${key}`}
           {...{ handle, hasReplies, timeline }}

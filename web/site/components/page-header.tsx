@@ -3,11 +3,19 @@ import { useEffect } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { site } from '../../base/site.ts';
+import { siteUrl } from '../../base/urls.ts';
 import { unread, unreadMessages, unreadNotices } from '../model/unread.ts';
+import { viewer } from '../model/viewer.ts';
 import { goBack } from '../navigation/router.ts';
+import { Brand } from './brand.tsx';
+import { isPhone } from './screen.ts';
 
 interface PageHeaderProps {
   readonly title: string;
+  /** Replaces `title` in the browser's tab. */
+  readonly documentTitle?: string | undefined;
+  /** The page is in a phone's navigation bar, which names it. The header then shows the site's logo and name instead. */
+  readonly isMain?: boolean;
   readonly hasBack?: boolean;
   /** Where Back leads if the user opened this page directly. */
   readonly parentPath?: string;
@@ -15,8 +23,9 @@ interface PageHeaderProps {
 }
 
 /** The page header. It also sets the document title. */
-export function PageHeader({ title, hasBack = false, parentPath, children }: PageHeaderProps) {
-  useTitle(title);
+export function PageHeader({ title, documentTitle = title, isMain = false, hasBack = false, parentPath, children }: PageHeaderProps) {
+  useTitle(documentTitle);
+  const showsBrand = isMain && isPhone.value && viewer.value !== null;
   return (
     <header class="head">
       {hasBack && (
@@ -24,8 +33,16 @@ export function PageHeader({ title, hasBack = false, parentPath, children }: Pag
           <Icon name="back" />
         </button>
       )}
-      <h1 dir="auto">{title}</h1>
-      {children}
+      {showsBrand && <Brand />}
+      <h1 dir="auto" class={showsBrand ? 'visually-hidden' : undefined}>
+        {title}
+      </h1>
+      {children ??
+        (showsBrand && (
+          <a class="round-button head-search" href={siteUrl('/search')} aria-label={t('search.title')}>
+            <Icon name="search" />
+          </a>
+        ))}
     </header>
   );
 }

@@ -3237,5 +3237,6 @@ export interface FieldArguments {
     readonly before?: string | null;
     readonly replies: boolean | null;
     readonly reposts: boolean | null;
+    readonly onlyMedia: boolean | null;
   };
 }

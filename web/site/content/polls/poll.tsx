@@ -7,7 +7,6 @@ import { showToast } from '../../../ui/toast.tsx';
 import { refreshPost, cachedPost } from '../../model/posts.ts';
 import type { Poll } from '../../model/types.ts';
 import { viewer } from '../../model/viewer.ts';
-import { changePost } from '../edits/changes.ts';
 import { navigate } from '../../navigation/router.ts';
 import { voteMutation } from './operations.generated.ts';
 import { EmojiText } from '../../components/emoji-text.tsx';
@@ -37,7 +36,9 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
     setBusy(true);
     // Move focus, because the button is about to disappear.
     form.current!.focus({ preventScroll: true });
-    await changePost(voteMutation, { id, choices }).catch(({ message }: ApiError) => (showToast(message), refreshPost(id)));
+    await import('../edits/changes.ts')
+      .then(({ changePost }) => changePost(voteMutation, { id, choices }))
+      .catch(({ message }: ApiError) => (showToast(message), refreshPost(id)));
     setBusy(false);
   };
   return (

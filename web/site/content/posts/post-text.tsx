@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
-import { lazy } from '../../../ui/lazy.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { useChanges } from '../edits/use-changes.ts';
 import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
@@ -10,10 +9,9 @@ import { LongText } from '../../components/long-text.tsx';
 import { openPostDialog } from './open-dialog.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { EmojiText } from '../../components/emoji-text.tsx';
-
-const LinkCard = lazy(async () => (await import('../link-previews/card.tsx')).LinkCard, { hideSpinner: true });
-const PollCard = lazy(async () => (await import('../polls/poll.tsx')).PollCard, { hideSpinner: true });
-const QuoteCard = lazy(async () => (await import('../quotes/quote.tsx')).QuoteCard, { hideSpinner: true });
+import { LinkCard } from '../link-previews/card.tsx';
+import { PollCard } from '../polls/poll.tsx';
+import { QuoteCard } from '../quotes/quote.tsx';
 
 /** A post's text, images, poll, link preview and quote. A content warning hides all of them. The sensitive flag alone hides only the images. */
 export function PostText({ post, isFocal = false }: { readonly post: Post; readonly isFocal?: boolean }) {

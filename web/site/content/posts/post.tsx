@@ -2,14 +2,14 @@ import { siteUrl } from '../../../base/urls.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
-import { cachedUser } from '../../model/users.ts';
+import { cachedUser, isMutedOrBlocked } from '../../model/users.ts';
 import { postPath, cachedPost } from '../../model/posts.ts';
 import type { UserName } from '../../model/types.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Names } from '../../components/names.tsx';
 import { cardLinkProps } from '../../navigation/router.ts';
 import { PostActions, type MoreItems } from './post-actions.tsx';
-import { summaryOf } from './summary.ts';
+import { summaryOf, type Summarized } from './summary.ts';
 import { PostText } from './post-text.tsx';
 import { MissingParent } from './missing-parent.tsx';
 import { DisplayName } from '../../components/emoji-text.tsx';
@@ -31,6 +31,8 @@ interface PostRowProps {
   readonly folded?: number | undefined;
   /** Adds an excerpt of the parent, which appears further up the page. */
   readonly showsParentExcerpt?: boolean | undefined;
+  /** Adds an excerpt of this parent, which is not on the page. */
+  readonly parent?: Summarized | null;
   readonly more?: MoreItems;
 }
 
@@ -44,6 +46,7 @@ export function PostRow({
   isPinned = false,
   folded = 0,
   showsParentExcerpt,
+  parent,
   more,
 }: PostRowProps) {
   const post = cachedPost(id).value;
@@ -51,7 +54,8 @@ export function PostRow({
   const { author, inReplyTo } = post;
   const user = cachedUser(author.handle).value;
   if (user?.viewerBlocks || (user?.viewerMutes && !showsMuted)) return null;
-  const excerptedParent = showsParentExcerpt && inReplyTo && cachedPost(inReplyTo.id).value;
+  const excerptedParent =
+    inReplyTo && !isMutedOrBlocked(inReplyTo.author.handle) && (showsParentExcerpt ? cachedPost(inReplyTo.id).value : parent);
   const path = postPath(post);
   const isPrivate = post.visibility === 'FOLLOWERS';
   return (

@@ -50,7 +50,16 @@ export function Quoted({ post }: { readonly post: QuotedPost }) {
           </small>
         )}
       </div>
-      {image && <img src={image.previewUrl} alt={image.description ?? ''} loading="lazy" />}
+      {image && (
+        <span class="quote-media">
+          <img src={image.previewUrl} alt={image.description ?? ''} loading="lazy" />
+          {image.playback && (
+            <span class="image-overlay" role="img" aria-label={image.playback.type === 'AUDIO' ? t('clips.audio') : t('clips.video')}>
+              <Icon name="play" />
+            </span>
+          )}
+        </span>
+      )}
     </>
   );
 }

@@ -14,6 +14,7 @@ const queries = { likeCount: likedByQuery, repostCount: repostedByQuery };
 type Count = keyof typeof queries;
 
 const titles: Record<Count, string> = { repostCount: t('posts.reposts'), likeCount: t('posts.likes') };
+const labels = { repostCount: 'posts.repostCount', likeCount: 'posts.likeCount' } as const;
 
 export function ReactionLinks({ post }: { readonly post: Post }) {
   const [open, setOpen] = useState<Count>();
@@ -22,7 +23,7 @@ export function ReactionLinks({ post }: { readonly post: Post }) {
     <div class="reaction-links">
       {counts.map((count) => (
         <button key={count} type="button" aria-haspopup="dialog" onClick={() => setOpen(count)}>
-          {titles[count]}
+          {t(labels[count], { count: post[count] })}
         </button>
       ))}
       <QuoteCount key={post.id} id={post.id} />

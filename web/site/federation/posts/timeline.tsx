@@ -1,8 +1,7 @@
 import { publicPostsSubscription, publicTimelineQuery } from '../../feeds/timelines/operations.generated.ts';
 import { t } from '../../../base/texts.ts';
-import { CommunityTabs } from '../../components/community-tabs.tsx';
+import { CommunityHeader } from '../../components/community-header.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { PageHeader } from '../../components/page-header.tsx';
 import { TimelineView } from '../../feeds/timelines/timeline-view.tsx';
 import { getTimeline } from '../../feeds/timelines/timeline.ts';
 import './timeline.css';
@@ -11,8 +10,7 @@ export function FederatedTimeline() {
   const timeline = getTimeline('fediverse', { query: publicTimelineQuery, live: publicPostsSubscription, variables: { scope: 'ALL' } });
   return (
     <>
-      <PageHeader title={t('fediverse.title')} />
-      <CommunityTabs />
+      <CommunityHeader />
       <p class="timeline-hint">{t('fediverse.timelineHint')}</p>
       <TimelineView label={t('fediverse.title')} timeline={timeline} empty={<Empty title={t('timelines.empty')} />} />
     </>

@@ -1,8 +1,7 @@
 import { t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
-import { CommunityTabs } from '../../components/community-tabs.tsx';
+import { CommunityHeader } from '../../components/community-header.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { UserRow } from '../../graph/relationships/user-row.tsx';
 import { RoleBadge } from '../../identity/roles/badge.tsx';
@@ -19,14 +18,7 @@ export function DirectoryPage() {
   const list = useViewCache(`directory ${order}`, () => createPaged(directoryQuery, { order }, ({ node }) => storeUser(node)));
   return (
     <>
-      <PageHeader title={t('directory.title')}>
-        {role.value && (
-          <a class="button small" href={siteUrl('/moderation/people')}>
-            {t('directory.manage')}
-          </a>
-        )}
-      </PageHeader>
-      <CommunityTabs />
+      <CommunityHeader />
       <div class="directory-options">
         <select
           class="input"
@@ -37,6 +29,11 @@ export function DirectoryPage() {
           <option value="ACTIVE">{t('directory.active')}</option>
           <option value="NEW">{t('directory.newest')}</option>
         </select>
+        {role.value && (
+          <a class="button small" href={siteUrl('/moderation/people')}>
+            {t('directory.manage')}
+          </a>
+        )}
         <a href={siteUrl('/settings/privacy')}>{t('directory.optOut')}</a>
       </div>
       <PagedList

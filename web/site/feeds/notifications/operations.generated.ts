@@ -3,6 +3,10 @@ import type { Operation } from '../../../base/operation.ts';
 import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, remoteOriginFragment, type PageInfo, type Post, type User, userFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
+export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
+
+export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD';
+
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
 export type NotificationKind = 'CONVERSATION' | 'EDIT' | 'FOLLOW' | 'FOLLOW_REQUEST' | 'LIKE' | 'MENTION' | 'POLL' | 'POST' | 'QUOTE' | 'RECORD' | 'REPLY' | 'REPOST';
@@ -13,9 +17,21 @@ export type NotificationFields = {
   readonly group: string | null;
   readonly createdAt: string;
   readonly actor: User;
-  readonly post: Post | null;
+  readonly post: Post & {
+    readonly parent: {
+      readonly text: string;
+      readonly contentWarning: string | null;
+      readonly sensitive: boolean;
+      readonly viewerFilters: ReadonlyArray<{
+        readonly title: string;
+        readonly action: FilterAction;
+        readonly contexts: ReadonlyArray<FilterContext>;
+      }>;
+      readonly media: ReadonlyArray<{ readonly description: string | null }>;
+    } | null;
+  } | null;
 };
-export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt actor{...User}post{...Post}}";
+export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt actor{...User}post{...Post parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}}";
 
 export type NotificationsQuery = {
   readonly page: {

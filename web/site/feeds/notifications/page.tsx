@@ -56,7 +56,7 @@ export function Notifications() {
   const tab = visibleTabs.includes(chosen) ? chosen : 'ALL';
   return (
     <>
-      <PageHeader title={t('notifications.title')}>
+      <PageHeader title={t('notifications.title')} isMain>
         <button class="button small filters-button" type="button" onClick={() => setFiltersOpen(true)}>
           <Icon name="mute" />
           {t('filters.title')}
@@ -97,7 +97,11 @@ function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: s
   const renderItem = (group: NotificationGroup) => (
     <div key={group.id} class={group.isNew && tab !== 'STRANGERS' ? 'notification-row new' : 'notification-row'}>
       {group.isNew && tab !== 'STRANGERS' && <span class="visually-hidden">{t('notifications.new')}</span>}
-      {isPostNotification(group) ? group.post && <PostRow id={group.post.id} /> : <NotificationRow group={group} />}
+      {isPostNotification(group) ? (
+        group.post && <PostRow id={group.post.id} parent={group.post.parent} />
+      ) : (
+        <NotificationRow group={group} />
+      )}
     </div>
   );
   return (

@@ -15,6 +15,8 @@ const shownMax = 5;
 const cacheMs = 5 * 60_000;
 
 const suggested = signal<readonly Suggestion[]>([]);
+/** The first request has ended, with or without success. */
+export const areSuggestionsSettled = signal(false);
 /** As of the last request, so it stays true while the viewer is choosing their first follows. */
 export const followsNobody = signal(false);
 let lastRequest: { readonly of: string | undefined; readonly at: number; readonly route: string } | undefined;
@@ -33,6 +35,10 @@ const excluded = computed(() => {
   ]);
 });
 
+export function canSuggest(handle: string): boolean {
+  return !isMutedOrBlocked(handle) && !excluded.value.has(handle);
+}
+
 export const hasFollowedSuggestion = computed(() => suggested.value.some(({ user }) => cachedUser(user.handle).value?.viewerFollows));
 
 /** Suggestions refresh only on navigation, so that buttons do not move under the pointer. */
@@ -45,15 +51,17 @@ export function useSuggestions(): readonly Suggestion[] {
     if (!lastRequest || lastRequest.of !== me) suggested.value = [];
     else if (lastRequest.route === key || (Date.now() - lastRequest.at < cacheMs && !mayBeStale)) return;
     const request = (lastRequest = { of: me, at: Date.now(), route: key });
-    void execute(suggestionsQuery).then(
-      ({ suggestions, viewer: own }) => {
-        if (lastRequest !== request) return;
-        for (const { user } of suggestions) storeUser(user);
-        suggested.value = suggestions;
-        followsNobody.value = own?.followingCount === 0;
-      },
-      () => (lastRequest = undefined),
-    );
+    void execute(suggestionsQuery)
+      .then(
+        ({ suggestions, viewer: own }) => {
+          if (lastRequest !== request) return;
+          for (const { user } of suggestions) storeUser(user);
+          suggested.value = suggestions;
+          followsNobody.value = own?.followingCount === 0;
+        },
+        () => (lastRequest = undefined),
+      )
+      .then(() => (areSuggestionsSettled.value = true));
   }, [me, key]);
-  return suggested.value.filter(({ user: { handle } }) => !isMutedOrBlocked(handle) && !excluded.value.has(handle)).slice(0, shownMax);
+  return suggested.value.filter(({ user }) => canSuggest(user.handle)).slice(0, shownMax);
 }

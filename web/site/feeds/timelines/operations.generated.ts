@@ -75,6 +75,15 @@ export const userTimelineQuery = (
   readonly after?: string | null;
 }>;
 
+export type UserMediaQuery = { readonly parent: { readonly page: PostPage } | null };
+export const userMediaQuery = (
+  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:posts(onlyMedia:true first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+) as Operation<UserMediaQuery, {
+  readonly handle: string;
+  readonly first?: number | null;
+  readonly after?: string | null;
+}>;
+
 export type LikedPostsQuery = { readonly page: PostPage };
 export const likedPostsQuery = (
   "query($first:Int$after:String){page:likedPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment

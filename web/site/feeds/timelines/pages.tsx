@@ -1,19 +1,18 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { lazy } from '../../../ui/lazy.tsx';
+import { Spinner } from '../../../ui/spinner.tsx';
 import { outbox } from '../../model/outbox.ts';
 import { publicTimeline, getTimeline, type Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
-import { CommunityTabs } from '../../components/community-tabs.tsx';
-import { Badge } from '../../components/badge.tsx';
-import { pendingChannels } from '../../model/unread.ts';
+import { CommunityHeader } from '../../components/community-header.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { followsNobody, hasFollowedSuggestion } from '../suggestions/suggestions.ts';
 import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
 import { TimelineView } from './timeline-view.tsx';
 import { AddressPrompt } from '../../identity/email/prompt.tsx';
 import { Composer, Outbox } from '../../content/posts/composer/lazy.tsx';
-import { announcements } from '../../moderation/announcements/live.ts';
+import { announcements, loadAnnouncements } from '../../moderation/announcements/live.ts';
 import { route } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import {
@@ -34,21 +33,20 @@ const UnreadAnnouncements = lazy(async () => (await import('../../moderation/ann
 export function Home() {
   const timeline = getTimeline('home', { query: homeQuery, live: homeChangesSubscription });
   const showsEmptyState = useEmptyState(timeline);
+  const [isPromptSettled, setPromptSettled] = useState(false);
+  const isReady = useReady(timeline, isPromptSettled);
   return (
     <>
-      <PageHeader title={t('nav.home')}>
-        <a class="button small home-channels" href={siteUrl('/channels')}>
-          {t('channels.title')}
-          <Badge count={pendingChannels.value} />
-        </a>
-      </PageHeader>
-      {announcements.value?.some(({ viewerDismissed }) => !viewerDismissed) && <UnreadAnnouncements />}
+      <PageHeader title={t('nav.home')} isMain />
       <div class="home-composer">
         <Composer />
       </div>
-      <AddressPrompt />
+      <div class="home-notices" hidden={!isReady}>
+        {hasUnreadAnnouncements() && <UnreadAnnouncements />}
+        <AddressPrompt onSettled={() => setPromptSettled(true)} />
+      </div>
       <Outbox />
-      {showsEmptyState && (
+      {isReady && showsEmptyState && (
         <Empty title={t('timelines.homeEmpty')} text={t('timelines.homeEmptyHint')}>
           {role.value === 'OPERATOR' && (
             <a class="button" href={siteUrl('/settings/joining')}>
@@ -58,10 +56,37 @@ export function Home() {
           <SuggestedUsers />
         </Empty>
       )}
-      <TimelineView label={t('timelines.home')} timeline={timeline} empty={null} />
-      {!showsEmptyState && followsNobody.value && timeline.state.value === 'end' && <SuggestedUsers />}
+      {isReady ? (
+        <TimelineView label={t('timelines.home')} timeline={timeline} empty={null} />
+      ) : (
+        <div class="list-end">
+          <Spinner />
+        </div>
+      )}
+      {isReady && !showsEmptyState && followsNobody.value && timeline.state.value === 'end' && <SuggestedUsers />}
     </>
   );
+}
+
+const hasUnreadAnnouncements = () => announcements.value?.some(({ viewerDismissed }) => !viewerDismissed);
+
+/** After this long, the posts appear even if the notices above them have not loaded. */
+const noticesWaitMsMax = 4_000;
+
+/** Loads the posts and the notices above them side by side. The posts wait for the notices, which would otherwise push them down. */
+function useReady(timeline: Timeline, isPromptSettled: boolean): boolean {
+  const [skipsWait, setSkipsWait] = useState(timeline.pages.peek().length > 0);
+  const [areAnnouncementsSettled, setAnnouncementsSettled] = useState(false);
+  useEffect(() => {
+    if (skipsWait) return undefined;
+    void timeline.more();
+    void loadAnnouncements()
+      .then(() => (hasUnreadAnnouncements() ? UnreadAnnouncements.preload() : undefined))
+      .then(() => setAnnouncementsSettled(true));
+    const timer = setTimeout(() => setSkipsWait(true), noticesWaitMsMax);
+    return () => clearTimeout(timer);
+  }, []);
+  return skipsWait || (areAnnouncementsSettled && isPromptSettled);
 }
 
 /** Stays true after the first follow, so that posts do not replace the suggestions while the user is still clicking them. */
@@ -80,8 +105,7 @@ export function Everyone() {
   const timeline = publicTimeline();
   return (
     <>
-      <PageHeader title={t('nav.everyone')} />
-      <CommunityTabs />
+      <CommunityHeader />
       <TimelineView label={t('timelines.public')} timeline={timeline} empty={<Empty title={t('timelines.empty')} />} />
     </>
   );

@@ -1,9 +1,8 @@
 import { t } from '../../../base/texts.ts';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
-import { CommunityTabs } from '../../components/community-tabs.tsx';
+import { CommunityHeader } from '../../components/community-header.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { PageHeader } from '../../components/page-header.tsx';
 import { PostRow } from '../../content/posts/post.tsx';
 import { role } from '../../identity/roles/role.ts';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
@@ -17,8 +16,7 @@ export function Explore() {
   const trends = useViewCache('trends', createTrends);
   return (
     <>
-      <PageHeader title={t('trends.explore')} />
-      <CommunityTabs />
+      <CommunityHeader />
       <TrendLists trends={trends} />
       {role.value && <RemovedTrends trends={trends} />}
     </>

@@ -13,8 +13,8 @@ const newForMs = 14 * 24 * 3_600_000;
 /** The handle of a user who needs no prompt on this device, which saves a query on the home page. */
 const dismissedFor = storedSignal('address-prompted', '');
 
-/** Asks new users for an email address, and reminds them until it is confirmed. */
-export function AddressPrompt() {
+/** Asks new users for an email address, and reminds them until it is confirmed. `onSettled` is called once its height is final. */
+export function AddressPrompt({ onSettled }: { readonly onSettled: () => void }) {
   const [status, setStatus] = useState<EmailStatusQuery>();
   const { handle = '', createdAt = '' } = viewer.value ?? {};
   const isNew = Date.now() - Date.parse(createdAt) < newForMs;
@@ -23,14 +23,18 @@ export function AddressPrompt() {
     dismissedFor.value = handle;
     if (awaitingConfirmation.peek() === handle) awaitingConfirmation.value = '';
   };
-  const show = (addresses: EmailStatusQuery) => {
+  const show = async (addresses: EmailStatusQuery) => {
     if (!addresses.sendsMail || addresses.email) return dismiss();
     if (addresses.unconfirmedEmail) awaitingConfirmation.value = handle;
+    await Card.preload();
     setStatus(addresses);
   };
-  const load = () => void execute(emailStatusQuery).then(show, () => undefined);
+  const load = () =>
+    void execute(emailStatusQuery)
+      .then(show, () => undefined)
+      .then(onSettled);
   useEffect(() => {
-    if (!isOpen) return undefined;
+    if (!isOpen) return void onSettled();
     load();
     // The confirmation link is usually opened in another tab.
     addEventListener('focus', load);

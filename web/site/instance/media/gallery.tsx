@@ -14,6 +14,7 @@ const aspectRatioMin = 3 / 4;
 const aspectRatioMax = 3;
 
 const Player = lazy(async () => (await import('./player.tsx')).Player, { hideSpinner: true });
+const AudioPlayer = lazy(async () => (await import('./audio-player.tsx')).AudioPlayer, { hideSpinner: true });
 
 interface GalleryProps {
   readonly media: readonly Media[];
@@ -30,14 +31,36 @@ export function Gallery(props: GalleryProps) {
   return (
     <>
       {images.length > 0 && <ImageGrid {...props} media={images} />}
-      {props.media.map((clip, index) => clip.playback && <ClipBox key={index} {...props} clip={clip} />)}
+      {props.media.map((clip, index) => {
+        const Box = clip.playback?.type === 'AUDIO' ? AudioBox : VideoBox;
+        return clip.playback && <Box key={index} {...props} clip={clip} />;
+      })}
     </>
   );
 }
 
-function ClipBox({ clip, isHidden, onShow }: GalleryProps & { readonly clip: Media }) {
+type ClipProps = GalleryProps & { readonly clip: Media };
+
+/** Reserves the player's row before its script loads. */
+function AudioBox({ clip, isHidden, onShow }: ClipProps) {
+  return (
+    <div class="audio">
+      <div>
+        <AudioPlayer clip={clip} isHidden={isHidden} onShow={onShow} />
+      </div>
+      {clip.description && !isHidden && (
+        <details onClick={(event) => event.stopPropagation()}>
+          <summary>{t('clips.description')}</summary>
+          <p dir="auto">{clip.description}</p>
+        </details>
+      )}
+    </div>
+  );
+}
+
+function VideoBox({ clip, isHidden, onShow }: ClipProps) {
   const [loadedRatio, setLoadedRatio] = useState<number>();
-  const ratio = clip.playback!.type === 'AUDIO' ? 2 : Math.min(2, Math.max(aspectRatioMin, loadedRatio ?? clip.width / clip.height));
+  const ratio = Math.min(2, Math.max(aspectRatioMin, loadedRatio ?? clip.width / clip.height));
   return (
     <div class="gallery of-1" style={{ '--aspect-ratio': String(ratio), '--width': '100vw' }}>
       <div class="gallery-tile">

@@ -26,6 +26,7 @@ import {
   type Conversation,
 } from './operations.generated.ts';
 import { NameWithHost } from '../../components/names.tsx';
+import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Undelivered, useDeliveryChecks } from './delivery.tsx';
 
 /** A gap of this length between messages gets a timestamp. */
@@ -86,7 +87,10 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
               {heading}
               {showsSender ? (
                 <a class="bubble-sender" href={siteUrl(`/@${sender.handle}`)}>
-                  <NameWithHost of={sender} />
+                  <UserAvatar handle={sender.handle} size="s" />
+                  <span>
+                    <NameWithHost of={sender} />
+                  </span>
                 </a>
               ) : (
                 <span class="visually-hidden">{sender.name}</span>

@@ -31,7 +31,7 @@ export function Inbox() {
   useEffect(() => void list.reload(), [list, counts]);
   return (
     <>
-      <PageHeader title={t('messages.title')}>
+      <PageHeader title={t('messages.title')} isMain>
         <button class="button small main" type="button" onClick={() => setChoosing(true)}>
           {t('messages.new')}
         </button>

@@ -1,8 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { execute } from '../../../base/api.ts';
-import type { Announcement } from './live.generated.ts';
+import { announcementsQuery, type Announcement } from './live.generated.ts';
 import { announcements } from './live.ts';
-import { announcementsQuery } from './operations.generated.ts';
 
 /** Timers overflow after 24 days, and stand still while a device sleeps. */
 const delayMsMax = 60_000;

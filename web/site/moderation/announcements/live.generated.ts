@@ -15,3 +15,8 @@ export type AnnouncementChangesSubscription = { readonly change: { readonly anno
 export const announcementChangesSubscription = (
   "subscription{change:announcementChanges{announcements{...Announcement}}}" + announcementFragment
 ) as Operation<AnnouncementChangesSubscription, Record<string, never>>;
+
+export type AnnouncementsQuery = { readonly announcements: ReadonlyArray<Announcement> };
+export const announcementsQuery = (
+  "query($atLeast:Position){announcements(atLeast:$atLeast){...Announcement}}" + announcementFragment
+) as Operation<AnnouncementsQuery, { readonly atLeast?: string | null }>;

@@ -20,11 +20,6 @@ export type PublishAnnouncementInput = {
 
 export type RemoveAnnouncementInput = { readonly id: string };
 
-export type AnnouncementsQuery = { readonly announcements: ReadonlyArray<Announcement> };
-export const announcementsQuery = (
-  "query($atLeast:Position){announcements(atLeast:$atLeast){...Announcement}}" + announcementFragment
-) as Operation<AnnouncementsQuery, { readonly atLeast?: string | null }>;
-
 export type EndedAnnouncementsQuery = { readonly moderation: { readonly endedAnnouncements: ReadonlyArray<Announcement> } };
 export const endedAnnouncementsQuery = (
   "{moderation{endedAnnouncements{...Announcement}}}" + announcementFragment

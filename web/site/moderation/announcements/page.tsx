@@ -6,9 +6,8 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { CommunityTabs } from '../../components/community-tabs.tsx';
+import { CommunityHeader } from '../../components/community-header.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { PageHeader } from '../../components/page-header.tsx';
 import { role } from '../../identity/roles/role.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 import { AnnouncementCard } from './card.tsx';
@@ -41,8 +40,7 @@ export function AnnouncementsPage() {
   );
   return (
     <>
-      <PageHeader title={t('announcements.title')} />
-      <CommunityTabs />
+      <CommunityHeader />
       <div class="announcements">
         {role.value && (
           <button class="button main" type="button" onClick={() => setEditing('new')}>

@@ -1,0 +1,100 @@
+import { useState } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
+import { siteUrl } from '../../base/urls.ts';
+import { Dialog } from '../../ui/dialog.tsx';
+import { Icon, type IconName } from '../../ui/icon.tsx';
+import { Badge } from '../components/badge.tsx';
+import { Brand } from '../components/brand.tsx';
+import { communityPages } from '../components/community-header.tsx';
+import { isPhone } from '../components/screen.ts';
+import { UserAvatar } from '../components/user-avatar.tsx';
+import { openComposer } from '../content/posts/composer/open.ts';
+import { role } from '../identity/roles/role.ts';
+import { pendingChannels, unread, unreadMessages, unreadNotices } from '../model/unread.ts';
+import { queueLength } from '../moderation/account-status/live.ts';
+import { route } from '../navigation/router.ts';
+
+interface Destination {
+  readonly path: string;
+  readonly text: string;
+  readonly icon: IconName | { readonly avatarOf: string };
+  readonly count?: number;
+  /** Further paths that belong to this item. */
+  readonly tabs?: readonly { readonly path: string }[];
+}
+
+/** Each destination is either shown or listed under More, never both. */
+function destinationsOf(handle: string): { readonly shown: Destination[]; readonly more: Destination[] } {
+  const main: Destination[] = [
+    { path: '/', text: t('nav.home'), icon: 'home' },
+    { path: '/everyone', text: t('nav.community'), icon: 'people', tabs: communityPages() },
+    { path: '/notifications', text: t('notifications.title'), icon: 'bell', count: unread.value + unreadNotices.value },
+    { path: '/messages', text: t('messages.title'), icon: 'letter', count: unreadMessages() },
+  ];
+  const search: Destination = { path: '/search', text: t('search.title'), icon: 'search' };
+  const channels: Destination = { path: '/channels', text: t('channels.title'), icon: 'channel', count: pendingChannels.value };
+  const profile: Destination = { path: `/@${handle}`, text: t('profile.title'), icon: { avatarOf: handle } };
+  const more: Destination[] = [
+    { path: '/bookmarks', text: t('posts.bookmarks'), icon: 'bookmark' },
+    { path: '/likes', text: t('posts.likes'), icon: 'heart' },
+    { path: '/lists', text: t('lists.title'), icon: 'list' },
+    { path: '/scheduled', text: t('scheduled.title'), icon: 'clock' },
+  ];
+  if (role.value) more.push({ path: '/moderation', text: t('moderation.title'), icon: 'flag', count: queueLength.value });
+  more.push({ path: '/settings', text: t('settings.title'), icon: 'settings' });
+  // On a phone, Search is in the page header.
+  return isPhone.value ? { shown: main, more: [profile, channels, ...more] } : { shown: [...main, channels, search, profile], more };
+}
+
+function isCurrent({ path, tabs = [] }: Destination): boolean {
+  const current = route.value.path;
+  // The pages below a profile are threads and lists of followers.
+  return path === current || tabs.some((tab) => tab.path === current) || (!path.startsWith('/@') && current.startsWith(`${path}/`));
+}
+
+/** The main navigation: a side rail, or a bottom bar on phones. */
+export function Rail({ handle }: { readonly handle: string }) {
+  const [isOpen, setOpen] = useState(false);
+  const { shown, more } = destinationsOf(handle);
+  return (
+    <nav class="rail" aria-label={t('nav.main')}>
+      {!isPhone.value && <Brand />}
+      {shown.map((each) => (
+        <Link key={each.path} class="rail-link" to={each} />
+      ))}
+      <button class="rail-link" type="button" aria-haspopup="dialog" aria-current={more.some(isCurrent)} onClick={() => setOpen(true)}>
+        <Icon name="menu" />
+        <span>{t('common.more')}</span>
+        <Badge count={more.reduce((sum, { count = 0 }) => sum + count, 0)} />
+      </button>
+      <button class="rail-write" type="button" onClick={() => openComposer()}>
+        <Icon name="feather" />
+        <span>{t('nav.newPost')}</span>
+      </button>
+      {isOpen && (
+        <Dialog title={t('common.more')} onClose={() => setOpen(false)}>
+          {more.map((each) => (
+            <Link key={each.path} class="more-link" to={each} onClick={() => setOpen(false)} />
+          ))}
+        </Dialog>
+      )}
+    </nav>
+  );
+}
+
+const unfilled = new Set<IconName>(['people', 'search', 'settings']);
+
+function Link({ to, ...attributes }: { readonly to: Destination; readonly class: string; readonly onClick?: () => void }) {
+  const { path, text, icon, count = 0 } = to;
+  return (
+    <a {...attributes} href={siteUrl(path)} aria-current={isCurrent(to) ? 'page' : undefined}>
+      {typeof icon === 'string' ? (
+        <Icon name={icon} filled={isCurrent(to) && !unfilled.has(icon)} />
+      ) : (
+        <UserAvatar handle={icon.avatarOf} size="s" />
+      )}
+      <span>{text}</span>
+      <Badge count={count} />
+    </a>
+  );
+}
