@@ -18,6 +18,8 @@ export interface ChannelRow extends ChannelRules {
   readonly description: string;
   readonly picture: Image | null;
   readonly status: 'ACTIVE' | 'SUSPENDED' | 'DELETED';
+  /** Only members may learn who they are. */
+  readonly managerIds: readonly UserId[];
 }
 
 /** The channel of a post. A channel stays open or private forever, so each post can carry that fact. */

@@ -21,8 +21,8 @@ export const channelEvents = {
   }),
   /** The invitation lasts until the user is accepted, removed or banned. */
   ChannelInvitationSent: defineEvent('ChannelInvitationSent', { ...aboutUser, ifUndone: 'harmless' }),
-  ChannelManagerAdded: defineEvent('ChannelManagerAdded', { ...aboutUser, ifUndone: 'harmless' }),
-  ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', { ...aboutUser, ifUndone: { warn: 'privacy change' } }),
+  ChannelManagerAdded: defineEvent('ChannelManagerAdded', { ...aboutUser, affects: ['cache'], ifUndone: 'harmless' }),
+  ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', { ...aboutUser, affects: ['cache'], ifUndone: { warn: 'privacy change' } }),
   /** Precedes `AccountSuspended` or `AccountRestored` in the same commit. `by` is absent for a server key. */
   ChannelModerated: defineEvent('ChannelModerated', {
     generation: 6,

@@ -10,6 +10,7 @@ import { entryRows } from '../../model/entry-row.ts';
 import type { PostId } from '../../model/post-id.ts';
 
 const channelColumns = `channels.id, name, description, picture::json, access, posting,
+  array(select user_id::text from ${live}.channel_managers where channel_id = channels.id) as "managerIds",
   case when deleted then 'DELETED' when ${isInactive('channels.id')} then 'SUSPENDED' else 'ACTIVE' end as status`;
 
 /** Checks no permissions. */
@@ -49,8 +50,8 @@ export interface ListedChannel {
 const listedRows: Rows<ChannelRow, ListedChannel> = {
   columns: `page.place, ${channelColumns}`,
   from: `join ${live}.channels on channels.id = page.id`,
-  toRow: (logId, { id, name, description, picture, access, posting, status, place }) => ({
-    channel: { id, name, description, picture, access, posting, status },
+  toRow: (logId, { id, name, description, picture, access, posting, status, managerIds, place }) => ({
+    channel: { id, name, description, picture, access, posting, status, managerIds },
     position: unpackPosition(logId, place),
   }),
 };

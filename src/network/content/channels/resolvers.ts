@@ -2,7 +2,16 @@ import { type ChannelRow, channelUrl } from '../../model/channel.ts';
 import { type Connection, pageRange } from '../../../gateway/connections.ts';
 import { type Payload, toPayload } from '../../model/graphql/payload.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { getChannel, listChannels, countPendingChannels, getMembership, countMembers, listMembers, showsDetails } from './service/read.ts';
+import {
+  getChannel,
+  listChannels,
+  countPendingChannels,
+  getMembership,
+  countMembers,
+  listMembers,
+  showsDetails,
+  getRoleInChannel,
+} from './service/read.ts';
 import { listOwnChannelPosts, pinChannelPost, removeChannelPost, listChannelPins } from './service/posts.ts';
 import { mayCreateChannels, setChannelCreators } from './service/creators.ts';
 import { createChannel, updateChannel, deleteChannel, suspendChannel } from './service/manage.ts';
@@ -72,7 +81,7 @@ export const resolvers = {
     memberCount: (channel, _, context) => countMembers(context, channel),
     hasManager: async (channel, _, context) => (await getMembership(context, channel)).hasManager,
     requestCount: async (channel, _, context) => (await getMembership(context, channel)).requestCount,
-    viewerRole: async (channel, _, context) => (await getMembership(context, channel)).role,
+    viewerRole: (channel, _, context) => getRoleInChannel(context, channel),
     viewerMayPost: async (channel, _, context) => mayStartThread({ channel, ...(await getMembership(context, channel)) }),
     async viewerOptions(channel, _, context) {
       const { role, notify, hideReposts } = await getMembership(context, channel);

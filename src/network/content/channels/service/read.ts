@@ -12,6 +12,7 @@ import { countPending, type ChannelRole, isMember, type Membership } from '../ro
 import type { UserRow } from '../../../model/user-row.ts';
 import { readUserLists } from '../../../graph/relationships/user-lists.ts';
 import { toUserConnection, hasRelationship } from '../../../graph/relationships/service.ts';
+import { type MaybePromise, when } from '../../../../platform/maybe-promise.ts';
 
 interface ChannelArguments extends AtLeast {
   readonly id?: string | null;
@@ -65,6 +66,14 @@ export async function countPendingChannels(context: Context, { atLeast }: AtLeas
 /** The channel has a row, and thus the viewer a role. */
 export async function getMembership(context: Context, { id }: ChannelRow): Promise<Membership> {
   return (await loadMembership(context, id))!;
+}
+
+/** A member's role needs no query, because every post in their home timeline may ask for it. */
+export function getRoleInChannel(context: Context, channel: ChannelRow): MaybePromise<ChannelRole> {
+  return when<boolean, ChannelRole>(hasRelationship(context, channel.id, 'follows'), (isJoined) => {
+    if (!isJoined) return getMembership(context, channel).then(({ role }) => role);
+    return channel.managerIds.includes(context.viewerId!) ? 'MANAGER' : 'MEMBER';
+  });
 }
 
 export async function viewerCanRead(context: Context, channel: ChannelRow): Promise<boolean> {
