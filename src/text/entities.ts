@@ -13,9 +13,14 @@ export interface Hashtag {
   readonly name: string;
 }
 
+export interface WrittenHashtag extends Hashtag {
+  /** `name` with the author's capitals. */
+  readonly spelling: string;
+}
+
 export interface TextEntities {
   /** Deduplicated, in text order. */
-  readonly hashtags: readonly Hashtag[];
+  readonly hashtags: readonly WrittenHashtag[];
   /** In lower case and without "@", deduplicated, in text order. The accounts may not exist. */
   readonly handles: readonly string[];
 }
@@ -25,14 +30,31 @@ const none: TextEntities = { hashtags: [], handles: [] };
 
 export function extractEntities(text: string): TextEntities {
   if (!sign.test(text)) return none;
-  const hashtags = new Map<string, Hashtag>();
+  const hashtags = new Map<string, WrittenHashtag>();
   const handles = new Set<string>();
   for (const part of textParts(text)) {
     if (part.type === 'mention' && handles.size < entitiesMax) handles.add(part.handle);
     const hashtag = part.type === 'hashtag' && hashtags.size < entitiesMax ? toHashtag(part.tag) : undefined;
-    if (hashtag && !hashtags.has(hashtag.key)) hashtags.set(hashtag.key, hashtag);
+    if (hashtag && !hashtags.has(hashtag.key)) hashtags.set(hashtag.key, { ...hashtag, spelling: spellingOf(part.text) });
   }
   return { hashtags: [...hashtags.values()], handles: [...handles] };
+}
+
+/** A valid hashtag with its capitals, which screen readers need to tell its words apart. */
+export const spellingOf = (input: string): string => withoutHash(input).normalize('NFKC');
+
+/** How many of a hashtag's latest posts decide its usual spelling. */
+export const spellingSampleSize = 5;
+
+/**
+ * Finds a hashtag in `texts`, which are newest first. Its `spelling` is the most common one. In a tie, one with capitals wins, and then the
+ * newest.
+ */
+export function findUsualSpelling(key: string, texts: readonly string[]): WrittenHashtag | undefined {
+  const uses = texts.flatMap((text) => extractEntities(text).hashtags.find((hashtag) => hashtag.key === key) ?? []);
+  const score = ({ name, spelling }: WrittenHashtag) =>
+    2 * uses.filter((use) => use.spelling === spelling).length + Number(spelling !== name);
+  return uses.toSorted((a, b) => score(b) - score(a))[0];
 }
 
 /** Parses user input, with or without a leading "#". Returns undefined if it is not a valid hashtag. */

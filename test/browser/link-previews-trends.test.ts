@@ -8,7 +8,7 @@ const news = await startLinkedSite();
 afterAll(() => news.close());
 
 describe.skipIf((await findBrowser()) === undefined)('link previews and trends on a phone (skipped without Chromium)', () => {
-  const { site, join } = useModeratedSite({ previewOrigins: news.origin });
+  const { site, join, decide } = useModeratedSite({ previewOrigins: news.origin });
   let windows: Awaited<ReturnType<typeof openWindows>>;
   beforeAll(async () => {
     windows = await openWindows();
@@ -37,6 +37,11 @@ describe.skipIf((await findBrowser()) === undefined)('link previews and trends o
     expect(await window.locator('.link-card b').textContent()).toBe(title);
     expect(await window.locator('.link-card').getAttribute('href')).toBe(url);
     expect(await window.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390);
+
+    await window.locator('article[data-post]').getByRole('button', { name: /^More/ }).click();
+    await window.getByRole('menuitem', { name: 'Remove link preview' }).click();
+    await window.getByRole('dialog').getByRole('button', { name: 'Remove link preview' }).click();
+    await window.locator('.link-card').waitFor({ state: 'detached' });
     expect(window.complaints).toEqual([]);
   });
 
@@ -54,8 +59,16 @@ describe.skipIf((await findBrowser()) === undefined)('link previews and trends o
     await window.locator(hidden).waitFor({ state: 'detached' });
   });
 
+  test('the reporter hears that their report was reviewed', async () => {
+    const [ann, ben] = [await join(), await join()];
+    await ann.act('report', `postId: "${(await ben.post('Spam')).id}" reason: "Spam"`);
+    const window = await open(ann, '/');
+    await decide(site.mod, ben, 'SUSPEND');
+    await window.getByRole('link', { name: 'Your report was reviewed' }).waitFor();
+  });
+
   test('a moderator finds Explore, removes a hashtag and restores it', async () => {
-    const { id } = await site.root.post('#picnic on Sunday');
+    const { id } = await site.root.post('#Picnic on Sunday');
     await site.mod2.post('#picnic, yes');
     for (const fan of [site.mod, site.mod2]) await fan.act('like', `id: "${id}"`);
     const window = await open(site.mod, '/everyone');
@@ -64,7 +77,7 @@ describe.skipIf((await findBrowser()) === undefined)('link previews and trends o
     await window.getByText('2 people recently').waitFor();
     await window.getByText('on Sunday').waitFor();
     expect(await axeViolations(window, 'main')).toEqual([]);
-    await click('Actions for #picnic');
+    await click('Actions for #Picnic');
     await window.getByRole('menuitem', { name: 'Remove from trends' }).click();
     await window.getByText('Trending hashtags').waitFor({ state: 'detached' });
     await click('Show removed trends');

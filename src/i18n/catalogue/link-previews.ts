@@ -25,4 +25,20 @@ export const linkPreviewsTexts = {
     ja: 'このサーバーは、新しい投稿のリンク先からタイトルと画像を取得します。リンク先のサイトにはサーバーのIPアドレスが伝わります。ダイレクトメッセージ内のリンクは取得しません。',
     ar: 'يجلب هذا الخادم عنوان وصورة الصفحات التي تشير إليها المنشورات الجديدة. ترى تلك المواقع عنوان IP الخاص بالخادم. لا تُجلب روابط الرسائل الخاصة أبدًا.',
   },
+  'linkPreviews.remove': {
+    en: 'Remove link preview',
+    de: 'Linkvorschau entfernen',
+    es: 'Quitar la vista previa',
+    fr: 'Retirer l’aperçu du lien',
+    ja: 'リンクプレビューを削除',
+    ar: 'إزالة معاينة الرابط',
+  },
+  'linkPreviews.removeHint': {
+    en: 'The link stays in your post. You cannot bring the preview back, even by editing the post.',
+    de: 'Der Link bleibt in deinem Beitrag. Du kannst die Vorschau nicht zurückholen, auch nicht durch Bearbeiten.',
+    es: 'El enlace sigue en tu publicación. No podrás recuperar la vista previa, ni siquiera editándola.',
+    fr: 'Le lien reste dans ta publication. Tu ne pourras pas rétablir l’aperçu, même en la modifiant.',
+    ja: 'リンクは投稿に残ります。投稿を編集してもプレビューは元に戻せません。',
+    ar: 'يبقى الرابط في منشورك. لا يمكنك استعادة المعاينة، حتى بتعديل المنشور.',
+  },
 } as const satisfies Texts;

@@ -102,6 +102,7 @@ function subjectOf(event: UserEvent): string {
     case 'PostEdited':
     case 'PollEnded':
     case 'LinkPreviewAttached':
+    case 'LinkPreviewRemoved':
     case 'PostDeleted':
       return `post ${event.postId}`;
     case 'MessageSent':
@@ -185,6 +186,7 @@ function createEntityChecker(): (record: EntityRecord) => Violation {
       case 'PostEdited':
       case 'PollEnded':
       case 'LinkPreviewAttached':
+      case 'LinkPreviewRemoved':
         return owner !== by && 'changes a post that the user does not own';
       case 'PostDeleted':
         return owner !== by || isInvalid ? 'deletes a post that the user does not own' : setOwner(undefined);

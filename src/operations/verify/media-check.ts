@@ -46,7 +46,7 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
     // Only a post without attachments gets a preview.
     if (event.type === 'LinkPreviewAttached' && event.preview.image && !isErasedPreview(event.preview))
       recordUse(`post ${event.postId}`, [event.preview.image]);
-    if (event.type === 'PostDeleted') recordUse(`post ${event.postId}`, []);
+    if (event.type === 'PostDeleted' || event.type === 'LinkPreviewRemoved') recordUse(`post ${event.postId}`, []);
     if (event.type === 'AccountDeleted') uses.add(stream, place, 'deleted');
     if (event.type === 'MessageSent' && event.media) recordUse(`message ${event.messageId}`, event.media);
     if (event.type === 'MessageDeleted') recordUse(`message ${event.messageId}`, []);

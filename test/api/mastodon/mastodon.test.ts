@@ -104,7 +104,7 @@ describe('reading a populated network', () => {
   it('finds accounts, posts and hashtags by text or URL, and returns working URLs', async () => {
     const [first, second] = [await postStatus(amy, 'A quince #Quinces'), await postStatus(amy, 'Another quince')];
     const find = (q: string, more = '') => amy.get(`/api/v2/search?q=${encodeURIComponent(q)}&resolve=True${more}`);
-    expect(await find('quince')).toMatchObject({ statuses: [{ id: second.id }, { id: first.id }], hashtags: [{ name: 'quinces' }] });
+    expect(await find('quince')).toMatchObject({ statuses: [{ id: second.id }, { id: first.id }], hashtags: [{ name: 'Quinces' }] });
     expect(idsOf((await find('from:me', '&type=statuses&offset=1')).statuses)).toEqual([first.id]);
     for (const q of [first.url, first.uri]) expect(await find(q)).toMatchObject({ accounts: [], statuses: [{ id: first.id }] });
     const account = await anonymous.get(`accounts/${amy.id}`);
@@ -134,7 +134,7 @@ describe('writing', () => {
       language: 'pt',
       visibility: 'unlisted',
       mentions: [{ id: bea.id }],
-      tags: [{ name: 'vögel' }],
+      tags: [{ name: 'Vögel' }],
     };
     for (const body of [
       { ...fields, poll: null, media_ids: [] },
@@ -366,7 +366,8 @@ describe('writing', () => {
     await bea.delete(`lists/${id}/accounts?account_ids[]=${amy.id}`);
     expect(await bea.get(`timelines/list/${id}`)).toEqual([]);
     await bea.delete(`lists/${id}`);
-    expect([await bea.post('tags/OWLS/follow')]).toEqual(await bea.get('followed_tags'));
+    const followed = await bea.post('tags/OWLS/follow');
+    expect([followed.name, await bea.get('followed_tags')]).toEqual(['OWLS', [{ ...followed, name: 'owls' }]]);
     expect(await ids(bea, 'timelines/home?limit=1')).toEqual([tagged.id]);
     await bea.post('tags/owls/unfollow');
     expect([await bea.get('lists'), await bea.get('tags/owls')]).toMatchObject([[], { following: false }]);

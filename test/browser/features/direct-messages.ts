@@ -32,7 +32,7 @@ export function messages(stage: () => Stage): void {
 
   test('turns a message request into a conversation, with an image, a read receipt, a deletion and a report', async () => {
     await desktop.getByRole('link', { name: 'Message', exact: true }).press('Enter');
-    await desktop.getByText('operators could read them').waitFor();
+    await desktop.getByText('admins could read them').waitFor();
     await desktop.keyboard.type('Reeds at six?\n');
     await phone.getByRole('link', { name: 'Messages 1 unread' }).tap();
     await button(phone, 'Requests 1 unread').tap();

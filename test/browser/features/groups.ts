@@ -66,6 +66,18 @@ export function groups(stage: () => Stage): void {
     await shown(phone, 'Between us').waitFor();
   });
 
+  test('lets only the owner remove a member', async () => {
+    await choose(desktop, 'Remove someone');
+    await desktop.getByRole('radio', { name: 'curlew' }).check();
+    expect(await axeViolations(desktop, 'dialog')).toEqual([]);
+    await button(desktop, 'Remove from group').click();
+    await shown(phone, /avocet.*removed.*curlew/).waitFor();
+    await button(phone, 'More').last().click();
+    await phone.getByRole('menuitem', { name: 'Add people' }).waitFor();
+    expect(await phone.getByRole('menuitem', { name: 'Remove someone' }).count()).toBe(0);
+    await phone.keyboard.press('Escape');
+  });
+
   test('leaves a group, and finds it in the archive after a member has deleted their account', async () => {
     await choose(phone, 'Leave group');
     await button(phone, 'Leave group').click();

@@ -115,7 +115,7 @@ export function moderation(stage: () => Stage): void {
     await logIn(hugo, 'hugo');
     await button(hugo, 'Delete account').click();
     // The lived-in log has no erasure schedule.
-    await hugo.getByText('until the operators erase it').waitFor();
+    await hugo.getByText('until the admins erase it').waitFor();
     await button(hugo, 'Delete permanently').click();
     await hugo.getByText('Your account has been deleted.').waitFor();
   });

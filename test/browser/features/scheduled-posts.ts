@@ -3,6 +3,7 @@ import { Publisher } from '../../../src/network/content/scheduled-posts/publishe
 import { joinWithApp } from '../../support/app-users.ts';
 import { axeViolations } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
+import { sample } from '../../support/images.ts';
 
 export function scheduledPosts(stage: () => Stage): void {
   test('a post is scheduled in local time, survives a wrong date, and can be edited and deleted', async () => {
@@ -30,10 +31,25 @@ export function scheduledPosts(stage: () => Stage): void {
 
     await window.locator('.scheduled-post').getByRole('button', { name: 'Edit' }).click();
     await dialog.getByLabel('Text').fill('Many happy returns');
+    await dialog.getByLabel('Content warning').fill('Age');
+    await dialog.getByLabel('Visibility').selectOption('FOLLOWERS');
+    await dialog.getByRole('button', { name: 'Poll' }).click();
+    await dialog.getByLabel('Option 1').fill('Cake');
+    await dialog.getByLabel('Option 2').fill('Pie');
+    await dialog.locator('input[type=file]').setInputFiles({ name: 'cake.jpg', mimeType: 'image/jpeg', buffer: sample('location.jpg') });
+    await button('Save').click();
+    await dialog.waitFor({ state: 'detached' });
+    await window.locator('.scheduled-post').getByRole('button', { name: 'Edit' }).click();
+    await dialog.getByLabel('Alt text for image 1').fill('A cake');
+    expect(await axeViolations(window, 'dialog')).toEqual([]);
     await button('Save').click();
     await dialog.waitFor({ state: 'detached' });
     expect(await author.get('scheduled_statuses')).toMatchObject([
-      { scheduled_at: `${year}-06-01T00:00:00.000Z`, params: { text: 'Many happy returns' } },
+      {
+        scheduled_at: `${year}-06-01T00:00:00.000Z`,
+        params: { text: 'Many happy returns', spoiler_text: 'Age', visibility: 'private', poll: { options: ['Cake', 'Pie'] } },
+        media_attachments: [{ description: 'A cake' }],
+      },
     ]);
     expect(await axeViolations(window, 'main')).toEqual([]);
 

@@ -57,6 +57,24 @@ test('a reply does not bring back a member who has left', async () => {
   expect(await messageTexts(ben, 'ada', remote.handle)).toEqual([]);
 });
 
+test('a removed remote member gets no more messages, and their replies are dropped', async () => {
+  const { id, remote, reply, lastNote, lastMessage } = await startGroup('fay');
+  expect(await ada.act('removeGroupMember', `id: "${id}", handle: "${remote.handle}"`)).toBeUndefined();
+  await ada.act('sendMessage', `conversationId: "${id}", text: "Between us"`);
+  await system.settled();
+  expect(lastNote()['content']).toContain('Welcome');
+  await reply('I am still here', ada, ben);
+  expect((await lastMessage(ben))['text']).toBe('Between us');
+  expect(await messageTexts(ada, 'ben', remote.handle)).toEqual([]);
+});
+
+test('a reply from another server stays in a named group', async () => {
+  const { id, reply, lastMessage } = await startGroup('ida');
+  await ada.act('renameGroup', `id: "${id}", name: "Committee"`);
+  await reply('Agreed', ada, ben);
+  expect((await lastMessage(ben))['text']).toBe('Agreed');
+});
+
 test('replies reach nobody after all local members have left, even if their parent is unknown', async () => {
   const { id, remote, reply } = await startGroup('gus');
   for (const member of [ada, ben]) await member.act('leaveGroup', `id: "${id}"`);

@@ -214,6 +214,7 @@ const version1: Record<
       preview: { url: 'https://a.example/', title: 'A', description: 'B', siteName: 'C' },
     },
   ),
+  LinkPreviewRemoved: written(`["LinkPreviewRemoved",1,"${postId}"]`, { type: 'LinkPreviewRemoved', postId }),
   TrendModerated: written(`["TrendModerated",1,"hashtag","spam",true]`, {
     type: 'TrendModerated',
     kind: 'hashtag',
@@ -776,6 +777,10 @@ test.each<[json: string, event: DomainEvent]>([
     `["PostCreated",5,"${postId}","hi",null,null,{"migratedId":"7"}]`,
     { type: 'PostCreated', postId, text: 'hi', details: { migratedId: '7' } },
   ],
+  [
+    `["MessageSent",3,"${postId}",["${otherId}"],"",{"change":{"kind":"remove","userId":"${otherId}"}}]`,
+    { type: 'MessageSent', messageId: postId as never, to: [otherId], text: '', change: { kind: 'remove', userId: otherId } },
+  ],
   ['["TagFollowed",2,"book:7"]', { type: 'TagFollowed', tag: 'book:7' }],
   ['["TagUnfollowed",2,"book:7"]', { type: 'TagUnfollowed', tag: 'book:7' }],
   ['["ProfileChanged",4,null,null,{},{"data":"{}"}]', { type: 'ProfileChanged', data: '{}' }],
@@ -1017,6 +1022,7 @@ describe('the codec', () => {
       SiteResumed: [],
       RetractionsDelivered: [],
       LinkPreviewAttached: ['preview'],
+      LinkPreviewRemoved: [],
       TrendModerated: ['name'],
       LinkPreviewsSet: [],
       PrivacyChosen: [],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
-import { completionTokenAt } from '../../../web/site/content/posts/composer/completion-token.ts';
+import { completionTokenAt, withTypedCapitals } from '../../../web/site/content/posts/composer/completion-token.ts';
 import { overflowIndex, graphemesLeft, splitIntoPosts } from '../../../web/site/content/posts/composer/post-length.ts';
 import { postTextRejection } from '../../../src/network/content/posts/text-rules.ts';
 
@@ -41,4 +41,13 @@ test.each([
 
 test('a link that is longer than a post is not cut', () => {
   expect(splitIntoPosts(`See https://example.org/${'a/'.repeat(limits.postBytesMax / 2)}`, 500)).toBeUndefined();
+});
+
+test.for([
+  ['HillRoad', 'hillr', 'HillRoad'],
+  ['hillroad', 'HillR', 'HillRoad'],
+  ['école', 'Éc', 'École'],
+  ['straße', 'STRASS', 'STRAße'],
+] as const)('the suggestion #%s after #%s inserts #%s', ([suggestion, typed, inserted]) => {
+  expect(withTypedCapitals(suggestion, typed)).toBe(inserted);
 });

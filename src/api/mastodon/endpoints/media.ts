@@ -13,7 +13,7 @@ import { numericIdToHex, hexToNumericId } from '../../../network/model/numeric-i
 import { route, type Call, type Route } from '../route.ts';
 import { Params } from '../transport/params.ts';
 import { orNotFound, invalid, MastodonError } from '../transport/errors.ts';
-import { withValidationErrors } from '../complete-write.ts';
+import { withValidationErrors, completeWrite } from '../complete-write.ts';
 import { parseIds } from './accounts.ts';
 import { mediaErrors } from '../../../network/instance/media/errors.ts';
 import type { Upload } from '../../../network/instance/media/uploads.ts';
@@ -27,6 +27,7 @@ import {
   type UploadState,
 } from '../../../network/instance/media/service/upload-states.ts';
 import { parseCaption } from '../../../network/instance/media/caption.ts';
+import { describeScheduledImage } from '../../../network/content/scheduled-posts/service/manage.ts';
 
 export const mediaRoutes: readonly Route[] = [
   { ...route('POST media', 'write:media', (call) => upload(call, { waits: true })), readsBody: true },
@@ -92,8 +93,17 @@ async function upload(call: Call, { waits }: { readonly waits: boolean }): Promi
 
 async function updateCaption(call: Call): Promise<object> {
   const before = await requireUpload(call);
+  const scheduled = !isPending(before) && before.isShown && (await updateScheduledCaption(call, before.picture));
+  if (scheduled) return serializeUpload({ ...before, picture: scheduled }, call.context);
   const caption = parseCaptionParams(call.params, isPending(before) ? before.caption : before.picture);
   return respond(call, await withValidationErrors(() => changeCaption(call.context, before, caption)), 200);
+}
+
+/** Returns undefined unless a scheduled post has the image. */
+async function updateScheduledCaption({ context, params }: Call, { id }: Image): Promise<Image | undefined> {
+  const result = await withValidationErrors(() => describeScheduledImage(context, { id, ...parseCaptionParams(params, {}) }));
+  const written = result && (await completeWrite(context, Promise.resolve(result)));
+  return written?.submitted.details.media?.find((image) => image.id === id);
 }
 
 function respond({ context, reply }: Call, state: UploadState, statusIfPending: number): object {

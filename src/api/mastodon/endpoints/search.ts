@@ -54,7 +54,7 @@ async function searchAll(call: Call) {
     return awaitNonNull((await find()).slice(offset, end).map((row) => serialize(row, context)));
   }
 
-  const findTags = async () => (isUrl(text) ? [] : (await topResults(searchForHashtags, text, context)).map(({ tag }) => tag));
+  const findTags = async () => (isUrl(text) ? [] : (await topResults(searchForHashtags, text, context)).map(({ name }) => name));
   const [accounts, statuses, hashtags] = await Promise.all([
     results('accounts', () => findUsers(text, call), toAccount),
     results('statuses', () => findPosts(text, end, call), toStatus),

@@ -1,5 +1,5 @@
 import { followTag, listFollowedTags, unfollowTag } from '../../../network/graph/followed-tags/service.ts';
-import { parseHashtag } from '../../../text/entities.ts';
+import { parseHashtag, spellingOf } from '../../../text/entities.ts';
 import { toTag } from '../entities/tag.ts';
 import { publicRoute, route, type Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
@@ -16,7 +16,11 @@ export const tagRoutes = [
   }),
 ];
 
-const requireTag = ({ params }: Call) => orNotFound(parseHashtag(params.required('name'))).name;
+function requireTag({ params }: Call): string {
+  const name = params.required('name');
+  orNotFound(parseHashtag(name));
+  return spellingOf(name);
+}
 
 async function change(following: boolean, call: Call) {
   const tag = requireTag(call);

@@ -26,7 +26,7 @@ export async function toAnnouncement({ place, text, publishedAt, updatedAt, ends
     updated_at: formatTime(updatedAt),
     read: viewerDismissed,
     mentions: await toMentions(users, context),
-    tags: hashtags.map(({ name }) => toTagLink(name, context)),
+    tags: hashtags.map(({ spelling }) => toTagLink(spelling, context)),
     statuses: [],
     emojis: [],
     reactions: [],

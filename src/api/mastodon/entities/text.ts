@@ -29,7 +29,7 @@ export function renderText(text: string, context: Context): RenderedText {
   const cached = cache.get(text);
   if (cached?.root === root) return cached;
   const { handles, hashtags } = extractEntities(text);
-  const tags = hashtags.map(({ name }) => toTagLink(name, context));
+  const tags = hashtags.map(({ spelling }) => toTagLink(spelling, context));
   const rendered = { root, hasHandles: handles.length > 0, html: textToHtml(text, root, []), tags };
   cache.set(text, rendered);
   return rendered;

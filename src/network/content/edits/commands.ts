@@ -10,12 +10,15 @@ import { isPostHistory } from '../posts/history.ts';
 import { parsePostId, type PostId } from '../../model/post-id.ts';
 import type { PostEdited } from './events.ts';
 import { postCharges } from '../posts/charges.ts';
+import { IdSet } from '../../../actors/id-set.ts';
 
 // Actors do not store the text of posts. The gateway builds the new version from the latest one, and the actor uses the edit number to
 // check that no other edit came in between.
 
 export interface EditsState {
   editCounts: Record<PostId, number> | null;
+  /** The posts whose link preview the author has removed. */
+  postsWithoutPreview: IdSet | undefined;
 }
 
 const rejections = [
@@ -90,7 +93,7 @@ const editPost = defineCommand('EditPost', {
     const edited: PostEdited = { type: 'PostEdited', postId, number, text, details, formerHandles, ...(history && { history }) };
     if (replacesPoll)
       return accept(details.poll ? { type: 'PollOpened', postId, endsAt: details.poll.endsAt } : { type: 'PollRemoved', postId }, edited);
-    if (preview === undefined) return accept(edited);
+    if (preview === undefined || state.postsWithoutPreview?.has(postId)) return accept(edited);
     return accept(edited, { type: 'LinkPreviewAttached', postId, version: number, followersOnly: !isPublicOrUnlisted(details), preview });
   },
 });
@@ -99,7 +102,16 @@ export type EditPost = CommandOf<typeof editPost>;
 
 const handlers: EventHandlers<EditsState> = {
   PostEdited: (state, { postId, number }) => void ((state.editCounts ??= {})[postId] = number),
-  PostDeleted: (state, { postId }) => void delete state.editCounts?.[postId],
+  LinkPreviewRemoved: (state, { postId }) => void (state.postsWithoutPreview ??= new IdSet()).add(postId),
+  PostDeleted(state, { postId }) {
+    delete state.editCounts?.[postId];
+    state.postsWithoutPreview?.delete(postId);
+  },
 };
 
-export const editCommands = { initial: { editCounts: null } as EditsState, rejections, commands: [editPost], handlers } as const;
+export const editCommands = {
+  initial: { editCounts: null, postsWithoutPreview: undefined } as EditsState,
+  rejections,
+  commands: [editPost],
+  handlers,
+} as const;

@@ -123,4 +123,5 @@ export const postChangeEventTypes: readonly EventType[] = [
   'QuotePolicyChanged',
   'PollEnded',
   'LinkPreviewAttached',
+  'LinkPreviewRemoved',
 ];

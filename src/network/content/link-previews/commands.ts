@@ -15,9 +15,22 @@ const attachLinkPreview = defineCommand('AttachLinkPreview', {
   conflictKey: ({ postId }) => postId,
   decide({ postId, version, followersOnly, preview }, state: PostsState & EditsState) {
     if (!state.posts?.has(postId)) return reject('post-not-found');
-    if (version !== (state.editCounts?.[postId] ?? 0)) return reject('edited-meanwhile');
+    if (version !== (state.editCounts?.[postId] ?? 0) || state.postsWithoutPreview?.has(postId)) return reject('edited-meanwhile');
     return accept({ type: 'LinkPreviewAttached', postId, version, followersOnly, preview });
   },
 });
 
-export const linkPreviewCommands = { initial: {}, rejections, commands: [attachLinkPreview], handlers: {} } as const;
+const removeLinkPreview = defineCommand('RemoveLinkPreview', {
+  format: 8,
+  /** `version` is the one that the gateway saw. A later one may have attachments instead, whose use the event would end. */
+  fields: { postId: field.id(parsePostId), version: field.anyNumber, hasPreview: field.boolean },
+  fingerprint: ['postId'],
+  conflictKey: ({ postId }) => postId,
+  decide({ postId, version, hasPreview }, state: PostsState & EditsState) {
+    if (!state.posts?.has(postId)) return reject('post-not-found');
+    if (!hasPreview || state.postsWithoutPreview?.has(postId)) return accept();
+    return version === (state.editCounts?.[postId] ?? 0) ? accept({ type: 'LinkPreviewRemoved', postId }) : reject('edited-meanwhile');
+  },
+});
+
+export const linkPreviewCommands = { initial: {}, rejections, commands: [attachLinkPreview, removeLinkPreview], handlers: {} } as const;

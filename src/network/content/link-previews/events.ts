@@ -11,6 +11,8 @@ export const linkPreviewsStream = 'link-previews' as StreamName;
 
 export const isErasedPreview = ({ url }: LinkPreview): boolean => url === '';
 
+const previewKey = ({ postId }: { readonly postId: string }) => `preview ${postId}`;
+
 const keepPreviewsOff = keepStricter('link previews being off', (event) => Number(!event?.['enabled']));
 
 export const linkPreviewEvents = {
@@ -35,7 +37,7 @@ export const linkPreviewEvents = {
         {
           fields: ['preview'],
           // Every edit ends the second key.
-          until: (event) => [postKey(event), postImagesKey(event)],
+          until: (event) => [postKey(event), postImagesKey(event), previewKey(event)],
           repair: { noneBecause: 'the read model ignores an erased preview' },
           redact: ({ preview: { image }, ...event }) => ({
             ...event,
@@ -44,6 +46,15 @@ export const linkPreviewEvents = {
         },
       ],
     },
+  }),
+
+  /** The author removed the preview. The post never gets another one. */
+  LinkPreviewRemoved: defineEvent('LinkPreviewRemoved', {
+    generation: 6,
+    fields: { postId: field.id(parsePostId) },
+    affects: ['cache', 'timelines'],
+    ifUndone: { warn: 'post edit' },
+    redaction: { ends: previewKey },
   }),
 
   LinkPreviewsSet: defineEvent('LinkPreviewsSet', {

@@ -3,7 +3,7 @@ import { linkPreviewCommands } from './commands.ts';
 import { linkPreviewEvents } from './events.ts';
 import { clearFetches } from './fetches.ts';
 import { deleteObsoleteJobs } from './queue.ts';
-import { previewStateTables, previewVersions } from './tables.ts';
+import { previewStateTables, previewVersions, removedPreviews } from './tables.ts';
 import type { LinkPreviews } from './worker.ts';
 import { linkPreviewsSetting } from './setting.ts';
 import { retryWait } from '../../model/state-table.ts';
@@ -12,7 +12,7 @@ import { limits } from '../../../config/limits.ts';
 export const linkPreviewsFeature: Feature<'linkPreviews'> = {
   events: linkPreviewEvents,
   commands: [linkPreviewCommands],
-  tables: [previewVersions],
+  tables: [previewVersions, removedPreviews],
   state: {
     migrations: [previewStateTables],
     tables: [

@@ -58,6 +58,7 @@ export async function findWaitingPost(
     name: 'post-without-preview',
     text: `select text, coalesce(edit_count, 0) as version, closed as "followersOnly" from ${live}.posts
       where id = $1 and link_preview is null and media is null and not ${isInactive('posts.author_id')}
+        and not exists (select from ${live}.removed_previews removed where (removed.author_id, post_id) = (posts.author_id, $1))
         and not exists (select from ${live}.post_edits where post_id = $1 and place > $2)`,
     values: [postId, place],
   });

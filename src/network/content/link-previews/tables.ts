@@ -10,6 +10,16 @@ export const previewVersions = readModelTable({
   onAccountDeletion: { keepBecause: 'a report may need the preview as it was' },
 });
 
+/** The posts whose link is no longer fetched, because the author has removed their preview. */
+export const removedPreviews = readModelTable({
+  name: 'removed_previews',
+  columns: { author_id: 'uuid not null', post_id: 'uuid not null', place: 'bigint not null' },
+  key: ['author_id', 'post_id'],
+  addedBy: { LinkPreviewRemoved: ({ postId }, { user }) => ({ author_id: user, post_id: postId }) },
+  removedBy: { PostDeleted: ({ postId }, { user }) => ({ author_id: user, post_id: postId }) },
+  onAccountDeletion: { deleteBy: ['author_id'] },
+});
+
 export const previewStateTables: StateTableSql = {
   name: 'link previews',
   schema: 'starling',

@@ -126,6 +126,7 @@ export const posts = readModelTable({
   changedBy: {
     // An erased preview stays attached if the system is recovered to a time before its removal.
     LinkPreviewAttached: ({ postId, preview }) => ({ id: postId, link_preview: isErasedPreview(preview) ? null : JSON.stringify(preview) }),
+    LinkPreviewRemoved: ({ postId }) => ({ id: postId, link_preview: null }),
     ReplyDetached: ({ postId }) => ({ id: postId, in_reply_to: null, parent_author_id: null }),
     PollRemoved: ({ postId }) => ({ id: postId, poll: null }),
     QuotePolicyChanged: ({ postId, policy }) => ({ id: postId, quote_policy: policy === 'everybody' ? null : policy }),
@@ -225,6 +226,7 @@ export const imageUses = readModelTable({
     SiteLogoChanged: () => ({ shown_by: siteImageOwner, purpose: 'logo' }),
     SiteCoverChanged: () => ({ shown_by: siteImageOwner, purpose: 'cover' }),
     PostEdited: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
+    LinkPreviewRemoved: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     PostDeleted: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     ProfileChanged: (event, { user }) =>
       profileImageKinds.filter((kind) => event[kind] !== undefined).map((purpose) => ({ shown_by: user, purpose })),

@@ -26,7 +26,7 @@ const scheduleFields = {
   withServerKey: field.flag,
 };
 
-const rejections = ['scheduled-post-not-found', 'too-many-scheduled-posts', 'schedule-in-past'] as const;
+const rejections = ['scheduled-post-not-found', 'too-many-scheduled-posts', 'schedule-in-past', 'edited-meanwhile'] as const;
 type Reason = (typeof rejections | typeof postCommands.rejections)[number];
 type State = ScheduleState & PostingState;
 
@@ -48,12 +48,19 @@ const schedulePost = defineCommand('SchedulePost', {
 
 const updateScheduledPost = defineCommand('UpdateScheduledPost', {
   format: 8,
-  requiredFormat: (command) => (command.withServerKey ? 8 : (postFormat(command) ?? 7)),
-  fields: scheduleFields,
-  fingerprint: ['scheduleId', 'scheduledAt', 'text'],
+  requiredFormat: (command) => (command.withServerKey || command.asked ? 8 : (postFormat(command) ?? 7)),
+  fields: {
+    ...scheduleFields,
+    /** The revision that the gateway has changed. Older gateways do not send it. */
+    basedOn: field.integer.optional(),
+    /** A hash of the author's input, if it has more than a time and a text. */
+    asked: field.nonEmptyText.optional(),
+  },
+  fingerprint: ({ scheduleId, scheduledAt, text, asked }) => (asked ? [scheduleId, asked] : [scheduleId, scheduledAt, text]),
   decide(command, state: State) {
     const revision = state.scheduledPosts[command.scheduleId];
-    return revision === undefined ? reject('scheduled-post-not-found') : decideRevision(command, state, revision + 1);
+    if (revision === undefined) return reject('scheduled-post-not-found');
+    return (command.basedOn ?? revision) === revision ? decideRevision(command, state, revision + 1) : reject('edited-meanwhile');
   },
 });
 

@@ -20,6 +20,8 @@ export interface RankedResults<Row> {
 
 export interface HashtagRow {
   readonly tag: string;
+  /** `tag` with its usual capitals. */
+  readonly name: string;
   /** The number of public posts with the hashtag. */
   readonly postCount: number;
 }

@@ -1,6 +1,6 @@
 import type { LogId } from '../../../events/ids.ts';
 import { plainArray, textArray, type Queryable, type Statement } from '../../../projections/postgres/database.ts';
-import { extractEntities } from '../../../text/entities.ts';
+import { findUsualSpelling, spellingSampleSize } from '../../../text/entities.ts';
 import { isInactive, isLimited } from '../../visibility/accounts-sql.ts';
 import { mergeTagUses } from '../../content/posts/tagged-sql.ts';
 import { live } from '../../model/live-schema.ts';
@@ -31,15 +31,15 @@ export async function searchHashtags(
     text: `select from ${live}.hashtags where ${hasPrefix} order by tag offset ${countedMax} limit 1`,
     values: bounds,
   });
-  const found = await db.query<{ read_at: string | null; tag: string | null; post_count: string; newest: string | null }>(
+  const found = await db.query<{ read_at: string | null; tag: string | null; post_count: string; newest: string[] | null }>(
     overflow.length === 0
       ? { name: 'found-hashtags', text: rankHashtags(countedTags(hasPrefix)), values: bounds }
       : rankWithPopular(bounds, (await popular.hashtags(prefix!)).slice(0, rankedResultsMax)),
   );
   return toRankedResults(logId, found, ({ tag: key, post_count, newest }) => {
-    if (key === null || newest === null) return [];
-    const spelling = extractEntities(newest).hashtags.find((hashtag) => hashtag.key === key);
-    return [{ tag: spelling?.name ?? key, postCount: Number(post_count) }];
+    if (key === null || !newest?.length) return [];
+    const { name = key, spelling = key } = findUsualSpelling(key, newest) ?? {};
+    return [{ tag: name, name: spelling, postCount: Number(post_count) }];
   });
 }
 
@@ -54,13 +54,13 @@ export const countedTags = (condition: string): string => `
   from (select tag, count(*) as post_count from ${live}.hashtags where ${condition} and not ${isTopicKeySql('tag')} group by tag) all_posts left join hidden_posts using (tag)
   where all_posts.post_count > coalesce(hidden_posts.post_count, 0)`;
 
-/** The newest visible post supplies the hashtag's spelling, and confirms that it is still in use. */
+/** The newest visible posts supply the hashtag's spelling, and confirm that it is still in use. */
 const rankHashtags = (counted: string) => `
   ${selectWithCheckpoint} left join (
-    select best.*, (
+    select best.*, array(
       select text from (${mergeTagUses(['best.tag'], 'desc')}) uses, lateral (
         select text from ${live}.posts where id = post_id and not ${isInactive('posts.author_id')} and not ${isLimited('posts.author_id')} offset 0) shown
-      order by place desc limit 1) as newest
+      order by place desc limit ${spellingSampleSize}) as newest
     from (${counted} order by post_count desc, tag limit ${rankedResultsMax}) best
   ) rows on true order by post_count desc, tag`;
 

@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { extractEntities } from '../../../text/entities.ts';
+import { findUsualSpelling, spellingSampleSize } from '../../../text/entities.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
@@ -13,29 +13,31 @@ import { canPostTrend, isCountedAccount, isRemoved } from './rules.ts';
 import { keyOf } from './table.ts';
 
 export interface TrendingHashtag extends RankedHashtag {
-  /** The spelling in the latest post. */
+  /** In lower case. */
   readonly tag: string;
+  /** `tag` with its usual capitals. */
+  readonly name: string;
 }
 
 const isShown = `${isListedFor('$1::uuid')} and ${isCountedAccount('posts.author_id')}`;
 
 /** Keeps the hashtags that still have enough examples which the viewer can see. */
 export async function filterHashtags(db: Queryable, viewer: UserId | null, ranked: readonly RankedHashtag[]): Promise<TrendingHashtag[]> {
-  const rows = await db.query<{ key: string; text: string }>({
+  const rows = await db.query<{ key: string; texts: string[] }>({
     name: 'trending-hashtags',
     text: `with ${hiddenFrom('$1::uuid')}
-      select key, texts[1] as text from unnest($2::text[], $3::text[]) as ranked (key, examples), lateral (select array(
+      select key, texts from unnest($2::text[], $3::text[]) as ranked (key, examples), lateral (select array(
         select text from unnest(string_to_array(examples, ' ')::uuid[]) as example (id), lateral (
           select text from ${live}.posts where posts.id = example.id and ${isShown}
             and ranked.key in (select tag from ${live}.hashtags where post_id = example.id offset 0) offset 0) shown
-        limit ${limits.trendAccountsMin}) as texts offset 0) found
-      where cardinality(texts) = ${limits.trendAccountsMin} and not ${isRemoved('hashtag', 'ranked.key')}`,
+        limit ${Math.max(limits.trendAccountsMin, spellingSampleSize)}) as texts offset 0) found
+      where cardinality(texts) >= ${limits.trendAccountsMin} and not ${isRemoved('hashtag', 'ranked.key')}`,
     values: [viewer, textArray(ranked.map(({ key }) => key)), textArray(ranked.map(({ examples }) => examples.join(' ')))],
   });
-  const texts = new Map(rows.map(({ key, text }) => [key, text]));
+  const textsByKey = new Map(rows.map(({ key, texts }) => [key, texts]));
   return ranked.flatMap((hashtag) => {
-    const spelling = extractEntities(texts.get(hashtag.key) ?? '').hashtags.find(({ key }) => key === hashtag.key);
-    return spelling ? { ...hashtag, tag: spelling.name } : [];
+    const usual = findUsualSpelling(hashtag.key, textsByKey.get(hashtag.key) ?? []);
+    return usual ? { ...hashtag, tag: usual.name, name: usual.spelling } : [];
   });
 }
 

@@ -35,10 +35,10 @@ export type MessageSent = {
 export const messageKey = ({ messageId }: { readonly messageId: string }) => `message ${messageId}`;
 
 export const messageEvents = {
-  // Version 2 may have details after the images.
+  // Version 2 may have details after the images. Version 3 may remove a member from a group.
   MessageSent: defineEvent<MessageSent, [MessageId, readonly UserId[], string, ...(Image | MessageDetails)[]]>({
-    version: 2,
-    generation: 5,
+    version: 3,
+    generation: 6,
     personal: ['text', 'media', 'contentWarning', 'remote'],
     affects: ['subscriptions'],
     ifUndone: 'harmless',
@@ -57,7 +57,10 @@ export const messageEvents = {
         },
       ],
     },
-    oldest: (event) => (pickMessageDetails(event) || hasClips(event.media) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    oldest(event) {
+      if (event.change?.kind === 'remove') return { version: 3, generation: 6 };
+      return pickMessageDetails(event) || hasClips(event.media) ? { version: 2, generation: 5 } : { version: 1, generation: 4 };
+    },
     toFields(event) {
       const details = pickMessageDetails(event);
       return [event.messageId, event.to, event.text, ...(event.media ?? []), ...(details ? [details] : [])];
@@ -72,7 +75,7 @@ export const messageEvents = {
       const media = rest.filter(isImage);
       return { type: 'MessageSent', messageId, to, text, ...(media.length > 0 && { media }), ...rest.find(areMessageDetails) };
     },
-    upcasters: { 1: (fields) => fields },
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields },
   }),
 
   MessageDeleted: defineEvent('MessageDeleted', {
@@ -151,7 +154,7 @@ export function conversationIdOf(members: readonly UserId[]): ConversationId {
   return hashToId(members.toSorted().join(' '));
 }
 
-/** The id of the next conversation between a group's founders, after its membership has changed. */
+/** The id of the next conversation between a group's founders, after it was named or its membership has changed. */
 export const successorIdOf = (id: ConversationId): ConversationId => hashToId(`after ${id}`);
 
 export function conversationOf({ conversationId, to }: MessageSent, sender: UserId): ConversationId {

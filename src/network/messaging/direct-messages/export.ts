@@ -79,8 +79,9 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
 }
 
 function toChangeLine({ conversation, at, from, change }: Message): string {
-  const { kind, name, added } = change!;
-  const details = { add: { added: added.flatMap(({ handle }) => handle ?? []) }, rename: { name }, leave: {} };
+  const { kind, name, subjects } = change!;
+  const handles = subjects.flatMap(({ handle }) => handle ?? []);
+  const details = { add: { added: handles }, remove: { removed: handles }, rename: { name }, leave: {} };
   return JSON.stringify({ conversation, at: new Date(at), by: from, kind, ...details[kind] });
 }
 

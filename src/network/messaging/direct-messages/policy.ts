@@ -1,6 +1,7 @@
 import type { SendMessage } from './commands.ts';
 import type { ConversationRow } from './queries/conversations.ts';
 import type { MessageRow } from './queries/messages.ts';
+import { isQuietChange } from '../groups/change.ts';
 
 /** A block prevents a new conversation. A later block does not silence a group: the two users only miss each other's messages. */
 export function canWrite({ hasBegun, reachable, otherIds }: ConversationRow): boolean {
@@ -9,7 +10,7 @@ export function canWrite({ hasBegun, reachable, otherIds }: ConversationRow): bo
 
 /** Whether another member's message causes a notification. `inbox/rows-sql.ts` has the same rule in SQL. */
 export function shouldNotify({ acceptedSenderIds, isRequest, muted }: ConversationRow, { sender, change }: MessageRow): boolean {
-  return acceptedSenderIds.includes(sender.id) && !isRequest && !muted && change?.kind !== 'leave';
+  return acceptedSenderIds.includes(sender.id) && !isRequest && !muted && !isQuietChange(change);
 }
 
 /** Who has written back, which determines the rate limits of a message. */

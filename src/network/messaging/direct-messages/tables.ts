@@ -3,6 +3,7 @@ import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { hadLeft, isVoid } from '../groups/tables.ts';
 import { conversationOf, type ConversationId, type MessageSent } from './events.ts';
+import { isQuietChange, subjectsOf } from '../groups/change.ts';
 
 /** The log positions at which each block started and ended. This makes message delivery independent of how the log is batched. */
 const blockSpans = readModelTable({
@@ -73,9 +74,9 @@ const messages = readModelTable({
     sensitive: 'boolean not null',
     // A message or a post.
     in_reply_to: 'uuid',
-    // The kind of a `GroupChange`, and the users it added.
+    // The kind of a `GroupChange`, and the users it added or removed.
     change: 'text',
-    added: 'text[]',
+    subjects: 'text[]',
     // JSON.
     remote: 'text',
   },
@@ -97,7 +98,7 @@ const messages = readModelTable({
       in_reply_to: inReplyTo,
       remote: remote ? JSON.stringify(remote) : null,
       change: change?.kind ?? null,
-      added: change?.kind === 'add' ? change.userIds.join(' ') : null,
+      subjects: (change && subjectsOf(change).join(' ')) || null,
     }),
   },
   removedBy: {
@@ -116,7 +117,7 @@ const deliveries = readModelTable({
     place: 'bigint not null',
     conversation: 'uuid not null',
     sender: 'uuid not null',
-    // The inbox ignores that someone left. Otherwise, a friend who leaves a spammer's group would turn it from a request into a conversation.
+    // The inbox ignores quiet changes. Otherwise, a friend who leaves a spammer's group would turn it from a request into a conversation.
     is_quiet: 'boolean not null',
   },
   key: ['message_id', 'user_id'],
@@ -132,7 +133,7 @@ const deliveries = readModelTable({
         message_id: message.messageId,
         conversation,
         sender: user,
-        is_quiet: message.change?.kind === 'leave',
+        is_quiet: isQuietChange(message.change),
       })),
   },
   unless: [wasDeleted('new.user_id'), ...deliveryObstacles('schema', 'new.user_id', 'new', 'new.message_id')],

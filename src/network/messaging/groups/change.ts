@@ -9,31 +9,44 @@ import { isRecord } from '../../../platform/json.ts';
 export type GroupChange =
   /** `revision` numbers the group's additions. See `tables.ts`. */
   | { readonly kind: 'add'; readonly userIds: readonly UserId[]; readonly revision: number }
+  | { readonly kind: 'remove'; readonly userId: UserId }
   | { readonly kind: 'rename' }
   | { readonly kind: 'leave' };
 
 export function isGroupChange(value: unknown): value is GroupChange {
   if (!isRecord(value)) return false;
-  const { kind, userIds, revision } = value;
+  const { kind, userId, userIds, revision } = value;
+  if (kind === 'remove') return isId(userId);
   if (kind === 'add') return Array.isArray(userIds) && userIds.length > 0 && userIds.every(isId) && Number.isSafeInteger(revision);
   return kind === 'rename' || kind === 'leave';
 }
 
 export const changesMembers = (change: GroupChange | undefined): boolean => change !== undefined && change.kind !== 'rename';
 
+/** Whether a change neither notifies anyone nor counts as unread. An addition does both, because it shows new members the group. */
+export const isQuietChange = (change: Pick<GroupChange, 'kind'> | null | undefined): boolean => (change?.kind ?? 'add') !== 'add';
+
+/** The users whom a change adds or removes. Someone who leaves is the sender. */
+export function subjectsOf(change: GroupChange): readonly UserId[] {
+  return change.kind === 'add' ? change.userIds : change.kind === 'remove' ? [change.userId] : [];
+}
+
 /** A change as its readers see it. */
 export interface ChangeRow {
   readonly kind: GroupChange['kind'];
   readonly name: string | null;
-  /** The handle is null if the account is suspended or deleted. */
-  readonly added: readonly { readonly id: UserId; readonly handle: string | null }[];
+  /** See `subjectsOf`. The handle is null if the account is suspended or deleted. */
+  readonly subjects: readonly { readonly id: UserId; readonly handle: string | null }[];
 }
 
 /** The text for clients that show a change as an ordinary message, such as Mastodon apps. */
-export function describeChange({ kind, name, added }: ChangeRow): string {
+export function describeChange({ kind, name, subjects }: ChangeRow): string {
+  const handles = subjects.map(({ handle }) => (handle ? `@${handle}` : 'an unavailable account')).join(', ');
   switch (kind) {
     case 'add':
-      return `[Added ${added.map(({ handle }) => (handle ? `@${handle}` : 'an unavailable account')).join(', ')} to the group]`;
+      return `[Added ${handles} to the group]`;
+    case 'remove':
+      return `[Removed ${handles} from the group]`;
     case 'rename':
       return name === null ? '[Removed the group name]' : `[Named the group “${name}”]`;
     case 'leave':

@@ -6,7 +6,7 @@ import { createCharge, directCharge, type Charge } from '../../instance/rate-lim
 import type { UserId } from '../../../events/ids.ts';
 import { areOtherMembers, messageCharges, parseStanding, replyWithMessageId, type SendMessage } from '../direct-messages/commands.ts';
 import { parseConversationId, parseMessageId, type ConversationId } from '../direct-messages/events.ts';
-import { isGroupChange, type GroupChange } from './change.ts';
+import { isGroupChange, type GroupChange, subjectsOf } from './change.ts';
 
 export type ChangeGroup = Pick<SendMessage, 'messageId' | 'to' | 'text' | 'standing' | 'silentRecipients'> & {
   readonly type: 'ChangeGroup';
@@ -17,20 +17,21 @@ export type ChangeGroup = Pick<SendMessage, 'messageId' | 'to' | 'text' | 'stand
 const changeGroup: CommandDefinition<ChangeGroup, object, 'conversation-closed' | 'group-name-invalid'> = {
   type: 'ChangeGroup',
   rateLimit: { charges: changeCharges },
-  format: 7,
+  format: 8,
+  requiredFormat: ({ change }) => (change.kind === 'remove' ? 8 : 7),
   parse({ to, change, ...body }) {
     const messageId = parseString(body['messageId'], parseMessageId);
     const conversationId = parseString(body['conversationId'], parseConversationId);
     const text = parseString(body['text'], storableText);
     const standing = parseStanding(body['standing']);
     if (!messageId || !conversationId || text === undefined || !standing || !areOtherMembers(to)) return undefined;
-    if (!isGroupChange(change) || (change.kind === 'add' && !areOtherMembers(change.userIds))) return undefined;
+    if (!isGroupChange(change) || !areOtherMembers(subjectsOf(change))) return undefined;
     return { type: 'ChangeGroup', messageId, conversationId, to, text, standing, change };
   },
   fingerprintFields: ({ conversationId, change, text }) => [
     conversationId,
     change.kind,
-    change.kind === 'add' ? change.userIds.toSorted() : text,
+    change.kind === 'add' || change.kind === 'remove' ? subjectsOf(change).toSorted() : text,
   ],
   conflictKey: () => undefined,
   decide({ messageId, conversationId, to, text, standing, change }) {
@@ -59,10 +60,10 @@ export function isValidName(name: string): boolean {
   );
 }
 
-/** Adding someone costs as much as a first message to them. Leaving is always possible. */
+/** Adding someone costs as much as a first message to them. Leaving and removing are always possible. */
 function changeCharges(command: ChangeGroup, sender: UserId): Charge[] {
   const { change, standing } = command;
-  if (change.kind === 'leave') return [];
+  if (change.kind === 'leave' || change.kind === 'remove') return [];
   const charges = messageCharges(command, sender);
   if (change.kind === 'rename') return charges;
   const mentions = standing === 'answered' ? [createCharge('mentions', sender, change.userIds.length)] : [];

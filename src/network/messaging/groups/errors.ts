@@ -9,6 +9,8 @@ export const groupErrors = {
   'group-members-changed': serverMessage('error.groupMembersChanged'),
   'group-name-invalid': lengthMessage('error.groupNameInvalid', { max: limits.groupNameGraphemesMax, bytes: limits.groupNameBytesMax }),
   'already-in-group': serverMessage('error.alreadyInGroup'),
+  'not-in-group': serverMessage('error.notInGroup'),
+  'not-group-owner': serverMessage('error.notGroupOwner'),
   'group-member-blocked': serverMessage('error.groupMemberBlocked'),
   'group-rejoin-forbidden': serverMessage('error.groupRejoinForbidden'),
   'too-many-group-additions': serverMessage('error.tooManyGroupAdditions', { max: limits.groupAdditionsMax }),

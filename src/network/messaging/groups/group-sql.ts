@@ -9,13 +9,18 @@ export interface GroupRow {
   readonly founderIds: readonly UserId[];
   /** Null if the latest name was removed or deleted, or if the viewer cannot read its author's messages. */
   readonly name: { readonly text: string; readonly messageId: MessageId; readonly authorId: UserId } | null;
+  /** Also true if the user was removed. */
   readonly hasLeft: boolean;
+  readonly wasRemoved: boolean;
   readonly allowsRejoin: boolean;
   /** The revision of the latest addition, or 0. */
   readonly revision: number;
   /** The log position of the latest addition. */
   readonly extendedAt: string | null;
 }
+
+export const isRemoval = (messageId: string): string =>
+  `exists (select from ${live}.group_changes where id = ${messageId} and kind = 'remove' offset 0)`;
 
 const isKnown = (place: string): string => `(own_step.is_member is not false or ${place} <= own_step.place)`;
 
@@ -39,12 +44,13 @@ const name = `(select json_build_object('text', named.text, 'messageId', named.i
  */
 export const joinMembership = `
   left join lateral (select founders from ${live}.conversation_groups where id = mine.id offset 0) founding on true
-  left join lateral (select place, is_member from ${live}.group_members
+  left join lateral (select place, is_member, message_id from ${live}.group_members
     where founding.founders is not null and (conversation, user_id) = (mine.id, mine.user_id) order by place desc limit 1) own_step on true
   join lateral (select own_step.is_member is false as has_left, coalesce(own_step.place, 0) as since,
       case when founding.founders is not null and exists (select from ${steps}) then ${members} else mine.people end as people,
       case when founding.founders is not null then json_build_object(
         'founderIds', founding.founders, 'name', ${name}, 'hasLeft', own_step.is_member is false,
+        'wasRemoved', own_step.is_member is false and ${isRemoval('own_step.message_id')},
         'allowsRejoin', own_step.is_member is false
           and exists (select from ${live}.rejoin_permissions where (user_id, conversation) = (mine.user_id, mine.id) offset 0),
         'revision', (select coalesce(max(revision), 0) from ${live}.group_changes where conversation = mine.id and revision is not null),
@@ -54,6 +60,6 @@ export const joinMembership = `
 /** The `ChangeRow` of a row of `messages`, or null for an ordinary message. */
 export const changeColumn = `case when messages.change is not null then json_build_object(
   'kind', messages.change, 'name', nullif(messages.text, ''),
-  'added', array(select json_build_object('id', added.id,
-      'handle', (select handle from ${live}.users account where account.id = added.id and not ${isInactive('account.id')}))
-    from unnest(messages.added::uuid[]) added (id))) end`;
+  'subjects', array(select json_build_object('id', subject.id,
+      'handle', (select handle from ${live}.users account where account.id = subject.id and not ${isInactive('account.id')}))
+    from unnest(messages.subjects::uuid[]) subject (id))) end`;

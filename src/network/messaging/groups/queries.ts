@@ -1,17 +1,19 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
-import { isBlocked, isDeleted } from '../../visibility/accounts-sql.ts';
+import { isBlocked, isDeleted, isInactive } from '../../visibility/accounts-sql.ts';
 import { conversationIdOf, successorIdOf, type ConversationId, type MessageId } from '../direct-messages/events.ts';
 import { isVoid } from './tables.ts';
+import { isRemoval } from './group-sql.ts';
 
-/** The conversation of exactly these users. Once someone has joined or left their group, it keeps its id and they get a new one. */
+/** The conversation of exactly these users. Once their group has been named, or someone has joined or left, it keeps its id and they get a new one. */
 export async function resolveConversationId(database: Queryable, members: readonly UserId[]): Promise<ConversationId> {
   const origin = conversationIdOf(members);
   if (members.length <= 2) return origin;
   const [latest] = await database.query<{ id: ConversationId; hasChanged: boolean }>({
     name: 'latest group of founders',
-    text: `select id, exists (select from ${live}.group_members where conversation = founding.id offset 0) as "hasChanged"
+    text: `select id, exists (select from ${live}.group_members where conversation = founding.id offset 0)
+        or exists (select from ${live}.group_changes where conversation = founding.id and kind = 'rename' offset 0) as "hasChanged"
       from ${live}.conversation_groups founding where origin = $1 order by place desc limit 1`,
     values: [origin],
   });
@@ -31,12 +33,34 @@ export async function findFormerMembers(database: Queryable, id: ConversationId)
   return (await database.query<{ user_id: UserId }>({ text, values: [id] })).map((row) => row.user_id);
 }
 
+/**
+ * The one member who can remove others: the active local account that has been in the group longest. Founders count in the order of the
+ * first message, beginning with its sender. Two members therefore cannot remove each other.
+ */
+export async function findOwner(
+  database: Queryable,
+  { id, founderIds }: { readonly id: ConversationId; readonly founderIds: readonly UserId[] },
+  members: readonly UserId[],
+): Promise<UserId | undefined> {
+  const [owner] = await database.query<{ id: UserId }>({
+    name: 'owner of group',
+    text: `select member.id from unnest($2::uuid[]) member (id)
+      where exists (select from ${live}.users where users.id = member.id and host is null offset 0) and not ${isInactive('member.id')}
+      order by (select max(place) from ${live}.group_members where (conversation, user_id) = ($1, member.id)) nulls first,
+        array_position($3::uuid[], member.id), member.id limit 1`,
+    values: [id, plainArray(members), plainArray(founderIds)],
+  });
+  return owner?.id;
+}
+
 export interface AdditionFacts {
   /** The other members who take up a seat. Suspended accounts do, because they can return. */
   readonly seatedIds: readonly UserId[];
   readonly blockedIds: readonly UserId[];
   /** The candidates who have left, and do not allow being added again. */
   readonly unwillingIds: readonly UserId[];
+  /** The candidates whose membership last ended with their removal. */
+  readonly removedIds: readonly UserId[];
   readonly addedCount: number;
 }
 
@@ -52,6 +76,8 @@ export async function findAdditionFacts(
       array(${among('$4')} where ${isBlocked('$1::uuid', 'person.id')}) as "blockedIds",
       array(${among('$4')} where exists (select from ${live}.group_members where (conversation, user_id) = ($2, person.id) and not is_member)
         and not exists (select from ${live}.rejoin_permissions where (user_id, conversation) = (person.id, $2))) as "unwillingIds",
+      array(${among('$4')} where (select ${isRemoval('step.message_id')} from ${live}.group_members step
+        where (step.conversation, step.user_id) = ($2, person.id) order by step.place desc limit 1)) as "removedIds",
       (select count(*)::int from ${live}.group_members where conversation = $2 and is_member) as "addedCount"`,
     values: [viewer, id, plainArray(otherIds), plainArray(candidates)],
   });

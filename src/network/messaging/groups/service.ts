@@ -5,7 +5,7 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
-import { findUserId } from '../../model/lookups.ts';
+import { findUserId, parseUserInput } from '../../model/lookups.ts';
 import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toFailure, type Failure, type IdempotentInput, type Result } from '../../model/result.ts';
 import { checkStorable } from '../../model/storable.ts';
@@ -16,7 +16,7 @@ import { getConversation } from '../direct-messages/service/conversations.ts';
 import { recordSetting, updateMarkers, type MarkerResult } from '../direct-messages/service/markers.ts';
 import { isValidName, type ChangeGroup } from './commands.ts';
 import type { GroupRow } from './group-sql.ts';
-import { findAdditionFacts, isVoidAddition, type AdditionFacts } from './queries.ts';
+import { findAdditionFacts, isVoidAddition, type AdditionFacts, findOwner } from './queries.ts';
 import { lengthMessage } from '../../../i18n/length-message.ts';
 
 export interface GroupInput extends IdempotentInput {
@@ -53,12 +53,26 @@ export async function addGroupMembers(context: Context, input: GroupInput & { re
   const viewerId = viewerOf(context);
   const facts = await findAdditionFacts(context.services.database, viewerId, found, userIds);
   const change = { kind: 'add', userIds, revision: found.group.revision + 1 } as const;
-  return changeGroup(
-    context,
-    found,
-    { change, to: [...facts.seatedIds, ...userIds], refusal: checkAddition(viewerId, userIds, facts) },
-    input,
-  );
+  const undoesRemoval = facts.removedIds.length > 0 && !(await isGroupOwner(context, found));
+  const refusal = undoesRemoval ? fail('not-group-owner', 'handles') : checkAddition(viewerId, userIds, facts);
+  return changeGroup(context, found, { change, to: [...facts.seatedIds, ...userIds], refusal }, input);
+}
+
+/** The removed user keeps the messages received so far, and gets the line that says who removed them. */
+export async function removeGroupMember(context: Context, input: GroupInput & { readonly handle: string }): Promise<GroupResult> {
+  const found = await findGroup(context, input.id);
+  if ('error' in found) return found;
+  const userId = parseUserInput(input.handle, context.services);
+  if (userId === undefined) return fail('not-in-group', 'handle');
+  const notMember = found.otherIds.includes(userId) ? undefined : fail('not-in-group', 'handle');
+  const refusal = (await isGroupOwner(context, found)) ? notMember : fail('not-group-owner', 'id');
+  return changeGroup(context, found, { change: { kind: 'remove', userId }, refusal }, input);
+}
+
+export async function isGroupOwner(context: Context, { id, group, otherIds }: ConversationRow): Promise<boolean> {
+  if (group === null || group.hasLeft) return false;
+  const viewerId = viewerOf(context);
+  return (await findOwner(context.services.database, { id, ...group }, [viewerId, ...otherIds])) === viewerId;
 }
 
 export async function leaveGroup(context: Context, input: GroupInput): Promise<GroupResult> {

@@ -1,10 +1,11 @@
 import { readModelTable } from '../../model/table.ts';
 import { conversationIdOf, conversationOf } from '../direct-messages/events.ts';
+import { subjectsOf } from './change.ts';
 
 // Each member writes to their own stream, so no actor sees a whole group. The order of the log settles concurrent commands:
 //
 // - A message lists its recipients, so it never reaches someone who was added while it was on its way.
-// - Leaving always takes effect, and later messages are not delivered to that user even if they list them.
+// - Leaving and being removed always take effect, and later messages are not delivered to that user even if they list them.
 // - An addition claims the group's next revision, and only the first claim counts. The one that counts was therefore checked against all
 //   earlier additions, so it cannot exceed the size limit, or bring back someone who has joined and left in the meantime.
 
@@ -15,9 +16,9 @@ export const isVoid = (schema: string, messageId: string): string => `exists (
   select from ${schema}.group_changes lost join ${schema}.group_changes won using (conversation, revision)
   where lost.id = ${messageId} and won.place < lost.place)`;
 
-/** SQL condition: at the given log position, the user had left the group and had not been added again. */
+/** SQL condition: at the given log position, the user had left the group and had not been added again. The line that removes them does not count. */
 export const hadLeft = (schema: string, conversation: string, user: string, place: string): string => `((
-  select step.is_member from ${schema}.group_members step
+  select step.is_member or step.place = ${place} from ${schema}.group_members step
   where (step.conversation, step.user_id) = (${conversation}, ${user}) and step.place <= ${place} order by step.place desc limit 1) is false)`;
 
 /** The conversations that began with at least three members, who are their founders. Groups with the same founders share an `origin`. */
@@ -61,7 +62,7 @@ const groupChanges = readModelTable({
   onAccountDeletion,
 });
 
-/** One row each time a user is added or leaves. Founders have no row until they leave. */
+/** One row each time a user is added, leaves or is removed. Founders have no row until they leave. */
 const groupMembers = readModelTable({
   name: 'group_members',
   columns: {
@@ -77,7 +78,7 @@ const groupMembers = readModelTable({
       const { messageId, change } = message;
       if (change === undefined || change.kind === 'rename') return [];
       const row = { conversation: conversationOf(message, user), message_id: messageId, is_member: change.kind === 'add' };
-      return (change.kind === 'add' ? change.userIds : [user]).map((id) => ({ ...row, user_id: id }));
+      return (change.kind === 'leave' ? [user] : subjectsOf(change)).map((id) => ({ ...row, user_id: id }));
     },
   },
   unless: isVoid('schema', 'new.message_id'),
@@ -91,8 +92,11 @@ const rejoinPermissions = readModelTable({
   addedBy: { GroupRejoinAllowed: ({ conversationId }, { user }) => ({ user_id: user, conversation: conversationId }) },
   removedBy: {
     GroupRejoinForbidden: ({ conversationId }, { user }) => ({ user_id: user, conversation: conversationId }),
-    MessageSent: (message, { user }) =>
-      message.change?.kind === 'leave' ? { user_id: user, conversation: conversationOf(message, user) } : [],
+    MessageSent(message, { user }) {
+      const { change } = message;
+      if (change?.kind !== 'leave' && change?.kind !== 'remove') return [];
+      return { user_id: change.kind === 'remove' ? change.userId : user, conversation: conversationOf(message, user) };
+    },
   },
   onAccountDeletion: { deleteBy: ['user_id'] },
 });

@@ -562,6 +562,17 @@ export interface RemoveEmailInput {
   readonly password?: string | null;
 }
 
+export interface RemoveGroupMemberInput {
+  readonly id: string;
+  readonly handle: string;
+  readonly commandId?: string | null;
+}
+
+export interface RemoveLinkPreviewInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
 export interface RemovePasskeyInput {
   readonly id: string;
 }
@@ -736,6 +747,11 @@ export interface UpdateScheduledPostInput {
   readonly id: string;
   readonly scheduledAt?: number | null;
   readonly text?: string | null;
+  readonly contentWarning?: string | null;
+  readonly sensitive?: boolean | null;
+  readonly visibility?: PostVisibility | null;
+  readonly poll?: PollInput | null;
+  readonly media?: ReadonlyArray<MediaInput> | null;
   readonly commandId?: string | null;
 }
 
@@ -978,6 +994,7 @@ export interface ObjectTypes {
     readonly unavailableCount: number;
     readonly unread: number;
     readonly viewerMayWrite: boolean;
+    readonly viewerOwnsGroup: boolean;
   };
   ConversationConnection: {
     readonly edges: ReadonlyArray<Source<'ConversationEdge'>>;
@@ -993,6 +1010,7 @@ export interface ObjectTypes {
     readonly namedBy?: Source<'User'> | null;
     readonly viewerAllowsRejoin: boolean;
     readonly viewerHasLeft: boolean;
+    readonly viewerWasRemoved: boolean;
   };
   ConversationPayload: {
     readonly conversation?: Source<'Conversation'> | null;
@@ -1190,6 +1208,9 @@ export interface ObjectTypes {
     readonly position?: Position | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  GroupRemoval: {
+    readonly member?: Source<'User'> | null;
+  };
   GroupedPost: {
     readonly edge?: Source<'PostEdge'> | null;
     readonly foldedIds: ReadonlyArray<string>;
@@ -1203,6 +1224,7 @@ export interface ObjectTypes {
     readonly text: string;
   };
   Hashtag: {
+    readonly name: string;
     readonly postCount: number;
     readonly tag: string;
   };
@@ -1333,6 +1355,7 @@ export interface ObjectTypes {
     readonly media: ReadonlyArray<Source<'Media'>>;
     readonly number: string;
     readonly remote?: Source<'RemoteOrigin'> | null;
+    readonly removal?: Source<'GroupRemoval'> | null;
     readonly sender: Source<'User'>;
     readonly sensitive: boolean;
     readonly text: string;
@@ -1518,6 +1541,8 @@ export interface ObjectTypes {
     readonly removeEmail: Source<'MailPayload'>;
     readonly removeFollower: Source<'FollowPayload'>;
     readonly removeFromList: Source<'ListPayload'>;
+    readonly removeGroupMember: Source<'GroupPayload'>;
+    readonly removeLinkPreview: Source<'PostPayload'>;
     readonly removePasskey: Source<'WaysInPayload'>;
     readonly removePassword: Source<'WaysInPayload'>;
     readonly removeTrend: Source<'TrendPayload'>;
@@ -2011,6 +2036,12 @@ export interface ObjectTypes {
     readonly cursor: string;
     readonly node: Source<'Run'>;
   };
+  ScheduledPoll: {
+    readonly hidesTotals: boolean;
+    readonly multiple: boolean;
+    readonly options: ReadonlyArray<string>;
+    readonly seconds: number;
+  };
   ScheduledPost: {
     readonly channel?: Source<'Channel'> | null;
     readonly contentWarning?: string | null;
@@ -2018,6 +2049,7 @@ export interface ObjectTypes {
     readonly id: string;
     readonly inReplyTo?: Source<'Post'> | null;
     readonly media: ReadonlyArray<Source<'Media'>>;
+    readonly poll?: Source<'ScheduledPoll'> | null;
     readonly pollOptions: ReadonlyArray<string>;
     readonly quotedPost?: Source<'Post'> | null;
     readonly scheduledAt: number;
@@ -2207,6 +2239,7 @@ export interface ObjectTypes {
   TrendingHashtag: {
     readonly accountCount: number;
     readonly history: ReadonlyArray<Source<'HashtagDay'>>;
+    readonly name: string;
     readonly tag: string;
   };
   UndeliveredMessage: {
@@ -2664,6 +2697,12 @@ export interface FieldArguments {
   };
   'Mutation.removeFromList': {
     readonly input: ListMemberInput;
+  };
+  'Mutation.removeGroupMember': {
+    readonly input: RemoveGroupMemberInput;
+  };
+  'Mutation.removeLinkPreview': {
+    readonly input: RemoveLinkPreviewInput;
   };
   'Mutation.removePasskey': {
     readonly input: RemovePasskeyInput;

@@ -18,3 +18,18 @@ test('an edit carries a preview over with the audience of the post', () =>
   given(annRegistered, posted)
     .when({ ...edited, type: 'EditPost', asked: 'hash', changesNothing: false, preview })
     .isAcceptedWith(edited, { ...attached, version: 1, followersOnly: true }));
+
+const remove = { type: 'RemoveLinkPreview', postId: post1, version: 0, hasPreview: true } as const;
+const removed = { type: 'LinkPreviewRemoved', postId: post1 } as const;
+
+test('removes the preview of the current version only', () => {
+  given(annRegistered, posted, attached).when(remove).isAcceptedWith(removed);
+  given(annRegistered, posted, attached, edited).when(remove).isRejectedWith('edited-meanwhile');
+});
+
+test('neither a fetch nor an edit that was on its way brings a removed preview back', () => {
+  given(annRegistered, posted, attached, removed).when(attach).isRejectedWith('edited-meanwhile');
+  given(annRegistered, posted, attached, removed)
+    .when({ ...edited, type: 'EditPost', asked: 'hash', changesNothing: false, preview })
+    .isAcceptedWith(edited);
+});

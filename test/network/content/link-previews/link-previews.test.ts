@@ -7,7 +7,7 @@ import { newPostId } from '../../../../src/network/model/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { Publisher } from '../../../../src/network/content/scheduled-posts/publisher.ts';
 import { measureDatabaseCost } from '../../../support/database-cost.ts';
-import { download } from '../../../support/images.ts';
+import { download, upload } from '../../../support/images.ts';
 import { html, redirect, startLinkedSite } from '../../../support/linked-site.ts';
 import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 
@@ -47,7 +47,7 @@ function holdPage(path: string) {
 test('previews are off until an operator turns them on, which fetches nothing old', async () => {
   const ann = await join();
   await share(ann, `${news.origin}/old`);
-  await expect(enable(true, site.mod)).rejects.toThrow(/operator/i);
+  await expect(enable(true, site.mod)).rejects.toThrow(/admin/i);
   await enable(true);
   expect((await ann.ask('{ about { linkPreviews } }')).about.linkPreviews).toBe(true);
   await share(ann, `${news.origin}/new`);
@@ -105,6 +105,40 @@ test('an edit keeps the preview of an unchanged link, and otherwise replaces or 
   expect((await download(preview.image.url)).status).toBe(404);
   await ann.act('editPost', `id: "${id}" text: "Never mind"`);
   expect(await homeOf(ann)).toEqual([{ node: { linkPreview: null } }]);
+});
+
+test('only its author can remove a preview, which stays removed, and its image is deleted', async () => {
+  const [ann, ben] = [await join(), await join()];
+  const { id, preview } = await share(ann, `${news.origin}/unwanted`);
+  await expect.poll(() => homeOf(ann)).toEqual([{ node: { linkPreview: preview } }]);
+  const changes = ben.listen<{ linkPreview: unknown }>(`postChanges(ids: ["${id}"]) { ${fields} }`);
+  await expect.poll(() => changes.entries.length).toBe(1);
+  expect(await ben.act('removeLinkPreview', `id: "${id}"`)).toBe('cannot-edit-others');
+  for (let count = 0; count < 2; count += 1) expect(await ann.act('removeLinkPreview', `id: "${id}"`)).toBe('ok');
+  expect((await ann.ask(`{ post(id: "${id}") { editedAt ${fields} } }`)).post).toEqual({ editedAt: null, linkPreview: null });
+  expect(await homeOf(ann)).toEqual([{ node: { linkPreview: null } }]);
+  await expect.poll(() => changes.entries.at(-1)).toEqual({ linkPreview: null });
+  expect((await download(preview.image.url)).status).toBe(404);
+
+  for (const path of ['unwanted', 'unfetched']) {
+    await ann.act('editPost', `id: "${id}" text: "Again: ${news.origin}/${path}"`);
+    await finishJobs();
+    expect(await previewOf(ann, id)).toBeNull();
+  }
+  expect(requestsFor('unfetched')).toEqual([]);
+  const { services, node } = site.system;
+  await sql(`update starling.uploads set lease_ends = now() - interval '1 hour'`);
+  await sweep({ ...services, log: node.log });
+  expect(await services.images.storage!.store.get(`${preview.image.id}.small`)).toBeUndefined();
+});
+
+test('removing a preview leaves the attachments of a post alone', async () => {
+  const ann = await join();
+  const image = await upload(site.system.urls[0], ann.token);
+  const { id } = await share(ann, `${news.origin}/illustrated`, { media: [{ id: image.id }] });
+  expect(await ann.act('removeLinkPreview', `id: "${id}"`)).toBe('ok');
+  await site.system.caughtUp();
+  expect((await download(image.url.split('?')[0]!)).status).toBe(200);
 });
 
 test('on a members-only site, the image needs a signed URL', async () => {

@@ -57,6 +57,67 @@ const waiting = async (user = author) => (await user.gql('{ scheduledPosts { tex
 const published = (user = author) => user.all(`accounts/${user.id}/statuses`);
 const operate = (job: 'suspend-user' | 'restore-user') => system.runJob({ job, arguments: { handle: author.handle } }, quiet);
 
+describe('editing', () => {
+  const image = async () => (await upload(system.urls[0], author.token)).id;
+
+  test('the warning, audience, poll and images can be changed, and an omitted field keeps its value', async () => {
+    const [kept, dropped, added] = [await image(), await image(), await image()];
+    const { id, media } = await schedule({ media: [{ id: kept }, { id: dropped }], quotePolicy: 'FOLLOWERS' });
+    const update = (input: string) => change('update', `id: "${id}" ${input}`);
+    await update('contentWarning: "careful" visibility: FOLLOWERS poll: { options: ["a", "b"], seconds: 600, multiple: true }');
+    await update(`media: [{ id: "${added}" }, { id: "${kept}", description: "Kale" }]`);
+    expect(await update(`media: [{ id: "${(await upload(system.urls[0], reader.token)).id}" }]`)).toBe('media-not-found');
+    expect((await author.gql('{ scheduledPosts { poll { options seconds multiple hidesTotals } } }')).scheduledPosts).toEqual([
+      { poll: { options: ['a', 'b'], seconds: 600, multiple: true, hidesTotals: false } },
+    ]);
+    expect((await download(media[1].url)).status).toBe(404);
+    await publishAt(1);
+    expect(await published()).toMatchObject([
+      {
+        spoiler_text: 'careful',
+        visibility: 'private',
+        poll: { multiple: true },
+        media_attachments: [{ url: expect.stringContaining(added) }, { description: 'Kale' }],
+      },
+    ]);
+  });
+
+  test('null removes a part, and a post that becomes public gets the default quote policy', async () => {
+    await author.gql('mutation { setDefaultQuotePolicy(input: { policy: NOBODY }) { userErrors { code } } }');
+    const poll = { options: ['a', 'b'], seconds: 600 };
+    const { id } = await schedule({ contentWarning: 'careful', visibility: 'FOLLOWERS', poll, media: [{ id: await image() }] });
+    expect(await change('update', `id: "${id}" text: "" media: null`)).toBe('post-empty');
+    await change('update', `id: "${id}" contentWarning: null visibility: PUBLIC poll: null media: null`);
+    await publishAt(1);
+    expect(await published()).toMatchObject([
+      { spoiler_text: '', sensitive: false, visibility: 'public', poll: null, media_attachments: [], quote_approval: { automatic: [] } },
+    ]);
+  });
+
+  test('a command id cannot be reused for other details', async () => {
+    const { id } = await schedule();
+    const update = (visibility: string) => change('update', `id: "${id}" visibility: ${visibility} commandId: "once"`);
+    expect([await update('UNLISTED'), await update('UNLISTED'), await update('FOLLOWERS')]).toMatchObject([
+      { id },
+      { id },
+      'command-id-reused',
+    ]);
+  });
+
+  test('an app can describe all scheduled images at once', async () => {
+    await schedule({ media: [{ id: await image() }, { id: await image() }, { id: await image() }] });
+    const attachments = async (): Promise<{ id: string }[]> => (await author.get('scheduled_statuses'))[0].media_attachments;
+    const ids = (await attachments()).map(({ id }) => id);
+    const described = ids.map((id) => ({ description: `Image ${id}` }));
+    expect(await Promise.all(ids.map((id, at) => author.put(`media/${id}`, described[at])))).toMatchObject(described);
+    await author.put(`media/${ids[0]}`, { focus: '0.5,0' });
+    expect([await attachments(), await author.get(`media/${ids[0]}`)]).toMatchObject([described, described[0]]);
+    await publishAt(1);
+    expect((await published())[0].media_attachments).toMatchObject(described);
+    expect(await author.refusal('PUT', `media/${ids[0]}`, { description: 'late' })).toContain('already been posted');
+  });
+});
+
 describe('publishing', () => {
   test('a post stays private until it is due, and competing gateways publish it once', async () => {
     await schedule({ text: `hi @${reader.handle}`, contentWarning: 'careful', poll: { options: ['a', 'b'], seconds: 600 } });

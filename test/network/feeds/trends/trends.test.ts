@@ -64,6 +64,23 @@ test('ranks by distinct accounts, and serves Mastodon apps with history and pagi
   expect(await cyd.app.get('trends/statuses')).toMatchObject([{ favourited: true, favourites_count: 2 }]);
 });
 
+test('trends, search and Mastodon apps show the usual capitals, and `tag` stays in lower case', async () => {
+  await ann.post('#HillRoad');
+  await ben.post('#HillRoad');
+  const { url } = await cyd.post('#HILLROAD');
+  await freezeRanking();
+  const query = `{ trendingHashtags(first: 100) { tag name }
+    search(text: "hillr", type: HASHTAGS) { edges { node { ... on Hashtag { tag name } } } } }`;
+  const { trendingHashtags, search } = await gql(site.system.urls[1], query);
+  const usual = { tag: 'hillroad', name: 'HillRoad' };
+  expect(trendingHashtags).toContainEqual(usual);
+  expect(search.edges).toEqual([{ node: usual }]);
+  const tag = { name: 'HillRoad', url: expect.stringMatching(/hillroad$/) };
+  expect((await cyd.app.get('/api/v2/search?q=hillr')).hashtags).toMatchObject([tag]);
+  expect(await cyd.app.get('tags/HillRoad')).toMatchObject(tag);
+  expect((await cyd.app.get(`statuses/${url.split('/').at(-1)}`)).tags).toEqual([{ ...tag, name: 'HILLROAD' }]);
+});
+
 test('unlisted, followers-only and imported posts do not count', async () => {
   const before = await ranked();
   for (const fan of [ben, cyd]) await fan.act('follow', `handle: "${ann.handle}"`);

@@ -23,6 +23,8 @@ export function groupClient(id: string) {
     add: (user: UserClient, added: readonly UserClient[], more = '') =>
       user.act('addGroupMembers', `id: "${id}" handles: ${list(added)} ${more}`),
     rename: (user: UserClient, name: string) => user.act('renameGroup', `id: "${id}" name: ${JSON.stringify(name)}`),
+    remove: (user: UserClient, { handle }: Pick<UserClient, 'handle'>, more = '') =>
+      user.act('removeGroupMember', `id: "${id}" handle: "${handle}" ${more}`),
     leave: (user: UserClient, more = '') => user.act('leaveGroup', `id: "${id}" ${more}`),
     send: (user: UserClient, text: string, shown?: readonly UserClient[], more = '') =>
       user.act('sendMessage', `conversationId: "${id}" text: "${text}" shownMembers: ${shown ? list(shown) : null} ${more}`),

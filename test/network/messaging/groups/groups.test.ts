@@ -77,7 +77,6 @@ test('a new member gets a request, and can neither find nor report an earlier me
 
 test('recipients and mentions reach only the people they name', async () => {
   const { ann, ben, cem, dan, group } = await startGroup();
-  await group.rename(ann, 'Lunch');
   expect(await sendTo(ann, [ben, cem], 'same group')).toBe(group.id);
   const early = await lastMessage(ann, group);
   await group.add(cem, [dan]);
@@ -94,7 +93,62 @@ test('recipients and mentions reach only the people they name', async () => {
   await groupClient(second).leave(cem);
   expect([group.id, second]).not.toContain(await sendTo(ben, [ann, cem], 'a third'));
   await group.leave(ben);
-  await expect(reply(`@${ann.handle} bye`, line.number)).rejects.toThrow('You have left');
+  await expect(reply(`@${ann.handle} bye`, line.number)).rejects.toThrow('no longer in this group');
+});
+
+test('a name leaves the group read, and a second group with the same people does not land in it', async () => {
+  const { ann, ben, cem, group } = await startGroup();
+  await group.send(ben, 'read');
+  await group.rename(ann, 'Committee');
+  expect(await view(ben, group, 'unread group { name }')).toEqual({ unread: 0, group: { name: 'Committee' } });
+  expect(await query(ben, 'unreadConversations')).toBe(0);
+  expect(JSON.stringify(await app(ben).get('notifications'))).not.toContain('Committee');
+  const second = await sendTo(ann, [ben, cem], 'another subject');
+  expect(second).not.toBe(group.id);
+  expect(await sendTo(ben, [ann, cem], 'still unnamed')).toBe(second);
+  const { url } = await app(ben).post('statuses', {
+    status: `@${ann.handle} @${cem.handle} a reply`,
+    in_reply_to_id: (await lastMessage(ben, group)).number,
+  });
+  expect(url).toContain(group.id);
+});
+
+test('a removed member keeps the earlier messages, sees who removed them, and can neither read nor write new ones', async () => {
+  const { ann, ben, cem, group } = await startGroup();
+  const late = await hold(system, () => group.send(ben, 'on its way'));
+  for (let count = 0; count < 2; count += 1) expect(await group.remove(ann, cem, 'commandId: "once"')).toBeUndefined();
+  await late();
+  await group.rename(ann, 'Without Cem');
+  const fields = 'messages { edges { node { text change { kind } removal { member { handle } } } } }';
+  // Released clients get no new kind of change.
+  const line = { text: `[Removed @${cem.handle} from the group]`, change: null, removal: { member: { handle: cem.handle } } };
+  expect(await view(cem, group, `unread group { name viewerHasLeft viewerWasRemoved } ${fields}`)).toMatchObject({
+    unread: 1,
+    group: { name: null, viewerHasLeft: true, viewerWasRemoved: true },
+    messages: { edges: [{ node: line }, { node: { text: 'first', removal: null } }] },
+  });
+  expect(await group.send(cem, 'let me in')).toBe('group-left');
+  expect(await view(ben, group, 'others { handle }')).toEqual({ others: [{ handle: ann.handle }] });
+  expect((await exportOf(system, ann))('group-changes.ndjson')).toContain(`"kind":"remove","removed":["${cem.handle}"]`);
+});
+
+test('only the longest-standing active member can remove someone or undo a removal', async () => {
+  const { ann, ben, cem, dan, group } = await startGroup();
+  await group.add(ben, [dan]);
+  const owners = async (...users: UserClient[]) =>
+    (await Promise.all(users.map((user) => view(user, group, 'viewerOwnsGroup')))).map(({ viewerOwnsGroup }) => viewerOwnsGroup);
+  expect(await owners(ann, ben, cem, dan)).toEqual([true, false, false, false]);
+  expect([await group.remove(ben, dan), await group.remove(ann, ann)]).toEqual(['not-group-owner', 'not-in-group']);
+  await group.remove(ann, cem);
+  expect([await group.remove(ann, cem), await group.add(ann, [cem])]).toEqual(['not-in-group', 'group-rejoin-forbidden']);
+  await group.run(cem, 'allowGroupRejoin');
+  expect([await group.add(ben, [cem]), await group.add(ann, [cem])]).toEqual(['not-group-owner', undefined]);
+  await group.leave(ann);
+  expect(await owners(ann, ben, cem, dan)).toEqual([false, true, false, false]);
+  await operate(ben, 'SuspendAccount');
+  expect(await owners(cem, dan)).toEqual([false, true]);
+  expect(await group.remove(dan, cem)).toBeUndefined();
+  expect(await group.add(dan, [cem])).toBe('group-rejoin-forbidden');
 });
 
 test('a one-to-one conversation never becomes a group, nor a group a one-to-one conversation', async () => {

@@ -88,7 +88,7 @@ export class GroupModel implements View {
     const canRead = (sender: User) => !this.deleted.has(sender) && !(this.block?.[0] === user && this.block[1] === sender);
     const received = this.lines.filter(({ readers }) => readers.includes(user));
     const lines = received.filter(({ sender }) => canRead(sender)).toReversed();
-    const counted = lines.filter(({ label }) => label !== 'LEAVE');
+    const counted = lines.filter(({ label }) => label !== 'LEAVE' && label !== 'RENAME');
     const own = counted.findIndex(({ sender }) => sender === user);
     return {
       others: view.members.filter((other) => other !== user && !this.deleted.has(other)),

@@ -3,15 +3,13 @@ import { execute } from '../../../base/api.ts';
 import { locale, t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
-import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Counter } from '../posts/composer/counter.tsx';
 import { TextField } from '../posts/composer/text-field.tsx';
 import { attach } from '../../instance/media/attach.ts';
-import { draftOf, saveDraft, type Attachment } from '../../model/drafts.ts';
+import { draftOf, saveDraft } from '../../model/drafts.ts';
 import { discardDraft } from '../../model/outbox.ts';
 import { cachedPost } from '../../model/posts.ts';
-import { upload, uploadOf } from '../../instance/media/uploads.ts';
 import { AttachButton } from '../../instance/media/attach-button.tsx';
 import { Attachments } from '../../instance/media/attachments.tsx';
 import { handlePastedFiles } from '../../instance/media/file-picker.tsx';
@@ -19,12 +17,13 @@ import { knownLanguages } from '../posts/composer/language.ts';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { Quoted } from '../quotes/quote.tsx';
 import { changePost } from './changes.ts';
-import { changedFields, fieldsOf, type Editable, type PostImage } from './fields.ts';
+import { changedFields, fieldsOf, type Editable } from './fields.ts';
 import { PollEditor } from './poll-editor.tsx';
 import { usePost } from './use-post.ts';
 import { postToEditQuery, editPostMutation } from './operations.generated.ts';
 import '../posts/composer/composer.css';
 import './edits.css';
+import { ExistingImages, finishUpload } from './attachments.tsx';
 
 const languageNames = new Intl.DisplayNames(locale, { type: 'language' });
 
@@ -119,55 +118,6 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
       <p class="editor-note">{t('edits.historyNote')}</p>
     </Form>
   );
-}
-
-function ExistingImages({
-  media,
-  onChange,
-}: {
-  readonly media: readonly PostImage[];
-  readonly onChange: (media: readonly PostImage[]) => void;
-}) {
-  const remove = (index: number, button: Element) => {
-    button.closest('form')!.querySelector('textarea')!.focus();
-    onChange(media.toSpliced(index, 1));
-  };
-  return (
-    <ol class="attachments" aria-label={t('media.images')}>
-      {media.map((image, index) => (
-        <li key={image.id}>
-          <div class="thumbnail" data-state="done">
-            <img src={image.previewUrl} alt="" />
-          </div>
-          <textarea
-            rows={2}
-            dir="auto"
-            aria-label={t('media.altText', { number: index + 1 })}
-            placeholder={t('media.altTextHint')}
-            value={image.description ?? ''}
-            onInput={(event) => onChange(media.with(index, { ...image, description: event.currentTarget.value }))}
-          />
-          <div class="attachment-tools">
-            <button
-              class="round-button"
-              type="button"
-              aria-label={t('media.remove', { number: index + 1 })}
-              onClick={(event) => remove(index, event.currentTarget)}
-            >
-              <Icon name="close" />
-            </button>
-          </div>
-        </li>
-      ))}
-    </ol>
-  );
-}
-
-async function finishUpload({ key, description }: Attachment) {
-  await upload(key);
-  const sent = uploadOf(key);
-  if (sent.state === 'done') return { id: sent.id, description };
-  throw new Error('why' in sent ? sent.why : t('common.retry'));
 }
 
 /** `Intl.DisplayNames` throws for some valid language tags. */

@@ -39,10 +39,12 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
   if (viewer.peek()!.handle === handle) {
     const isOn = isPinned(post);
     const edit: MenuItem = { icon: 'feather', text: t('common.edit'), run: () => openPostDialog('edit', post.id) };
+    const removePreview: MenuItem = { icon: 'close', text: t('linkPreviews.remove'), run: () => openPostDialog('removePreview', post.id) };
     const pin: MenuItem = { icon: 'pin', text: isOn ? t('posts.unpin') : t('posts.pin'), run: () => void setPinned(post.id, !isOn) };
     return [
       link,
       ...(mustJoin(post) ? [] : [edit]),
+      ...(post.linkPreview ? [removePreview] : []),
       ...quoteItems(post),
       ...(post.channel ? managerItems(post) : [pin]),
       { icon: 'trash', text: t('common.delete'), isDanger: true, run: () => openPostDialog('delete', post.id) },

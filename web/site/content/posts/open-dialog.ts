@@ -5,7 +5,7 @@ export interface PostDialogProps {
   readonly onClose: () => void;
 }
 
-type PostDialogName = 'edit' | 'versions' | 'delete' | 'revoke' | 'quotes' | 'quotePolicy' | 'removeFromChannel';
+type PostDialogName = 'edit' | 'versions' | 'delete' | 'revoke' | 'quotes' | 'quotePolicy' | 'removeFromChannel' | 'removePreview';
 
 export const activePostDialog = signal<{ readonly name: PostDialogName; readonly id: string } | null>(null);
 

@@ -20,12 +20,12 @@ export const completeMentionQuery = (
 export type CompleteHashtagQuery = {
   readonly search: {
     readonly edges: ReadonlyArray<{
-      readonly node: { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly tag: string; readonly postCount: number } & { readonly __typename: 'Hashtag' };
+      readonly node: { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly name: string; readonly postCount: number } & { readonly __typename: 'Hashtag' };
     }>;
   };
 };
 export const completeHashtagQuery = (
-  "query($text:String!$first:Int){search(text:$text type:HASHTAGS first:$first){edges{node{__typename ...on Hashtag{tag postCount}}}}}"
+  "query($text:String!$first:Int){search(text:$text type:HASHTAGS first:$first){edges{node{__typename ...on Hashtag{name postCount}}}}}"
 ) as Operation<CompleteHashtagQuery, { readonly text: string; readonly first?: number | null }>;
 
 export type DeletePostMutation = {

@@ -8,6 +8,7 @@ const dialogs = {
   revoke: lazy(async () => (await import('../quotes/revoke-dialog.tsx')).RevokeQuoteDialog, { hideSpinner: true }),
   quotePolicy: lazy(async () => (await import('../quotes/policy.tsx')).QuotePolicyDialog, { hideSpinner: true }),
   quotes: lazy(async () => (await import('../quotes/quotes.tsx')).QuotesDialog, { hideSpinner: true }),
+  removePreview: lazy(async () => (await import('../link-previews/remove.tsx')).RemovePreviewDialog, { hideSpinner: true }),
   removeFromChannel: lazy(async () => (await import('../channels/post-actions.tsx')).RemovePostDialog, { hideSpinner: true }),
 };
 

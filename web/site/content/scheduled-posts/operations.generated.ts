@@ -46,9 +46,14 @@ export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
 export type UpdateScheduledPostInput = {
   readonly commandId?: string | null;
+  readonly contentWarning?: string | null;
   readonly id: string;
+  readonly media?: ReadonlyArray<MediaInput> | null;
+  readonly poll?: PollInput | null;
   readonly scheduledAt?: string | null;
+  readonly sensitive?: boolean | null;
   readonly text?: string | null;
+  readonly visibility?: PostVisibility | null;
 };
 
 export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
@@ -59,14 +64,19 @@ export type ScheduledPost = {
   readonly text: string;
   readonly contentWarning: string | null;
   readonly visibility: PostVisibility;
-  readonly pollOptions: ReadonlyArray<string>;
-  readonly media: ReadonlyArray<Media>;
+  readonly poll: {
+    readonly options: ReadonlyArray<string>;
+    readonly seconds: number;
+    readonly multiple: boolean;
+    readonly hidesTotals: boolean;
+  } | null;
+  readonly media: ReadonlyArray<Media & { readonly id: string }>;
   readonly inReplyTo: { readonly author: { readonly name: string } } | null;
   readonly channel: { readonly id: string; readonly name: string } | null;
   readonly quotedPost: { readonly url: string } | null;
   readonly failure: UserError | null;
 };
-export const scheduledPostFragment = "fragment ScheduledPost on ScheduledPost{id scheduledAt text contentWarning visibility pollOptions media{...Media}inReplyTo{author{name}}channel{id name}quotedPost{url}failure{...UserError}}";
+export const scheduledPostFragment = "fragment ScheduledPost on ScheduledPost{id scheduledAt text contentWarning visibility poll{options seconds multiple hidesTotals}media{id ...Media}inReplyTo{author{name}}channel{id name}quotedPost{url}failure{...UserError}}";
 
 export type ScheduledPostsQuery = { readonly scheduledPosts: ReadonlyArray<ScheduledPost> };
 export const scheduledPostsQuery = (

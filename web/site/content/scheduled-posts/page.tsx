@@ -1,24 +1,18 @@
 import { useState } from 'preact/hooks';
 import { t, translateServerMessage } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form, type FormValues } from '../../../ui/form.tsx';
+import { Form } from '../../../ui/form.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { Query, type Reload } from '../../components/query.tsx';
 import { Gallery } from '../../instance/media/gallery.tsx';
 import { mutate } from '../../model/mutate.ts';
-import {
-  cancelScheduledPostMutation,
-  scheduledPostsQuery,
-  updateScheduledPostMutation,
-  type ScheduledPost,
-} from './operations.generated.ts';
+import { cancelScheduledPostMutation, scheduledPostsQuery, type ScheduledPost } from './operations.generated.ts';
 import { ChannelLabel } from '../channels/label.tsx';
 import { scheduledCount } from './send.ts';
-import { TimeField } from './time-field.tsx';
-import { suggestTime } from './toggle.tsx';
 import './scheduled.css';
+import { EditForm } from './edit-form.tsx';
 
 interface RowProps {
   readonly post: ScheduledPost;
@@ -43,7 +37,7 @@ export function ScheduledPosts() {
 }
 
 function Row({ post, onChanged }: RowProps) {
-  const { id, scheduledAt, text, contentWarning, visibility, channel, pollOptions, media, inReplyTo, quotedPost, failure } = post;
+  const { id, scheduledAt, text, contentWarning, visibility, channel, poll, media, inReplyTo, quotedPost, failure } = post;
   const [dialog, setDialog] = useState<'edit' | 'delete'>();
   const close = () => setDialog(undefined);
   return (
@@ -57,9 +51,9 @@ function Row({ post, onChanged }: RowProps) {
       {failure && <p class="error">{t('scheduled.failed', { reason: describeFailure(failure) })}</p>}
       {contentWarning && <b dir="auto">{contentWarning}</b>}
       <p dir="auto">{text}</p>
-      {pollOptions.length > 0 && (
+      {poll && (
         <ul dir="auto">
-          {pollOptions.map((option) => (
+          {poll.options.map((option) => (
             <li key={option}>{option}</li>
           ))}
         </ul>
@@ -76,7 +70,7 @@ function Row({ post, onChanged }: RowProps) {
       </footer>
       {dialog === 'edit' && (
         <Dialog title={t('scheduled.edit')} onClose={close}>
-          <EditForm post={post} onChanged={() => onChanged().then(close)} />
+          <EditForm post={post} onSaved={() => onChanged().then(close)} />
         </Dialog>
       )}
       {dialog === 'delete' && (
@@ -95,24 +89,4 @@ function Row({ post, onChanged }: RowProps) {
 function describeFailure(failure: NonNullable<ScheduledPost['failure']>): string {
   if (failure.code === 'post-not-found') return t('scheduled.targetUnavailable');
   return failure.code === 'account-suspended' ? t('scheduled.wasSuspended') : translateServerMessage(failure);
-}
-
-function EditForm({ post, onChanged }: RowProps) {
-  const [scheduledAt, setScheduledAt] = useState(post.failure ? suggestTime() : post.scheduledAt);
-  // Sending only what changed preserves an edit from another tab.
-  const save = ({ text = '' }: FormValues) =>
-    mutate(updateScheduledPostMutation, {
-      id: post.id,
-      ...(text !== post.text && { text: text.trim() }),
-      ...(scheduledAt !== post.scheduledAt && { scheduledAt }),
-    }).then(onChanged);
-  return (
-    <Form submit={t('common.save')} onSubmit={save}>
-      <label class="field">
-        <span>{t('scheduled.text')}</span>
-        <textarea class="input" name="text" dir="auto" rows={5} defaultValue={post.text} />
-      </label>
-      <TimeField initial={scheduledAt} onChange={setScheduledAt} />
-    </Form>
-  );
 }

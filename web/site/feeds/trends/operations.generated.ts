@@ -14,7 +14,7 @@ export type TrendingHashtag = {
   readonly accountCount: number;
   readonly history: ReadonlyArray<{ readonly accountCount: number }>;
 };
-export const trendingHashtagFragment = "fragment TrendingHashtag on TrendingHashtag{tag accountCount history{accountCount}}";
+export const trendingHashtagFragment = "fragment TrendingHashtag on TrendingHashtag{tag:name accountCount history{accountCount}}";
 
 export type TrendsQuery = {
   readonly trendingHashtags: ReadonlyArray<TrendingHashtag>;

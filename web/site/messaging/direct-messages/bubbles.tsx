@@ -14,7 +14,7 @@ import { isViewer } from '../../model/viewer.ts';
 import { Gallery } from '../../instance/media/gallery.tsx';
 import { openReportDialog } from '../../model/report-target.ts';
 import { RichText } from '../../components/rich-text.tsx';
-import { ChangeLine } from '../groups/change-line.tsx';
+import { ChangeLine, isChangeLine } from '../groups/change-line.tsx';
 import type { Chat } from './chat.ts';
 import { isGroup, formatNames, handlesOf } from './members.tsx';
 import { discardUnsent, sendAgain, unsent, type Unsent } from './unsent.ts';
@@ -39,7 +39,7 @@ const formatTimestamp = (at: string) =>
 export function Bubbles({ chat, details }: { readonly chat: Chat; readonly details: Conversation }) {
   const [toDelete, setToDelete] = useState<Message>();
   const messages = chat.messages.value;
-  const lastOwn = messages.findLast(({ sender, change }) => !change && isViewer(sender.handle));
+  const lastOwn = messages.findLast((message) => !isChangeLine(message) && isViewer(message.sender.handle));
   useDeliveryChecks(chat, details, lastOwn);
   const readers = details.readMarks.flatMap(({ user, upTo }) => (lastOwn && upTo >= lastOwn.number ? user : []));
   // The subscription event can arrive before the mutation's response.
@@ -71,7 +71,7 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
               {showsTime && <time dateTime={createdAt}>{formatTimestamp(createdAt)}</time>}
             </>
           );
-          if (message.change)
+          if (isChangeLine(message))
             return (
               <Fragment key={id}>
                 {heading}
@@ -81,7 +81,7 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
           const showsSender =
             isGroup(details) &&
             !isViewer(sender.handle) &&
-            (showsTime || placeholder || before.change || before.sender.handle !== sender.handle);
+            (showsTime || placeholder || isChangeLine(before) || before.sender.handle !== sender.handle);
           return (
             <Fragment key={id}>
               {heading}

@@ -26,6 +26,7 @@ import {
   type Conversation,
 } from './operations.generated.ts';
 import { UserHandle } from '../../components/user-handle.tsx';
+import { isChangeLine } from '../groups/change-line.tsx';
 
 /** Within this distance of the bottom, the newest message counts as visible. */
 const nearEndPixels = 80;
@@ -49,9 +50,8 @@ function ConversationView({ chat, details }: { readonly chat: Chat; readonly det
   const [isAtEnd, setAtEnd] = useState(true);
   const newest = chat.messages.value.at(-1)?.number;
   const [action, setAction] = useState<GroupAction>();
-  // Once someone joins or leaves, the handles in the URL name a different conversation.
-  const hasOutdatedUrl =
-    chat.target.with !== undefined && action === undefined && chat.messages.value.some(({ change }) => change && change.kind !== 'RENAME');
+  // Once the group is named or its members change, the handles in the URL name a different conversation.
+  const hasOutdatedUrl = chat.target.with !== undefined && action === undefined && chat.messages.value.some(isChangeLine);
   useEffect(() => {
     if (hasOutdatedUrl) navigate(`/messages/${details.id}`, { replace: true });
   }, [hasOutdatedUrl]);

@@ -13,7 +13,7 @@ import { navigate } from '../../navigation/router.ts';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { Empty } from '../../components/empty.tsx';
 import { unreadConversations } from '../../model/unread.ts';
-import { describeChange } from '../groups/change-line.tsx';
+import { describeChange, isChangeLine } from '../groups/change-line.tsx';
 import { RequestsNote, UnavailableAvatar, PrivacyNote, isGroup, titleOf } from './members.tsx';
 import { Recipients, othersMax } from './recipients.tsx';
 import { conversationPath } from './unread.ts';
@@ -78,7 +78,7 @@ function Row(conversation: ListedConversation) {
   const { id, others, unavailableCount, unread, muted, lastMessage: last } = conversation;
   const size = isGroup(conversation) ? 's' : 'm';
   const senderLabel =
-    last && !last.change && (isViewer(last.sender.handle) ? t('messages.you') : isGroup(conversation) && last.sender.name);
+    last && !isChangeLine(last) && (isViewer(last.sender.handle) ? t('messages.you') : isGroup(conversation) && last.sender.name);
   const refusal = unsent.value.find((pending) => pending.conversationId === id && pending.refusal)?.refusal;
   return (
     <article>

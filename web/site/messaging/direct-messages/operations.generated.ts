@@ -41,11 +41,12 @@ export type Message = {
   readonly viewerLikes: boolean;
   readonly sender: { readonly handle: string; readonly name: string };
   readonly change: GroupChange | null;
+  readonly removal: { readonly member: { readonly name: string } | null } | null;
   readonly media: ReadonlyArray<Media>;
   readonly remote: RemoteOrigin | null;
   readonly undelivered: ReadonlyArray<{ readonly host: string; readonly retrying: boolean }>;
 };
-export const messageFragment = "fragment Message on Message{id number createdAt text contentWarning sensitive likeCount viewerLikes sender{handle name}change{...GroupChange}media{...Media}remote{...RemoteOrigin}undelivered{host retrying}}";
+export const messageFragment = "fragment Message on Message{id number createdAt text contentWarning sensitive likeCount viewerLikes sender{handle name}change{...GroupChange}removal{member{name}}media{...Media}remote{...RemoteOrigin}undelivered{host retrying}}";
 
 export type GroupChange = {
   readonly kind: GroupChangeKind;
@@ -68,15 +69,17 @@ export type Conversation = {
     readonly nameMessageId: string | null;
     readonly namedBy: { readonly handle: string } | null;
     readonly viewerHasLeft: boolean;
+    readonly viewerWasRemoved: boolean;
     readonly viewerAllowsRejoin: boolean;
   } | null;
+  readonly viewerOwnsGroup: boolean;
   readonly others: ReadonlyArray<User>;
   readonly readMarks: ReadonlyArray<{
     readonly upTo: string;
     readonly user: { readonly handle: string; readonly name: string };
   }>;
 };
-export const conversationFragment = "fragment Conversation on Conversation{id unread muted archived isRequest viewerMayWrite unavailableCount group{name nameMessageId namedBy{handle}viewerHasLeft viewerAllowsRejoin}others(first:7){...User}readMarks{upTo user{handle name}}}";
+export const conversationFragment = "fragment Conversation on Conversation{id unread muted archived isRequest viewerMayWrite unavailableCount group{name nameMessageId namedBy{handle}viewerHasLeft viewerWasRemoved viewerAllowsRejoin}viewerOwnsGroup others(first:7){...User}readMarks{upTo user{handle name}}}";
 
 export type ListedConversation = {
   readonly id: string;
@@ -92,9 +95,10 @@ export type ListedConversation = {
     readonly sender: { readonly handle: string; readonly name: string };
     readonly media: ReadonlyArray<{ readonly width: number }>;
     readonly change: GroupChange | null;
+    readonly removal: { readonly member: { readonly name: string } | null } | null;
   } | null;
 };
-export const listedConversationFragment = "fragment ListedConversation on Conversation{id unread muted unavailableCount group{name}others(first:7){...User}lastMessage{createdAt text contentWarning sender{handle name}media{width}change{...GroupChange}}}";
+export const listedConversationFragment = "fragment ListedConversation on Conversation{id unread muted unavailableCount group{name}others(first:7){...User}lastMessage{createdAt text contentWarning sender{handle name}media{width}change{...GroupChange}removal{member{name}}}}";
 
 export type ConversationsQuery = {
   readonly page: {

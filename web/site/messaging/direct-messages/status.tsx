@@ -100,7 +100,7 @@ function LeftGroup({ details: { id, group }, onChanged }: StatusProps) {
   };
   return (
     <>
-      <p class="messages-note">{t('groups.youLeft')}</p>
+      <p class="messages-note">{group?.viewerWasRemoved ? t('groups.youWereRemoved') : t('groups.youLeft')}</p>
       <label class="chat-choice">
         <input type="checkbox" checked={group?.viewerAllowsRejoin} onChange={({ currentTarget }) => allow(currentTarget)} />
         {t('groups.allowRejoin')}

@@ -8,18 +8,21 @@ import { isViewer } from '../../model/viewer.ts';
 import { handlesOf } from '../direct-messages/members.tsx';
 import type { Conversation } from '../direct-messages/operations.generated.ts';
 import { Recipients, othersMax } from '../direct-messages/recipients.tsx';
-import { addGroupMembersMutation, leaveGroupMutation, renameGroupMutation } from './operations.generated.ts';
+import { addGroupMembersMutation, leaveGroupMutation, renameGroupMutation, removeGroupMemberMutation } from './operations.generated.ts';
+import { UserHandle } from '../../components/user-handle.tsx';
 
-export type GroupAction = 'rename' | 'add' | 'leave';
+export type GroupAction = 'rename' | 'add' | 'remove' | 'leave';
 
-export function groupMenuItems({ group }: Conversation, open: (action: GroupAction) => void): MenuItem[] {
+export function groupMenuItems({ group, others, viewerOwnsGroup }: Conversation, open: (action: GroupAction) => void): MenuItem[] {
   if (group === null) return [];
   const { nameMessageId: messageId, namedBy, viewerHasLeft } = group;
   const items: MenuItem[] = [];
+  const remove: MenuItem = { icon: 'close', text: t('groups.remove'), run: () => open('remove') };
   if (!viewerHasLeft)
     items.push(
       { icon: 'feather', text: t('groups.rename'), run: () => open('rename') },
       { icon: 'flock', text: t('groups.add'), run: () => open('add') },
+      ...(viewerOwnsGroup && others.length > 0 ? [remove] : []),
       { icon: 'leave', text: t('groups.leave'), run: () => open('leave') },
     );
   if (messageId && namedBy && !isViewer(namedBy.handle)) {
@@ -53,6 +56,32 @@ export function GroupDialog({ action, details, onChanged, onClose }: GroupDialog
         onSubmit={(handles) => mutate(addGroupMembersMutation, { id, handles }).then(finish)}
         onClose={onClose}
       />
+    );
+  if (action === 'remove')
+    return (
+      <Dialog title={t('groups.remove')} onClose={onClose}>
+        <Form
+          submit={t('groups.removeSubmit')}
+          kind="danger"
+          onSubmit={({ handle = '' }) => mutate(removeGroupMemberMutation, { id, handle }).then(finish)}
+        >
+          <div role="radiogroup" aria-label={t('common.people')}>
+            {details.others.map(({ handle, name }) => (
+              <label key={handle} class="check">
+                <input type="radio" name="handle" value={handle} required />
+                <span>
+                  <bdi>{name}</bdi>{' '}
+                  <small>
+                    <UserHandle handle={handle} />
+                  </small>
+                </span>
+              </label>
+            ))}
+          </div>
+          <p>{t('groups.removeHint')}</p>
+          {remoteHint}
+        </Form>
+      </Dialog>
     );
   if (action === 'leave')
     return (

@@ -22,9 +22,12 @@ export function ChangeLine({ message, onDelete }: { readonly message: Message; r
   );
 }
 
+export const isChangeLine = ({ change, removal }: Pick<Message, 'change' | 'removal'>): boolean => Boolean(change ?? removal);
+
 /** Returns the message's own text if it is not a change, or one of an unknown kind. */
-export function describeChange({ sender, change, text }: Pick<Message, 'sender' | 'change' | 'text'>): string {
+export function describeChange({ sender, change, removal, text }: Pick<Message, 'sender' | 'change' | 'removal' | 'text'>): string {
   const name = isolate(sender.name);
+  if (removal) return t('groups.removed', { name, member: isolate(removal.member?.name ?? formatMembers([], 1)) });
   if (change?.kind === 'ADD') return t('groups.added', { name, names: isolate(formatMembers(change.added, change.unavailableCount)) });
   if (change?.kind === 'LEAVE') return t('groups.left', { name });
   if (change?.kind !== 'RENAME') return text;

@@ -10,6 +10,8 @@ export type AddGroupMembersInput = {
 
 export type LeaveGroupInput = { readonly commandId?: string | null; readonly id: string };
 
+export type RemoveGroupMemberInput = { readonly commandId?: string | null; readonly handle: string; readonly id: string };
+
 export type RenameGroupInput = { readonly commandId?: string | null; readonly id: string; readonly name: string };
 
 export type RenameGroupMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
@@ -31,3 +33,8 @@ export type AllowGroupRejoinMutation = { readonly result: { readonly userErrors:
 export const allowGroupRejoinMutation = (
   "mutation($id:ID!$allowed:Boolean!){result:allowGroupRejoin(id:$id allowed:$allowed){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<AllowGroupRejoinMutation, { readonly id: string; readonly allowed: boolean }>;
+
+export type RemoveGroupMemberMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
+export const removeGroupMemberMutation = (
+  "mutation($input:RemoveGroupMemberInput!){result:removeGroupMember(input:$input){userErrors{...UserError}}}" + userErrorFragment
+) as Operation<RemoveGroupMemberMutation, { readonly input: RemoveGroupMemberInput }>;

@@ -8,19 +8,25 @@ import { checkStorable } from '../../../model/storable.ts';
 import { normalizeText } from '../../posts/input.ts';
 import { sendPostCommand } from '../../posts/rule.ts';
 import { preparePost, type CreatePostInput, type PreparedPost } from '../../posts/service/create.ts';
-import type { SubmittedPost } from '../queries.ts';
+import { type SubmittedPost, type ScheduledPost } from '../queries.ts';
 import { parseScheduleId, type ScheduleId } from '../schedule-id.ts';
 import { prepareScheduledPost } from './prepare.ts';
-import { getScheduledPost } from './read.ts';
+import { getScheduledPost, listScheduledPosts } from './read.ts';
 import { scheduledPostErrors } from '../errors.ts';
-import { inChannel } from '../../posts/details.ts';
+import { inChannel, isPublicOrUnlisted } from '../../posts/details.ts';
+import { applyChanges, hashChanges, type DetailChanges } from './changes.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import type { MediaInput } from '../../../instance/media/service/claim.ts';
 
 const yearMs = 365.25 * 86_400_000;
 
 /** `submitted` stands in for the stored post while the read model lags, or if the post has been published already. */
 export type ScheduleResult = Result<{ readonly submitted: SubmittedPost }>;
 
-interface UpdateInput extends IdempotentInput {
+/** When several devices change a post at once, one of them succeeds in each round. */
+const attemptsMax = 5;
+
+interface UpdateInput extends DetailChanges, IdempotentInput {
   readonly id: string;
   readonly scheduledAt?: number | null;
   readonly text?: string | null;
@@ -37,17 +43,65 @@ export async function schedulePost(context: Context, input: CreatePostInput, sch
   return save(context, prepared, { type: 'SchedulePost', scheduleId, scheduledAt }, input);
 }
 
-/** Changes the time or the text. A post that could not be published is scheduled again. */
+/** A post that could not be published is scheduled again. */
 export async function updateScheduledPost(context: Context, input: UpdateInput): Promise<ScheduleResult> {
   viewerOf(context);
   checkStorable(input.text ?? '', 'text');
-  const scheduleId = parseScheduleId(input.id);
-  const current = scheduleId && (await getScheduledPost(context, scheduleId, await context.services.logTail()));
-  if (!current) return fail('scheduled-post-not-found', 'id');
-  const prepared = await prepareScheduledPost(context, { ...current, text: normalizeText(input.text ?? current.text, context) });
+  return update(context, input.id, () => input);
+}
+
+/**
+ * Changes the alt text or focal point of an upload in the scheduled post that has it. Returns undefined if there is no such post.
+ * @throws BAD_USER_INPUT
+ */
+export async function describeScheduledImage(context: Context, image: MediaInput): Promise<ScheduleResult | undefined> {
+  const post = (await listScheduledPosts(context)).find(({ details }) => details.media?.some(({ id }) => id === image.id));
+  if (post === undefined) return undefined;
+  const result = await update(context, post.id, ({ details, failure }) => {
+    // An update would schedule it again, which the author has not asked for.
+    if (failure) throw badUserInput('The post with this image could not be published. Schedule it again first.');
+    return { media: details.media?.map(({ id }) => (id === image.id ? image : { id })) ?? null };
+  });
+  // Reading the upload must return the new caption too.
+  const described = result.ok && result.submitted.details.media?.find(({ id }) => id === image.id);
+  if (described) await context.services.images.uploads.saveCaption(viewerOf(context), described);
+  return result;
+}
+
+/** Applies an input to the latest revision, and starts over if another update gets there first. */
+async function update(
+  context: Context,
+  id: string,
+  inputFor: (current: ScheduledPost) => Omit<UpdateInput, 'id'>,
+): Promise<ScheduleResult> {
+  const scheduleId = parseScheduleId(id);
+  for (let attempt = 1; ; attempt += 1) {
+    const current = scheduleId && (await getScheduledPost(context, scheduleId, await context.services.logTail()));
+    if (!current) return fail('scheduled-post-not-found', 'id');
+    const result = await tryUpdate(context, current, inputFor(current));
+    if (result.ok || result.error.code !== 'edited-meanwhile' || attempt === attemptsMax) return result;
+  }
+}
+
+async function tryUpdate(context: Context, current: ScheduledPost, input: Omit<UpdateInput, 'id'>): Promise<ScheduleResult> {
+  const changed = await applyChanges(context, current.details, input);
+  if (!changed.ok) return changed;
+  const text = normalizeText(input.text ?? current.text, context);
+  const prepared = await prepareScheduledPost(context, { ...current, text, details: changed.details });
   if (!prepared.ok) return fail(prepared.error.code, 'id');
-  const scheduledAt = input.scheduledAt ?? current.scheduledAt;
-  return save(context, prepared, { type: 'UpdateScheduledPost', scheduleId, scheduledAt }, input);
+  // A followers-only post has no quote policy, so the author's default applies if it becomes public.
+  const { quotePolicy: _policy, ...withDefaultPolicy } = prepared.command;
+  const command = isPublicOrUnlisted(current.details) ? prepared.command : withDefaultPolicy;
+  const asked = hashChanges(input);
+  const schedule = {
+    type: 'UpdateScheduledPost',
+    scheduleId: current.id,
+    scheduledAt: input.scheduledAt ?? current.scheduledAt,
+    // The actor counts a failure as a revision.
+    basedOn: current.revision + Number(current.failure !== null),
+    ...(asked && { asked }),
+  } as const;
+  return save(context, { ...prepared, command }, schedule, input);
 }
 
 export async function cancelScheduledPost(context: Context, { id, commandId }: IdempotentInput & { readonly id: string }): Promise<Result> {
@@ -60,7 +114,10 @@ export async function cancelScheduledPost(context: Context, { id, commandId }: I
 async function save(
   context: Context,
   { command, draft, targetFailure }: PreparedPost,
-  schedule: { readonly type: 'SchedulePost' | 'UpdateScheduledPost'; readonly scheduleId: ScheduleId; readonly scheduledAt: number },
+  schedule: { readonly scheduleId: ScheduleId; readonly scheduledAt: number } & (
+    | { readonly type: 'SchedulePost' }
+    | { readonly type: 'UpdateScheduledPost'; readonly basedOn: number; readonly asked?: string }
+  ),
   { commandId }: IdempotentInput,
 ): Promise<ScheduleResult> {
   const { scheduledAt } = schedule;

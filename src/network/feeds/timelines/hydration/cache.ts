@@ -96,6 +96,7 @@ export class IndexedHydrationCache implements HydrationCache {
       case 'PostEdited':
       case 'PollRemoved':
       case 'LinkPreviewAttached':
+      case 'LinkPreviewRemoved':
       case 'QuotePolicyChanged':
       case 'AnswerHidden':
       case 'AnswerUnhidden':

@@ -86,6 +86,8 @@ export class TimelineIndex {
       this.publicEntries.removePost(event.postId);
     } else if (event.type === 'LinkPreviewAttached') {
       this.#attachPreview(event);
+    } else if (event.type === 'LinkPreviewRemoved') {
+      this.#changeRow(event.postId, ({ linkPreview: _preview, ...row }) => row);
     } else if (event.type === 'QuotePolicyChanged') {
       this.#changeRow(event.postId, (row) => rowAfterPolicyChange(row, event));
     } else if (event.type === 'ReplyDetached') {

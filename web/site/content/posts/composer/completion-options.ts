@@ -3,7 +3,7 @@ import { execute } from '../../../../base/api.ts';
 import { locale, t } from '../../../../base/texts.ts';
 import { storeUser } from '../../../model/users.ts';
 import { isViewer } from '../../../model/viewer.ts';
-import type { CompletionToken } from './completion-token.ts';
+import { type CompletionToken, withTypedCapitals } from './completion-token.ts';
 import type { User } from '../../../model/fragments.generated.ts';
 import { completeMentionQuery, completeHashtagQuery } from '../operations.generated.ts';
 import { expectType } from '../../../../base/operation.ts';
@@ -25,7 +25,7 @@ export async function findCompletions(
   signal: AbortSignal,
 ): Promise<Completion[]> {
   const completions = await (sign === '@' ? users(typed, parentId, signal) : sign === '#' ? hashtags(typed, signal) : emojis(typed));
-  const isComplete = completions.length === 1 && completions[0]!.text === sign + typed.toLowerCase();
+  const isComplete = completions.length === 1 && completions[0]!.text === sign + (sign === '#' ? typed : typed.toLowerCase());
   return isComplete ? [] : completions.slice(0, completionsMax);
 }
 
@@ -47,8 +47,8 @@ async function hashtags(text: string, signal: AbortSignal): Promise<Completion[]
   if (text === '') return [];
   const { search } = await execute(completeHashtagQuery, { text, first: completionsMax }, signal);
   const found = search.edges.map(({ node }) => expectType(node, 'Hashtag'));
-  return found.map(({ tag, postCount }) => ({
-    text: `#${tag}`,
+  return found.map(({ name, postCount }) => ({
+    text: `#${withTypedCapitals(name, text)}`,
     note: t('posts.count', { count: postCount, number: postCount.toLocaleString(locale) }),
   }));
 }

@@ -27,3 +27,9 @@ export function completionTokenAt(text: string, caret: number): CompletionToken 
   const [rest] = (address.test(before) ? /^(?:[.:]?[\w-])*/ : /^[\p{Cased}\d_]*/u).exec(text.slice(caret))!;
   return { sign, typed: found[0].slice(1), from: found.index, to: caret + rest.length };
 }
+
+/** A suggested hashtag may add capitals to what was typed, but never lowers one. */
+export function withTypedCapitals(suggestion: string, typed: string): string {
+  const letters = Array.from(typed);
+  return Array.from(suggestion, (letter, at) => (letters[at]?.toLowerCase() === letter ? letters[at] : letter)).join('');
+}

@@ -1,0 +1,58 @@
+import { hash } from 'node:crypto';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import type { Context } from '../../../model/context.ts';
+import type { Result } from '../../../model/result.ts';
+import { claimAttachments, type MediaInput } from '../../../instance/media/service/claim.ts';
+import { parsePoll, type PollInput } from '../../polls/input.ts';
+import { parsePostOptions, type PostOptions } from '../../posts/input.ts';
+import { type PostDetails, visibilityNameOf } from '../../posts/details.ts';
+
+/** The parts of a scheduled post besides its time and text. An omitted field keeps its value, and null removes it. */
+export interface DetailChanges extends Pick<PostOptions, 'contentWarning' | 'sensitive' | 'visibility'> {
+  readonly poll?: PollInput | null;
+  readonly media?: readonly MediaInput[] | null;
+}
+
+/** @throws BAD_USER_INPUT */
+export async function applyChanges(
+  context: Context,
+  before: PostDetails,
+  changes: DetailChanges,
+): Promise<Result<{ readonly details: PostDetails }>> {
+  const {
+    contentWarning: oldWarning = null,
+    sensitive: wasSensitive,
+    visibility: _visibility,
+    quotePolicy,
+    poll: oldPoll,
+    media: oldMedia = [],
+    ...unchanged
+  } = before;
+  // A content warning makes a post sensitive, so removing the warning also removes the flag.
+  const { contentWarning = oldWarning, sensitive = wasSensitive === true && oldWarning === null } = changes;
+  const visibility = changes.visibility ?? visibilityNameOf(before);
+  if (before.channel && visibility !== visibilityNameOf(before))
+    throw badUserInput('A post in a channel has the visibility of the channel.');
+  const poll = changes.poll === undefined ? oldPoll : changes.poll && parsePoll(changes.poll, context.services.clock);
+  const attached = changes.media === undefined ? undefined : await claimAttachments(context, changes.media ?? [], oldMedia);
+  if (attached && !attached.ok) return attached;
+  const media = attached?.media ?? oldMedia;
+  const details = {
+    ...unchanged,
+    ...parsePostOptions({ contentWarning, sensitive, visibility }),
+    ...(quotePolicy && visibility !== 'FOLLOWERS' && { quotePolicy }),
+    ...(poll && { poll }),
+    ...(media.length > 0 && { media }),
+  };
+  return { ok: true, details };
+}
+
+/** Identifies an input for idempotency. Returns undefined if it changes no details, so that older nodes can handle the command. */
+export function hashChanges(
+  input: DetailChanges & { readonly text?: string | null; readonly scheduledAt?: number | null },
+): string | undefined {
+  const { text, scheduledAt, contentWarning, sensitive, visibility, poll, media } = input;
+  const details = { contentWarning, sensitive, visibility, poll, media };
+  if (Object.values(details).every((value) => value === undefined)) return undefined;
+  return hash('sha256', JSON.stringify({ text, scheduledAt, ...details }), 'base64url');
+}
