@@ -37,6 +37,7 @@ import { passwordTexts } from './catalogue/password.ts';
 import { pollsTexts } from './catalogue/polls.ts';
 import { postsTexts } from './catalogue/posts.ts';
 import { movesTexts } from './catalogue/moves.ts';
+import { smallCommunityTexts } from './catalogue/small-community.ts';
 import { privateNotesTexts } from './catalogue/private-notes.ts';
 import { profileFieldsTexts } from './catalogue/profile-fields.ts';
 import { profileTexts } from './catalogue/profile.ts';
@@ -99,6 +100,7 @@ export const catalogue = {
   ...postsTexts,
   ...movesTexts,
   ...privateNotesTexts,
+  ...smallCommunityTexts,
   ...profileFieldsTexts,
   ...profileTexts,
   ...quotePoliciesTexts,

@@ -10,6 +10,7 @@ export { membersOnlyFeature } from './instance/members-only/feature.ts';
 export { outboundFeature } from './instance/outbound/feature.ts';
 export { rateLimitsFeature } from './instance/rate-limits/feature.ts';
 export { rewindsFeature } from './instance/rewinds/feature.ts';
+export { smallCommunityFeature } from './instance/small-community/feature.ts';
 
 export { accountsFeature } from './identity/accounts/feature.ts';
 export { emailFeature } from './identity/email/feature.ts';

@@ -17,6 +17,12 @@ export function parseTopic(name: string): Hashtag | undefined {
 
 export const parseTag = (input: string): Hashtag | undefined => parseTopic(input) ?? parseHashtag(input);
 
+/** Following this tag adds every local public post that is not a reply to the home timeline. It is its own key, and has no timeline. */
+export const everyoneTag = '*';
+
+export const parseFollowedTag = (input: string): Hashtag | undefined =>
+  input === everyoneTag ? { key: input, name: input } : parseTag(input);
+
 export const isTopicKey = (key: string): boolean => key.startsWith(topicMark);
 
 /** `isTopicKey` in SQL. */
@@ -27,3 +33,6 @@ export function tagKeysOf(text: string, topics: readonly string[] | undefined): 
   const keys = extractEntities(text).hashtags.map(({ key }) => key);
   return topics ? [...keys, ...topics.map((topic) => topicMark + topic)] : keys;
 }
+
+export const withEveryoneTag = (keys: string[], startsLocalThread: boolean): string[] =>
+  startsLocalThread ? [...keys, everyoneTag] : keys;

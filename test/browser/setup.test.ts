@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import jsQR from 'jsqr';
 import sharp from 'sharp';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { translatorOf } from '../../src/i18n/catalogue.ts';
@@ -82,7 +83,7 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     await inspect(window, 'setup-site', '.logo-field img[src*="/sky/logo/"]');
     await submit(window);
 
-    await window.getByRole('checkbox').check();
+    await window.getByRole('checkbox', { name: /preview/ }).check();
     await window.reload();
     await inspect(window, 'setup-access', '[name=way]');
     await submit(window);
@@ -93,8 +94,8 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     await window.getByRole('link', { name: 'Back' }).click();
     await submit(window);
     expect(await window.locator('.registration-card code').innerText()).toBe(invitation);
-    const { about } = await gql(starling.url, '{ about { name joining membersOnly linkPreviews } }');
-    expect(about).toEqual({ name: 'Bird Club', joining: 'INVITED', membersOnly: true, linkPreviews: true });
+    const { about } = await gql(starling.url, '{ about { name joining membersOnly linkPreviews smallCommunity } }');
+    expect(about).toEqual({ name: 'Bird Club', joining: 'INVITED', membersOnly: true, linkPreviews: true, smallCommunity: true });
     await window.goto(`${proxy.url}/settings/site`);
     await inspect(window, 'setup-settings', '.logo-field');
   });
@@ -108,8 +109,29 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     await inspect(window, 'setup-front-page', '.welcome-cover[src*="/sky/cover/"] + div .welcome-logo');
     expect(await window.locator('.welcome canvas').count()).toBe(0);
     await window.goto(invitation);
+    await inspect(window, 'setup-join', 'text=ada has invited you');
     await enterCredentials(window, 'ben');
     await window.locator('.code-card').waitFor();
+  });
+
+  test('a member invites someone with a QR code, and hears when they join', async () => {
+    const [member, guest] = [await windows.open({ viewport }), await windows.open({ viewport })];
+    await member.goto(`${proxy.url}/invite`);
+    await enterCredentials(member, 'ben');
+    await member.getByLabel('Who is it for?').fill('My neighbor');
+    await member.getByRole('button', { name: /^Create/ }).click();
+    await member.locator('.qr-code summary').click();
+    await inspect(member, 'invite', '.qr-code svg');
+    const { data, info } = await sharp(await member.locator('.qr-code svg').screenshot())
+      .ensureAlpha()
+      .raw()
+      .toBuffer({ resolveWithObject: true });
+    await guest.goto(jsQR.default(new Uint8ClampedArray(data), info.width, info.height)!.data);
+    await guest.getByText('ben has invited you').waitFor();
+    await enterCredentials(guest, 'cleo');
+    await guest.locator('.code-card').waitFor();
+    await member.goto(`${proxy.url}/notifications`);
+    await inspect(member, 'invite-joined', 'text=cleo joined with your invitation');
   });
 
   test('a member logs in to use a new link, in Arabic', async () => {

@@ -37,6 +37,7 @@ import { channelCreators } from '../../src/network/content/channels/setting.ts';
 import { deriveChannelId } from '../../src/network/model/channel.ts';
 import { accentSetting, coverSetting } from '../../src/network/instance/about/settings.ts';
 import { postLength } from '../../src/network/content/post-length/setting.ts';
+import { smallCommunity } from '../../src/network/instance/small-community/setting.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -60,6 +61,7 @@ const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
   [linkPreviewsStream, { type: 'LinkPreviewsSet', enabled: false }],
   [coverSetting.stream, { type: 'SiteCoverChanged', cover: null }],
   [accentSetting.stream, { type: 'SiteAccentChanged', color: '#b4552b' }],
+  [smallCommunity.stream, { type: 'SmallCommunitySet', on: true }],
   [postLength.stream, { type: 'PostLengthSet', length: 2_000 }],
   [channelCreators.stream, { type: 'ChannelCreatorsSet', creators: 'EVERYONE' }],
 ];
@@ -377,6 +379,7 @@ async function doEverything(system: WholeSystem, handle: (typeof handles)[number
   const guest = `guest${handles.indexOf(handle)}`;
   await execute('RegisterUser', { handle: guest, name: 'Guest', passwordHash: 'none', inviterId: me }, guest);
   await execute('ModerateTrend', { kind: 'hashtag', name: 'spam', removed: true, changesNothing: false });
+  await execute('RecordMemberInvitation', { count: 1, until: 2_000_000_000_000 });
   await execute('RecordAdmission', { kind: 'APPLICATION_APPROVED', by: other, count: null, until: null });
   for (const moderator of [true, false]) await execute('SetRole', { by: other, moderator });
   await execute('SetRateLimitExemption', { exempt: true, byOperator: true });

@@ -29,6 +29,7 @@ const newFields: Readonly<Record<string, Command>> = {
   ...examples([...postCommands, 'EditPost'], 'details.topics[]', { details: { topics: ['book:7'] } }),
   ...examples(['UpdateProfile', 'ChangeFaces'], 'data', { data: null }),
   ...examples(['CreateRecord'], 'notify', { notify: 'id' }),
+  ...examples(['RegisterUser'], 'isWelcomed', { isWelcomed: true }),
   ...examples(['RegisterUser'], 'profile.bio', { profile: { bio: 'Hi' } }),
   ...examples(['RegisterUser'], 'profile.data', { profile: { data: '{}' } }),
   ...examples(['RegisterUser'], 'profile.joinedAt', { profile: { joinedAt: 0 } }),

@@ -10,6 +10,8 @@ export const identity = signal({
 
 /** Whether only logged-in users can read the site. */
 export const isMembersOnly = signal(metaContent('name="members-only"') !== undefined);
+/** Whether every member can invite people. */
+export const isSmallCommunity = signal(metaContent('name="small-community"') !== undefined);
 /** The most graphemes in a post. */
 export const postLength = signal(Number(metaContent('name="post-length"') ?? 500));
 /** The logo, which may be wide. Null if the site has none of its own. */

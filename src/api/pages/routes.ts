@@ -19,6 +19,7 @@ import { postPage } from './post.ts';
 import { profilePage } from './profile.ts';
 import { readPrivacyFacts } from '../../network/instance/about/privacy-facts.ts';
 import { postLength } from '../../network/content/post-length/setting.ts';
+import { smallCommunity } from '../../network/instance/small-community/setting.ts';
 
 /** Allows scripts and styles only from our own origin. */
 const contentSecurityPolicy = (mediaUrl: string | undefined) =>
@@ -50,6 +51,7 @@ const clientRoutes = [
   'channels',
   'settings',
   'login',
+  'invite',
   'join',
   'setup',
   'tags',
@@ -180,7 +182,12 @@ export async function addSiteRoutes(
         pathOf(request),
         renderContent(site),
         publicUrlOf(request.raw, publicUrl),
-        { ...site, ...appearance, postLength: services.settings.current(postLength) },
+        {
+          ...site,
+          ...appearance,
+          postLength: services.settings.current(postLength),
+          isSmallCommunity: services.settings.current(smallCommunity),
+        },
         membersOnly.isOn,
       ),
       policy,

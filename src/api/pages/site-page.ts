@@ -45,7 +45,7 @@ export function createSitePage(
   path: string,
   content: PageContent,
   publicUrl: string,
-  site: About & Appearance & { readonly postLength: number },
+  site: About & Appearance & { readonly postLength: number; readonly isSmallCommunity: boolean },
   isMembersOnly: boolean,
 ) => string {
   const title = /<title>[^<]*<\/title>/;
@@ -58,11 +58,12 @@ export function createSitePage(
     const base = html`<base href="${'../'.repeat(depth) || './'}" />`.markup;
     const noscript = html`<noscript><main class="plain">${content.body}${renderFooter(site)}</main></noscript>`.markup;
     const postLength = html`<meta name="post-length" content="${site.postLength}" />`.markup;
+    const community = site.isSmallCommunity ? '<meta name="small-community" content="true" />' : '';
     const image = content.image ?? previewImageOf(site, publicUrl);
     return applyAppearance(index, site)
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
       .replace(title, () => renderHead(content, image, site).markup)
-      .replace('<head>', (head) => head + base + mode + federation + postLength + (isMembersOnly ? membersOnlyTags : ''))
+      .replace('<head>', (head) => head + base + mode + federation + postLength + community + (isMembersOnly ? membersOnlyTags : ''))
       .replace('<body>', (body) => body + noscript);
   };
 }

@@ -126,6 +126,12 @@ export const apiLimits = {
   setupLinkMs: 3_600_000,
   /** Days that an invitation can be valid. */
   invitationDaysMax: 365,
+  /** Uses per invitation from a member who is not staff. A household or a table of friends fits. */
+  memberInvitationUsesMax: 10,
+  /** Days that such an invitation can be valid. */
+  memberInvitationDaysMax: 30,
+  /** Unexpired invitations of one such member. */
+  memberInvitationsMax: 10,
   /** Pending applications per IP address. Two school classes fit, and larger groups can use an invitation. */
   applicationsPerAddressMax: 60,
   /** How long a pending application reserves its handle. */

@@ -14,7 +14,7 @@ import { toLocalHandle, skippedAddress, readAddresses } from './addresses-file.t
 import type { AccountData, Profile } from './archived-account.ts';
 import { readLists, requireListTitle } from './lists-file.ts';
 import type { AddressListKind } from './remote-accounts.ts';
-import { parseTag } from '../../text/tags.ts';
+import { parseFollowedTag } from '../../text/tags.ts';
 
 /**
  * Reads the files next to an `outbox.json`.
@@ -34,7 +34,7 @@ export async function readAccount(
     throw new ImportFileError(privateFile!, undefined, `"${name}" must be a list of strings, such as ["birds"]`);
   }
   const tags = stringList('followedTags').map((text) => {
-    const tag = parseTag(text.trim());
+    const tag = parseFollowedTag(text.trim());
     if (tag === undefined)
       throw new ImportFileError(privateFile!, undefined, `${quote(text)} is not a valid hashtag: remove it from "followedTags"`);
     return tag.name;

@@ -292,6 +292,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   DismissAnnouncement: ({ any }) => any('AnnouncementSaved'),
   ModerateTrend: ({ marker, oneIn, any }) =>
     oneIn(2) ? { kind: 'hashtag', name: marker(), removed: true } : { ...any('TrendModerated'), removed: oneIn(2) },
+  RecordMemberInvitation: () => ({ count: 1, until: 2_000_000_000_000 }),
   RecordAdmission: ({ otherId }) => ({ kind: 'APPLICATION_APPROVED', by: otherId, count: null, until: null }),
   DeleteSuspendedAccount: nothing,
 };

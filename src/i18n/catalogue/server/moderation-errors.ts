@@ -161,6 +161,14 @@ export const moderationErrorTexts = {
     ja: 'サイト名を入力してください。',
     ar: 'أدخل اسمًا للموقع.',
   },
+  'error.tooManyInvitations': {
+    en: 'You can have at most {max} invitations. Revoke one first.',
+    de: 'Du kannst höchstens {max} Einladungen haben. Widerrufe zuerst eine.',
+    es: 'Puedes tener como máximo {max} invitaciones. Revoca una primero.',
+    fr: 'Tu peux avoir {max} invitations au maximum. Révoque-en une d’abord.',
+    ja: '招待は{max}件までです。先にどれかを取り消してください。',
+    ar: 'الحد الأقصى لدعواتك هو {max}. ألغِ إحداها أولًا.',
+  },
   'error.tooManyRules': {
     en: 'A site can have at most {max} rules.',
     de: 'Eine Website kann höchstens {max} Regeln haben.',

@@ -10,6 +10,7 @@ import { isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
 import { wasNotifiedAt } from './table.ts';
 import { isSilent } from '../../content/posts/details.ts';
 import { isWithheld } from '../../visibility/sql.ts';
+import type { Order } from '../../../projections/pages.ts';
 
 // Notifications for the follow option `notify`. Like the home timeline, they are merged on read, so a post costs no additional row however
 // many followers it notifies. The audience needs no check, because the recipient follows the author or the channel.

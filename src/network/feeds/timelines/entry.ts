@@ -6,7 +6,7 @@ import type { UserRow } from '../../model/user-row.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { postEdge, MemoizedEdge } from '../../model/edges.ts';
 import type { ResolvedPost } from '../../model/resolved-post.ts';
-import { tagKeysOf } from '../../../text/tags.ts';
+import { tagKeysOf, withEveryoneTag } from '../../../text/tags.ts';
 
 /** The fields of the user's row that the event changes. */
 export function profileChanges(event: Extract<DomainEvent, { type: 'ProfileChanged' }>): Partial<UserRow> {
@@ -59,8 +59,10 @@ export class Entry implements ResolvedPost {
     return (this.#public ??= new MemoizedEdge(postEdge('public', this.row)));
   }
 
+  /** The keys of the tags whose followers get the post, if it is public. */
   get tagKeys(): readonly string[] {
-    return (this.#tagKeys ??= tagKeysOf(this.row.text, this.row.topics));
+    const { text, topics, remote, parentAuthorId } = this.row;
+    return (this.#tagKeys ??= withEveryoneTag(tagKeysOf(text, topics), !remote && parentAuthorId === null));
   }
 }
 

@@ -9,6 +9,7 @@ import { live } from '../../model/live-schema.ts';
 import { selectTaggedEntries } from '../../content/posts/tagged-sql.ts';
 import { selectHiddenReposters } from '../../graph/follow-options/queries.ts';
 import { isChannel } from '../../model/channel.ts';
+import { everyoneTag } from '../../../text/tags.ts';
 
 // The home timeline in SQL. rules.ts selects the same entries for memory and subscriptions. Whether an entry appears depends on the
 // viewer's relationships, and never on other entries. Followers-only posts need no check: the viewer follows every owner, and they cannot
@@ -70,12 +71,16 @@ export function ownerEntries(viewer: string, condition: string, own = true): str
     ) newest`;
 }
 
-/** Selects the same entries as `ownerEntries`, plus the public posts that appear only because of a followed hashtag. */
+/** Selects the same entries as `ownerEntries`, plus the public posts that appear only because of a followed tag. */
 export function homeEntries(viewer: string, condition: string, own = true): string {
   const shows = `${isListedFor(viewer)} and not (posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `${ownerEntries(viewer, condition, own)}
     union all
-    select distinct tagged.* from ${live}.followed_tags followed cross join lateral (${selectTaggedEntries('followed.tag', shows, condition)}) tagged
+    select distinct tagged.* from ${live}.followed_tags followed cross join lateral (
+      ${selectTaggedEntries('followed.tag', shows, condition)}
+      union all (select place, id, null from ${live}.posts where followed.tag = '${everyoneTag}'
+        and not history and not in_channel and remote is null and (parent_author_id is null and ${shows}) is true and ${condition})
+    ) tagged
     where followed.user_id = ${viewer}`;
 }
 

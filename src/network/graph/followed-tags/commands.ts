@@ -2,8 +2,7 @@ import { hash } from 'node:crypto';
 import { accept, defineCommand, reject, type EventHandlers } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
-import { toTagKey } from './events.ts';
-import { parseTopic } from '../../../text/tags.ts';
+import { toTagKey, isBeyondHashtags } from './events.ts';
 
 interface TagsState {
   /** Keyed by `digestTag`. */
@@ -15,7 +14,7 @@ const rejections = ['too-many-followed-tags'] as const;
 /** Hashtags are hashed, so that actor state and snapshots contain no user text. */
 const digestTag = (tag: string): string => hash('sha256', toTagKey(tag), 'base64url').slice(0, 16);
 
-const requiredFormat = ({ tag }: { readonly tag: string }) => (parseTopic(tag) ? 8 : undefined);
+const requiredFormat = ({ tag }: { readonly tag: string }) => (isBeyondHashtags(tag) ? 8 : undefined);
 
 // The commands have no `conflictKey`, because all followed hashtags share one limit.
 

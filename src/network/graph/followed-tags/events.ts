@@ -1,17 +1,20 @@
 import { defineEvent, type EventType } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { parseTopic, parseTag } from '../../../text/tags.ts';
+import { parseTopic, everyoneTag, parseFollowedTag } from '../../../text/tags.ts';
+
+/** Version 0.3.0 knows only hashtags. */
+export const isBeyondHashtags = (tag: string): boolean => tag === everyoneTag || parseTopic(tag) !== undefined;
 
 const versions = {
   version: 2,
   generation: 6,
-  oldest: ({ tag }: { readonly tag: string }) => (parseTopic(tag) ? { version: 2, generation: 6 } : { version: 1, generation: 4 }),
+  oldest: ({ tag }: { readonly tag: string }) => (isBeyondHashtags(tag) ? { version: 2, generation: 6 } : { version: 1, generation: 4 }),
   upcasters: { 1: (fields: readonly unknown[]) => fields },
 };
 
 const followKey = ({ tag }: { readonly tag: string }) => (tag === '' ? [] : `hashtag ${toTagKey(tag)}`);
 
-/** `tag` is the user's spelling, in lower case and without "#". From version 2, it can also be a topic. */
+/** `tag` is the user's spelling, in lower case and without "#". From version 2, it can also be a topic or `everyoneTag`. */
 export const followedTagEvents = {
   TagFollowed: defineEvent('TagFollowed', {
     ...versions,
@@ -31,7 +34,7 @@ export const followedTagEvents = {
 
 /** The normalized key that all spellings of a hashtag share. Empty if the hashtag has been erased. */
 export function toTagKey(tag: string): string {
-  return parseTag(tag)?.key ?? '';
+  return parseFollowedTag(tag)?.key ?? '';
 }
 
 export const followedTagEventTypes: readonly EventType[] = ['TagFollowed', 'TagUnfollowed'];

@@ -5,7 +5,7 @@ import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import { fail, toResult, type IdempotentInput, type Result } from '../../model/result.ts';
 import { toTagKey } from './events.ts';
 import { findFollowedTags } from './queries.ts';
-import { isTopicKey, parseTag } from '../../../text/tags.ts';
+import { isTopicKey, everyoneTag, parseFollowedTag } from '../../../text/tags.ts';
 
 interface TagInput extends IdempotentInput {
   readonly tag: string;
@@ -15,7 +15,7 @@ export const followTag = (context: Context, input: TagInput): Promise<Result> =>
 export const unfollowTag = (context: Context, input: TagInput): Promise<Result> => changeFollowedTag(context, 'UnfollowTag', input);
 
 export async function listFollowedTags(context: Context, args: AtLeast = {}): Promise<string[]> {
-  return (await loadFollowedTags(args, context)).flatMap(({ key, name }) => (isTopicKey(key) ? [] : name));
+  return (await loadFollowedTags(args, context)).flatMap(({ key, name }) => (isTopicKey(key) || key === everyoneTag ? [] : name));
 }
 
 export async function listFollowedTopics(context: Context, args: AtLeast): Promise<string[]> {
@@ -35,7 +35,7 @@ async function loadFollowedTags({ atLeast }: AtLeast, context: Context) {
 
 async function changeFollowedTag(context: Context, type: 'FollowTag' | 'UnfollowTag', input: TagInput): Promise<Result> {
   viewerOf(context);
-  const tag = parseTag(input.tag.trim());
+  const tag = parseFollowedTag(input.tag.trim());
   if (tag === undefined) return fail('tag-invalid', 'tag');
   return toResult(await sendCommand(context, { type, tag: tag.name }, input.commandId), 'tag');
 }

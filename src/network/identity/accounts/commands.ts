@@ -1,4 +1,4 @@
-import { parseHandle, userIdOf } from '../../../events/ids.ts';
+import { parseHandle, userIdOf, type UserId } from '../../../events/ids.ts';
 import {
   accept,
   defineCommand,
@@ -17,6 +17,7 @@ import { parseExternalId } from '../external-users/external-id.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
 import { isDataJson } from '../../model/data.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
+import { everyoneTag } from '../../../text/tags.ts';
 
 /** Wire limits in UTF-16 code units. They cover everything that the gateway accepts, and leave room for longer argon2id hashes. */
 const nameLengthMax = 4_096;
@@ -66,7 +67,7 @@ function toProfileEvents({ bio, data, locked, joinedAt }: ProductProfile = {}): 
 const registerUser = defineCommand('RegisterUser', {
   rateLimit: 'unlimited',
   format: 3,
-  requiredFormat: ({ profile }) => profile && 8,
+  requiredFormat: ({ profile, isWelcomed }) => (profile || isWelcomed ? 8 : undefined),
   fields: {
     handle: field.id(parseHandle),
     name: field.text.where((name) => name.length <= nameLengthMax),
@@ -77,21 +78,28 @@ const registerUser = defineCommand('RegisterUser', {
     externalId: field.id(parseExternalId).optional(),
     /** What else the product knows about its user. With one commit, an interrupted migration leaves no account incomplete or public. */
     profile: field.record(productProfile).optional(),
-    /** The staff member whose invitation was used. */
+    /** The member whose invitation was used. */
     inviterId: field.userId.optional(),
+    /** In a small community, the user starts out following everyone's posts and their inviter, who is thereby notified. */
+    isWelcomed: field.flag,
   },
   // Handles are unique only if each is registered in the stream derived from it.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
   fingerprint: ['handle', 'name'],
-  decide({ handle, name, passwordHash, identity, externalId, profile, inviterId }, state: AccountState) {
+  decide({ handle, name, passwordHash, identity, externalId, profile, inviterId, isWelcomed }, state: AccountState) {
     if (state.registered) return reject('handle-taken');
     const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
     if (externalId !== undefined) return accept(registered, { type: 'ExternalIdLinked', externalId }, ...toProfileEvents(profile));
     const linked = identity === undefined ? [] : [{ type: 'IdentityLinked', identity } as const];
     const invited = inviterId === undefined ? [] : [{ type: 'InviterRecorded', inviterId } as const];
-    return accept(registered, ...linked, ...invited);
+    return accept(registered, ...linked, ...invited, ...(isWelcomed ? welcomeEvents(inviterId) : []));
   },
 });
+
+const welcomeEvents = (inviterId: UserId | undefined): UserEvent[] => [
+  { type: 'TagFollowed', tag: everyoneTag },
+  ...(inviterId === undefined ? [] : [{ type: 'UserFollowed', followeeId: inviterId } as const]),
+];
 
 export type RegisterUser = CommandOf<typeof registerUser>;
 

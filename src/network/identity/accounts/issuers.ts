@@ -5,6 +5,8 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { isCommandLine, type Caller } from '../roles/caller.ts';
 import { requireModerator, type Role } from '../roles/roles.ts';
+import type { Context } from '../../model/context.ts';
+import { countCommunityEnds } from '../../instance/small-community/table.ts';
 
 // Reset links and invitations are valid only while their issuer has held the role without interruption. This is checked against the
 // moderation record on every use, so neither a crash nor a restored backup can bring a revoked one back.
@@ -12,7 +14,8 @@ import { requireModerator, type Role } from '../roles/roles.ts';
 export interface Issuer {
   /** Null for the command line. */
   readonly id: UserId | null;
-  readonly role: Role;
+  /** Only invitations can have `MEMBER`, which lasts as long as the site is a small community. */
+  readonly role: Role | 'MEMBER';
   /**
    * How many times the issuer had been demoted or suspended before. Unlike a log position, this count stays valid when the log is copied to
    * another kind of store.
@@ -29,26 +32,30 @@ export const commandLineIssuer: Issuer = { id: null, role: 'OPERATOR', term: nul
  */
 export async function authorizeIssuer(caller: Caller): Promise<Issuer> {
   if (isCommandLine(caller)) return commandLineIssuer;
-  const { services } = caller;
-  const id = viewerOf(caller);
-  const role = services.operators.named.includes(id) ? 'OPERATOR' : 'MODERATOR';
-  await waitForLogTail(services);
-  // The term is read first, so a concurrent demotion either fails the role check or ends this term.
-  const [current] = await services.database.query<{ term: number }>({ text: `select ${termOf('$1', '$2')} as term`, values: [id, role] });
+  const issuer = await readIssuer(caller, caller.services.operators.named.includes(viewerOf(caller)) ? 'OPERATOR' : 'MODERATOR');
   await requireModerator(caller);
+  return issuer;
+}
+
+/** Check the role after this call, so that a concurrent demotion either fails that check or ends this term. */
+export async function readIssuer(context: Context, role: Issuer['role']): Promise<Issuer> {
+  const { services } = context;
+  const id = viewerOf(context);
+  await waitForLogTail(services);
+  const [current] = await services.database.query<{ term: number }>({ text: `select ${termOf('$1', '$2')} as term`, values: [id, role] });
   return { id, role, term: current!.term };
 }
 
 /** SQL condition on a row of `table`. `operators` is a parameter with the ids of the named operators, or null if they are unknown. */
 export function hasValidIssuer(table: 'links' | 'invitations', operators: `$${number}`): string {
   return `(issuer_id is null or (
-    (issuer_role = 'MODERATOR' or ${operators}::uuid[] is null or issuer_id = any(${operators}::uuid[]))
+    (issuer_role <> 'OPERATOR' or ${operators}::uuid[] is null or issuer_id = any(${operators}::uuid[]))
     and not ${isInactive(`${table}.issuer_id`)}
     and issuer_term = ${termOf('issuer_id', 'issuer_role')}))`;
 }
 
 function termOf(user: string, role: string): string {
-  return `(select count(*)::integer from ${live}.mod_record entry
+  return `(select count(*)::integer + case when ${role} = 'MEMBER' then ${countCommunityEnds(live)} else 0 end from ${live}.mod_record entry
     where entry.user_id = ${user} and ('SUSPEND' = any(entry.measures) or (entry.kind = 'ROLE_TAKEN' and ${role} = 'MODERATOR')))`;
 }
 

@@ -9,6 +9,7 @@ import type { Recipient } from '../../instance/mail/recipient.ts';
 import { msFromNow } from '../../instance/mail/tables.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { hasValidIssuer, type Issuer } from '../accounts/issuers.ts';
+import type { Role } from '../roles/roles.ts';
 
 /** The purpose of a link is also the path of the page that it opens. */
 export type Purpose = 'reset' | 'confirm' | 'undo';
@@ -33,7 +34,7 @@ export interface Link {
    */
   readonly outdated: boolean;
   /** Null unless a staff member or the command line issued it. */
-  readonly issuerRole: Issuer['role'] | null;
+  readonly issuerRole: Role | null;
   /** Milliseconds since the epoch. */
   readonly expiresAt: number;
 }

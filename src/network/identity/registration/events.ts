@@ -21,7 +21,7 @@ export const registrationEvents = {
 
 export const admissionKinds = ['INVITATION_CREATED', 'INVITATION_REVOKED', 'APPLICATION_APPROVED', 'APPLICATIONS_REFUSED'] as const;
 
-/** A staff decision about who may join. It holds no invitation code, and nothing about applicants who got no account. */
+/** A decision about who may join. It holds no invitation code, and nothing about applicants who got no account. */
 export const admissionFields = {
   kind: field.oneOf(admissionKinds),
   by: field.userId,
@@ -34,6 +34,6 @@ export const admissionFields = {
 export type Admission = ValuesOf<typeof admissionFields>;
 
 export const admissionEvents = {
-  /** An entry for the moderation record. An approval is in the new member's stream, and the other kinds are in the staff member's. */
+  /** An entry for the moderation record. An approval is in the new member's stream, and the other kinds are in that of `by`. */
   AdmissionRecorded: defineEvent('AdmissionRecorded', { generation: 5, fields: admissionFields, affects: ['cache'], ifUndone: 'harmless' }),
 };

@@ -8,9 +8,10 @@ import { cursorOf, type Application } from './applications.ts';
 import { invitationUrl } from './invitations/codes.ts';
 import type { Invitation } from './invitations/store.ts';
 import { approveApplication, countPendingApplications, listPendingApplications, refuseApplications } from './service/applications.ts';
-import { invite, listInvitedHandles, listOpenInvitations, revokeInvitation } from './service/invitations.ts';
+import { invite, listInvitedHandles, listOpenInvitations, revokeInvitation, getInviterName } from './service/invitations.ts';
 import { getRegistrationMode, setRegistrationMode } from './service/mode.ts';
 import { isInvitationValid, register } from './service/register.ts';
+import { isArrival } from './invitations/arrivals.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -24,6 +25,7 @@ const done: Payload = { userErrors: [] };
 export const resolvers = {
   Query: {
     invitationValid: (_, { code }, context) => isInvitationValid(context, code),
+    inviterName: (_, { code }, context) => getInviterName(context, code),
     invitations: (_, __, context) => listOpenInvitations(context),
     applications: (_, args, context) => listPendingApplications(context, args),
     applicationCount: (_, __, context) => countPendingApplications(context),
@@ -46,6 +48,7 @@ export const resolvers = {
 
   About: { joining: (_, __, context) => getRegistrationMode(context) },
 
+  Notification: { isNewMember: (notification, _, context) => isArrival(context, notification) },
   Application: { cursor: cursorOf },
 
   WaysIn: { needsRecoveryCode: (_, __, context) => needsRecoveryCode(context.services, viewerOf(context)) },

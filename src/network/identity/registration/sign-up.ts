@@ -14,6 +14,7 @@ import type { RegisterUser } from '../accounts/commands.ts';
 import { createApplication, findApplication, removeApplication, type Applicant, type Application } from './applications.ts';
 import { isInvited, redeemInvitation } from './invitations/store.ts';
 import { notifyStaffOfApplication } from './mails.ts';
+import { smallCommunity } from '../../instance/small-community/setting.ts';
 
 export interface SignUpRequest {
   readonly handle: Handle;
@@ -92,7 +93,8 @@ export async function createAccount(
   command: RegisterUser,
   commandId: SignUpRequest['commandId'],
 ): Promise<SignUpResult> {
-  const result = await sendCommand(context, command, commandId, userId);
+  const isWelcomed = context.services.settings.current(smallCommunity);
+  const result = await sendCommand(context, { ...command, ...(isWelcomed && { isWelcomed }) }, commandId, userId);
   if (!result.accepted) return toFailure(result, 'handle');
   return { ok: true, userId, commandId: result.commandId, position: result.position, repeated: result.repeated };
 }

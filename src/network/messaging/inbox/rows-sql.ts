@@ -1,5 +1,6 @@
 import { domainsSubject, inbox } from './tables.ts';
 import { blocksDomainOf } from '../../visibility/accounts-sql.ts';
+import { wasSmallCommunity } from '../../instance/small-community/table.ts';
 
 // Computes rows of `inbox` from the other tables. `mine` is a row of `conversations`, and `person` is one of its members.
 
@@ -14,6 +15,8 @@ interface Access {
   readonly removal: string;
   /** A condition: the user blocks the person's domain. */
   readonly blocksDomain: string;
+  /** A condition: the person belongs to this site. */
+  readonly isLocal: string;
 }
 
 /** Only one index has this order. With an equality condition, the planner may pick another, and scan all the rows of a popular user. */
@@ -36,6 +39,7 @@ export function refreshSql(keys: string): string {
     removal: `(select removed as place from schema.sent_messages where conversation = mine.id and removed is not null
       order by removed desc limit 1)`,
     blocksDomain: blocksDomainOf('mine.user_id', 'person.id', 'schema'),
+    isLocal: '(select host is null from schema.users where id = person.id)',
   });
   return `${insert} on conflict (user_id, id) do update set (${values('').join()}) = (${values('excluded.').join()})
     where inbox is distinct from excluded`;
@@ -51,13 +55,16 @@ export const loadSql = insertSql({
   removal: `(select * from (select conversation, max(removed) as place from schema.sent_messages group by 1) removals
     where conversation = mine.id)`,
   blocksDomain: `(mine.user_id, person.id) in (select user_id, users.id from schema.domain_blocks join schema.users on host = domain)`,
+  isLocal: 'person.id in (select id from schema.users where host is null)',
 });
 
 /** One row for each past or present member of each conversation. `is_accepted` is the rule of `acceptsMessagesFrom`. */
-function selectMembers({ conversations, find, written, blocksDomain }: Access): string {
+function selectMembers({ conversations, find, written, blocksDomain, isLocal }: Access): string {
   const pair = 'mine.user_id, person.id';
   return `select mine.user_id, mine.id, person.id as sender, written.earliest, written.latest,
-      person.id = mine.user_id as is_own, follow.place is not null as is_followed,
+      person.id = mine.user_id as is_own,
+      case when follow.place is not null then true
+        when ${wasSmallCommunity('schema', 'written.earliest', 'written.latest')} then (${isLocal}) is true else false end as is_known,
       written.latest is not null and (person.id = mine.user_id
         or coalesce(absence.place, block.place, mute.place) is null and (limitation.place is null or follow.place is not null)
           and not ${blocksDomain}) as is_accepted,
@@ -90,7 +97,7 @@ function insertSql(access: Access): string {
         max(latest) filter (where is_accepted and not is_own) as last_received,
         min(earliest) filter (where is_accepted and not is_own) as first_received,
         coalesce(array_agg(sender order by latest desc) filter (where is_accepted), '{}') as accepted_senders,
-        coalesce(not bool_or(is_own or is_followed) filter (where is_accepted), false) as is_from_strangers
+        coalesce(not bool_or(is_own or is_known) filter (where is_accepted), false) as is_from_strangers
       from (${selectMembers(access)}) members group by user_id, id) mine
     left join lateral ${find('muted_conversations', 'user_id, conversation', key)} mute on true
     left join lateral ${find('archived_conversations', 'user_id, conversation', key)} archive on true

@@ -795,6 +795,7 @@ export interface ObjectTypes {
     readonly postLength: number;
     readonly privacy: string;
     readonly rules: ReadonlyArray<string>;
+    readonly smallCommunity: boolean;
     readonly version: number;
     readonly wideLogoUrl?: string | null;
   };
@@ -1576,6 +1577,7 @@ export interface ObjectTypes {
     readonly setQuotePolicy: Source<'PostPayload'>;
     readonly setSiteCover: Source<'AboutPayload'>;
     readonly setSiteLogo: Source<'AboutPayload'>;
+    readonly setSmallCommunity: Source<'AboutPayload'>;
     readonly setWhoMayAnswer: Source<'PostPayload'>;
     readonly stopTracker: Source<'TrackerPayload'>;
     readonly subscribeWebPush: Source<'LogoutPayload'>;
@@ -1631,6 +1633,7 @@ export interface ObjectTypes {
     readonly group?: string | null;
     readonly id: string;
     readonly isNew: boolean;
+    readonly isNewMember: boolean;
     readonly kind: NotificationKind;
     readonly post?: Source<'Post'> | null;
     readonly record?: Source<'NotificationRecord'> | null;
@@ -1872,6 +1875,7 @@ export interface ObjectTypes {
     readonly identityProvider?: string | null;
     readonly invitationValid: boolean;
     readonly invitations: ReadonlyArray<Source<'Invitation'>>;
+    readonly inviterName?: string | null;
     readonly likedPosts: Source<'PostConnection'>;
     readonly list?: Source<'List'> | null;
     readonly listTimeline: Source<'PostConnection'>;
@@ -2801,6 +2805,9 @@ export interface FieldArguments {
   'Mutation.setSiteLogo': {
     readonly mediaId?: string | null;
   };
+  'Mutation.setSmallCommunity': {
+    readonly on: boolean;
+  };
   'Mutation.setWhoMayAnswer': {
     readonly input: WhoMayAnswerInput;
   };
@@ -3015,6 +3022,9 @@ export interface FieldArguments {
     readonly own: boolean | null;
   };
   'Query.invitationValid': {
+    readonly code: string;
+  };
+  'Query.inviterName': {
     readonly code: string;
   };
   'Query.likedPosts': {

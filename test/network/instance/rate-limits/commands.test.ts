@@ -123,7 +123,17 @@ test.each([
   ['posts', ['Repost']],
   [
     'profile',
-    ['AddAlias', 'ChangeFaces', 'CreateChannel', 'MoveAccount', 'RemoveAlias', 'StoreRemoteActor', 'UpdateChannel', 'UpdateProfile'],
+    [
+      'AddAlias',
+      'ChangeFaces',
+      'CreateChannel',
+      'MoveAccount',
+      'RecordMemberInvitation',
+      'RemoveAlias',
+      'StoreRemoteActor',
+      'UpdateChannel',
+      'UpdateProfile',
+    ],
   ],
 ] as const)('the policy %s applies to exactly these commands', (policy, types) => {
   expect(commandsWith(policy).toSorted()).toEqual(types);

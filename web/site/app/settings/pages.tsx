@@ -18,6 +18,7 @@ import { Appearance, Language, Shortcuts } from './appearance.tsx';
 import { QuotePolicySettings } from '../../content/quotes/policy.tsx';
 import { FederationSettings } from '../../federation/relationships/settings.tsx';
 import { BlockedDomains } from '../../graph/domain-blocks/settings.tsx';
+import { FollowEveryoneSetting } from '../../graph/followed-tags/follow-everyone.tsx';
 
 /** The pages below `/settings`. Each consists of `<section>` elements that the features provide. */
 export const settingsPages = [
@@ -75,6 +76,7 @@ function DisplayPage() {
     <>
       <Appearance />
       <Language />
+      <FollowEveryoneSetting />
       <Shortcuts />
     </>
   );

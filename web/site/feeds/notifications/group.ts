@@ -17,7 +17,8 @@ export function groupNotifications(pages: readonly (readonly Notification[])[]):
       if (seen.has(each.id)) continue;
       seen.add(each.id);
       const last = rows.at(-1);
-      const continuesGroup = each.kind === 'FOLLOW' && last?.kind === 'FOLLOW' && last.isNew === each.isNew;
+      const continuesGroup =
+        each.kind === 'FOLLOW' && last?.kind === 'FOLLOW' && last.isNew === each.isNew && !last.isNewMember && !each.isNewMember;
       let row = each.group ? groups.get(each.group) : continuesGroup ? last : undefined;
       if (!row) rows.push((row = { ...each, actors: [] }));
       if (each.group) groups.set(each.group, row);

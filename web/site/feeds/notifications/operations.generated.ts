@@ -16,6 +16,7 @@ export type NotificationFields = {
   readonly kind: NotificationKind;
   readonly group: string | null;
   readonly createdAt: string;
+  readonly isNewMember: boolean;
   readonly actor: User;
   readonly post: Post & {
     readonly parent: {
@@ -31,7 +32,7 @@ export type NotificationFields = {
     } | null;
   } | null;
 };
-export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt actor{...User}post{...Post parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}}";
+export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt isNewMember actor{...User}post{...Post parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}}";
 
 export type NotificationsQuery = {
   readonly page: {

@@ -23,6 +23,7 @@ const displayByKind = {
   POLL: { icon: 'poll', text: 'notifications.pollEnded' },
 } as const;
 
+const newMember = { icon: 'person', text: 'notifications.newMember' } as const;
 const editedPoll = { icon: 'poll', text: 'notifications.pollEdited' } as const;
 
 export function NotificationRow({ group }: { readonly group: NotificationGroup }) {
@@ -32,7 +33,11 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
   if (actors.length === 0) return null;
   const all = post && group.actors.length >= groupSizeMax ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
   const count = Math.max(actors.length, all);
-  const { icon, text } = kind === 'EDIT' && post?.poll?.viewerChoices.length ? editedPoll : displayByKind[kind];
+  const { icon, text } = group.isNewMember
+    ? newMember
+    : kind === 'EDIT' && post?.poll?.viewerChoices.length
+      ? editedPoll
+      : displayByKind[kind];
   const path = post ? postPath(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
   return (
     <article class={`notification notification-${icon}`} {...cardLinkProps(path)}>

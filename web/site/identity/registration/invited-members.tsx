@@ -2,9 +2,9 @@ import { rich } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { casePath } from '../roles/role.ts';
 
-export function InvitedMembers({ handles }: { readonly handles: readonly string[] }) {
+export function InvitedMembers({ handles, linksToCases }: { readonly handles: readonly string[]; readonly linksToCases: boolean }) {
   const links = handles.map((handle) => (
-    <a key={handle} href={siteUrl(casePath(handle))} dir="ltr" translate={false}>
+    <a key={handle} href={siteUrl(linksToCases ? casePath(handle) : `/@${handle}`)} dir="ltr" translate={false}>
       @{handle}
     </a>
   ));

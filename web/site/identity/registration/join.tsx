@@ -9,7 +9,7 @@ import { PasswordField } from '../../../ui/password-field.tsx';
 import { Contact, Rules } from '../../instance/about/about.tsx';
 import { Query } from '../../components/query.tsx';
 import { SiteLinks } from '../../instance/about/links.tsx';
-import { site } from '../../../base/site.ts';
+import { site, identity, logoUrl } from '../../../base/site.ts';
 import { mutate } from '../../model/mutate.ts';
 import { useTitle } from '../../components/page-header.tsx';
 import { offerRecoveryCode } from '../accounts/recovery-code.tsx';
@@ -38,8 +38,17 @@ export function Join() {
   return (
     <div class="login-page registration">
       <div>
-        <Avatar handle={normalizeHandle(handle) ?? ''} size="l" />
+        {logoUrl.value ? (
+          <img class="registration-logo" src={logoUrl.value} alt="" />
+        ) : (
+          <Avatar handle={normalizeHandle(handle) ?? ''} size="l" />
+        )}
         <h1>{rich('signUp.title', { site: <bdi>{site.name}</bdi> })}</h1>
+        {identity.value.description && (
+          <p class="registration-description" dir="auto">
+            {identity.value.description}
+          </p>
+        )}
         <Query key={key} query={signUpQuery} variables={{ code }}>
           {(data) => <Registration {...data} code={code} handle={handle} onHandle={setHandle} />}
         </Query>
@@ -57,7 +66,7 @@ export function Join() {
 
 /** Explains the site's registration mode before showing the form. */
 function Registration(data: RegistrationProps) {
-  const { about, code, invitationValid: isInvited } = data;
+  const { about, code, inviterName, invitationValid: isInvited } = data;
   const [hasApplied, setApplied] = useState(false);
   const mode = isInvited ? 'OPEN' : about.joining;
   useLayoutEffect(() => {
@@ -67,7 +76,11 @@ function Registration(data: RegistrationProps) {
   if (hasApplied) return <Applied />;
   return (
     <>
-      {isInvited && <div class="registration-note">{t('signUp.invited')}</div>}
+      {isInvited && (
+        <div class="registration-note">
+          <p>{inviterName ? rich('signUp.invitedBy', { name: <bdi>{inviterName}</bdi> }) : t('signUp.invited')}</p>
+        </div>
+      )}
       {mode !== 'OPEN' && (
         <div class="registration-note">
           <p>{registrationModeTexts[mode]}</p>

@@ -1,21 +1,18 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { rich, t } from '../../../base/texts.ts';
-import { Form, type FormValues } from '../../../ui/form.tsx';
-import { fullTime } from '../../../ui/time.tsx';
+import { t } from '../../../base/texts.ts';
+import type { FormValues } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Query } from '../../components/query.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
-import { LocalLinkNote, ShareButtons } from './invitation-link.tsx';
+import { LocalLinkNote } from './invitation-link.tsx';
 import { ModeField, modeNames } from './mode-field.tsx';
 import { reportOutcome } from './actions.ts';
-import { InvitedMembers } from './invited-members.tsx';
 import { Applications } from './applications.tsx';
 import { MembersOnlySettings } from './members-only-settings.tsx';
 import { registrationModeTexts } from '../../instance/about/registration-modes.ts';
 import {
   setJoiningMutation,
   registrationSettingsQuery,
-  endInvitationMutation,
   createInvitationMutation,
   type RegistrationSettingsQuery,
   type Joining,
@@ -23,8 +20,8 @@ import {
 import { mutateOnce } from '../../model/mutate.ts';
 import '../../instance/about/about.css';
 import './registration.css';
-
-type Invitation = RegistrationSettingsQuery['invitations'][number];
+import { InvitationCard, NewInvitation } from './invitation-card.tsx';
+import { SmallCommunitySetting } from './small-community.tsx';
 
 interface Changing {
   readonly onChange: () => void;
@@ -42,7 +39,7 @@ export function RegistrationSettings() {
 
 function Sections({
   viewerRole,
-  about: { joining, membersOnly },
+  about: { joining, membersOnly, smallCommunity },
   invitations,
   applicationCount,
   onChange,
@@ -78,6 +75,7 @@ function Sections({
         isRegistrationOpen={chosen === 'OPEN' || joining === 'OPEN'}
         onChange={onChange}
       />
+      {viewerRole === 'OPERATOR' && <SmallCommunitySetting isOn={smallCommunity} onChange={onChange} />}
       <section>
         <h2>{t('invitations.title')}</h2>
         {joining === 'CLOSED' && <p class="registration-note">{t('invitations.whileClosed')}</p>}
@@ -116,52 +114,5 @@ function ModePicker({
         <span aria-live="polite">{chosen !== mode && t('registration.unsaved', { setting: modeNames[mode] })}</span>
       </div>
     </>
-  );
-}
-
-function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: FormValues) => Promise<void> }) {
-  return (
-    <Form submit={t('invitations.create')} kind="" onSubmit={onSubmit}>
-      <label class="field">
-        <span>{t('invitations.note')}</span>
-        <input class="input" name="note" dir="auto" autocomplete="off" />
-      </label>
-      <div class="registration-numbers">
-        <label class="field">
-          <span>{t('invitations.uses')}</span>
-          <input class="input" name="uses" type="number" required min={1} defaultValue="1" />
-        </label>
-        <label class="field">
-          <span>{t('invitations.days')}</span>
-          <input class="input" name="days" type="number" required min={1} defaultValue="7" />
-        </label>
-      </div>
-    </Form>
-  );
-}
-
-function InvitationCard({ code, url, note, uses, used, usedBy, expiresAt, createdBy, onChange }: Invitation & Changing) {
-  return (
-    <article class="card registration-card">
-      {note && (
-        <h3>
-          <bdi>{note}</bdi>
-        </h3>
-      )}
-      <code dir="ltr">{url}</code>
-      <small>{t('invitations.usage', { used, uses, time: fullTime(expiresAt) })}</small>
-      {createdBy && <small>{rich('common.by', { name: <bdi dir="ltr">@{createdBy}</bdi> })}</small>}
-      {usedBy.length > 0 && <InvitedMembers handles={usedBy} />}
-      <div class="about-row">
-        <ShareButtons url={url} />
-        <button
-          class="button danger small"
-          type="button"
-          onClick={() => reportOutcome(mutateOnce(endInvitationMutation, { code }), t('moderationLog.invitationRevoked'), onChange)}
-        >
-          {t('invitations.revoke')}
-        </button>
-      </div>
-    </article>
   );
 }

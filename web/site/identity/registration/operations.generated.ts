@@ -19,6 +19,18 @@ export type RegisterInput = {
 
 export type Role = 'MODERATOR' | 'OPERATOR';
 
+export type Invitation = {
+  readonly code: string;
+  readonly url: string;
+  readonly note: string;
+  readonly uses: number;
+  readonly used: number;
+  readonly usedBy: ReadonlyArray<string>;
+  readonly expiresAt: string;
+  readonly createdBy: string | null;
+};
+export const invitationFragment = "fragment Invitation on Invitation{code url note uses used usedBy expiresAt createdBy}";
+
 export type SignUpQuery = {
   readonly about: {
     readonly rules: ReadonlyArray<string>;
@@ -26,30 +38,44 @@ export type SignUpQuery = {
     readonly joining: Joining;
   };
   readonly invitationValid: boolean;
+  readonly inviterName: string | null;
   readonly sendsMail: boolean;
 };
 export const signUpQuery = (
-  "query($code:String!){about{rules contact joining}invitationValid(code:$code)sendsMail}"
+  "query($code:String!){about{rules contact joining}invitationValid(code:$code)inviterName(code:$code)sendsMail}"
 ) as Operation<SignUpQuery, { readonly code: string }>;
 
 export type RegistrationSettingsQuery = {
   readonly viewerRole: Role | null;
-  readonly about: { readonly joining: Joining; readonly membersOnly: boolean };
-  readonly invitations: ReadonlyArray<{
-    readonly code: string;
-    readonly url: string;
-    readonly note: string;
-    readonly uses: number;
-    readonly used: number;
-    readonly usedBy: ReadonlyArray<string>;
-    readonly expiresAt: string;
-    readonly createdBy: string | null;
-  }>;
+  readonly about: {
+    readonly joining: Joining;
+    readonly membersOnly: boolean;
+    readonly smallCommunity: boolean;
+  };
+  readonly invitations: ReadonlyArray<Invitation>;
   readonly applicationCount: number;
 };
 export const registrationSettingsQuery = (
-  "{viewerRole about{joining membersOnly}invitations{code url note uses used usedBy expiresAt createdBy}applicationCount}"
+  "{viewerRole about{joining membersOnly smallCommunity}invitations{...Invitation}applicationCount}" + invitationFragment
 ) as Operation<RegistrationSettingsQuery, Record<string, never>>;
+
+export type OwnInvitationsQuery = {
+  readonly about: { readonly joining: Joining };
+  readonly invitations: ReadonlyArray<Invitation>;
+};
+export const ownInvitationsQuery = (
+  "{about{joining}invitations{...Invitation}}" + invitationFragment
+) as Operation<OwnInvitationsQuery, Record<string, never>>;
+
+export type SetSmallCommunityMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
+export const setSmallCommunityMutation = (
+  "mutation($on:Boolean!){result:setSmallCommunity(on:$on){userErrors{...UserError}}}" + userErrorFragment
+) as Operation<SetSmallCommunityMutation, { readonly on: boolean }>;
+
+export type FollowEveryoneMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
+export const followEveryoneMutation = (
+  "mutation{result:followTag(input:{tag:\"*\"}){userErrors{...UserError}}}" + userErrorFragment
+) as Operation<FollowEveryoneMutation, Record<string, never>>;
 
 export type ApplicationsQuery = {
   readonly applicationCount: number;

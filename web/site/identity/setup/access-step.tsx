@@ -12,6 +12,7 @@ import { ensureInvitation } from './invite-step.tsx';
 import { setupAccessQuery, type SetupAccessQuery } from './operations.generated.ts';
 import { goToStep, progress, updateProgress } from './progress.ts';
 import { Step } from './step.tsx';
+import { saveSmallCommunity, SmallCommunityField } from '../registration/small-community.tsx';
 
 type Access = SetupAccessQuery['about'];
 
@@ -26,8 +27,14 @@ export function AccessStep() {
 function AccessForm({ about, publicTimeline }: SetupAccessQuery) {
   // A new site starts private. One that is in use must not change just because its new operator clicks through.
   const hasPosts = publicTimeline.edges.length > 0;
-  const suggested: Access = { ...about, joining: about.joining === 'OPEN' ? 'INVITED' : about.joining, membersOnly: true };
-  const [chosen, choose] = useHistoryState('access', progress.peek().suggestsAccess && !hasPosts ? suggested : about);
+  const suggested: Access = {
+    ...about,
+    joining: about.joining === 'OPEN' ? 'INVITED' : about.joining,
+    membersOnly: true,
+    smallCommunity: true,
+  };
+  const isNew = Boolean(progress.peek().suggestsAccess) && !hasPosts;
+  const [chosen, choose] = useHistoryState('access', isNew ? suggested : about);
   return (
     <Form submit={t('common.continue')} onSubmit={() => save(chosen)}>
       <h2>{t('registration.mode')}</h2>
@@ -35,7 +42,7 @@ function AccessForm({ about, publicTimeline }: SetupAccessQuery) {
       <h2>{t('membersOnly.whoCanRead')}</h2>
       <MembersOnlyField
         value={chosen.membersOnly}
-        onChange={(membersOnly) => choose({ ...chosen, membersOnly })}
+        onChange={(membersOnly) => choose({ ...chosen, membersOnly, ...(isNew && { smallCommunity: membersOnly }) })}
         isRegistrationOpen={chosen.joining === 'OPEN'}
       />
       {about.membersOnly && !chosen.membersOnly && (
@@ -43,16 +50,18 @@ function AccessForm({ about, publicTimeline }: SetupAccessQuery) {
           {t('membersOnly.disableWarning')}
         </p>
       )}
+      <SmallCommunityField checked={chosen.smallCommunity} onChange={(smallCommunity) => choose({ ...chosen, smallCommunity })} />
       <LinkPreviewsField checked={chosen.linkPreviews} onChange={(linkPreviews) => choose({ ...chosen, linkPreviews })} />
     </Form>
   );
 }
 
 /** Every call is idempotent, so the form can be submitted again after a failure. */
-async function save({ joining, membersOnly, linkPreviews }: Access): Promise<void> {
+async function save({ joining, membersOnly, linkPreviews, smallCommunity }: Access): Promise<void> {
   await mutateOnce(setJoiningMutation, { way: joining });
   await saveMembersOnly(membersOnly);
   await saveLinkPreviews(linkPreviews);
+  await saveSmallCommunity(smallCommunity);
   if (joining !== 'CLOSED') await ensureInvitation();
   updateProgress({ suggestsAccess: false });
   goToStep('invite');

@@ -12,6 +12,7 @@ import {
   type RegistrationSettingsQuery,
 } from '../registration/operations.generated.ts';
 import { Step } from './step.tsx';
+import { QrCode } from '../registration/qr-code.tsx';
 
 /** Enough for a family, a team or a school class. */
 const firstInvitation = { uses: 30, days: 7 };
@@ -42,6 +43,7 @@ function Invitation(data: RegistrationSettingsQuery) {
             <div class="registration-save">
               <ShareButtons url={invitation.url} />
             </div>
+            <QrCode url={invitation.url} />
           </div>
           <LocalLinkNote url={invitation.url} />
         </>

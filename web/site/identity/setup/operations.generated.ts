@@ -35,11 +35,12 @@ export type SetupAccessQuery = {
     readonly joining: Joining;
     readonly membersOnly: boolean;
     readonly linkPreviews: boolean;
+    readonly smallCommunity: boolean;
   };
   readonly publicTimeline: { readonly edges: ReadonlyArray<{ readonly cursor: string }> };
 };
 export const setupAccessQuery = (
-  "{about{joining membersOnly linkPreviews}publicTimeline(first:1){edges{cursor}}}"
+  "{about{joining membersOnly linkPreviews smallCommunity}publicTimeline(first:1){edges{cursor}}}"
 ) as Operation<SetupAccessQuery, Record<string, never>>;
 
 export type RedeemSetupLinkMutation = {

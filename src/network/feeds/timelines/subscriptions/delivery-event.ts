@@ -9,15 +9,23 @@ import { Reset } from './items.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 import { changesDomainBlocks } from '../../../graph/domain-blocks/events.ts';
+import type { PostCreated } from '../../../content/posts/events.ts';
+import { withEveryoneTag } from '../../../../text/tags.ts';
+import { isPublic } from '../../../content/posts/details.ts';
 
 /** An event with the items that it may deliver. `ItemLoader` adds those that need a query. */
 export interface DeliveryEvent extends FeedEvent, Pick<EnrichedEvent, 'deleted'> {
   readonly items: FeedItem[];
 }
 
+/** The same keys as in `Entry.tagKeys`, before the post is loaded. */
+const followedTagsOf = (post: PostCreated): string[] =>
+  withEveryoneTag(publicTagsOf(post), isPublic(post.details) && !post.details?.remote && !post.inReplyTo);
+
 export function toDeliveryEvent({ event, user, position, posted, deleted }: EnrichedEvent): DeliveryEvent {
   const items: FeedItem[] = [];
-  if (posted !== undefined) items.push(Object.assign(new PostItem(posted), event.type === 'PostCreated' && { tags: publicTagsOf(event) }));
+  if (posted !== undefined)
+    items.push(Object.assign(new PostItem(posted), event.type === 'PostCreated' && { tags: followedTagsOf(event) }));
   else if (otherUserOf(event) !== undefined || changesAccount(event) || changesPreferences(event) || event.type === 'PostEdited')
     items.push(new Reset(position));
   return { event, user, position, items, deleted };

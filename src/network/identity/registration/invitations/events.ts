@@ -31,8 +31,11 @@ const keepEnded: CarryOver = {
 
 export const invitationEvents = {
   InvitationCreated: defineEvent<InvitationCreated, CreatedFields>({
-    version: 1,
-    generation: 5,
+    version: 2,
+    generation: 6,
+    // Version 2 adds the role `MEMBER`.
+    oldest: ({ issuer }) => (issuer.role === 'MEMBER' ? { version: 2, generation: 6 } : { version: 1, generation: 5 }),
+    upcasters: { 1: (fields) => fields },
     personal: ['code', 'note'],
     affects: [],
     ifUndone: 'harmless',

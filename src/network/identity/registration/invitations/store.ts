@@ -50,15 +50,21 @@ export async function createInvitation(
 }
 
 /** Lists unexpired invitations, newest first. `operators` is not available on the command line. */
-export function listInvitations({
-  database,
-  clock,
-  operators,
-}: OutboxPorts & Partial<Pick<GatewayServices, 'operators'>>): Promise<Invitation[]> {
+export function listInvitations(
+  { database, clock, operators }: OutboxPorts & Partial<Pick<GatewayServices, 'operators'>>,
+  onlyOf: UserId | null = null,
+): Promise<Invitation[]> {
   return database.query({
-    text: `select ${columns} from ${currentInvitations} where expires_at > $1 and ${hasValidIssuer('invitations', '$2')} order by created_at desc`,
-    values: [clock.now(), operators?.named ?? null],
+    text: `select ${columns} from ${currentInvitations}
+      where expires_at > $1 and ${hasValidIssuer('invitations', '$2')} and ($3::uuid is null or issuer_id = $3) order by created_at desc`,
+    values: [clock.now(), operators?.named ?? null, onlyOf],
   });
+}
+
+/** `code` must be normalized. */
+export async function findIssuerName({ database }: OutboxPorts, code: string): Promise<string | null> {
+  const text = `select name from ${live}.users where id = (select issuer_id from ${currentInvitations} where ${hasCode})`;
+  return (await database.query<{ name: string }>({ text, values: [code] }))[0]?.name ?? null;
 }
 
 /** Returns the invitation as it was, or undefined if there is none. `code` must be normalized. */

@@ -1,10 +1,10 @@
 import { limits } from '../../../../config/limits.ts';
 import type { Handle } from '../../../../platform/handle.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
-import { badUserInput } from '../../../../gateway/errors.ts';
+import { badUserInput, apiError } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { parseLine } from '../../../instance/about/text-input.ts';
-import { authorizeIssuer } from '../../accounts/issuers.ts';
+import { authorizeIssuer, readIssuer } from '../../accounts/issuers.ts';
 import { findUsersById } from '../../accounts/queries.ts';
 import { authorizeModerator, catchUp, isCommandLine, type Caller, type CommandLine } from '../../roles/caller.ts';
 import { recordAdmission, tryRecordAdmission } from './applications.ts';
@@ -16,29 +16,74 @@ import {
   readInvitedHandles,
   type Invitation,
   type InvitationOptions,
+  findIssuerName,
 } from '../invitations/store.ts';
+import type { Context, NetworkServices } from '../../../model/context.ts';
+import { smallCommunity } from '../../../instance/small-community/setting.ts';
+import { rethrowAsApiError } from '../../../model/append-failure.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
+import { findRole } from '../../roles/roles.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { isLimited } from '../../../visibility/accounts-sql.ts';
+import { isInvitationValid } from './register.ts';
 
-// Actions by logged-in staff are added to the moderation record. Command-line actions are not, because they have no account.
+// Actions by logged-in users are added to the moderation record. Command-line actions are not, because they have no account.
+// In a small community, members who are not staff can create a few invitations, and list and revoke their own.
 
-/** @throws BAD_USER_INPUT */
-export async function invite(caller: Caller, { uses, days, note }: InvitationOptions): Promise<Invitation> {
+/** @throws BAD_USER_INPUT, FORBIDDEN, RATE_LIMITED */
+export async function invite(caller: Caller, input: InvitationOptions): Promise<Invitation> {
+  if (!isCommandLine(caller) && (await isInvitingMember(caller))) return inviteAsMember(caller, input);
   const issuer = await authorizeIssuer(caller);
-  if (uses < 1 || uses > limits.invitationUsesMax)
-    throw badUserInput(serverMessage('error.fieldOutOfRange', { field: 'uses', max: limits.invitationUsesMax }));
-  if (days < 1 || days > limits.invitationDaysMax)
-    throw badUserInput(serverMessage('error.fieldOutOfRange', { field: 'days', max: limits.invitationDaysMax }));
-  const until = caller.services.clock.now() + days * 86_400_000;
-  if (isCommandLine(caller)) return createInvitation(caller.services, { uses, days, note }, issuer, until);
-  const options = { uses, days, note: parseLine(note, 'note', limits.siteNameLengthMax) };
+  const until = checkOptions(caller, input, limits.invitationUsesMax, limits.invitationDaysMax);
+  if (isCommandLine(caller)) return createInvitation(caller.services, input, issuer, until);
+  const options = parseNote(input);
   // Record the action first, so that no invitation is missing from the moderation record.
-  await recordAdmission(caller, { kind: 'INVITATION_CREATED', by: viewerOf(caller), count: uses, until });
+  await recordAdmission(caller, { kind: 'INVITATION_CREATED', by: viewerOf(caller), count: input.uses, until });
   return createInvitation(caller.services, options, issuer, until);
 }
 
+async function inviteAsMember(context: Context, input: InvitationOptions): Promise<Invitation> {
+  const { services } = context;
+  const issuer = await readIssuer(context, 'MEMBER');
+  const { value: isOn } = await services.settings.refresh(smallCommunity).catch(rethrowAsApiError);
+  if (!isOn || (await isLimitedAccount(services, viewerOf(context)))) throw apiError('FORBIDDEN', serverMessage('error.moderatorRequired'));
+  const until = checkOptions(context, input, limits.memberInvitationUsesMax, limits.memberInvitationDaysMax);
+  const options = parseNote(input);
+  if ((await listInvitations(services, issuer.id)).length >= limits.memberInvitationsMax)
+    throw badUserInput(serverMessage('error.tooManyInvitations', { max: limits.memberInvitationsMax }));
+  const recorded = await sendCommand(context, { type: 'RecordMemberInvitation', count: input.uses, until }, null);
+  if (!recorded.accepted) throw apiError('FORBIDDEN');
+  return createInvitation(services, options, issuer, until);
+}
+
+async function isInvitingMember(context: Context): Promise<boolean> {
+  const { services } = context;
+  const viewerId = viewerOf(context);
+  return services.settings.current(smallCommunity) && (await findRole(services, viewerId)) === null;
+}
+
+async function isLimitedAccount({ database }: NetworkServices, userId: UserId): Promise<boolean> {
+  return (await database.query({ text: `select where ${isLimited('$1::uuid')}`, values: [userId] })).length > 0;
+}
+
+/** Returns the time at which the invitation expires. */
+function checkOptions({ services }: Caller, { uses, days }: InvitationOptions, usesMax: number, daysMax: number): number {
+  if (uses < 1 || uses > usesMax) throw badUserInput(serverMessage('error.fieldOutOfRange', { field: 'uses', max: usesMax }));
+  if (days < 1 || days > daysMax) throw badUserInput(serverMessage('error.fieldOutOfRange', { field: 'days', max: daysMax }));
+  return services.clock.now() + days * 86_400_000;
+}
+
+const parseNote = (input: InvitationOptions): InvitationOptions => ({
+  ...input,
+  note: parseLine(input.note, 'note', limits.siteNameLengthMax),
+});
+
 /** Returns false if there is no such invitation. */
-export async function revokeInvitation(caller: Caller, code: string): Promise<boolean> {
-  await authorizeModerator(caller);
-  const end = () => endInvitation(caller.services, normalizeCode(code));
+export async function revokeInvitation(caller: Caller, input: string): Promise<boolean> {
+  const code = normalizeCode(input);
+  const onlyOf = await authorizeOwnOrAll(caller);
+  if (onlyOf && !(await listInvitations(caller.services, onlyOf)).some((own) => own.code === code)) return false;
+  const end = () => endInvitation(caller.services, code);
   // Revoking must work while the log is unavailable, so only a missing invitation waits for the read model.
   const ended = (await end()) ?? (await catchUp(caller).then(end));
   if (ended && !isCommandLine(caller))
@@ -47,12 +92,25 @@ export async function revokeInvitation(caller: Caller, code: string): Promise<bo
 }
 
 export async function listOpenInvitations(caller: Caller): Promise<Invitation[]> {
-  await authorizeModerator(caller);
+  const onlyOf = await authorizeOwnOrAll(caller);
   await catchUp(caller);
-  return listInvitations(caller.services);
+  return listInvitations(caller.services, onlyOf);
 }
 
-/** Needs no check of its own, because only staff can obtain an `Invitation`. */
+/** Returns the id of a member who may handle only their own invitations, or null for staff. */
+async function authorizeOwnOrAll(caller: Caller): Promise<UserId | null> {
+  if (!isCommandLine(caller) && (await isInvitingMember(caller))) return viewerOf(caller);
+  await authorizeModerator(caller);
+  return null;
+}
+
+/** Null if the code is not usable, or was created on the command line. */
+export async function getInviterName(context: Context, code: string): Promise<string | null> {
+  if (!(await isInvitationValid(context, code))) return null;
+  return findIssuerName(context.services, normalizeCode(code));
+}
+
+/** Needs no check of its own, because only staff and its creator can obtain an `Invitation`. */
 export async function listInvitedHandles({ services }: Caller, { code, used }: Invitation): Promise<Handle[]> {
   return used === 0 ? [] : readInvitedHandles(services, code);
 }

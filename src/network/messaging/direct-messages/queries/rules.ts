@@ -9,7 +9,7 @@ import { deliveryObstacles } from '../tables.ts';
 // - You do not *accept* messages from someone you have muted, or from a limited account that you do not follow. Those messages appear in their
 //   conversation, but do not put it in your list, count as unread or notify you.
 // - A conversation is a request until you accept it, or you or someone you follow have written in it. Requests are listed separately and do
-//   not notify you.
+//   not notify you. A member who wrote while the site was a small community counts as someone you follow.
 //
 // `inbox/rows-sql.ts` applies these rules to whole conversations when events are projected.
 

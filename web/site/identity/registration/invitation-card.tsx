@@ -1,0 +1,63 @@
+import { rich, t } from '../../../base/texts.ts';
+import { Form, type FormValues } from '../../../ui/form.tsx';
+import { fullTime } from '../../../ui/time.tsx';
+import { mutateOnce } from '../../model/mutate.ts';
+import { reportOutcome } from './actions.ts';
+import { ShareButtons } from './invitation-link.tsx';
+import { InvitedMembers } from './invited-members.tsx';
+import { endInvitationMutation, type RegistrationSettingsQuery } from './operations.generated.ts';
+import { QrCode } from './qr-code.tsx';
+
+type CardProps = RegistrationSettingsQuery['invitations'][number] & {
+  /** On a member's own page, which has no links to the moderation pages. */
+  readonly isOwn?: boolean;
+  readonly onChange: () => void;
+};
+
+export function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: FormValues) => Promise<void> }) {
+  return (
+    <Form submit={t('invitations.create')} kind="" onSubmit={onSubmit}>
+      <label class="field">
+        <span>{t('invitations.note')}</span>
+        <input class="input" name="note" dir="auto" autocomplete="off" />
+      </label>
+      <div class="registration-numbers">
+        <label class="field">
+          <span>{t('invitations.uses')}</span>
+          <input class="input" name="uses" type="number" required min={1} defaultValue="1" />
+        </label>
+        <label class="field">
+          <span>{t('invitations.days')}</span>
+          <input class="input" name="days" type="number" required min={1} defaultValue="7" />
+        </label>
+      </div>
+    </Form>
+  );
+}
+
+export function InvitationCard({ code, url, note, uses, used, usedBy, expiresAt, createdBy, isOwn, onChange }: CardProps) {
+  return (
+    <article class="card registration-card">
+      {note && (
+        <h3>
+          <bdi>{note}</bdi>
+        </h3>
+      )}
+      <code dir="ltr">{url}</code>
+      <small>{t('invitations.usage', { used, uses, time: fullTime(expiresAt) })}</small>
+      {createdBy && !isOwn && <small>{rich('common.by', { name: <bdi dir="ltr">@{createdBy}</bdi> })}</small>}
+      {usedBy.length > 0 && <InvitedMembers handles={usedBy} linksToCases={!isOwn} />}
+      <div class="about-row">
+        <ShareButtons url={url} />
+        <button
+          class="button danger small"
+          type="button"
+          onClick={() => reportOutcome(mutateOnce(endInvitationMutation, { code }), t('moderationLog.invitationRevoked'), onChange)}
+        >
+          {t('invitations.revoke')}
+        </button>
+      </div>
+      <QrCode url={url} />
+    </article>
+  );
+}
