@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import sharp from 'sharp';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { ffmpeg, ffmpegMissing, generateClip, pattern, tone } from '../support/clips.ts';
@@ -31,6 +32,13 @@ describe.skipIf(ffmpegMissing || (await findBrowser()) === undefined)('the layou
     [windows, ada, ben] = await Promise.all([openWindows(), join('ada'), join('ben')]);
     await site.root.ask('mutation { setLinkPreviews(enabled: true) { userErrors { code } } }');
     await site.root.act('describeSite', `name: "${siteName}" description: "" rules: [] contact: "" privacy: "" language: "en" version: 0`);
+    const wide = await sharp({ create: { width: 900, height: 300, channels: 3, background: 'green' } })
+      .png()
+      .toBuffer();
+    for (const [purpose, mutation] of Object.entries({ logo: 'setSiteLogo', cover: 'setSiteCover' })) {
+      const { id } = await upload(url, site.root.token, formOf(wide, { purpose }));
+      await site.root.ask(`mutation { ${mutation}(mediaId: "${id}") { userErrors { code } } }`);
+    }
     await site.root.act('publishAnnouncement', 'text: "The water is off until March. Please bring your own cans."');
     for (const handle of ['ben', 'root', 'mod', 'mod2']) await ada.act('follow', `handle: "${handle}"`);
     const question = await ada.post('Who has a spare #wheelbarrow?');
@@ -88,7 +96,10 @@ describe.skipIf(ffmpegMissing || (await findBrowser()) === undefined)('the layou
     await window.route('**/graphql', (route) =>
       route.request().postData()?.includes('query Announcements') ? undefined : route.continue(),
     );
+    await window.clock.install();
     await window.goto(`${url}/`);
+    await window.locator('main textarea').waitFor();
+    await window.clock.runFor(10_000);
     await window.getByText('When shall we dig?').waitFor();
   });
 
@@ -128,9 +139,6 @@ describe.skipIf(ffmpegMissing || (await findBrowser()) === undefined)('the layou
 
   test.each([phone, desktop])("the main screens show the site's whole name and a wide logo at %i px", async (width) => {
     const window = await open(ada, '/', width);
-    const logo = '<svg xmlns="http://www.w3.org/2000/svg" width="300" height="100"><rect width="300" height="100"/></svg>';
-    await window.route('**/icon.svg', (route) => route.fulfill({ contentType: 'image/svg+xml', body: logo }));
-    await window.reload();
     for (const [path, heading] of Object.entries({
       '': 'Home',
       everyone: 'Community',
@@ -145,8 +153,9 @@ describe.skipIf(ffmpegMissing || (await findBrowser()) === undefined)('the layou
     }
   });
 
-  test('the right column shows trends and new members to someone who follows everyone', async () => {
+  test('the right column shows the cover, trends and new members to someone who follows everyone', async () => {
     const column = (await open(ada, '/', desktop)).getByRole('complementary');
+    await column.locator('img[src*="/cover/"]').waitFor();
     await column.getByRole('link', { name: '#wheelbarrow' }).waitFor();
     expect((await column.locator('.new-members a').allInnerTexts()).toSorted()).toEqual(['ben', 'mod', 'mod2', 'root']);
   });

@@ -134,16 +134,12 @@ export type PostContent = {
         readonly contexts: ReadonlyArray<FilterContext>;
       }>;
       readonly poll: { readonly ended: boolean } | null;
-      readonly media: ReadonlyArray<{
-        readonly previewUrl: string;
-        readonly description: string | null;
-        readonly playback: { readonly type: PlaybackType } | null;
-      }>;
+      readonly media: ReadonlyArray<Media>;
       readonly author: { readonly handle: string; readonly name: string };
     } | null;
   } | null;
 };
-export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt quotePolicy viewerForbiddenInteractions viewerFilters{title action contexts}language remote{...RemoteOrigin}media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt endless ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description playback{type}}author{handle name}}}}";
+export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt quotePolicy viewerForbiddenInteractions viewerFilters{title action contexts}language remote{...RemoteOrigin}media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt endless ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{...Media}author{handle name}}}}";
 
 export type Post = PostContent & {
   readonly id: string;

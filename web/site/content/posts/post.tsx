@@ -29,10 +29,10 @@ interface PostRowProps {
   readonly isPinned?: boolean;
   /** The number of collapsed posts directly above this one. */
   readonly folded?: number | undefined;
-  /** Adds an excerpt of the parent, which appears further up the page. */
+  /** Adds an excerpt of the parent, which is not directly above this post. */
   readonly showsParentExcerpt?: boolean | undefined;
-  /** Adds an excerpt of this parent, which is not on the page. */
-  readonly parent?: Summarized | null;
+  /** The source of the excerpt if the parent has not been loaded. */
+  readonly parent?: Summarized | null | undefined;
   readonly more?: MoreItems;
 }
 
@@ -55,7 +55,7 @@ export function PostRow({
   const user = cachedUser(author.handle).value;
   if (user?.viewerBlocks || (user?.viewerMutes && !showsMuted)) return null;
   const excerptedParent =
-    inReplyTo && !isMutedOrBlocked(inReplyTo.author.handle) && (showsParentExcerpt ? cachedPost(inReplyTo.id).value : parent);
+    showsParentExcerpt && inReplyTo && !isMutedOrBlocked(inReplyTo.author.handle) && (cachedPost(inReplyTo.id).value ?? parent);
   const path = postPath(post);
   const isPrivate = post.visibility === 'FOLLOWERS';
   return (

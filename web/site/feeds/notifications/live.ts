@@ -61,7 +61,10 @@ function subscribeToNotifications(): () => void {
         batch(() => {
           resumeFrom = { after: cursor };
           unread.value += 1;
-          liveNotifications.value = [...liveNotifications.peek(), storeNotification({ cursor, node: { ...node, isNew: true } })];
+          liveNotifications.value = [
+            ...liveNotifications.peek(),
+            storeNotification({ cursor, node: { ...node, isNew: true, reply: null } }),
+          ];
           if (isPostNotification(node) && node.post?.inReplyTo && !node.post.editedAt) recordReply(node.post);
         }),
       onReset(since) {

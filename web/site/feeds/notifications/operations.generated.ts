@@ -18,33 +18,36 @@ export type NotificationFields = {
   readonly createdAt: string;
   readonly isNewMember: boolean;
   readonly actor: User;
-  readonly post: Post & {
-    readonly parent: {
-      readonly text: string;
-      readonly contentWarning: string | null;
-      readonly sensitive: boolean;
-      readonly viewerFilters: ReadonlyArray<{
-        readonly title: string;
-        readonly action: FilterAction;
-        readonly contexts: ReadonlyArray<FilterContext>;
-      }>;
-      readonly media: ReadonlyArray<{ readonly description: string | null }>;
-    } | null;
-  } | null;
+  readonly post: Post | null;
 };
-export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt isNewMember actor{...User}post{...Post parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}}";
+export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt isNewMember actor{...User}post{...Post}}";
 
 export type NotificationsQuery = {
   readonly page: {
     readonly edges: ReadonlyArray<{
       readonly cursor: string;
-      readonly node: NotificationFields & { readonly isNew: boolean };
+      readonly node: NotificationFields & {
+        readonly isNew: boolean;
+        readonly reply: {
+          readonly parent: {
+            readonly text: string;
+            readonly contentWarning: string | null;
+            readonly sensitive: boolean;
+            readonly viewerFilters: ReadonlyArray<{
+              readonly title: string;
+              readonly action: FilterAction;
+              readonly contexts: ReadonlyArray<FilterContext>;
+            }>;
+            readonly media: ReadonlyArray<{ readonly description: string | null }>;
+          } | null;
+        } | null;
+      };
     }>;
     readonly pageInfo: PageInfo;
   };
 };
 export const notificationsQuery = (
-  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + userFragment + postFragment + remoteOriginFragment + postContentFragment + mediaFragment
+  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + userFragment + postFragment + remoteOriginFragment + postContentFragment + mediaFragment
 ) as Operation<NotificationsQuery, {
   readonly only?: NotificationFilter | null;
   readonly exceptGroups?: ReadonlyArray<string> | null;

@@ -98,7 +98,7 @@ function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: s
     <div key={group.id} class={group.isNew && tab !== 'STRANGERS' ? 'notification-row new' : 'notification-row'}>
       {group.isNew && tab !== 'STRANGERS' && <span class="visually-hidden">{t('notifications.new')}</span>}
       {isPostNotification(group) ? (
-        group.post && <PostRow id={group.post.id} parent={group.post.parent} />
+        group.post && <PostRow id={group.post.id} parent={group.reply?.parent} showsParentExcerpt />
       ) : (
         <NotificationRow group={group} />
       )}

@@ -71,7 +71,7 @@ export function Home() {
 const hasUnreadAnnouncements = () => announcements.value?.some(({ viewerDismissed }) => !viewerDismissed);
 
 /** After this long, the posts appear even if the notices above them have not loaded. */
-const noticesWaitMsMax = 4_000;
+const noticesWaitMsMax = 10_000;
 
 /** Loads the posts and the notices above them side by side. The posts wait for the notices, which would otherwise push them down. */
 function useReady(timeline: Timeline, isPromptSettled: boolean): boolean {
