@@ -60,12 +60,12 @@ export const searchTexts = {
     ar: 'لا نتائج',
   },
   'search.noResultsHint': {
-    en: 'Search matches whole words only. Try fewer words, and check the spelling of filters such as has:poll.',
-    de: 'Die Suche findet nur ganze Wörter. Versuch es mit weniger Wörtern und prüfe die Schreibweise von Filtern wie has:poll.',
-    es: 'Solo se buscan palabras completas. Prueba con menos palabras y revisa los filtros como has:poll.',
-    fr: 'La recherche porte sur des mots entiers. Essaie avec moins de mots et vérifie les filtres comme has:poll.',
-    ja: '単語単位で検索します。単語を減らすか、has:poll などの条件の書き方を確認してください。',
-    ar: 'يجري البحث بكلمات كاملة. جرّب كلمات أقل، وتحقق من كتابة الشروط مثل has:poll.',
+    en: 'Try fewer words, and check the spelling of filters such as has:poll. The beginning of a word needs at least four letters.',
+    de: 'Versuch es mit weniger Wörtern und prüfe die Schreibweise von Filtern wie has:poll. Ein Wortanfang braucht mindestens vier Buchstaben.',
+    es: 'Prueba con menos palabras y revisa los filtros como has:poll. El comienzo de una palabra necesita al menos cuatro letras.',
+    fr: 'Essaie avec moins de mots et vérifie les filtres comme has:poll. Un début de mot doit avoir au moins quatre lettres.',
+    ja: '単語を減らすか、has:poll などの条件の書き方を確認してください。英単語の一部で検索するには、先頭の4文字以上が必要です。',
+    ar: 'جرّب كلمات أقل، وتحقق من كتابة الشروط مثل has:poll. يلزم أربعة أحرف على الأقل للبحث ببداية كلمة.',
   },
   'search.noHashtags': {
     en: 'No hashtags found',

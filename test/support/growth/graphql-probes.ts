@@ -32,6 +32,7 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Query.likedPosts', 'reader', `likedPosts($page) ${posts}`),
   fieldPages('Query.bookmarkedPosts', 'reader', `bookmarkedPosts($page) ${posts}`),
   fieldPages('Query.search, posts', 'reader', search('POSTS', 'sunrise')),
+  fieldPages('Query.search, prefix', 'reader', search('POSTS, broad: true', 'sunri')),
   fieldPages('Query.search, users', 'reader', search('USERS', 'fan'), {
     share: 0,
     exemption: 'Ranking reads up to 1,000 matches (rankAllMax).',

@@ -14,9 +14,10 @@ const wordsCounted = 100;
 /** Compares the search index's hit counts with word counts from the texts, which have already been checked against the log. */
 export async function compareSearch({ session, findings, signal }: CompareContext): Promise<void> {
   const postWords = createWordSample();
-  const postColumns = 'id, author_id, text, content_warning, unlisted';
+  const postColumns = 'id, author_id, text, content_warning, media, unlisted';
   for await (const row of rowsOf<PostTexts, 'id'>(session, 'posts', postColumns, ['id'], signal))
-    if (!row.unlisted) postWords.add([authorWord(row.author_id), ...tokenizeForIndex(`${row.content_warning ?? ''} ${row.text}`)]);
+    if (!row.unlisted)
+      postWords.add([authorWord(row.author_id), ...tokenizeForIndex(`${row.content_warning ?? ''} ${row.text} ${altTextOf(row)}`)]);
   const userWords = createWordSample();
   for await (const { handle, name } of rowsOf<UserTexts, 'id'>(session, 'users', 'id, handle, name', ['id'], signal))
     // A deleted account has no name any more.
@@ -29,7 +30,7 @@ export async function compareSearch({ session, findings, signal }: CompareContex
       if (Number(row!.count) !== count) findings.addFault('search', `${what}: a word has ${row!.count} hits instead of ${count}`);
     }
   };
-  await compare('posts', postWords, 'search1.post_words where words @> $1::text[]');
+  await compare('posts', postWords, 'search2.post_words where words @> $1::text[]');
   await compare('people', userWords, `${live}.user_words where ${userWordsSql} @@ array_to_tsvector($1::text[])::text::tsquery`);
   findings.markChecked('read models', { 'words searched': postWords.counts.size + userWords.counts.size });
 }
@@ -68,8 +69,12 @@ interface PostTexts {
   readonly author_id: UserId;
   readonly text: string;
   readonly content_warning: string | null;
+  readonly media: string | null;
   readonly unlisted: boolean;
 }
+
+const altTextOf = ({ media }: PostTexts): string =>
+  (JSON.parse(media ?? '[]') as { description?: string | null }[]).map(({ description }) => description ?? '').join(' ');
 
 interface UserTexts {
   readonly id: UserId;

@@ -6,7 +6,7 @@ import { historyWords, postWords } from './tables.ts';
  * Increment this in any release that changes a table or its terms, and list the old schema under `formerSchemas`. Increment `tablesVersion`
  * too, because that is how nodes know when the old schema can be dropped.
  */
-const version = 1;
+const version = 2;
 
 export const searchSchema = `search${version}`;
 
@@ -15,6 +15,7 @@ export const searchProjection = createProjection({
   name: 'search',
   schema: searchSchema,
   version,
+  formerSchemas: ['search1'],
   isAuxiliary: true,
   weight: 3,
   // Search has no subscribers, and a query that needs newer rows ends the pause.

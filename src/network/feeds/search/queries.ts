@@ -4,7 +4,7 @@ import { positionOrNull, type Position } from '../../../events/position.ts';
 import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { searchSchema } from './projection.ts';
 import { spanBits, postSpansSql, postTermsSql } from './tables.ts';
-import { authorWord } from './terms.ts';
+import { authorWord, prefixTerm } from './terms.ts';
 import { hiddenFrom, isLimited } from '../../visibility/accounts-sql.ts';
 import { isHiddenFromVisitor, passesFeedRules } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
@@ -39,7 +39,14 @@ export interface PostSearch {
   /** A post must have one of these terms. */
   readonly dates?: readonly string[] | undefined;
   readonly inLibrary?: boolean;
+  /** The words may also be the beginnings of longer words. */
+  readonly matchesPrefixes?: boolean;
 }
+
+/** An SQL condition on a row of the index. `span` is the number of its long span (see `spanBits`). */
+type Match = (span: string) => string;
+
+const spanOfRow = `found.place >> ${spanBits.long}`;
 
 /** The posts that the viewer wrote, reacted to or is mentioned in. */
 const library = `select id as post_id from ${live}.posts where author_id = $3::uuid
@@ -86,19 +93,19 @@ const selectMatchesWhere = (matchCondition: string, condition: string) => `
   select place, post_id, edit_count from ${searchSchema}.post_words where ${matchCondition} and ${condition} and place < $1 and place > $2 and ${hasVisibleAuthor}`;
 
 /** A GIN index returns all matches at once, unordered. It is therefore queried span by span, newest first, until the page is full. */
-const matches = (matchCondition: string) => `
+const matches = (match: Match) => `
   with spans as materialized (
     select max(place) >> ${spanBits.long} as latest, min(place) >> ${spanBits.long} as earliest from ${live}.posts where place < $1 and place > $2)
   select of_long.* from spans, generate_series(latest, greatest(earliest, latest - ${longSpansMax - 1}), -1) long, lateral (
-    with few as materialized (${selectMatchesWhere(matchCondition, `${postSpansSql} @> array[~long]`)} limit ${sortedMax})
+    with few as materialized (${selectMatchesWhere(match('long'), `${postSpansSql} @> array[~long]`)} limit ${sortedMax})
     (select * from few where (select count(*) from few) < ${sortedMax} order by place desc)
     union all
     select of_short.* from generate_series(least((long + 1) * ${shortPerLong} - 1, $1 >> ${spanBits.short}), long * ${shortPerLong}, -1) short,
-      lateral (${selectMatchesWhere(matchCondition, `${postSpansSql} @> array[short]`)} order by place desc) of_short
+      lateral (${selectMatchesWhere(match('long'), `${postSpansSql} @> array[short]`)} order by place desc) of_short
     where (select count(*) from few) = ${sortedMax}
   ) of_long
   union all (
-    ${selectMatchesWhere(matchCondition, `(select earliest <= latest - ${longSpansMax} from spans) and place >> ${spanBits.long} <= (select latest - ${longSpansMax} from spans)`)}
+    ${selectMatchesWhere(match('0'), `(select earliest <= latest - ${longSpansMax} from spans) and place >> ${spanBits.long} <= (select latest - ${longSpansMax} from spans)`)}
     order by place desc)`;
 
 /** Local and remote posts have separate indexes. */
@@ -107,36 +114,35 @@ const newestOutsideChannels = ['not in_channel and remote is null', 'remote is n
   .join(' union all ');
 
 /**
- * `matchCondition` applies to a row of `post_words`. A common word fills the page from a scan of the newest posts. Other words use the
- * index.
+ * A common word fills the page from a scan of the newest posts. Other words use the index.
  */
-const matchingPosts = (matchCondition: string, variant: string): List => ({
+const matchingPosts = (match: Match, variant: string): List => ({
   name: `found-posts ${variant}`,
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   // Only used to check whether there is a previous page. The post at the cursor usually settles that, so it is examined first.
   entries: (condition) => `
     select place, id as post_id, null::uuid as reposted_by from (select * from ${live}.posts where ${condition} order by place offset 0) posts
-    where (select ${matchCondition} and ${isSearchable} from ${searchSchema}.post_words found where ${isSameVersion})`,
+    where (select ${match(spanOfRow)} and ${isSearchable} from ${searchSchema}.post_words found where ${isSameVersion})`,
   page: ({ limit }) => `
     with newest as materialized (
       select place, id as post_id, null::uuid as reposted_by
       from (select * from (${newestOutsideChannels}) merged order by place desc limit ${limit * newestPerEntry}) posts
-      where (select ${matchCondition} from ${searchSchema}.post_words found where ${isSameVersion}) and ${isSearchable}
+      where (select ${match(spanOfRow)} from ${searchSchema}.post_words found where ${isSameVersion}) and ${isSearchable}
       order by place desc limit ${limit})
     select * from newest where (select count(*) from newest) = ${limit}
     union all (
-      select place, post_id, null::uuid from (${matches(matchCondition)} offset 0) found
+      select place, post_id, null::uuid from (${matches(match)} offset 0) found
       where (select count(*) from newest) < ${limit} and ${isShown} limit ${limit})`,
 });
 
 /** Starts from the library, which is usually far smaller than the list of all posts with a word. */
-const matchingInLibrary = (matchCondition: string, variant: string): List => ({
+const matchingInLibrary = (match: Match, variant: string): List => ({
   name: `found-posts ${variant}`,
   schema: live,
   with: `${hiddenFrom('$3::uuid')}, found as materialized (
     select matching.place, matching.post_id, matching.edit_count from (${library}) library,
-      lateral (select * from ${searchSchema}.post_words where post_id = library.post_id offset 0) matching where ${matchCondition}),`,
+      lateral (select * from ${searchSchema}.post_words where post_id = library.post_id offset 0) matching where ${match(`matching.place >> ${spanBits.long}`)}),`,
   entries: (condition) => `select place, post_id, null::uuid as reposted_by from found
     where ${isShown} and ${condition}`,
 });
@@ -160,20 +166,38 @@ function matchingHistory(matchCondition: string, { within, orderBy, limit }: His
     order by ${orderBy}`;
 }
 
+const hasWholeWords: Match = () => `${postTermsSql} @> $4::text[]`;
+
+/**
+ * The index finds the posts with the right prefix terms, in the parameter `first`, and each is then checked for the whole prefixes, in the next
+ * parameter. To bound that work, only the last two long spans are searched this way.
+ */
+function hasPrefixes(first: number): Match {
+  const recentSpan = `(select (max(place) >> ${spanBits.long}) - 1 from ${live}.posts)`;
+  return (span) => `${postTermsSql} @> case when ${span} >= ${recentSpan} then $${first}::text[] else $4::text[] end
+    and not exists (select from unnest($${first + 1}::text[]) prefix where strpos(' ' || array_to_string(${postTermsSql}, ' '), ' ' || prefix) = 0 offset 0)`;
+}
+
 /** Finds the public posts that match all conditions of the search. */
 export async function searchPosts(
   db: Queryable,
   logId: LogId,
   viewer: UserId | null,
-  { words, authors, dates, inLibrary = false }: PostSearch,
+  { words, authors, dates, inLibrary = false, matchesPrefixes = false }: PostSearch,
   range: PageRange,
 ): Promise<Page<PostRow>> {
   const all = [...words, ...authors.map(authorWord)];
   // An empty array would match every post, so an empty search looks for the empty word, which matches none.
   const values = [viewer, textArray(all.length === 0 && !dates && !inLibrary ? [''] : all), ...(dates ? [textArray(dates)] : [])];
-  const matchCondition = `${postTermsSql} @> $4::text[]${dates ? ` and ${postTermsSql} && $5::text[]` : ''}`;
-  const variant = `${dates !== undefined} ${inLibrary}`;
-  const list = (inLibrary ? matchingInLibrary : matchingPosts)(matchCondition, variant);
+  const prefixes = matchesPrefixes ? words.filter((word) => !word.includes(':') && prefixTerm(word)) : [];
+  const hasWords = prefixes.length === 0 ? hasWholeWords : hasPrefixes(values.length + 3);
+  if (prefixes.length > 0)
+    values.push(textArray(all.map((term) => (prefixes.includes(term) ? prefixTerm(term)! : term))), textArray(prefixes));
+  const match: Match = (span) => `${hasWords(span)}${dates ? ` and ${postTermsSql} && $5::text[]` : ''}`;
+  const variant = `${dates !== undefined} ${inLibrary} ${prefixes.length > 0}`;
+  const list = (inLibrary ? matchingInLibrary : matchingPosts)(match, variant);
+  // Imported history is not divided into spans.
+  const matchCondition = match('0');
   const [page] = await readPagesWithHistory(db, logId, range, {
     listCount: 1,
     regular: async (part) => [await readPage(db, logId, list, entryRows, part, values)],

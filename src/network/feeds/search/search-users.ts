@@ -2,17 +2,20 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import type { PopularityCache } from './popular.ts';
-import { userInitialsSql, userWordsSql } from './tables.ts';
+import { userInitialsSql, userWordsSql, hasProfileWords, profileWordsSql } from './tables.ts';
 import { blocksDomainOf, isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
 import { rankedResultsMax, toRankedResults, selectWithCheckpoint, type RankedResults } from './queries.ts';
 import { live } from '../../model/live-schema.ts';
+import { hasChosen } from '../../identity/privacy/table.ts';
 
 interface UserSearch {
   readonly words: readonly string[];
   readonly handle: Handle | null;
   /** Also finds the user with exactly this handle if the viewer blocks or mutes them, so that the viewer can undo it. */
   readonly isLookup?: boolean;
+  /** Also finds members by their bios and profile fields, after those who are found by name. */
+  readonly includesProfiles?: boolean;
 }
 
 /** Up to this many matches are all ranked. */
@@ -62,7 +65,7 @@ export async function searchUsers(
   db: Queryable,
   logId: LogId,
   viewer: UserId | null,
-  { words, handle, isLookup = false }: UserSearch,
+  { words, handle, isLookup = false, includesProfiles = false }: UserSearch,
   popular: PopularityCache,
 ): Promise<RankedResults<UserRow>> {
   const matches = await findMatches(db, words);
@@ -70,12 +73,32 @@ export async function searchUsers(
     matches.length > rankAllMax
       ? [matches, await popular.users(words)].map((ids) => plainArray(ids.slice(0, candidatesMax)))
       : [plainArray(matches), null];
-  const found = await db.query<{ read_at: string | null } & (UserColumns | { user_id: null })>({
-    name: 'found-users',
-    text: ranking,
-    values: [prefixQuery(words), viewer, handle ?? '', ...candidates, isLookup],
+  const rank = async (ids: readonly (string | null)[]) => {
+    const found = await db.query<{ read_at: string | null } & (UserColumns | { user_id: null })>({
+      name: 'found-users',
+      text: ranking,
+      values: [prefixQuery(words), viewer, handle ?? '', ...ids, isLookup],
+    });
+    return toRankedResults(logId, found, (columns) => (columns.user_id === null ? [] : [userRow(columns)]));
+  };
+  const byName = await rank(candidates);
+  if (!includesProfiles || isLookup || byName.rows.length === rankedResultsMax) return byName;
+  const others = (await findProfileMatches(db, words)).filter((id) => !matches.includes(id));
+  if (others.length === 0) return byName;
+  return { ...byName, rows: [...byName.rows, ...(await rank([plainArray(others), null])).rows].slice(0, rankedResultsMax) };
+}
+
+/** Omits remote users, and members who chose not to be listed. Short words must match in full, because they begin too many others. */
+async function findProfileMatches(db: Queryable, words: readonly string[]): Promise<UserId[]> {
+  if (words.length === 0) return [];
+  const found = await db.query<{ id: UserId }>({
+    name: 'fitting-profiles',
+    text: `with described as materialized (select user_id from ${live}.user_words where ${hasProfileWords} and ${profileWordsSql} @@ $1::tsquery)
+      select user_id as id from described
+      where ((select host is null from ${live}.users where id = user_id) and not ${hasChosen('described.user_id', 'notSuggested')}) is true limit ${candidatesMax}`,
+    values: [words.map((word) => (word.length <= 2 ? `'${word}'` : prefixQuery([word]))).join(' & ')],
   });
-  return toRankedResults(logId, found, (columns) => (columns.user_id === null ? [] : [userRow(columns)]));
+  return found.map(({ id }) => id);
 }
 
 /** Needs no escaping, because search words never contain tsquery syntax. */

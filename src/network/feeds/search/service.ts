@@ -24,6 +24,7 @@ import { searchUsers } from './search-users.ts';
 
 export interface SearchInput extends PageArguments, AtLeast {
   readonly text: string;
+  readonly broad?: boolean | null;
 }
 
 type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS';
@@ -37,14 +38,23 @@ export async function searchForPosts(context: Context, input: SearchInput): Prom
   const viewer = search.inLibrary ? viewerOf(context) : context.viewerId;
   await searchIndex.waitUntilCurrent();
   const read = async (part: PageRange) =>
-    toConnection(await searchIndex.read((db) => searchPosts(db, logId, viewer, search, part)), logId, (row) => postEdge(kind, row));
+    toConnection(
+      await searchIndex.read((db) => searchPosts(db, logId, viewer, { ...search, matchesPrefixes: input.broad ?? false }, part)),
+      logId,
+      (row) => postEdge(kind, row),
+    );
   return withoutMutedWords(context, 'public', range, read, excluded.length > 0 ? (post) => !hasAnyTerm(post, excluded) : undefined);
 }
 
 export async function searchForUsers(context: Context, input: SearchInput): Promise<Connection<UserRow>> {
   const { text, kind, range } = await prepareSearch(context, 'USERS', input);
   const { database, logId, popular } = context.services;
-  const search = { words: tokenizeQuery(text), handle: parseAccountInput(text) ?? null, isLookup: text.trim().startsWith('@') };
+  const search = {
+    words: tokenizeQuery(text),
+    handle: parseAccountInput(text) ?? null,
+    isLookup: text.trim().startsWith('@'),
+    includesProfiles: input.broad ?? false,
+  };
   return rankedConnection(await searchUsers(database, logId, context.viewerId, search, popular), kind, range, logId);
 }
 

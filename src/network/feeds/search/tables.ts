@@ -2,10 +2,12 @@ import { readModelTable } from '../../model/table.ts';
 import { table, type EventContext } from '../../../projections/tables/table.ts';
 import { createdAtOf } from '../../content/posts/history.ts';
 import { isPublic } from '../../content/posts/details.ts';
-import { postTime } from '../../model/post-id.ts';
+import { postTime, type PostId } from '../../model/post-id.ts';
 import type { PostContent, PostCreated } from '../../content/posts/events.ts';
 import { tokenizeForIndex } from '../../../text/search-words.ts';
-import { authorWord, dateTerms, propertyTerms } from './terms.ts';
+import { authorWord, dateTerms, propertyTerms, textTerms } from './terms.ts';
+import type { PostEdited } from '../../content/edits/events.ts';
+import type { LinkPreview } from '../../model/link-preview.ts';
 
 // The search index for posts and users. Each post has one row with all its words. One row per word would take three times as long to write,
 // and four times the space.
@@ -27,6 +29,8 @@ export const postSpansSql = `(array[place >> ${spanBits.short}, ~(place >> ${spa
 const termColumns = {
   words: 'text[] collate "C" not null',
   poll_words: 'text[] collate "C" not null',
+  // The title of the link preview, which arrives later and is fetched again after an edit.
+  card_words: 'text[] collate "C" not null',
   // Terms that edits cannot change, such as the date.
   fixed_terms: 'text[] collate "C" not null',
   // The version of the post that these terms come from.
@@ -34,7 +38,15 @@ const termColumns = {
 } as const;
 
 /** An SQL expression for all of a post's search terms. */
-export const postTermsSql = '(words || poll_words || fixed_terms)';
+export const postTermsSql = '(words || poll_words || card_words || fixed_terms)';
+
+const wordChanges = {
+  PostEdited: (edit: PostEdited, eventContext: EventContext) => editableWords(edit, edit.number, eventContext),
+  LinkPreviewAttached: ({ postId, preview }: { readonly postId: PostId; readonly preview: LinkPreview }) => ({
+    post_id: postId,
+    card_words: textTerms(preview.title).join(' '),
+  }),
+};
 
 /** Only public posts are searchable. */
 export const postWords = table({
@@ -47,7 +59,7 @@ export const postWords = table({
   key: ['post_id'],
   indexes: { post_words_by_word: `using gin (${postTermsSql}, ${postSpansSql}) ${pendingListLimit}` },
   addedBy: { PostCreated: (post, eventContext) => (post.history ? [] : toWordRows(post, eventContext)) },
-  changedBy: { PostEdited: (edit, eventContext) => editableWords(edit, edit.number, eventContext) },
+  changedBy: wordChanges,
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
 });
@@ -64,7 +76,7 @@ export const historyWords = table({
       return rows.map((row) => ({ created_at: createdAtOf(post.postId, post.history, eventContext.time), ...row }));
     },
   },
-  changedBy: { PostEdited: (edit, eventContext) => editableWords(edit, edit.number, eventContext) },
+  changedBy: wordChanges,
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
 });
@@ -78,6 +90,10 @@ export const userWordsSql = `array_to_tsvector(${allUserWordsSql})`;
 /** The one- and two-letter prefixes of each word. They are indexed separately, because a prefix scan for them would read too many words. */
 export const userInitialsSql = `(${allUserWordsSql}::varchar(1)[]::text[] || ${allUserWordsSql}::varchar(2)[]::text[])`;
 
+/** Like `userWordsSql`, for the bio and the profile fields. */
+export const profileWordsSql = 'array_to_tsvector(bio_words || field_words)';
+export const hasProfileWords = 'cardinality(bio_words || field_words) > 0';
+
 export const userWords = readModelTable({
   name: 'user_words',
   columns: {
@@ -87,22 +103,37 @@ export const userWords = readModelTable({
     // The new address of a remote user who has been renamed.
     address_words: 'text[] collate "C" not null',
     name_words: 'text[] collate "C" not null',
+    bio_words: 'text[] collate "C" not null',
+    field_words: 'text[] collate "C" not null',
   },
   key: ['user_id'],
-  indexes: { user_words_by_word: `using gin (${userWordsSql}, ${userInitialsSql}) ${pendingListLimit}` },
+  indexes: {
+    user_words_by_word: `using gin (${userWordsSql}, ${userInitialsSql}) ${pendingListLimit}`,
+    user_words_by_profile: `using gin (${profileWordsSql}) ${pendingListLimit} where ${hasProfileWords}`,
+  },
   addedBy: {
     UserRegistered: ({ handle, name }, { user }) => ({
       user_id: user,
       handle_words: splitName(handle).join(' '),
       address_words: '',
+      bio_words: '',
+      field_words: '',
       name_words: splitName(name).join(' '),
     }),
   },
   removedBy: { AccountDeleted: (_, { user }) => ({ user_id: user }) },
   changedBy: {
-    AccountDeleted: (_, { user }) => ({ user_id: user, name_words: '' }),
+    AccountDeleted: (_, { user }) => ({ user_id: user, name_words: '', bio_words: '', field_words: '' }),
     RemoteActorChanged: ({ actor }, { user }) => ({ user_id: user, address_words: splitName(actor?.shown.address ?? '').join(' ') }),
-    ProfileChanged: ({ name }, { user }) => (name === undefined ? [] : { user_id: user, name_words: splitName(name).join(' ') }),
+    ProfileChanged: ({ name, bio, fields }, { user }) =>
+      (name ?? bio ?? fields) === undefined
+        ? []
+        : {
+            user_id: user,
+            ...(name !== undefined && { name_words: splitName(name).join(' ') }),
+            ...(bio !== undefined && { bio_words: tokenizeForIndex(bio).join(' ') }),
+            ...(fields && { field_words: tokenizeForIndex(fields.map((each) => `${each.name} ${each.value}`).join(' ')).join(' ') }),
+          },
   },
   onAccountDeletion: 'by-feature',
 });
@@ -110,13 +141,14 @@ export const userWords = readModelTable({
 /** The columns that an edit changes. An edit only includes the poll if it changed. */
 function editableWords({ postId, text, details }: PostContent, editCount: number, { user }: EventContext) {
   if (!isPublic(details)) return [];
-  const words = [authorWord(user), ...tokenizeForIndex(visibleText(text, details)), ...propertyTerms({ ...details, text })].join(' ');
+  const words = [authorWord(user), ...textTerms(searchedText(text, details)), ...propertyTerms({ ...details, text })].join(' ');
   return [
     {
       post_id: postId,
       words,
+      card_words: '',
       edit_count: editCount,
-      ...(details?.poll && { poll_words: tokenizeForIndex(details.poll.options.join(' ')).join(' ') }),
+      ...(details?.poll && { poll_words: textTerms(details.poll.options.join(' ')).join(' ') }),
     },
   ];
 }
@@ -131,8 +163,9 @@ function toWordRows(post: PostCreated, eventContext: EventContext) {
   return editableWords(post, 0, eventContext).map((row) => ({ fixed_terms: fixed, poll_words: '', ...row }));
 }
 
-function visibleText(text: string, details: { readonly contentWarning?: string } | undefined): string {
-  return details?.contentWarning === undefined ? text : `${details.contentWarning} ${text}`;
+function searchedText(text: string, details: PostContent['details']): string {
+  if (details === undefined) return text;
+  return [details.contentWarning, text, ...(details.media ?? []).map(({ description }) => description)].filter(Boolean).join(' ');
 }
 
 /** Splits at underscores too, so that both "june_m" and "moves" match "june_moves". */

@@ -1,6 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { mayHaveLink } from '../../../text/links.ts';
 import { textParts } from '../../../text/text-parts.ts';
+import { tokenizeForIndex } from '../../../text/search-words.ts';
 
 // Search operators use the same index as words: a post has terms for its author, its properties and its date. These cannot collide with
 // words.
@@ -58,4 +59,23 @@ export function periodTerms(start: number, end: number): string[] {
     time = units[largest]![1];
   }
   return terms;
+}
+
+/** A search for the beginning of a word needs this many characters. Fewer would match too many posts that must then be checked. */
+const prefixLength = 4;
+
+/** The term that all words with the same first characters share. Undefined for a shorter word. */
+export function prefixTerm(word: string): string | undefined {
+  if (word.length < prefixLength) return undefined;
+  const start = word.slice(0, prefixLength);
+  // The few words outside the Basic Multilingual Plane are found only in full.
+  return /[\ud800-\udfff]/.test(start) ? undefined : `${start}*`;
+}
+
+/** The words of a text, and their prefix terms. */
+export function textTerms(text: string): string[] {
+  const words = tokenizeForIndex(text);
+  const terms = new Set(words);
+  for (const word of words) terms.add(prefixTerm(word) ?? word);
+  return [...terms];
 }

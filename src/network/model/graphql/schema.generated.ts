@@ -2919,6 +2919,7 @@ export interface FieldArguments {
     readonly token: string;
   };
   'Query.announcements': {
+    readonly matching?: string | null;
     readonly atLeast?: Position | null;
   };
   'Query.appRequest': {
@@ -3128,6 +3129,7 @@ export interface FieldArguments {
   'Query.search': {
     readonly text: string;
     readonly type: SearchType;
+    readonly broad: boolean | null;
     readonly first?: number | null;
     readonly after?: string | null;
     readonly atLeast?: Position | null;

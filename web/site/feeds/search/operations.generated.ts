@@ -1,5 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
+import { announcementFragment, type Announcement } from '../../moderation/announcements/live.generated.ts';
 import { listedUserFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, remoteOriginFragment, type ListedUser, type PageInfo, type Post, userFragment } from '../../model/fragments.generated.ts';
 
 export type SearchPostsQuery = {
@@ -12,7 +13,7 @@ export type SearchPostsQuery = {
   };
 };
 export const searchPostsQuery = (
-  "query($text:String!$first:Int$after:String){page:search(text:$text type:POSTS first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:POSTS broad:true first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<SearchPostsQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type SearchUsersQuery = {
@@ -25,7 +26,7 @@ export type SearchUsersQuery = {
   };
 };
 export const searchUsersQuery = (
-  "query($text:String!$first:Int$after:String){page:search(text:$text type:USERS first:$first after:$after){edges{cursor node{__typename ...ListedUser}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment + remoteOriginFragment
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:USERS broad:true first:$first after:$after){edges{cursor node{__typename ...ListedUser}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment + remoteOriginFragment
 ) as Operation<SearchUsersQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type SearchHashtagsQuery = {
@@ -54,5 +55,10 @@ export type AlsoFoundQuery = {
   };
 };
 export const alsoFoundQuery = (
-  "query($text:String!){people:search(text:$text type:USERS first:3){edges{node{__typename ...ListedUser}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag}}}}}" + listedUserFragment + userFragment + remoteOriginFragment
+  "query($text:String!){people:search(text:$text type:USERS broad:true first:3){edges{node{__typename ...ListedUser}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag}}}}}" + listedUserFragment + userFragment + remoteOriginFragment
 ) as Operation<AlsoFoundQuery, { readonly text: string }>;
+
+export type FoundAnnouncementsQuery = { readonly announcements: ReadonlyArray<Announcement> };
+export const foundAnnouncementsQuery = (
+  "query($text:String!){announcements(matching:$text){...Announcement}}" + announcementFragment
+) as Operation<FoundAnnouncementsQuery, { readonly text: string }>;

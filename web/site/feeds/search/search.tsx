@@ -22,6 +22,7 @@ import { canResolve } from '../../model/resolve.ts';
 import { viewer } from '../../model/viewer.ts';
 import { Lookup } from './lookup.tsx';
 import './search.css';
+import { FoundAnnouncements } from './announcements.tsx';
 
 const kinds = { posts: t('posts.title'), people: t('common.people'), hashtags: t('search.hashtags') } as const;
 type Kind = keyof typeof kinds;
@@ -53,6 +54,7 @@ export function Search() {
         ))}
       </div>
       {kind === 'posts' && <AlsoFound key={text} text={text} onPeople={() => search(text, 'people')} />}
+      {kind === 'posts' && <FoundAnnouncements key={`announcements ${text}`} text={text} />}
       <Results key={`${kind} ${text}`} text={text} kind={kind} />
     </>
   );

@@ -8,12 +8,25 @@ import { fail, toResult, type IdempotentInput, type Result } from '../../../mode
 import { requireReviewer } from '../../cases/service/access.ts';
 import { parseAnnouncementId, type AnnouncementId } from '../events.ts';
 import { findAnnouncement, readCurrentAnnouncements, readEndedAnnouncements, type Announcement } from '../queries.ts';
+import { limits } from '../../../../config/limits.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
+import { tokenizeForIndex, tokenizeQuery } from '../../../../text/search-words.ts';
 
-export async function listAnnouncements(context: Context, { atLeast }: AtLeast = {}): Promise<Announcement[]> {
+export async function listAnnouncements(
+  context: Context,
+  { atLeast, matching = null }: AtLeast & { readonly matching?: string | null } = {},
+): Promise<Announcement[]> {
   const viewerId = viewerOf(context);
+  if (matching !== null && matching.length > limits.searchLengthMax)
+    throw badUserInput(serverMessage('error.searchTooLong', { max: limits.searchLengthMax, length: matching.length }));
   await waitForAtLeast(context, ['network'], atLeast);
-  return readCurrentAnnouncements(context.services.database, viewerId, context.services.clock.now());
+  const current = await readCurrentAnnouncements(context.services.database, viewerId, context.services.clock.now());
+  return matching === null ? current : current.filter(({ text }) => hasPrefixes(tokenizeForIndex(text), tokenizeQuery(matching)));
 }
+
+const hasPrefixes = (words: readonly string[], prefixes: readonly string[]): boolean =>
+  prefixes.length > 0 && prefixes.every((prefix) => words.some((word) => word.startsWith(prefix)));
 
 export async function listEndedAnnouncements(context: Context): Promise<Announcement[]> {
   const viewerId = await requireReviewer(context);
