@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { isSmallCommunity } from '../../base/site.ts';
 import { t } from '../../base/texts.ts';
 import { siteUrl } from '../../base/urls.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -40,6 +41,7 @@ function destinationsOf(handle: string): { readonly shown: Destination[]; readon
     { path: '/lists', text: t('lists.title'), icon: 'list' },
     { path: '/scheduled', text: t('scheduled.title'), icon: 'clock' },
   ];
+  if (isSmallCommunity.value) more.push({ path: '/invite', text: t('invitations.invitePeople'), icon: 'person' });
   if (role.value) more.push({ path: '/moderation', text: t('moderation.title'), icon: 'flag', count: queueLength.value });
   more.push({ path: '/settings', text: t('settings.title'), icon: 'settings' });
   // On a phone, Search is in the page header.
