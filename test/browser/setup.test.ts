@@ -24,6 +24,15 @@ async function enterCredentials(window: Window, handle: string): Promise<void> {
   await submit(window);
 }
 
+/** Reads the screen as a camera would, including whatever covers the code. */
+async function scanQrCode(window: Window): Promise<string | undefined> {
+  const { data, info } = await sharp(await window.screenshot())
+    .ensureAlpha()
+    .raw()
+    .toBuffer({ resolveWithObject: true });
+  return jsQR.default(new Uint8ClampedArray(data), info.width, info.height)?.data;
+}
+
 describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipped without Chromium)', () => {
   let directory: TempDir;
   let proxy: Awaited<ReturnType<typeof startPathProxy>>;
@@ -121,12 +130,8 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     await member.getByLabel('Who is it for?').fill('My neighbor');
     await member.getByRole('button', { name: /^Create/ }).click();
     await member.locator('.qr-code summary').click();
+    await guest.goto(await eventually(() => scanQrCode(member), 'the QR code can be scanned'));
     await inspect(member, 'invite', '.qr-code svg');
-    const { data, info } = await sharp(await member.locator('.qr-code svg').screenshot())
-      .ensureAlpha()
-      .raw()
-      .toBuffer({ resolveWithObject: true });
-    await guest.goto(jsQR.default(new Uint8ClampedArray(data), info.width, info.height)!.data);
     await guest.getByText('ben has invited you').waitFor();
     await enterCredentials(guest, 'cleo');
     await guest.locator('.code-card').waitFor();

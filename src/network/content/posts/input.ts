@@ -7,7 +7,7 @@ import { checkStorable } from '../../model/storable.ts';
 import type { IdempotentInput } from '../../model/result.ts';
 import type { PostDetails } from './details.ts';
 import { longestPostText } from './text-rules.ts';
-import { lengthMessage } from '../../../i18n/length-message.ts';
+import { lengthMessage } from '../../model/length-message.ts';
 
 export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
 

@@ -11,7 +11,7 @@ import type { PostRow } from '../../model/post-row.ts';
 import { postLength } from '../post-length/setting.ts';
 import { limits } from '../../../config/limits.ts';
 import { postBytesFor } from './text-rules.ts';
-import { lengthMessage } from '../../../i18n/length-message.ts';
+import { lengthMessage } from '../../model/length-message.ts';
 
 /** A post as it would be published. For an edit, this includes the fields that stay unchanged. */
 export interface PostDraft {

@@ -46,6 +46,7 @@ const wordChanges = {
     post_id: postId,
     card_words: textTerms(preview.title).join(' '),
   }),
+  LinkPreviewRemoved: ({ postId }: { readonly postId: PostId }) => ({ post_id: postId, card_words: '' }),
 };
 
 /** Only public posts are searchable. */

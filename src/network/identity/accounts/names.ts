@@ -4,7 +4,7 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import type { ProfileField } from '../../model/user-row.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { checkStorable } from '../../model/storable.ts';
-import { lengthMessage } from '../../../i18n/length-message.ts';
+import { lengthMessage } from '../../model/length-message.ts';
 
 /** Line breaks, control characters and bidirectional controls. A name must not affect the surrounding text. */
 const forbiddenInName = /[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u2069]/u;

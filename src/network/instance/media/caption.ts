@@ -3,7 +3,7 @@ import { checkStorable } from '../../model/storable.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { isFocus, type Caption } from '../../model/image.ts';
-import { lengthMessage } from '../../../i18n/length-message.ts';
+import { lengthMessage } from '../../model/length-message.ts';
 
 export interface CaptionInput {
   readonly description?: string | null | undefined;

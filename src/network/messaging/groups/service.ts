@@ -17,7 +17,7 @@ import { recordSetting, updateMarkers, type MarkerResult } from '../direct-messa
 import { isValidName, type ChangeGroup } from './commands.ts';
 import type { GroupRow } from './group-sql.ts';
 import { findAdditionFacts, isVoidAddition, type AdditionFacts, findOwner } from './queries.ts';
-import { lengthMessage } from '../../../i18n/length-message.ts';
+import { lengthMessage } from '../../model/length-message.ts';
 
 export interface GroupInput extends IdempotentInput {
   readonly id: string;

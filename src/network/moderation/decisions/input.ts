@@ -4,7 +4,7 @@ import { serverMessage, type ServerMessage } from '../../../i18n/server-message.
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { allMeasures, isStrike, type DecisionFields, type Measure } from './events.ts';
-import { lengthMessage } from '../../../i18n/length-message.ts';
+import { lengthMessage } from '../../model/length-message.ts';
 
 export interface MeasuresInput {
   readonly postId?: string | null;

@@ -25,7 +25,7 @@ test('a broad search finds the beginning of a word, from four characters', async
   expect(await find(ann, 'prun', 'POSTS', false)).toEqual([]);
 });
 
-test('alt text and the title of a link preview are found until an edit removes them', async () => {
+test('alt text and the title of a link preview are found until they are removed', async () => {
   const ann = await join();
   const media = [{ id: (await upload(site.system.urls[0], ann.token)).id, description: 'Frost on kale' }];
   const [photo, link, closed] = [
@@ -53,6 +53,17 @@ test('alt text and the title of a link preview are found until an edit removes t
     await ann.act('editPost', `id: "${link.id}" text: "Never mind"`),
   ]).toEqual(['ok', 'ok']);
   expect([await find(ann, 'kale'), await find(ann, 'apple')]).toEqual([[], []]);
+
+  await directWrites(site.system.node).send(ann.handle, {
+    type: 'AttachLinkPreview',
+    postId: link.id,
+    version: 1,
+    followersOnly: false,
+    preview,
+  });
+  expect(await find(ann, 'apple')).toEqual(['Never mind']);
+  await ann.act('removeLinkPreview', `id: "${link.id}"`);
+  expect(await find(ann, 'apple')).toEqual([]);
 });
 
 test('members are found by their bios and profile fields, after those with a matching name, unless they are hidden', async () => {

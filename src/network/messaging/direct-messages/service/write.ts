@@ -22,7 +22,7 @@ import { claimAttachments, type MediaInput } from '../../../instance/media/servi
 import { all } from '../../../../platform/maybe-promise.ts';
 import { checkReach } from '../../../identity/privacy/reach.ts';
 import { findContinuedGroup } from './continued-group.ts';
-import { lengthMessage } from '../../../../i18n/length-message.ts';
+import { lengthMessage } from '../../../model/length-message.ts';
 
 /** Needs either `to` or `conversationId`. */
 export interface SendMessageInput extends IdempotentInput {

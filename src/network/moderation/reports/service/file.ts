@@ -14,7 +14,7 @@ import { notifyStaff } from '../../decisions/notify.ts';
 import { readOpenReports } from '../open-reports.ts';
 import { findSubject, type ReportTarget } from '../subject.ts';
 import { isSiteFederating } from '../../../model/fediverse.ts';
-import { lengthMessage } from '../../../../i18n/length-message.ts';
+import { lengthMessage } from '../../../model/length-message.ts';
 
 /** Needs exactly one of `postId`, `messageId` and `handle`. */
 export interface ReportInput extends IdempotentInput {

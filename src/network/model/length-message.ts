@@ -1,5 +1,5 @@
-import { isLongerThan } from '../text/text-length.ts';
-import { serverMessage, type ServerMessage } from './server-message.ts';
+import { isLongerThan } from '../../text/text-length.ts';
+import { serverMessage, type ServerMessage } from '../../i18n/server-message.ts';
 
 /** The messages about a text that is limited in both characters and bytes. They all carry the parameters `max` and `bytes`. */
 export const lengthMessageIds = [
