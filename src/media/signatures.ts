@@ -14,4 +14,4 @@ export const clipSignatures = [
 ];
 export const playlistSignature = /^(\xef\xbb\xbf)?\s*(#EXTM3U|ffconcat|\[playlist\])/i;
 /** AVI, Flash Video, Windows Media, AIFF, MPEG program streams, and MPEG transport streams, whose packets camcorders prefix with 4 bytes. */
-export const unsupportedClipSignature = /^(RIFF.{4}AVI |FLV|0&\xb2u|FORM.{4}AIF|\0\0.\xba|(?!RIFF|\xff\xd8)(.{4})?G@[\0\x11])/s;
+export const unsupportedClipSignature = /^(RIFF.{4}AVI |FLV|0&\xb2u|FORM.{4}AIF|\0\0.\xba|(?!RIFF|\xff\xd8)(.{4})?G@[^ -\xff])/s;

@@ -9,7 +9,7 @@ import { createTown } from '../../src/operations/demo/town.ts';
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { logFolder, postgresFolder } from '../../src/platform/disk/data-directory.ts';
 import { hashPassword } from '../../src/gateway/sessions/passwords.ts';
-import { aboutSetting, defaultAbout } from '../../src/network/instance/about/settings.ts';
+import { aboutSetting, accentSetting, coverSetting, defaultAbout } from '../../src/network/instance/about/settings.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { linkPreviewsStream } from '../../src/network/content/link-previews/events.ts';
@@ -35,7 +35,6 @@ import type { DomainEvent } from '../../src/events/event-types.ts';
 import { deliveryProgressStream } from '../../src/network/federation/outbox/events.ts';
 import { channelCreators } from '../../src/network/content/channels/setting.ts';
 import { deriveChannelId } from '../../src/network/model/channel.ts';
-import { accentSetting, coverSetting } from '../../src/network/instance/about/settings.ts';
 import { postLength } from '../../src/network/content/post-length/setting.ts';
 import { smallCommunity } from '../../src/network/instance/small-community/setting.ts';
 
