@@ -61,9 +61,10 @@ describe.skipIf((await findBrowser()) === undefined)('link previews and trends o
 
   test('the reporter hears that their report was reviewed', async () => {
     const [ann, ben] = [await join(), await join()];
-    await ann.act('report', `postId: "${(await ben.post('Spam')).id}" reason: "Spam"`);
+    const about = `postId: "${(await ben.post('Spam')).id}"`;
+    await ann.act('report', `${about} reason: "Spam"`);
     const window = await open(ann, '/');
-    await decide(site.mod, ben, 'SUSPEND');
+    expect(await decide(site.mod, ben, 'DELETE', about)).toBe('ok');
     await window.getByRole('link', { name: 'Your report was reviewed' }).waitFor();
   });
 

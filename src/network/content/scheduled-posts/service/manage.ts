@@ -8,7 +8,7 @@ import { checkStorable } from '../../../model/storable.ts';
 import { normalizeText } from '../../posts/input.ts';
 import { sendPostCommand } from '../../posts/rule.ts';
 import { preparePost, type CreatePostInput, type PreparedPost } from '../../posts/service/create.ts';
-import { type SubmittedPost, type ScheduledPost } from '../queries.ts';
+import type { ScheduledPost, SubmittedPost } from '../queries.ts';
 import { parseScheduleId, type ScheduleId } from '../schedule-id.ts';
 import { prepareScheduledPost } from './prepare.ts';
 import { getScheduledPost, listScheduledPosts } from './read.ts';

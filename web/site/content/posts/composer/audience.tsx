@@ -15,7 +15,7 @@ const QuotePolicyField = lazy(async () => (await import('../../quotes/policy.tsx
 const visibilities = () =>
   ({
     PUBLIC: {
-      icon: isMembersOnly.value ? 'flock' : 'globe',
+      icon: isMembersOnly.value ? 'people' : 'globe',
       name: isMembersOnly.value ? t('membersOnly.audience') : t('composer.public'),
       hint: t('composer.publicHint'),
     },
