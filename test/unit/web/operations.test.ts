@@ -1,5 +1,5 @@
 import { Kind, buildSchema, lexicographicSortSchema, parse } from 'graphql';
-import { describe, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { readSiteOperations } from '../../../scripts/generate/files.ts';
 import { documentOf, operationModules, parseDefinitions } from '../../../scripts/generate/operations.ts';
 import { readExecutableSchemaText } from '../../../src/api/graphql/schema-text.ts';
@@ -20,6 +20,12 @@ describe("the site's operations", () => {
       expect(prepareDocument(schema, text), name).not.toHaveProperty('errors');
       if (name.endsWith('Subscription')) expect(parse(text).tokenCount, name).toBeLessThanOrEqual(limits.subscribeTokensMax);
     }
+  });
+
+  test('leave room for a full page of replies in a thread', () => {
+    const prepared = prepareDocument(schema, operations.find(({ name }) => name === 'ThreadQuery')!.text);
+    assert(!('errors' in prepared));
+    expect(prepared.analysis.complexity('Thread', { url: '/', first: 50 })).toBeLessThanOrEqual(limits.queryComplexityMax);
   });
 
   test('are all used', () => {

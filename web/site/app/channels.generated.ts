@@ -1,11 +1,11 @@
 // Generated from channels.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../base/operation.ts';
 import { edgeFragment, postPageFragment, type Edge, type PostPage } from '../feeds/timelines/operations.generated.ts';
-import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, remoteOriginFragment, userFragment } from '../model/fragments.generated.ts';
+import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, userFragment } from '../model/fragments.generated.ts';
 
 export type ChannelTimelineQuery = { readonly parent: { readonly page: PostPage } | null };
 export const channelTimelineQuery = (
-  "query($id:ID!$replies:Boolean!$first:Int$after:String){parent:channel(id:$id){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($id:ID!$replies:Boolean!$first:Int$after:String){parent:channel(id:$id){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<ChannelTimelineQuery, {
   readonly id: string;
   readonly replies: boolean;
@@ -15,10 +15,10 @@ export const channelTimelineQuery = (
 
 export type ChannelPostsSubscription = { readonly edge: Edge };
 export const channelPostsSubscription = (
-  "subscription($id:ID!$after:String$since:Position){edge:channelTimeline(id:$id after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "subscription($id:ID!$after:String$since:Position){edge:channelTimeline(id:$id after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<ChannelPostsSubscription, { readonly id: string; readonly after?: string | null; readonly since?: string | null }>;
 
 export type OwnChannelPostsQuery = { readonly page: PostPage };
 export const ownChannelPostsQuery = (
-  "query($first:Int$after:String){page:ownChannelPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($first:Int$after:String){page:ownChannelPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<OwnChannelPostsQuery, { readonly first?: number | null; readonly after?: string | null }>;

@@ -23,14 +23,17 @@ export type User = {
   readonly handle: string;
   readonly name: string;
   readonly avatar: { readonly previewUrl: string } | null;
-  readonly remote: RemoteOrigin | null;
+  readonly remote: {
+    readonly url: string;
+    readonly emojis: ReadonlyArray<{ readonly shortcode: string; readonly staticUrl: string }>;
+  } | null;
   readonly locked: boolean;
   readonly viewerRequested: boolean;
   readonly viewerFollows: boolean;
   readonly viewerBlocks: boolean;
   readonly viewerMutes: boolean;
 };
-export const userFragment = "fragment User on User{id handle name avatar{previewUrl}remote{...RemoteOrigin}locked viewerRequested viewerFollows viewerBlocks viewerMutes}";
+export const userFragment = "fragment User on User{id handle name avatar{previewUrl}remote{url emojis{shortcode staticUrl}}locked viewerRequested viewerFollows viewerBlocks viewerMutes}";
 
 export type RemoteOrigin = {
   readonly url: string;
@@ -100,7 +103,10 @@ export type PostContent = {
     readonly contexts: ReadonlyArray<FilterContext>;
   }>;
   readonly language: string | null;
-  readonly remote: RemoteOrigin | null;
+  readonly remote: {
+    readonly url: string;
+    readonly emojis: ReadonlyArray<{ readonly shortcode: string; readonly staticUrl: string }>;
+  } | null;
   readonly media: ReadonlyArray<Media>;
   readonly linkPreview: {
     readonly url: string;
@@ -134,12 +140,16 @@ export type PostContent = {
         readonly contexts: ReadonlyArray<FilterContext>;
       }>;
       readonly poll: { readonly ended: boolean } | null;
-      readonly media: ReadonlyArray<Media>;
+      readonly media: ReadonlyArray<{
+        readonly previewUrl: string;
+        readonly description: string | null;
+        readonly playback: { readonly type: PlaybackType } | null;
+      }>;
       readonly author: { readonly handle: string; readonly name: string };
     } | null;
   } | null;
 };
-export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt quotePolicy viewerForbiddenInteractions viewerFilters{title action contexts}language remote{...RemoteOrigin}media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt endless ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{...Media}author{handle name}}}}";
+export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt quotePolicy viewerForbiddenInteractions viewerFilters{title action contexts}language remote{url emojis{shortcode staticUrl}}media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt endless ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description playback{type}}author{handle name}}}}";
 
 export type Post = PostContent & {
   readonly id: string;

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, postContentFragment, remoteOriginFragment, type PostContent } from '../../model/fragments.generated.ts';
+import { mediaFragment, postContentFragment, type PostContent } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type EditPostInput = {
@@ -64,12 +64,12 @@ export const postVersionsQuery = (
 
 export type PostChangesSubscription = { readonly post: PostContent };
 export const postChangesSubscription = (
-  "subscription($ids:[ID!]){post:postChanges(ids:$ids){...PostContent}}" + postContentFragment + remoteOriginFragment + mediaFragment
+  "subscription($ids:[ID!]){post:postChanges(ids:$ids){...PostContent}}" + postContentFragment + mediaFragment
 ) as Operation<PostChangesSubscription, { readonly ids?: ReadonlyArray<string> | null }>;
 
 export type EditPostMutation = {
   readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const editPostMutation = (
-  "mutation($input:EditPostInput!){result:editPost(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + remoteOriginFragment + mediaFragment
+  "mutation($input:EditPostInput!){result:editPost(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + mediaFragment
 ) as Operation<EditPostMutation, { readonly input: EditPostInput }>;

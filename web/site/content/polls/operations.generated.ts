@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, postContentFragment, remoteOriginFragment, type PostContent } from '../../model/fragments.generated.ts';
+import { mediaFragment, postContentFragment, type PostContent } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type VoteInput = {
@@ -13,5 +13,5 @@ export type VoteMutation = {
   readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const voteMutation = (
-  "mutation($input:VoteInput!){result:vote(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + remoteOriginFragment + mediaFragment
+  "mutation($input:VoteInput!){result:vote(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + mediaFragment
 ) as Operation<VoteMutation, { readonly input: VoteInput }>;

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, remoteOriginFragment, type PageInfo, type Post, type PostContent, userFragment } from '../../model/fragments.generated.ts';
+import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type PostContent, userFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
@@ -25,14 +25,14 @@ export type QuotesQuery = {
   } | null;
 };
 export const quotesQuery = (
-  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:quotes(first:$first after:$after){edges{cursor node{...Post}}pageInfo{...PageInfo}}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:quotes(first:$first after:$after){edges{cursor node{...Post}}pageInfo{...PageInfo}}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<QuotesQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type RevokeQuoteMutation = {
   readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const revokeQuoteMutation = (
-  "mutation($input:RevokeQuoteInput!){result:revokeQuote(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + remoteOriginFragment + mediaFragment
+  "mutation($input:RevokeQuoteInput!){result:revokeQuote(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + mediaFragment
 ) as Operation<RevokeQuoteMutation, { readonly input: RevokeQuoteInput }>;
 
 export type RevokeHiddenQuotesMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
@@ -49,7 +49,7 @@ export type SetQuotePolicyMutation = {
   readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const setQuotePolicyMutation = (
-  "mutation($input:SetQuotePolicyInput!){result:setQuotePolicy(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + remoteOriginFragment + mediaFragment
+  "mutation($input:SetQuotePolicyInput!){result:setQuotePolicy(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + mediaFragment
 ) as Operation<SetQuotePolicyMutation, { readonly input: SetQuotePolicyInput }>;
 
 export type SetDefaultQuotePolicyMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };

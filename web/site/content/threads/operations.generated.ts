@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, postContentFragment, postFragment, remoteOriginFragment, type Post, userFragment } from '../../model/fragments.generated.ts';
+import { mediaFragment, postContentFragment, postFragment, type Post, userFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ThreadInput = { readonly commandId?: string | null; readonly id: string };
@@ -32,17 +32,17 @@ export type ThreadQuery = {
   } | null;
 };
 export const threadQuery = (
-  "query($url:String!$first:Int!){postByUrl(url:$url){...Post line{...ThreadLine}linesAbove{...ThreadLine}linesBelow(first:$first){...ThreadLine}}}" + postFragment + threadLineFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($url:String!$first:Int!){postByUrl(url:$url){...Post line{...ThreadLine}linesAbove{...ThreadLine}linesBelow(first:$first){...ThreadLine}}}" + postFragment + threadLineFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<ThreadQuery, { readonly url: string; readonly first: number }>;
 
 export type MoreRepliesQuery = { readonly postByUrl: { readonly linesBelow: ReadonlyArray<ThreadLine> } | null };
 export const moreRepliesQuery = (
-  "query($url:String!$first:Int!$after:ID!){postByUrl(url:$url){linesBelow(first:$first after:$after){...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($url:String!$first:Int!$after:ID!){postByUrl(url:$url){linesBelow(first:$first after:$after){...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<MoreRepliesQuery, { readonly url: string; readonly first: number; readonly after: string }>;
 
 export type ThreadChangesSubscription = { readonly change: { readonly line: ThreadLine | null } };
 export const threadChangesSubscription = (
-  "subscription($id:ID!){change:threadChanges(id:$id){line{...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "subscription($id:ID!){change:threadChanges(id:$id){line{...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<ThreadChangesSubscription, { readonly id: string }>;
 
 export type SetReplyControlMutation = {

@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, remoteOriginFragment, type PageInfo, type Post, type User, userFragment } from '../../model/fragments.generated.ts';
+import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, type User, userFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
@@ -47,7 +47,7 @@ export type NotificationsQuery = {
   };
 };
 export const notificationsQuery = (
-  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + userFragment + postFragment + remoteOriginFragment + postContentFragment + mediaFragment
+  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + userFragment + postFragment + postContentFragment + mediaFragment
 ) as Operation<NotificationsQuery, {
   readonly only?: NotificationFilter | null;
   readonly exceptGroups?: ReadonlyArray<string> | null;
@@ -68,7 +68,7 @@ export const readMarkerQuery = (
 
 export type NewNotificationsSubscription = { readonly edge: { readonly cursor: string; readonly node: NotificationFields } };
 export const newNotificationsSubscription = (
-  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since){cursor node{...NotificationFields}}}" + notificationFieldsFragment + userFragment + postFragment + remoteOriginFragment + postContentFragment + mediaFragment
+  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since){cursor node{...NotificationFields}}}" + notificationFieldsFragment + userFragment + postFragment + postContentFragment + mediaFragment
 ) as Operation<NewNotificationsSubscription, { readonly after?: string | null; readonly since?: string | null }>;
 
 export type MarkNotificationsReadMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };

@@ -1,7 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import { announcementFragment, type Announcement } from '../../moderation/announcements/live.generated.ts';
-import { listedUserFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, remoteOriginFragment, type ListedUser, type PageInfo, type Post, userFragment } from '../../model/fragments.generated.ts';
+import { listedUserFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type ListedUser, type PageInfo, type Post, userFragment } from '../../model/fragments.generated.ts';
 
 export type SearchPostsQuery = {
   readonly page: {
@@ -13,7 +13,7 @@ export type SearchPostsQuery = {
   };
 };
 export const searchPostsQuery = (
-  "query($text:String!$first:Int$after:String){page:search(text:$text type:POSTS broad:true first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:POSTS broad:true first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<SearchPostsQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type SearchUsersQuery = {
@@ -26,7 +26,7 @@ export type SearchUsersQuery = {
   };
 };
 export const searchUsersQuery = (
-  "query($text:String!$first:Int$after:String){page:search(text:$text type:USERS broad:true first:$first after:$after){edges{cursor node{__typename ...ListedUser}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment + remoteOriginFragment
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:USERS broad:true first:$first after:$after){edges{cursor node{__typename ...ListedUser}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
 ) as Operation<SearchUsersQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type SearchHashtagsQuery = {
@@ -55,7 +55,7 @@ export type AlsoFoundQuery = {
   };
 };
 export const alsoFoundQuery = (
-  "query($text:String!){people:search(text:$text type:USERS broad:true first:3){edges{node{__typename ...ListedUser}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag}}}}}" + listedUserFragment + userFragment + remoteOriginFragment
+  "query($text:String!){people:search(text:$text type:USERS broad:true first:3){edges{node{__typename ...ListedUser}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag}}}}}" + listedUserFragment + userFragment
 ) as Operation<AlsoFoundQuery, { readonly text: string }>;
 
 export type FoundAnnouncementsQuery = { readonly announcements: ReadonlyArray<Announcement> };

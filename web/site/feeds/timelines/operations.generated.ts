@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, remoteOriginFragment, type PageInfo, type Post, userFragment } from '../../model/fragments.generated.ts';
+import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, type PageInfo, type Post, userFragment } from '../../model/fragments.generated.ts';
 
 export type TimelineScope = 'ALL' | 'LOCAL' | 'REMOTE';
 
@@ -34,7 +34,7 @@ export type HomeQuery = {
   };
 };
 export const homeQuery = (
-  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HomeQuery, {
   readonly first?: number | null;
   readonly after?: string | null;
@@ -52,7 +52,7 @@ export type PublicTimelineQuery = {
   };
 };
 export const publicTimelineQuery = (
-  "query($scope:TimelineScope$first:Int$after:String$atLeast:Position){page:publicTimeline(scope:$scope first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped(publicOnly:true){startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($scope:TimelineScope$first:Int$after:String$atLeast:Position){page:publicTimeline(scope:$scope first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped(publicOnly:true){startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<PublicTimelineQuery, {
   readonly scope?: TimelineScope | null;
   readonly first?: number | null;
@@ -62,12 +62,12 @@ export const publicTimelineQuery = (
 
 export type HashtagTimelineQuery = { readonly page: PostPage };
 export const hashtagTimelineQuery = (
-  "query($tag:String!$first:Int$after:String){page:hashtagTimeline(tag:$tag first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($tag:String!$first:Int$after:String){page:hashtagTimeline(tag:$tag first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HashtagTimelineQuery, { readonly tag: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type UserTimelineQuery = { readonly parent: { readonly page: PostPage } | null };
 export const userTimelineQuery = (
-  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<UserTimelineQuery, {
   readonly handle: string;
   readonly replies: boolean;
@@ -77,7 +77,7 @@ export const userTimelineQuery = (
 
 export type UserMediaQuery = { readonly parent: { readonly page: PostPage } | null };
 export const userMediaQuery = (
-  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:posts(onlyMedia:true first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:posts(onlyMedia:true first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<UserMediaQuery, {
   readonly handle: string;
   readonly first?: number | null;
@@ -86,12 +86,12 @@ export const userMediaQuery = (
 
 export type LikedPostsQuery = { readonly page: PostPage };
 export const likedPostsQuery = (
-  "query($first:Int$after:String){page:likedPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($first:Int$after:String){page:likedPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<LikedPostsQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type BookmarkedPostsQuery = { readonly page: PostPage };
 export const bookmarkedPostsQuery = (
-  "query($first:Int$after:String){page:bookmarkedPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "query($first:Int$after:String){page:bookmarkedPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<BookmarkedPostsQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type HomeChangesSubscription = {
@@ -105,12 +105,12 @@ export type HomeChangesSubscription = {
   } | { readonly position: string } | { readonly position: string; readonly cursor: string; readonly id: string };
 };
 export const homeChangesSubscription = (
-  "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{cursor repostedBy{handle name}node{...Post}}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{cursor repostedBy{handle name}node{...Post}}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HomeChangesSubscription, { readonly since?: string | null }>;
 
 export type PublicPostsSubscription = { readonly edge: Edge };
 export const publicPostsSubscription = (
-  "subscription($scope:TimelineScope$after:String$since:Position){edge:publicTimeline(scope:$scope after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "subscription($scope:TimelineScope$after:String$since:Position){edge:publicTimeline(scope:$scope after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<PublicPostsSubscription, {
   readonly scope?: TimelineScope | null;
   readonly after?: string | null;
@@ -119,5 +119,5 @@ export const publicPostsSubscription = (
 
 export type HashtagPostsSubscription = { readonly edge: Edge };
 export const hashtagPostsSubscription = (
-  "subscription($tag:String!$after:String$since:Position){edge:hashtagTimeline(tag:$tag after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+  "subscription($tag:String!$after:String$since:Position){edge:hashtagTimeline(tag:$tag after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HashtagPostsSubscription, { readonly tag: string; readonly after?: string | null; readonly since?: string | null }>;

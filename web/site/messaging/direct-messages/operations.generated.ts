@@ -107,7 +107,7 @@ export type ConversationsQuery = {
   };
 };
 export const conversationsQuery = (
-  "query($requests:Boolean$archived:Boolean$first:Int$after:String){page:conversations(requests:$requests archived:$archived first:$first after:$after){edges{cursor node{...ListedConversation}}pageInfo{...PageInfo}}}" + listedConversationFragment + pageInfoFragment + userFragment + groupChangeFragment + remoteOriginFragment
+  "query($requests:Boolean$archived:Boolean$first:Int$after:String){page:conversations(requests:$requests archived:$archived first:$first after:$after){edges{cursor node{...ListedConversation}}pageInfo{...PageInfo}}}" + listedConversationFragment + pageInfoFragment + userFragment + groupChangeFragment
 ) as Operation<ConversationsQuery, {
   readonly requests?: boolean | null;
   readonly archived?: boolean | null;
@@ -136,7 +136,7 @@ export type FollowedRecipientsQuery = {
   readonly viewer: { readonly following: { readonly edges: ReadonlyArray<{ readonly node: User }> } } | null;
 };
 export const followedRecipientsQuery = (
-  "{viewer{following(first:6){edges{node{...User}}}}}" + userFragment + remoteOriginFragment
+  "{viewer{following(first:6){edges{node{...User}}}}}" + userFragment
 ) as Operation<FollowedRecipientsQuery, Record<string, never>>;
 
 export type SearchRecipientsQuery = {
@@ -147,7 +147,7 @@ export type SearchRecipientsQuery = {
   };
 };
 export const searchRecipientsQuery = (
-  "query($text:String!){search(text:$text type:USERS first:6){edges{node{__typename ...ListedUser}}}}" + listedUserFragment + userFragment + remoteOriginFragment
+  "query($text:String!){search(text:$text type:USERS first:6){edges{node{__typename ...ListedUser}}}}" + listedUserFragment + userFragment
 ) as Operation<SearchRecipientsQuery, { readonly text: string }>;
 
 export type MessageChangesSubscription = {
