@@ -2,6 +2,7 @@ import { aboutTexts } from './catalogue/about.ts';
 import { announcementsTexts } from './catalogue/announcements.ts';
 import { appTexts } from './catalogue/app.ts';
 import { blocksTexts } from './catalogue/blocks.ts';
+import { channelMembersTexts } from './catalogue/channel-members.ts';
 import { channelsTexts } from './catalogue/channels.ts';
 import { generalTexts } from './catalogue/general.ts';
 import { composerTexts } from './catalogue/composer.ts';
@@ -64,6 +65,7 @@ export const catalogue = {
   ...announcementsTexts,
   ...appTexts,
   ...blocksTexts,
+  ...channelMembersTexts,
   ...channelsTexts,
   ...generalTexts,
   ...composerTexts,

@@ -39,7 +39,7 @@ export type SearchHashtagsQuery = {
   };
 };
 export const searchHashtagsQuery = (
-  "query($text:String!$first:Int$after:String){page:search(text:$text type:HASHTAGS first:$first after:$after){edges{cursor node{__typename ...on Hashtag{tag postCount}}}pageInfo{...PageInfo}}}" + pageInfoFragment
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:HASHTAGS first:$first after:$after){edges{cursor node{__typename ...on Hashtag{tag:name postCount}}}pageInfo{...PageInfo}}}" + pageInfoFragment
 ) as Operation<SearchHashtagsQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type AlsoFoundQuery = {
@@ -55,7 +55,7 @@ export type AlsoFoundQuery = {
   };
 };
 export const alsoFoundQuery = (
-  "query($text:String!){people:search(text:$text type:USERS broad:true first:3){edges{node{__typename ...ListedUser}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag}}}}}" + listedUserFragment + userFragment
+  "query($text:String!){people:search(text:$text type:USERS broad:true first:3){edges{node{__typename ...ListedUser}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag:name}}}}}" + listedUserFragment + userFragment
 ) as Operation<AlsoFoundQuery, { readonly text: string }>;
 
 export type FoundAnnouncementsQuery = { readonly announcements: ReadonlyArray<Announcement> };
