@@ -10,7 +10,7 @@ export const correctV3: Correction = ({ steps }) => {
 };
 
 /** Apps now get the generated avatar of a user who has not uploaded one. */
-export const correctAvatars: Correction = ({ steps, commands }) => {
+const correctAvatars: Correction = ({ steps, commands }) => {
   for (const step of [...steps, ...commands].filter(({ answer }) => answer !== undefined))
     step.answer = JSON.parse(JSON.stringify(step.answer), function (this: { acct?: string }, key, value: unknown) {
       const isAvatar = key.startsWith('avatar') && typeof value === 'string' && this.acct !== undefined && this.acct !== '-';
@@ -45,6 +45,13 @@ export const correctV4: Correction = (recording, available) => {
 
   // As on their account status page, moderators do not learn who made a decision about them.
   for (const entry of step('record for mod').answer.moderation.record) if (entry.handle === 'mod') entry.by = null;
+};
+
+export const correctV5: Correction = (recording, available) => {
+  correctAvatars(recording, available);
+
+  // One of these messages renamed the group, which no longer counts as unread.
+  find(recording.steps, 'conversations for bo').answer.all.edges[1].node.unread -= 1;
 };
 
 /** Moderation histories and the list of reports showed two removed posts, which can no longer be appealed. */

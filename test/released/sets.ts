@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { correctAvatars, correctV3, correctV4, eraseV4, eraseV5, type Correction } from './corrections.ts';
+import { correctV3, correctV4, correctV5, eraseV4, eraseV5, type Correction } from './corrections.ts';
 import type { Recording } from './steps.ts';
 
 /** What one release stored, responded and offered. README.md lists the files of a set. */
@@ -34,7 +34,7 @@ export const releasedSets: readonly ReleasedSet[] = [
     name: 'v5',
     deletedTexts: marked('after-erasure announcement filter keyword private-note remote scheduled'),
     erasureSchedule: /schedule +every 14/,
-    correct: correctAvatars,
+    correct: correctV5,
     erase: eraseV5,
     env: (outside, { tokens }) => ({
       STARLING_SERVER_KEYS: tokens['key']!,
