@@ -25,7 +25,9 @@ describe("the site's operations", () => {
   test('leave room for a full page of replies in a thread', () => {
     const prepared = prepareDocument(schema, operations.find(({ name }) => name === 'ThreadQuery')!.text);
     assert(!('errors' in prepared));
-    expect(prepared.analysis.complexity('Thread', { url: '/', first: 50 })).toBeLessThanOrEqual(limits.queryComplexityMax);
+    const complexity = prepared.analysis.complexity(null, { url: '/', first: 50 });
+    expect(complexity).toBeGreaterThan(0);
+    expect(complexity).toBeLessThanOrEqual(limits.queryComplexityMax);
   });
 
   test('are all used', () => {
