@@ -49,7 +49,7 @@ export function followOptionsAndQuotes(stage: () => Stage): void {
     expect(await window.getByLabel('Who can quote').inputValue()).toBe('NOBODY');
     await window.getByLabel('Who can quote').selectOption('FOLLOWERS');
     await window.locator('main textarea').press('Control+Enter');
-    await button('More').click();
+    await window.getByRole('main').getByRole('button', { name: 'More', exact: true }).click();
     expect(await policy()).toEqual(['followers']);
     await window.getByRole('menuitem', { name: 'Who can quote' }).click();
     await window.getByRole('radio', { name: 'Anyone' }).check();
