@@ -157,7 +157,7 @@ test('staff read a post only after a report, which needs past access to the chan
   expect([await report(outsider, rude.id), await report(ben, later.id), await evidence()]).toEqual([
     'post-not-found',
     'post-not-found',
-    null,
+    undefined,
   ]);
   expect([await report(ben, rude.id), await evidence()]).toEqual(['ok', { text: `Rude to @${outsider.handle}`, channel: { id } }]);
 });

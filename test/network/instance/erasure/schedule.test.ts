@@ -72,7 +72,7 @@ test("failed runs back off, and an unexpected error's text stays out of the log"
 test.each([
   [['--every', '1w'], 8, 'within 8 days'],
   [['--every', '12h', '--grace', '0'], 1, 'within 1 day,'],
-  [['--every', 'never'], null, 'until the operators erase it'],
+  [['--every', 'never'], null, 'until the admins erase it'],
 ])('after erase %j, every API states the schedule', async (args, days, text) => {
   const url = system.urls[1];
   expect(await eraseCommand(...args)).toBe(0);

@@ -87,7 +87,7 @@ test.each([
   ['FOLDER/../outside.jpg,', 'outside the folder'],
   ['link.jpg,', 'outside the folder'],
   ['folder.jpg,', 'not a regular file'],
-  ['large.jpg,', '16 MiB'],
+  ['large.jpg,', '16 MB'],
   ['cut.jpg,', 'it is damaged'],
   ['phone.jpg,', 'Use JPEG instead'],
   ['a.jpg|a.jpg|a.jpg|a.jpg|a.jpg,', 'at most 4'],
