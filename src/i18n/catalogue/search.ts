@@ -59,6 +59,14 @@ export const searchTexts = {
     ja: '見つかりませんでした',
     ar: 'لا نتائج',
   },
+  'search.noPosts': {
+    en: 'No matching posts',
+    de: 'Keine passenden Beiträge',
+    es: 'No hay publicaciones que coincidan',
+    fr: 'Aucune publication correspondante',
+    ja: '一致する投稿はありません',
+    ar: 'لا منشورات مطابقة',
+  },
   'search.noResultsHint': {
     en: 'Try fewer words, and check the spelling of filters such as has:poll. The beginning of a word needs at least four letters.',
     de: 'Versuch es mit weniger Wörtern und prüfe die Schreibweise von Filtern wie has:poll. Ein Wortanfang braucht mindestens vier Buchstaben.',

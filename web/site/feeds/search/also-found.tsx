@@ -10,7 +10,7 @@ import { alsoFoundQuery } from './operations.generated.ts';
 import { expectType } from '../../../base/operation.ts';
 
 interface Found {
-  readonly handles: readonly string[];
+  readonly people: readonly { readonly handle: string; readonly bio: string }[];
   readonly tags: readonly string[];
 }
 
@@ -19,7 +19,7 @@ function search(text: string): Signal<Found | null> {
   void execute(alsoFoundQuery, { text })
     .then(({ people, hashtags }) => {
       found.value = {
-        handles: people.edges.map(({ node }) => storeUser(expectType(node, 'User')).handle),
+        people: people.edges.map(({ node }) => expectType(node, 'User')).map((user) => ({ handle: storeUser(user).handle, bio: user.bio })),
         tags: hashtags.edges.map(({ node }) => expectType(node, 'Hashtag').tag),
       };
     })
@@ -30,14 +30,14 @@ function search(text: string): Signal<Found | null> {
 /** Shows matching users and hashtags above the post results. */
 export function AlsoFound({ text, onPeople }: { readonly text: string; readonly onPeople: () => void }) {
   const found = useViewCache('also found', () => search(text)).value;
-  if (!found || found.handles.length + found.tags.length === 0) return null;
+  if (!found || found.people.length + found.tags.length === 0) return null;
   return (
     <section class="also-found" aria-label={t('search.peopleAndHashtags')}>
-      {found.handles.map((handle) => (
-        <UserRow key={handle} handle={handle} />
+      {found.people.map((person) => (
+        <UserRow key={person.handle} {...person} />
       ))}
       <p>
-        {found.handles.length > 0 && (
+        {found.people.length > 0 && (
           <button class="button small" type="button" onClick={onPeople}>
             {t('search.allPeople')}
           </button>

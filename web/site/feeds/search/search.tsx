@@ -146,7 +146,7 @@ function Posts({ text }: { readonly text: string }) {
       return post;
     }),
   );
-  const empty = <Empty title={t('search.noResults')} text={t('search.noResultsHint')} />;
+  const empty = <Empty title={t('search.noPosts')} text={t('search.noResultsHint')} />;
   return (
     <PagedList
       label={t('posts.title')}
