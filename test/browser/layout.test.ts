@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import sharp from 'sharp';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
@@ -7,6 +6,7 @@ import { formOf, upload } from '../support/images.ts';
 import { startLinkedSite } from '../support/linked-site.ts';
 import { useModeratedSite, type Member } from '../support/moderated-site.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
+import { addLatency } from '../support/slow-network.ts';
 import { startSmtpServer } from '../support/smtp-server.ts';
 import { eventually } from '../support/wait-for.ts';
 import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
@@ -79,14 +79,13 @@ describe.skipIf(ffmpegMissing || (await findBrowser()) === undefined)('the layou
     await window.addInitScript(`globalThis.shift = 0;
       new PerformanceObserver((list) => list.getEntries().forEach(({ value }) => (shift += value))).observe({ type: 'layout-shift' })`);
     // The posts arrive first, which is the worst order.
-    await window.route(/\/(assets\/|graphql|media\/)/, async (route) => {
-      await delay(route.request().postData()?.includes('homeTimeline') ? 100 : 600);
-      await route.continue();
-    });
+    await addLatency(window, /\/(assets\/|graphql|media\/)/, (body) => (body.includes('homeTimeline') ? 100 : 600));
     await window.goto(`${url}/`);
     const parts = ['.announcement', 'main textarea', '.poll', '.quote', '.link-card', 'video', 'audio', '.address-prompt'];
     for (const part of parts) await window.locator(part).first().waitFor({ state: 'attached' });
-    const shift = await window.evaluate<number>('new Promise((resolve) => requestAnimationFrame(() => setTimeout(() => resolve(shift))))');
+    const shift = await window.evaluate<number>(
+      'new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => resolve(shift))))',
+    );
     expect(shift).toBeLessThan(0.05);
   });
 

@@ -37,7 +37,7 @@ test('a tweet can have images and no text, and lists of the maximum size include
 test('rejects another user’s image, too many images, and a tweet with neither text nor images', async () => {
   const write = (ids: string[]) => request('/tweet/ada', JSON.stringify({ media_ids: ids }));
   expect(await write([(await bob.upload()).id])).toMatchObject({ status: 404, code: 'media-not-found' });
-  expect(await write([...'abcde'])).toMatchObject({ status: 400, message: 'You can attach at most 4 images.' });
+  expect(await write([...'abcde'])).toMatchObject({ status: 400, message: 'You can attach at most 4 files.' });
   expect(await write([])).toMatchObject({ status: 422, code: 'post-empty' });
 });
 
