@@ -1,4 +1,5 @@
 import { fold } from './fold.ts';
+import { normalize } from './normalize.ts';
 import { hashtagLengthMax, normalizeTag, textParts } from './text-parts.ts';
 
 // Extracts hashtags and mentions from a post's text. They are derived rather than stored in events, so this also works for old posts.
@@ -41,7 +42,7 @@ export function extractEntities(text: string): TextEntities {
 }
 
 /** A valid hashtag with its capitals, which screen readers need to tell its words apart. */
-export const spellingOf = (input: string): string => withoutHash(input).normalize('NFKC');
+export const spellingOf = (input: string): string => normalize(withoutHash(input), 'NFKC');
 
 /** How many of a hashtag's latest posts decide its usual spelling. */
 export const spellingSampleSize = 5;

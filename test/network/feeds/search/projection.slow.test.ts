@@ -92,7 +92,7 @@ test('a large deleted account is removed from the index in steps', async () => {
   await running[0]!.stop();
   await database.query({
     text: `insert into ${searchSchema}.deleted_accounts values ('${writer.userId(0)}', 9000);
-      insert into ${searchSchema}.post_words select gen_random_uuid(), n, '{@${writer.userId(0)}}', '{}', '{}', 0 from generate_series(1, 6000) n`,
+      insert into ${searchSchema}.post_words select gen_random_uuid(), n, '{@${writer.userId(0)}}', '{}', '{}', '{}', 0 from generate_series(1, 6000) n`,
   });
   const remaining: number[] = [];
   while (await cleanUp.step(database, searchSchema))

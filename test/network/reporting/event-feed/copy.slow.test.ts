@@ -8,10 +8,12 @@ import { useModeratedSite } from '../../../support/moderated-site.ts';
 import { seed } from '../../../support/seeds.ts';
 import { Copy } from './copy.ts';
 import { askAs, createRandomActions, type User } from './random-actions.ts';
+import { ChannelCopy, isChannelEvent } from './channel-copy.ts';
 
 const fixture = useModeratedSite({ serverKeys: serverKey, rates: 'off' });
 const { site } = fixture;
 const copy = new Copy();
+const channelTypes = publicEvents.map(({ type }) => type).filter((type) => type.startsWith('channel.'));
 
 const page = '(first: 50) { edges { node { id } } }';
 const idsOf = ({ edges }: { edges: { node: { id: string } }[] }): Set<string> => new Set(edges.map(({ node }) => node.id));
@@ -29,7 +31,7 @@ it(`a consumer's copy agrees with the API (seed ${seed})`, async () => {
       expect(Object.keys(publicEvents.find(({ type }) => type === event.type)!.fields)).toEqual(
         expect.arrayContaining(Object.keys(event.data)),
       );
-      copy.apply(event);
+      if (!isChannelEvent(event)) copy.apply(event);
       seenTypes.add(event.type);
       after = event.id;
     }
@@ -38,7 +40,56 @@ it(`a consumer's copy agrees with the API (seed ${seed})`, async () => {
     await compareRecords();
   }
   // Other seeds may miss a rare type. This site does not federate.
-  if (seed === 1) expect(seenTypes.add('user.discovered')).toEqual(new Set(publicEvents.map(({ type }) => type)));
+  if (seed === 1)
+    expect(seenTypes.add('user.discovered')).toEqual(
+      new Set(publicEvents.map(({ type }) => type).filter((type) => !channelTypes.includes(type))),
+    );
+});
+
+it("a consumer's copy of a channel agrees with the API after each change", async () => {
+  const [url] = site.system.urls;
+  const [ann, ben] = [await fixture.join(), await fixture.join()];
+  const { id } = (
+    await gql(url, 'mutation { it: createChannel(input: { name: "Bees" access: APPROVAL }) { channel { id } } }', {}, serverKey)
+  ).it.channel;
+  const asProduct =
+    (mutation: string, input = '') =>
+    () =>
+      gql(url, `mutation { ${mutation}(input: { id: "${id}" ${input} }) { position } }`, {}, serverKey);
+  const setRole = ({ handle }: typeof ann, role: string) => asProduct('setChannelRole', `user: "${handle}" role: ${role}`);
+  const joinAs = (user: typeof ann) => () => user.act('joinChannel', `id: "${id}"`);
+  const steps = [
+    joinAs(ann),
+    setRole(ann, 'MANAGER'),
+    setRole(ben, 'INVITED'),
+    joinAs(ben),
+    asProduct('updateChannel', 'name: "Wasps" posting: MANAGERS'),
+    setRole(ann, 'BANNED'),
+    asProduct('suspendChannel'),
+    asProduct('suspendChannel', 'suspended: false'),
+    setRole(ann, 'MEMBER'),
+    () => ben.act('leaveChannel', `id: "${id}"`),
+    asProduct('deleteChannel'),
+  ];
+  const channelCopy = new ChannelCopy();
+  const lists = Object.keys(channelCopy.users).map((role) => `${role}: members(role: ${role}) { edges { node { id } } }`);
+  const seenTypes = new Set<string>();
+  let after: string | undefined;
+  for (const step of steps) {
+    await step();
+    await site.system.caughtUp();
+    for (const event of await getEvents(url, { ...(after && { after }) })) {
+      after = event.id;
+      if (!isChannelEvent(event)) continue;
+      channelCopy.apply(event);
+      seenTypes.add(event.type);
+    }
+    const { channel } = await gql(url, `{ channel(id: "${id}") { name access posting status ${lists.join(' ')} } }`, {}, serverKey);
+    const { name, access, posting, status } = channel ?? { ...channelCopy.fields, status: 'DELETED' };
+    expect(channelCopy.fields).toMatchObject({ name, access, posting, status });
+    if (status === 'ACTIVE') for (const [role, ids] of Object.entries(channelCopy.users)) expect(ids, role).toEqual(idsOf(channel[role]));
+  }
+  expect(seenTypes).toEqual(new Set(channelTypes));
 });
 
 async function compareUser(user: User): Promise<void> {

@@ -1,4 +1,5 @@
 import type { FeedEvent } from '../../../../client/src/events.ts';
+import type { ChannelEvent } from './channel-copy.ts';
 
 type DataOf<Type extends FeedEvent['type']> = FeedEvent<Type>['data'];
 type User = DataOf<'user.created'> &
@@ -27,7 +28,7 @@ export class Copy {
   readonly likes = new Pairs();
   readonly reposts = new Pairs();
 
-  apply({ type, data, userId, externalId }: FeedEvent): unknown {
+  apply({ type, data, userId, externalId }: Exclude<FeedEvent, ChannelEvent>): unknown {
     const { users, posts, records, reports, blocks, likes, reposts } = this;
     const user = users.get(userId)!;
     switch (type) {
@@ -88,8 +89,6 @@ export class Copy {
         return (reports.get(data.reportId)!.outcome = 'CLOSED');
       case 'report.resolved':
         return data.reportIds.map((id) => (reports.get(id)!.outcome = data.outcome));
-      default:
-        throw new Error(`The copy has no rule for ${type}`);
     }
   }
 
