@@ -59,7 +59,7 @@ test('shows an operator the nodes, shard owners and a post trace, behind a proxy
   expect(await shown()).not.toContain('is unavailable');
   await rename(join(data, 'media'), join(data, 'unmounted'));
   await eventually(
-    async () => /Images\s+1 stored[\s\S]+The media store is unavailable/.test(await shown()),
+    async () => /Media\s+1 stored[\s\S]+The media store is unavailable/.test(await shown()),
     'the media store is reported as unavailable',
     20_000,
   );

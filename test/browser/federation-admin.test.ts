@@ -103,7 +103,7 @@ describe.skipIf((await findBrowser()) === undefined)("the operator's federation 
     await expect
       .poll(async () => {
         await window.keyboard.press('Escape');
-        await window.getByRole('button', { name: /^More/ }).first().click();
+        await window.getByRole('main').getByRole('button', { name: /^More/ }).first().click();
         await window.getByRole('menuitem').first().waitFor();
         return item.count();
       })

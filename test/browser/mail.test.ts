@@ -106,6 +106,7 @@ describe.skipIf(chromium === undefined)('account recovery behind a path prefix (
     await phone.reload();
     await expectText(phone, 'Get a new link');
 
+    await desktop.locator('.rail [aria-haspopup=dialog]').press('Enter');
     await desktop.locator('a[href$="/settings"]:visible').first().press('Enter');
     await desktop.locator('a[href$="/settings/account"]').press('Enter');
     await press(desktop, 'تغيير البريد الإلكتروني');

@@ -96,7 +96,7 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
     await outcome('setJoining(way: INVITED)', boss);
     const { invitation } = await mutate('createInvitation(input: {})', boss, 'invitation { code }');
     const guest = await open(`/join#${invitation.code}`);
-    await guest.getByText('You have been invited.').waitFor();
+    await guest.getByText('has invited you.').waitFor();
     await guest.goto(`${system.urls[0]}/about`);
     await guest.getByRole('link', { name: 'Sign up', exact: true }).first().click();
     await submit(guest, { username: 'guest', password });
