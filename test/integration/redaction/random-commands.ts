@@ -57,7 +57,12 @@ const groupChange: Generator = ({ any, pick, id, marker, below, otherId, state }
   const message = any('MessageSent');
   if (message === undefined) return undefined;
   const to = [...new Set([otherId, message.owner!, ...message.to])].filter((user) => user !== state.userId);
-  const change = pick([{ kind: 'rename' }, { kind: 'leave' }, { kind: 'remove', userId: otherId }, { kind: 'add', userIds: [otherId], revision: 1 + below(2) }])!;
+  const change = pick([
+    { kind: 'rename' },
+    { kind: 'leave' },
+    { kind: 'remove', userId: otherId },
+    { kind: 'add', userIds: [otherId], revision: 1 + below(2) },
+  ])!;
   const text = change.kind === 'rename' ? marker() : '';
   return { messageId: id(), conversationId: conversationOf(message, message.owner!), to, text, change, standing: 'answered' };
 };
