@@ -37,7 +37,7 @@ beforeAll(async () => {
   remotePostId = (await arrivesAtHome(ada, 'Quote me')).id;
   await ada.post('Hello, world');
   await system.settled();
-  expect(JSON.stringify(peer.received)).toContain('Hello, world');
+  await eventually(() => JSON.stringify(peer.received).includes('Hello, world'), 'an ordinary post reaches the peer');
 });
 afterAll(async () => {
   await system?.stop();

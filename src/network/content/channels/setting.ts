@@ -1,4 +1,4 @@
-import { channelCreatorNames } from './events.ts';
+import type { channelCreatorNames } from './events.ts';
 import { FollowedSetting } from '../../model/site-setting.ts';
 
 export type ChannelCreators = (typeof channelCreatorNames)[number];
