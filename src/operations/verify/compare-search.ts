@@ -7,7 +7,7 @@ import type { Comparison } from './compare-tables.ts';
 /** The number of words sampled from each search index. */
 const wordsSearched = 100;
 
-const postIndex = { schema: searchSchema, words: 'words || poll_words', matches: `${postTermsSql} @> $1::text[]` };
+const postIndex = { schema: searchSchema, words: 'words || poll_words || card_words', matches: `${postTermsSql} @> $1::text[]` };
 
 const indexes = [
   { label: 'posts', table: 'post_words', ...postIndex },
