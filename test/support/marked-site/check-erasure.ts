@@ -118,9 +118,9 @@ async function followReferences({ url }: Site, keeper: Client, cursors: Cursors)
     statuses.push({ status, content: body.content, url: body.url, older: older.map((each) => each.id) });
   }
   for (const after of cursors.feed) await getPage(url, { after, limit: '1' });
-  // An erasure removes a deleted account's records and follows from the feed, although their cursors remain valid.
+  // An erasure removes a deleted account's records, follows and memberships from the feed, although their cursors remain valid.
   const events = (await getEvents(url, { after: cursors.feed[0]! })).filter(
-    ({ type }) => type !== 'record.created' && type !== 'follow.created',
+    ({ type }) => !['record.created', 'follow.created', 'channel.joined'].includes(type),
   );
   return { pages, statuses, eventIds: events.map(({ id }) => id) };
 }
