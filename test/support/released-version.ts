@@ -10,6 +10,7 @@ export const releases = {
   '0.1.0': 'd4bf0a244d0282204acf4140b919d1f0969dcd84',
   '0.2.0': 'b93d5a16ae2b4d8c917e9f5229b9ce73a1a36038',
   '0.3.0': 'c198b013a6fe3d2198c5ec3610a8fd6b3d390498',
+  '0.4.0': '7dd5cc96b83ec56a429c73cb4e1b1f19cb1ddf36',
 };
 export type Release = keyof typeof releases;
 
