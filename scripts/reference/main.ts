@@ -1,4 +1,5 @@
-// Writes docs/reference (`npm run generate`). test/unit/docs.test.ts fails if the committed pages are out of date.
+// Writes docs/reference, and the numbers of stored formats on other pages (`npm run generate`). test/unit/docs.test.ts fails if the
+// committed pages are out of date.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { referencePages } from './pages.ts';
 

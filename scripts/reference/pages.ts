@@ -2,6 +2,7 @@ import { commandsPage } from './commands.ts';
 import { dataPage } from './data.ts';
 import { errorsPage } from './errors.ts';
 import { eventsPage } from './events.ts';
+import { pagesWithFormatNumbers } from './format-numbers.ts';
 import { graphqlAreaPage } from './graphql-area.ts';
 import { graphqlIndexPage } from './graphql-index.ts';
 import { limitsPage } from './limits.ts';
@@ -22,4 +23,5 @@ export const referencePages: Readonly<Record<string, () => string | Promise<stri
   'docs/reference/metrics.md': metricsPage,
   'docs/reference/settings.md': settingsPage,
   'docs/reference/stored-events.md': storedEventsPage,
+  ...pagesWithFormatNumbers,
 };

@@ -4,6 +4,13 @@ import type { Need, Recording, Step } from './steps.ts';
 /** Changes a copy of a set's recording in place. The file itself is never edited. */
 export type Correction = (recording: Recording, available: readonly Need[]) => void;
 
+interface FeedEvent {
+  readonly type: string;
+  readonly userId: string | null;
+  externalId: string | null;
+  data: object;
+}
+
 export const correctV3: Correction = ({ steps }) => {
   // The total now includes the events that move settings into the log. The figures of the recorded runs are still compared.
   for (const { query, answer } of steps) if (query === 'statistics') delete answer.statistics.amount;
@@ -70,6 +77,22 @@ export const eraseV5: Correction = ({ steps }) => {
     if (externalId === '43') Object.assign(event, { externalId: null, data: {} });
     else if (data.text?.startsWith('forget-') || data.recordId === '01a2bffa-ed74-779e-8bf8-e216e9bdb2f3' || type === 'user.discovered')
       Object.assign(event, { redacted: true, data: {} });
+  }
+};
+
+/** The event feed showed two deleted accounts, deleted posts and records, former names and data, and the profiles of remote users. */
+export const eraseV6: Correction = ({ steps }) => {
+  const feed = find(steps, 'the events of the feed');
+  const events: FeedEvent[] = feed.answer;
+  const userIdsOf = (type: string) => events.filter((event) => event.type === type).map(({ userId }) => userId);
+  const [deleted, remote] = [userIdsOf('user.deleted'), userIdsOf('user.discovered')];
+  feed.answer = events.filter(({ type, userId }) => !(type === 'channel.joined' && deleted.includes(userId)));
+  for (const event of events) {
+    const { type, userId, data } = event;
+    if (deleted.includes(userId)) event.externalId = null;
+    const isFormerProfile = type.startsWith('user.') && remote.includes(userId) && 'name' in data;
+    if (/forget-|"username":"josé"\}\}$/.test(JSON.stringify(data))) Object.assign(event, { redacted: true, data: {} });
+    else if (isFormerProfile) event.data = {};
   }
 };
 

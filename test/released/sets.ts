@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { correctV3, correctV4, correctV5, eraseV4, eraseV5, type Correction } from './corrections.ts';
+import { correctV3, correctV4, correctV5, eraseV4, eraseV5, eraseV6, type Correction } from './corrections.ts';
 import type { Recording } from './steps.ts';
 
 /** What one release stored, responded and offered. README.md lists the files of a set. */
@@ -36,14 +36,16 @@ export const releasedSets: readonly ReleasedSet[] = [
     erasureSchedule: /schedule +every 14/,
     correct: correctV5,
     erase: eraseV5,
-    env: (outside, { tokens }) => ({
-      STARLING_SERVER_KEYS: tokens['key']!,
-      STARLING_EXTENSION: releasedPath('extension-v5.mjs'),
-      STARLING_PREVIEW_ORIGINS: outside,
-      STARLING_FEDERATION_ORIGINS: outside,
-      STARLING_WEBHOOK_URL: `${outside}/webhook`,
-      STARLING_WEBHOOK_SECRET: `whsec_${Buffer.alloc(24, 5).toString('base64')}`,
-    }),
+    env: productEnv('extension-v5.mjs'),
+  },
+  {
+    name: 'v6',
+    deletedTexts: marked(
+      'channel-name deleted-channel emoji migrated-name migrated-post name post-of-gone purged purged-report removed-by-manager retracted',
+    ),
+    erasureSchedule: /schedule +every 7/,
+    erase: eraseV6,
+    env: productEnv('extension-v6.mjs'),
   },
 ];
 
@@ -53,6 +55,18 @@ export function releasedPath(file: string): string {
 
 export function readReleased(file: string): string {
   return readFileSync(releasedPath(file), 'utf8');
+}
+
+/** The settings of a site with a server key, an extension, a webhook, link previews and federation. */
+function productEnv(extension: string): NonNullable<ReleasedSet['env']> {
+  return (outside, { tokens }) => ({
+    STARLING_SERVER_KEYS: tokens['key']!,
+    STARLING_EXTENSION: releasedPath(extension),
+    STARLING_PREVIEW_ORIGINS: outside,
+    STARLING_FEDERATION_ORIGINS: outside,
+    STARLING_WEBHOOK_URL: `${outside}/webhook`,
+    STARLING_WEBHOOK_SECRET: `whsec_${Buffer.alloc(24, 5).toString('base64')}`,
+  });
 }
 
 /** From `v4` on, a set marks deleted text with a prefix. */

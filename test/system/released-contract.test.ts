@@ -1,10 +1,13 @@
+import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { createRequire } from 'node:module';
+import { join, resolve } from 'node:path';
+import { promisify } from 'node:util';
 import { buildClientSchema, buildSchema, findBreakingChanges, getIntrospectionQuery } from 'graphql';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { commands } from '../../src/cli/command-line.ts';
 import { helpText } from '../../src/cli/terminal/arguments.ts';
-import { readReleased, releasedSets } from '../released/sets.ts';
+import { readReleased, releasedPath, releasedSets } from '../released/sets.ts';
 import { outbox } from '../support/archives.ts';
 import { gql, gqlResponse } from '../support/graphql-client.ts';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
@@ -81,6 +84,29 @@ describe('the public interface of every release is preserved', () => {
         status: 200,
         headers: { 'content-type': expect.stringContaining(type!) },
       });
+  });
+
+  test('the entry points and exports of both packages, the methods of the client, and the options of startStarling', async () => {
+    const [entries, exports]: [string[], string[]] = [[], []];
+    for (const manifest of ['package.json', 'client/package.json']) {
+      const { name, exports: paths } = JSON.parse(await readFile(manifest, 'utf8'));
+      entries.push(...Object.keys(paths).map((path) => `${name} ${path}`));
+      const loaded = await import(createRequire(resolve(manifest)).resolve(name));
+      exports.push(...Object.keys(loaded).map((key) => `${name} ${key}`));
+      if (name !== 'starling-client') continue;
+      const client = loaded.createClient({ url: node.url, serverKey: 'unused' });
+      expect(offeredAs('client').filter((member) => !(member in client))).toEqual([]);
+    }
+    expect(entries).toEqual(expect.arrayContaining(offeredAs('entry')));
+    expect(exports).toEqual(expect.arrayContaining(offeredAs('export')));
+    const settings = await readFile('bin/settings.generated.d.ts', 'utf8');
+    expect(settings.match(/(?<=^ +readonly )\w+(?=\?:)/gm)).toEqual(expect.arrayContaining(offeredAs('option')));
+  });
+
+  test('a program that was written for 0.4.0 runs unchanged, and prints the same', async () => {
+    const args = [releasedPath('program-v6.mjs'), join(folder.path, 'program'), '0'];
+    const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 120_000 });
+    expect(JSON.parse(stdout)).toMatchObject(JSON.parse(readReleased('expected-v6.json')).program);
   });
 });
 

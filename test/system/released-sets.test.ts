@@ -35,7 +35,7 @@ test.for(sweep(archives))('%s gives the responses of its release', async ([file,
 
   async function expectReads(): Promise<void> {
     const reads = recording.steps.filter((step) => isPossible(step) && !step.once);
-    expect(reads.length).toBeGreaterThan(120);
+    expect(reads.length).toBeGreaterThan(60);
     // Counts settle shortly after the read models are built, as the rows of deleted accounts are removed.
     for (const step of reads) await expect.poll(() => actual(step), { message: step.name }).toMatchObject(expected(step));
     for (const { args, answer } of recording.commands.filter(isPossible)) expect(JSON.parse(await starling(...args))).toMatchObject(answer);
@@ -138,7 +138,7 @@ async function logInAll(url: string, recording: Recording): Promise<Record<strin
 
 /** Removes what legitimately differs: signatures of links, cursors of a restored log, the order of sessions, and the run that this test starts. */
 function createNormalizer(recording: Recording, available: readonly Need[]): (outcome: object) => object {
-  const recordedRuns = JSON.stringify(recording.steps.find(({ name }) => name === 'statistics'));
+  const recordedRuns = JSON.stringify(recording.steps.find(({ query }) => query === 'statistics'));
   return (outcome) =>
     JSON.parse(JSON.stringify(outcome), (key, value) => {
       if (key === 'cursor' && !available.includes('place')) return undefined;

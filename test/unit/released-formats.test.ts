@@ -8,37 +8,8 @@ import { readReleased, releasedSets } from '../released/sets.ts';
 
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
-const postCommands = ['CreatePost', 'ImportPost', 'PublishScheduledPost'] as const;
-
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
-const newFields: Readonly<Record<string, Command>> = {
-  'CreatePost.holdsQuote': { type: 'CreatePost', holdsQuote: true } as Command,
-  'ImportPost.holdsQuote': { type: 'ImportPost', holdsQuote: true } as Command,
-  'PublishScheduledPost.holdsQuote': { type: 'PublishScheduledPost', holdsQuote: true } as Command,
-  'AcceptFollower.byOperator': { type: 'AcceptFollower', byOperator: true } as Command,
-  'RemoveFollower.byOperator': { type: 'RemoveFollower', byOperator: true } as Command,
-  'UnfollowUser.byOperator': { type: 'UnfollowUser', byOperator: true } as Command,
-  'EditPost.replacesPoll': { type: 'EditPost', replacesPoll: true } as Command,
-  ...examples(postCommands, 'details.migratedId', { details: { migratedId: '7' } }),
-  ...examples([...postCommands, 'EditPost'], 'lengthMax', { lengthMax: 140 }),
-  ...examples(postCommands, 'channel.id', { channel: { id: 'id' } }),
-  ...examples(postCommands, 'channel.open', { channel: { id: 'id', open: true } }),
-  ...examples([...postCommands, 'EditPost'], 'details.visibility', { details: { visibility: 'channel', channel: { id: 'id' } } }),
-  ...examples([...postCommands, 'EditPost'], 'details.channel.id', { details: { channel: { id: 'id' } } }),
-  ...examples([...postCommands, 'EditPost'], 'details.channel.open', { details: { channel: { id: 'id', open: true } } }),
-  ...examples([...postCommands, 'EditPost'], 'details.topics[]', { details: { topics: ['book:7'] } }),
-  ...examples(['UpdateProfile', 'ChangeFaces'], 'data', { data: null }),
-  ...examples(['CreateRecord'], 'notify', { notify: 'id' }),
-  ...examples(['RegisterUser'], 'isWelcomed', { isWelcomed: true }),
-  ...examples(['RegisterUser'], 'profile.bio', { profile: { bio: 'Hi' } }),
-  ...examples(['RegisterUser'], 'profile.data', { profile: { data: '{}' } }),
-  ...examples(['RegisterUser'], 'profile.joinedAt', { profile: { joinedAt: 0 } }),
-  ...examples(['RegisterUser'], 'profile.locked', { profile: { locked: true } }),
-};
-
-function examples(types: readonly Command['type'][], field: string, fields: object): Record<string, Command> {
-  return Object.fromEntries(types.map((type) => [`${type}.${field}`, { type, ...fields } as Command]));
-}
+const newFields: Readonly<Record<string, Command>> = {};
 
 test('no event, command or table was added or changed under a released number', { timeout: 120_000 }, async () => {
   const released = JSON.parse(readReleased(`formats-${releasedSets.at(-1)!.name}.json`)) as Formats;
