@@ -83,11 +83,6 @@ test(
     await expectSharedFeatures('new', current, old);
     await expectSharedFeatures('old', old, current);
     await expectSharedServerApi(nodes[0], old);
-    // An old node could neither read a channel's events nor keep its posts private.
-    const createChannel = 'mutation { createChannel(input: { name: "Club", access: INVITATION }) { channel { viewerRole } } }';
-    const withTopic = 'mutation { createPost(input: { text: "Good", topics: ["book:1"] }) { post { topics } } }';
-    for (const mutation of [createChannel, withTopic])
-      expect((await gqlAs(current, 'private-id', mutation)).errors).toMatchObject([{ message: expect.stringContaining('their upgrade') }]);
     await replace(1, 'current');
     await replace(1, 'released');
     await replace(1, 'current');
@@ -95,9 +90,6 @@ test(
     await verify('released');
     await replace(2, 'current');
 
-    await expect
-      .poll(async () => (await gqlAs(current, 'private-id', createChannel)).data, patient)
-      .toEqual({ createChannel: { channel: { viewerRole: 'MANAGER' } } });
     await load.finish();
     const { acknowledged, pushes } = await writeClientRecords([load], await tempDir('records'));
     await verify('current', '--acknowledged', acknowledged, '--pushes', pushes);

@@ -1,5 +1,6 @@
 import { connect } from 'nats';
 import { expect, onTestFinished, test } from 'vitest';
+import { oldestSupported } from '../../src/actors/cluster/oldest-supported.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
@@ -11,13 +12,16 @@ import { releasedProgram } from '../support/released-version.ts';
 import { newDatabaseUrl } from '../support/small-site.ts';
 import { startSmtpServer } from '../support/smtp-server.ts';
 import { runScripted, runStarling, startStarling } from '../support/starling-process.ts';
+import { sweep } from '../support/sweep.ts';
 import { input } from '../support/system-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { chooseSettings, readSettings } from '../support/user-settings.ts';
 import { eventually } from '../support/wait-for.ts';
 
-// Follows "Upgrade an older cluster" in docs/running/upgrading.md with the real version 0.2.0.
+// Follows "Upgrade an older cluster" in docs/running/upgrading.md with real releases. Version 0.3.0 is the newest that is refused, and
+// 0.2.0 is the last that kept settings only in the database.
 
+const versions = sweep(['0.2.0', '0.3.0'] as const);
 const patient = { timeout: 90_000, interval: 250 };
 const partners = ['pam', 'pat', 'pia'];
 
@@ -33,8 +37,8 @@ async function readAccount(url: string, token: string): Promise<unknown> {
   return withoutKeywordIds({ ...(await gql(url, query, {}, token)), ...(await readSettings(url, token)) });
 }
 
-test('a cluster of 0.2.0 cannot be joined, and keeps its data when it is stopped and upgraded', async ({ skip }) => {
-  const released = await releasedProgram('0.2.0');
+test.for(versions)('a cluster of %s cannot be joined, and keeps its data when it is stopped and upgraded', async (version, { skip }) => {
+  const released = await releasedProgram(version);
   if ('missing' in released) return skip(released.missing);
   const [nats, postgres, smtp] = await Promise.all([startNatsServer({ jetStream: true }), startTestPostgres(), startSmtpServer()]);
   onTestFinished(async () => void (await Promise.all([nats.remove(), postgres.stop(), smtp.stop()])));
@@ -82,9 +86,8 @@ test('a cluster of 0.2.0 cannot be joined, and keeps its data when it is stopped
     }),
   });
   const before = await readStores();
-  const refusal = new RegExp(
-    `older than 0.3.0 is running on alpha \\(pid ${old.pid}\\).*Stop all nodes, upgrade them, and start them again`,
-  );
+  const outdated = `older than ${oldestSupported.release} is running on alpha`;
+  const refusal = new RegExp(`${outdated} \\(pid ${old.pid}\\).*Stop all nodes, upgrade them, and start them again`);
   const attempts = [
     ['start', '--port', '0'],
     ['erase', '--grace', '0'],
@@ -92,7 +95,7 @@ test('a cluster of 0.2.0 cannot be joined, and keeps its data when it is stopped
   for (const attempt of await Promise.all(attempts.map(async (args) => runStarling([...args, '--data', await tempDir('new')], { env }))))
     expect(attempt).toEqual({ exitCode: 1, output: expect.stringMatching(refusal) });
   expect(await readStores()).toEqual(before);
-  expect((await runStarling(['status'], { env })).output).toContain('older than 0.3.0 is running on alpha');
+  expect((await runStarling(['status'], { env })).output).toContain(outdated);
 
   // A node that was killed does not block the upgrade.
   await old.kill();
@@ -102,7 +105,7 @@ test('a cluster of 0.2.0 cannot be joined, and keeps its data when it is stopped
   expect(await readAccount(upgraded.url, ada.token)).toEqual(account);
 
   const late = await runStarling(['start', '--port', '0', '--data', await tempDir('late')], { env, ...released });
-  expect(late).toEqual({ exitCode: 1, output: expect.stringMatching(/generation [56]/) });
+  expect(late).toEqual({ exitCode: 1, output: expect.stringMatching(/generation \d/) });
   const verified = await runStarling(['verify'], { env });
   expect(verified, verified.output).toMatchObject({ exitCode: 0 });
 
