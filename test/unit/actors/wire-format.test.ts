@@ -71,7 +71,7 @@ describe('the previous release', () => {
   });
 
   test('may send a command in an older format', () => {
-    expect(readCommandMessage({ type: 'Command', format: 3, body }, decider)).toEqual([whole]);
+    expect(readCommandMessage({ type: 'Command', format: oldestSupported.messages - 1, body }, decider)).toEqual([whole]);
   });
 });
 

@@ -1,5 +1,5 @@
 import { isDataJson } from '../../model/data.ts';
-import { hasChannelOrTopics, hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails, inChannel } from './details.ts';
+import { hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails, inChannel } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
@@ -67,17 +67,12 @@ export const postFields = {
   lengthMax: field.integer.optional(),
 };
 
-/** An older node would ignore or reject these parts of a post. */
-export const postFormat = ({ holdsQuote, lengthMax, channel, details }: ValuesOf<typeof postFields>): 8 | undefined =>
-  (holdsQuote ?? lengthMax ?? channel ?? details?.migratedId) === undefined && !hasChannelOrTopics(details) ? undefined : 8;
-
 export type CreatePost = Typed<'CreatePost', typeof postFields>;
 
 /** The sender proposes `postId`. A retry returns the id of the original post. */
 export const createPost = defineCommand('CreatePost', {
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
-  requiredFormat: postFormat,
   fields: postFields,
   fingerprint({ text, inReplyTo, details, channel, quotePolicy }) {
     const baseFields: unknown[] = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
@@ -109,7 +104,6 @@ export const createPost = defineCommand('CreatePost', {
 /** Creates a post from a personal archive: see `PostHistory`. */
 const importPost = defineCommand('ImportPost', {
   format: 7,
-  requiredFormat: postFormat,
   fields: { ...postFields, history: field.matching(isPostHistory) },
   isValid: ({ history, inReplyTo }) => !(history.parentUnavailable && inReplyTo),
   fingerprint: ['postId'],

@@ -21,7 +21,6 @@ const createRecord = defineCommand('CreateRecord', {
     charges: ({ notify }, user) => [createCharge('commands', user), ...(notify && notify !== user ? [directCharge(user, notify)] : [])],
   },
   format: 7,
-  requiredFormat: ({ notify }) => notify && 8,
   fields: {
     recordId: field.id(parseRecordId),
     collection: field.matching(isCollectionName),

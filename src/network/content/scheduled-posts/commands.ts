@@ -2,7 +2,7 @@ import { accept, defineCommand, reject, type Decision, type EventHandlers } from
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
 import { postCharges, withoutBystanders } from '../posts/charges.ts';
-import { createPost, postFields, type CreatePost, type postCommands, type PostingState, postFormat } from '../posts/commands.ts';
+import { createPost, postFields, type CreatePost, type postCommands, type PostingState } from '../posts/commands.ts';
 import { parseScheduleId } from './schedule-id.ts';
 import { operatorOnly } from '../../model/operator-flag.ts';
 
@@ -33,7 +33,6 @@ type State = ScheduleState & PostingState;
 /** The sender proposes `scheduleId`. A retry returns the original id. */
 const schedulePost = defineCommand('SchedulePost', {
   format: 8,
-  requiredFormat: (command) => (command.withServerKey ? 8 : (postFormat(command) ?? 7)),
   fields: scheduleFields,
   fingerprint: (command) => [command.scheduledAt, ...createPost.fingerprintFields(asCreatePost(command))],
   decide(command, state: State) {
@@ -48,10 +47,9 @@ const schedulePost = defineCommand('SchedulePost', {
 
 const updateScheduledPost = defineCommand('UpdateScheduledPost', {
   format: 8,
-  requiredFormat: (command) => (command.withServerKey || command.asked ? 8 : (postFormat(command) ?? 7)),
   fields: {
     ...scheduleFields,
-    /** The revision that the gateway has changed. Older gateways do not send it. */
+    /** The revision that the gateway has changed. Every gateway sends it, but it was released as optional. */
     basedOn: field.integer.optional(),
     /** A hash of the author's input, if it has more than a time and a text. */
     asked: field.nonEmptyText.optional(),
@@ -93,7 +91,6 @@ const publishScheduledPost = defineCommand('PublishScheduledPost', {
   // Charging at this point keeps an account from saving up posts for one burst.
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 7,
-  requiredFormat: postFormat,
   fields: { ...postFields, ...revisionFields },
   fingerprint: ['scheduleId', 'revision'],
   decide(command, state: State) {
@@ -108,7 +105,6 @@ const publishScheduledPost = defineCommand('PublishScheduledPost', {
 const failScheduledPost = defineCommand('FailScheduledPost', {
   rateLimit: 'unlimited',
   format: 8,
-  requiredFormat: ({ ruleMessage }) => (ruleMessage === undefined ? 7 : 8),
   fields: { ...revisionFields, code: field.nonEmptyText, ruleMessage: field.nonEmptyText.optional(), byOperator: operatorOnly },
   fingerprint: ['scheduleId', 'revision'],
   decide: ({ scheduleId, revision, code, ruleMessage }, { scheduledPosts }: State) =>

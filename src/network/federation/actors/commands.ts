@@ -11,7 +11,7 @@ import { noPassword } from '../../identity/accounts/login-methods.ts';
 import { hasValidDetails } from '../../identity/accounts/profile-details.ts';
 import type { ActorDocument } from './document.ts';
 import type { HomeSuspensionState } from '../domains/commands.ts';
-import { isActorDetails, needsGeneration6, type RemoteActorChanged } from './events.ts';
+import { isActorDetails, type RemoteActorChanged } from './events.ts';
 
 export interface RemoteActorState extends HomeSuspensionState {
   remoteActor: (Pick<RemoteActorChanged, 'uriHash' | 'digest'> & { readonly sentAt?: number }) | null;
@@ -23,7 +23,6 @@ export const shortHash = (text: string): string => hash('sha256', text, 'base64u
 const storeRemoteActor = defineCommand('StoreRemoteActor', {
   rateLimit: 'profile',
   format: 8,
-  requiredFormat: ({ actor, isSuspended }) => (isSuspended || needsGeneration6(actor) ? 8 : 7),
   fields: {
     handle: field.anyString.where((handle) => normalizeAddress(handle) === handle).as<Handle>(),
     actor: field.matching(isActorDetails),

@@ -20,7 +20,6 @@ const changeLock = defineCommand('ChangeLock', {
 function followerCommand<const Type extends string>(type: Type, event: 'FollowerAccepted' | 'FollowerRemoved') {
   return defineCommand(type, {
     format: 6,
-    requiredFormat: ({ byOperator }) => (byOperator ? 8 : undefined),
     fields: { followerId: field.userId, byOperator: field.flag },
     fingerprint: ['followerId'],
     conflictKey: ({ followerId }) => followerId,

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { accept, defineCommand, reject, type EventHandlers } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
-import { toTagKey, isBeyondHashtags } from './events.ts';
+import { toTagKey } from './events.ts';
 
 interface TagsState {
   /** Keyed by `digestTag`. */
@@ -14,13 +14,10 @@ const rejections = ['too-many-followed-tags'] as const;
 /** Hashtags are hashed, so that actor state and snapshots contain no user text. */
 const digestTag = (tag: string): string => hash('sha256', toTagKey(tag), 'base64url').slice(0, 16);
 
-const requiredFormat = ({ tag }: { readonly tag: string }) => (isBeyondHashtags(tag) ? 8 : undefined);
-
 // The commands have no `conflictKey`, because all followed hashtags share one limit.
 
 const followTag = defineCommand('FollowTag', {
   format: 6,
-  requiredFormat,
   fields: { tag: field.nonEmptyText },
   fingerprint: ['tag'],
   decide({ tag }, state: TagsState) {
@@ -32,7 +29,6 @@ const followTag = defineCommand('FollowTag', {
 
 const unfollowTag = defineCommand('UnfollowTag', {
   format: 6,
-  requiredFormat,
   fields: { tag: field.nonEmptyText },
   fingerprint: ['tag'],
   decide: ({ tag }, state: TagsState) => (state.followedTags?.[digestTag(tag)] ? accept({ type: 'TagUnfollowed', tag }) : accept()),

@@ -3,7 +3,7 @@ import { field } from '../../../events/fields.ts';
 import { parseTopic, everyoneTag, parseFollowedTag } from '../../../text/tags.ts';
 
 /** Version 0.3.0 knows only hashtags. */
-export const isBeyondHashtags = (tag: string): boolean => tag === everyoneTag || parseTopic(tag) !== undefined;
+const isBeyondHashtags = (tag: string): boolean => tag === everyoneTag || parseTopic(tag) !== undefined;
 
 const versions = {
   version: 2,

@@ -35,7 +35,6 @@ const followUser = defineCommand('FollowUser', {
 const unfollowUser = defineCommand('UnfollowUser', {
   rateLimit: 'unlimited',
   format: 3,
-  requiredFormat: ({ byOperator }) => (byOperator ? 8 : undefined),
   fields: { followeeId: field.userId, byOperator: field.flag },
   fingerprint: ['followeeId'],
   conflictKey: ({ followeeId }) => followeeId,

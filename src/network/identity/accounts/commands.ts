@@ -67,7 +67,6 @@ function toProfileEvents({ bio, data, locked, joinedAt }: ProductProfile = {}): 
 const registerUser = defineCommand('RegisterUser', {
   rateLimit: 'unlimited',
   format: 3,
-  requiredFormat: ({ profile, isWelcomed }) => (profile || isWelcomed ? 8 : undefined),
   fields: {
     handle: field.id(parseHandle),
     name: field.text.where((name) => name.length <= nameLengthMax),
@@ -109,13 +108,10 @@ function detailsFingerprint(command: ProfileDetails): string[] {
   return details ? [JSON.stringify(details)] : [];
 }
 
-const formatOfDetails = ({ data }: ProfileDetails) => (data === undefined ? undefined : 8);
-
 const updateProfile: CommandDefinition<UpdateProfile, object, never> = {
   type: 'UpdateProfile',
   rateLimit: 'profile',
   format: 4,
-  requiredFormat: formatOfDetails,
   parse(body) {
     const name = body['name'] === undefined ? undefined : parseString(body['name'], storableText);
     const bio = body['bio'] === undefined ? undefined : parseString(body['bio'], storableText);
@@ -136,7 +132,6 @@ const changeProfileImages: CommandDefinition<ChangeFaces, object, never> = {
   type: 'ChangeFaces',
   rateLimit: 'profile',
   format: 6,
-  requiredFormat: formatOfDetails,
   parse(body) {
     const texts = updateProfile.parse(body);
     return texts && areProfileImages(body['faces']) ? { ...texts, type: 'ChangeFaces', faces: body['faces'] } : undefined;

@@ -17,7 +17,6 @@ const changePrivacy: CommandDefinition<ChangePrivacy, object, never> = {
   type: 'ChangePrivacy',
   rateLimit: 'own-counter',
   format: 8,
-  requiredFormat: ({ indexable }) => (indexable === undefined ? 6 : 8),
   parse: toChangePrivacyCommand,
   fingerprintFields: changedSettings,
   conflictKey: () => 'privacy',

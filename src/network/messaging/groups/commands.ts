@@ -18,7 +18,6 @@ const changeGroup: CommandDefinition<ChangeGroup, object, 'conversation-closed' 
   type: 'ChangeGroup',
   rateLimit: { charges: changeCharges },
   format: 8,
-  requiredFormat: ({ change }) => (change.kind === 'remove' ? 8 : 7),
   parse({ to, change, ...body }) {
     const messageId = parseString(body['messageId'], parseMessageId);
     const conversationId = parseString(body['conversationId'], parseConversationId);

@@ -47,7 +47,7 @@ export async function applyChanges(
   return { ok: true, details };
 }
 
-/** Identifies an input for idempotency. Returns undefined if it changes no details, so that older nodes can handle the command. */
+/** Identifies an input for idempotency. Returns undefined if it changes no details, because the log has such fingerprints without a hash. */
 export function hashChanges(
   input: DetailChanges & { readonly text?: string | null; readonly scheduledAt?: number | null },
 ): string | undefined {
