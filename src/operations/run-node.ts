@@ -47,18 +47,14 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     logger,
     // A node that only runs a job has no gateway.
     workerProgram: roles.includes('gateway') ? workerProgram : undefined,
-    async beforeServing(opened, database, log, isClusterUpToDate) {
+    async beforeServing(opened, database, log) {
       await loadSavedSessions(opened, database, logger);
       await loadCopiedTables(opened, database, config.databaseUrl !== undefined);
       await detectStateLoss(database, log, logger, async () => {
-        // A node of the previous release could not read the event. A log that is full must not keep the site from being read.
-        if (await isClusterUpToDate())
-          await recordRewind(log, 'lost-database', systemClock).catch((error: unknown) =>
-            logger.warn(
-              { error: String(error) },
-              'could not record the loss of the database in the event log: run "starling mark-restored"',
-            ),
-          );
+        // A log that is full must not keep the site from being read.
+        await recordRewind(log, 'lost-database', systemClock).catch((error: unknown) =>
+          logger.warn({ error: String(error) }, 'could not record the loss of the database in the event log: run "starling mark-restored"'),
+        );
       });
       const location = config.logEngine === 'lmdb' ? { directory: opened.path } : { space: config.space ?? 'starling' };
       if (roles.includes('gateway')) await applyMoveMarker(location, { database, log, clock: systemClock });

@@ -1,8 +1,6 @@
 import { limits } from '../../config/limits.ts';
-import { generationOf } from '../../events/codec.ts';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
 import { packEventPosition } from '../../events/position.ts';
-import { eventTypes } from '../../network/events.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
 import { recordRewind } from '../../network/instance/rewinds/record.ts';
 import { rewindCheckpoint } from '../../network/model/jobs/checkpoints.ts';
@@ -23,21 +21,19 @@ import { surveyLog } from './survey.ts';
  * the log then grows again, and the loss can no longer be detected. It can be repeated after an interruption.
  */
 export async function acceptLostCommits(node: Node, job: JobContext): Promise<void> {
-  const { log, clock, membership } = node;
+  const { log, clock } = node;
   const { database, projections } = requireReadSide(node);
   for (const consumer of consumers) await rewindCheckpoint(consumer, { log, database });
   if ((await detectLostCommits(database, log, projections)) === undefined) return;
 
   const { position, time = 0 } = (await confirmedEnd(log)) ?? {};
   const end = position?.commit ?? 0;
-  if (membership.supportedVersions().events >= generationOf({ type: 'SiteRewound', cause: 'lost-commits' }, eventTypes)) {
-    // The new commit must not make a checkpoint look valid.
-    await database.query({
-      text: 'update starling.checkpoints set place = place + $2 where place >= $1',
-      values: [packEventPosition(end + 1, 0), limits.eventsPerCommitMax],
-    });
-    await recordRewind(log, 'lost-commits', clock);
-  }
+  // The new commit must not make a checkpoint look valid.
+  await database.query({
+    text: 'update starling.checkpoints set place = place + $2 where place >= $1',
+    values: [packEventPosition(end + 1, 0), limits.eventsPerCommitMax],
+  });
+  await recordRewind(log, 'lost-commits', clock);
   if ((await log.tail()) === undefined) return;
 
   // An empty log has no commit to keep but the rewind.

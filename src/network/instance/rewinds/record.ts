@@ -6,7 +6,7 @@ import { rewindsStream } from '../../../events/ids.ts';
 
 export type RewindCause = EventOf<typeof rewindEvents, 'SiteRewound'>['cause'];
 
-/** Appends even to a log that has lost commits. The caller must know that every running node can read the event. */
+/** Appends even to a log that has lost commits. */
 export async function recordRewind(log: EventLog, cause: RewindCause, clock: Pick<Clock, 'now'>): Promise<void> {
   try {
     await log.append(rewindsStream, await log.head(rewindsStream), { time: clock.now(), events: [{ type: 'SiteRewound', cause }] });
