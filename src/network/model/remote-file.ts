@@ -7,7 +7,7 @@ const posterMark = '#poster=';
 
 /**
  * The `source` of a remote clip names its poster in the fragment, which is never sent to a server. The poster is thereby erased with the
- * clip, and nodes of release 0.3.0, which refuse an image with an unknown field, can read it.
+ * clip.
  */
 export function joinSource(url: string, posterUrl: string | undefined): string {
   return url.split('#', 1)[0]! + (posterUrl === undefined ? '' : posterMark + posterUrl);

@@ -13,7 +13,7 @@ export interface PollEditInput {
   readonly repeatsDuration?: boolean;
 }
 
-type Services = Pick<Context['services'], 'clock' | 'cluster'>;
+type Services = Pick<Context['services'], 'clock'>;
 
 /**
  * Returns the poll after an edit, or undefined if the edit leaves it as it is.

@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import { defineEvent, isText } from '../../../events/event-types.ts';
 import { field, type Typed } from '../../../events/fields.ts';
 import { isRecord } from '../../../platform/json.ts';
@@ -10,14 +9,11 @@ export type ActorDetails = Pick<RemoteActor, 'inbox' | 'sharedInbox' | 'follower
   readonly lastUpdate?: ActorUpdate;
 };
 
-/** The details that nodes of event generation 5 know. */
-export function toGeneration5({ lastUpdate: _lastUpdate, ...actor }: ActorDetails): ActorDetails {
-  const { indexable: _indexable, hiddenFromVisitors: _hidden, address: _address, group: _group, ...shown } = actor.shown;
-  return { ...actor, shown };
+/** Whether the details have a field that version 1 of the event lacks. */
+function needsGeneration6(actor: ActorDetails | undefined): boolean {
+  if (actor === undefined) return false;
+  return 'lastUpdate' in actor || ['indexable', 'hiddenFromVisitors', 'address', 'group'].some((name) => name in actor.shown);
 }
-
-export const needsGeneration6 = (actor: ActorDetails | undefined): boolean =>
-  actor !== undefined && !isDeepStrictEqual(actor, toGeneration5(actor));
 
 const isActorUpdate = (value: unknown): value is ActorUpdate => isRecord(value) && Number.isFinite(value['receivedAt']);
 

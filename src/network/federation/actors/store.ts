@@ -16,7 +16,6 @@ import { addressOfHandle, hostOfHandle } from '../../../text/addresses.ts';
 import { applyMeasure } from '../domains/enforce.ts';
 import type { DomainMeasure } from '../domains/events.ts';
 import { remoteCacheMs } from '../protocol/caches.ts';
-import { toGeneration5 } from './events.ts';
 
 declare module '../server/services.ts' {
   interface Federation {
@@ -40,8 +39,6 @@ export async function storeActor(services: FederatingServices, document: Documen
   const { uri } = read.actor.shown;
   const known = await findActor(services.database, uri);
   if (known && !update && mayBeStale(known, read, services.clock.now())) return known;
-  // Nodes of the previous release cannot record a suspension, and its emptied document must not replace the profile.
-  if (known && read.isSuspended && !services.cluster.understands(6)) return known;
 
   const handles = known ? [known.handle] : await proposeHandles(services, read);
   const { handle, position } = await sendToFirstFree(services, handles, await complete(services, read, known, update));
@@ -71,7 +68,6 @@ async function complete(
   known: RemoteActor | undefined,
   update: ActorUpdate | undefined,
 ): Promise<ActorDocument> {
-  if (!services.cluster.understands(6)) return { ...read, actor: toGeneration5(read.actor), isSuspended: false };
   const [address, lastUpdate] = [known && (await findNewAddress(services, known, read)), update ?? known?.lastUpdate];
   const shown = { ...read.actor.shown, ...(address && { address }) };
   return { ...read, actor: { ...read.actor, shown, ...(lastUpdate && { lastUpdate }) } };

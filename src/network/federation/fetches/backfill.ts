@@ -69,7 +69,7 @@ async function start(
   return { id: key.id, running: true, found: 0 };
 }
 
-/** Version 0.3.0 queues this task. */
+/** The queue may still hold such tasks from version 0.3.0. */
 export const fetchRepliesTask: Task<string> = {
   name: 'fetch replies',
   async run(services, uri) {

@@ -26,8 +26,7 @@ export async function readProgress({ log, clock }: FederatingJobServices): Promi
 }
 
 /** Appends a summary once a day, unless nothing has happened. */
-export async function recordProgress({ database, log, clock, cluster, systemStreams }: FederatingJobServices): Promise<void> {
-  if (!cluster.understands(6)) return;
+export async function recordProgress({ database, log, clock, systemStreams }: FederatingJobServices): Promise<void> {
   await progressSetting.change(systemStreams, async (last, { commit }) => {
     if (last && Math.abs(clock.now() - last.recordedAt) < dayMs) return [];
     const [queue] = await database.query<{ place: string; behind: Progress['behind'] }>({

@@ -31,7 +31,7 @@ export async function storeInteractionPolicy(
   { interactionPolicy }: Note,
   stored: InteractionPolicy = {},
 ): Promise<void> {
-  if (interactionPolicy === undefined || !services.cluster.understands(6)) return;
+  if (interactionPolicy === undefined) return;
   const rules = Object.entries(interactionPolicy).map(async ([name, rule]) => [name, await resolveRule(services, author, rule)] as const);
   const policy: InteractionPolicy = Object.fromEntries(await Promise.all(rules));
   if (isDeepStrictEqual(policy, stored)) return;

@@ -52,7 +52,7 @@ async function findRemoteQuote(services: FederatingServices, postId: PostId): Pr
 
 /** Call it for each version of a post that quotes another. */
 export async function updateQuoteApproval(services: FederatingServices, postId: PostId, { quoteApproval }: Note): Promise<void> {
-  const quote = services.cluster.understands(6) ? await findRemoteQuote(services, postId) : undefined;
+  const quote = await findRemoteQuote(services, postId);
   if (quote === undefined) return;
   const [uri, host] = [quoteApproval?.uri, hostOf(quote.approverUri)];
   if (uri === undefined && quote.approvalUri !== null) {

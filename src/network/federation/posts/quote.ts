@@ -23,8 +23,7 @@ export async function linkQuote(
   const target = await resolveQuoteTarget(context, id);
   if (id === undefined || !target.ok || !target.reference) return {};
   const quoted = await context.loaders.posts.load(id);
-  if (quoteApproval && quoted?.remote && quoted.author.id !== context.viewerId && services.cluster.understands(6))
-    return { quote: target.reference, holdsQuote: true };
+  if (quoteApproval && quoted?.remote && quoted.author.id !== context.viewerId) return { quote: target.reference, holdsQuote: true };
   return target.failureUnlessRetry ? {} : { quote: target.reference };
 }
 

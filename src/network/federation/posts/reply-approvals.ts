@@ -52,7 +52,7 @@ export async function answerReply(
 /** Verifies the approval that a reply between two remote users claims, if it needs one. */
 export async function checkReplyApproval(services: FederatingServices, { userId }: RemoteActor, postId: PostId, note: Note): Promise<void> {
   const { replyApprovalUri: uri, parentUri: target, details } = note;
-  if (uri === undefined || target === undefined || !services.cluster.understands(6)) return;
+  if (uri === undefined || target === undefined) return;
   await waitForLogTail(services);
   const reply = { interaction: 'reply', postId, userId } as const;
   if (await findAwaitedApprover(services.database, reply))

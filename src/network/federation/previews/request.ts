@@ -18,8 +18,7 @@ const counters = new WeakMap<Federation, { readonly all: MinuteCounter; readonly
 /** Queues a preview for a remote post with a link. Any other post, and one beyond the limits, costs no query. */
 export const requestRemotePreview: Reaction = ({ event, user, place, time }, services) => {
   if ((event.type !== 'PostCreated' && event.type !== 'PostEdited') || event.details?.remote === undefined) return undefined;
-  // Nodes of release 0.3.0 would take the image for an upload.
-  if (!findRemoteLink(event, services.federation.origin) || !services.cluster.understands(6)) return undefined;
+  if (!findRemoteLink(event, services.federation.origin)) return undefined;
   const server = budgetDomainOf(hostOf(event.details.remote.uri));
   if (!admit(services, server)) return undefined;
   const request = {

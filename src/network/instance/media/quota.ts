@@ -75,7 +75,7 @@ export function createQuota(database: Database, quotaMb: number | undefined) {
   };
 }
 
-/** Corrects the totals after a restore, the loss of the database, or writes by an older node. */
+/** Corrects the totals after a restore, the loss of the database, or an upgrade from a release that did not keep them. */
 export function recountStorage(database: Database): Promise<void> {
   return database.transaction({ noTimeout: true }, async (db) => {
     // Adding the difference within one snapshot preserves concurrent uploads, but two recounts would add it twice.

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { expect, test } from 'vitest';
 import type { Command } from '../../../../src/actors/decider.ts';
+import { generationOf } from '../../../../src/events/codec.ts';
 import { decider } from '../../../../src/network/commands.ts';
+import { eventTypes } from '../../../../src/network/events.ts';
+import type { ActorDetails } from '../../../../src/network/federation/actors/events.ts';
 import { storeRemoteActor } from '../../../support/federation/remote-account.ts';
 import { ann, annRegistered, given, registerAnn } from '../../../support/given.ts';
 
@@ -13,6 +16,24 @@ const stored = first.events;
 
 test('creates a locked account', () => {
   expect(stored.map(({ type }) => type)).toEqual(['UserRegistered', 'AccountLocked', 'RemoteActorChanged', 'ProfileChanged']);
+});
+
+test('details are stored as event generation 5 unless they have a newer field', () => {
+  const {
+    inbox,
+    sharedInbox,
+    followersUri,
+    featuredUri,
+    keys,
+    shown: { uri, url, locked },
+  } = store.actor;
+  const generationWith = (shown: object, others: object = {}) => {
+    const actor = { inbox, sharedInbox, followersUri, featuredUri, keys, shown: { uri, url, locked, ...shown }, ...others } as ActorDetails;
+    return generationOf({ type: 'RemoteActorChanged', uriHash: 'hash', digest: '', actor }, eventTypes);
+  };
+  expect(generationWith({})).toBe(5);
+  expect(generationWith({}, { lastUpdate: { receivedAt: 1 } })).toBe(6);
+  for (const name of ['indexable', 'hiddenFromVisitors', 'address', 'group']) expect(generationWith({ [name]: true })).toBe(6);
 });
 
 test('records a profile only if it has changed', () => {

@@ -34,14 +34,14 @@ export async function receiveEdit(context: Context, version: ReceivedVersion): P
     const newerByMs = (version.details.remote?.updatedAt ?? 0) - (post?.remote?.updatedAt ?? 0);
     if (post === null || newerByMs < 0) return 'outdated';
     const { poll, quote: _quote, visibility: _visibility, ...rest } = version.details;
-    const pollChange = findPollChange(post.poll, poll, context.services);
-    const details = { ...rest, ...parsePostOptions({ visibility: visibilityOf(post) }), ...(pollChange && poll && { poll }) };
+    const replacesPoll = isPollEdited(post.poll, poll, context.services.clock.now());
+    const details = { ...rest, ...parsePostOptions({ visibility: visibilityOf(post) }), ...(replacesPoll && poll && { poll }) };
     // Some servers change `updated` with every vote or view. Which mentions are known here can change at any time.
     const visible = { ...details, remote: post.remote!, ...(newerByMs === 0 && { mentions: post.mentions }) };
-    if (!pollChange && hasContent(post, { text, details: visible })) return 'unchanged';
+    if (!replacesPoll && hasContent(post, { text, details: visible })) return 'unchanged';
     if (newerByMs === 0 && !version.winsTies) return 'tied';
     const edit = { postId, text, details, number: (post.edited?.count ?? 0) + 1, formerHandles: mentionedHandles(post) };
-    const command: EditPost = { type: 'EditPost', ...edit, ...pollChange, changesNothing: false, asked: '' };
+    const command: EditPost = { type: 'EditPost', ...edit, ...(replacesPoll && { replacesPoll }), changesNothing: false, asked: '' };
     const sent = await sendPostCommand(context, command, draftOfEdit(post, edit), null);
     if (sent.ok && sent.outcome.accepted) return 'edited';
     if (!sent.ok || (!sent.outcome.accepted && sent.outcome.rejection !== 'edited-meanwhile')) return 'outdated';
@@ -49,13 +49,7 @@ export async function receiveEdit(context: Context, version: ReceivedVersion): P
   throw apiError('OVERLOADED');
 }
 
-/** Returns undefined if the poll stays as it is. An early end is no edit. */
-function findPollChange(
-  before: Poll | undefined,
-  after: Poll | undefined,
-  { clock, cluster }: Context['services'],
-): Pick<EditPost, 'replacesPoll'> | undefined {
-  if (isDeepStrictEqual(before, after) || (before && after && after.endsAt <= clock.now())) return undefined;
-  if (cluster.understands(6)) return { replacesPoll: true };
-  return before && after && before.endsAt > clock.now() ? {} : undefined;
+/** An early end is no edit. */
+function isPollEdited(before: Poll | undefined, after: Poll | undefined, now: number): boolean {
+  return !isDeepStrictEqual(before, after) && !(before && after && after.endsAt <= now);
 }

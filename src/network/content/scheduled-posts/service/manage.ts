@@ -123,8 +123,7 @@ async function save(
   const { scheduledAt } = schedule;
   const aheadMs = scheduledAt - context.services.clock.now();
   if (aheadMs > limits.scheduleYearsMax * yearMs) return fail('schedule-too-distant');
-  // During a rolling upgrade, the post is stored without its credential, as the older nodes expect.
-  const credential = context.hasServerKey && context.services.cluster.understands(6) && { withServerKey: true as const };
+  const credential = context.hasServerKey && { withServerKey: true as const };
   const sent = await sendPostCommand(context, { ...command, ...schedule, ...credential, isPast: aheadMs <= 0 }, draft, commandId);
   if (!sent.ok) return sent;
   const { outcome } = sent;

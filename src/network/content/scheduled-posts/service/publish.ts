@@ -18,8 +18,7 @@ export async function publishScheduledPost(context: Context, scheduled: Schedule
   if (result.ok || result.error.code === 'scheduled-post-not-found') return;
   const { id: scheduleId, revision } = scheduled;
   const { code, message } = result.error;
-  // During a rolling upgrade, the failure is stored without its message, as the older nodes expect.
-  const hasMessage = code === 'post-rejected' && typeof message === 'object' && context.services.cluster.understands(6);
+  const hasMessage = code === 'post-rejected' && typeof message === 'object';
   const reason = hasMessage && { ruleMessage: toStorable(message.message) };
   await sendCommand(context, { type: 'FailScheduledPost', scheduleId, revision, code, ...reason, byOperator: true }, null);
 }
