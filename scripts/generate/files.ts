@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
-import { buildSchema } from 'graphql';
-import { readExecutableSchemaText } from '../../src/api/graphql/schema-text.ts';
+import { buildASTSchema } from 'graphql';
+import { readExecutableSchema } from '../../src/api/graphql/schema-text.ts';
 import { eventTypesModule } from './event-types.ts';
 import { documentOf, operationModules, parseDefinitions } from './operations.ts';
 import { resolverTypes } from './resolver-types.ts';
@@ -10,7 +10,7 @@ const root = new URL('../../', import.meta.url);
 
 /** The generated source files, by their path from the root of the repository. */
 export async function generatedFiles(): Promise<Record<string, string>> {
-  const schema = buildSchema(readExecutableSchemaText());
+  const schema = buildASTSchema(readExecutableSchema());
   const definitions = parseDefinitions(schema, readSiteOperations());
   return {
     'src/network/model/graphql/schema.generated.ts': resolverTypes(schema),

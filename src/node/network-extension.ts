@@ -1,4 +1,4 @@
-import { readSchemaText } from '../api/graphql/schema-text.ts';
+import { readExecutableSchema } from '../api/graphql/schema-text.ts';
 import { loadExtension } from '../network/extension/module/load.ts';
 import { createExtensionProjection } from '../network/extension/tables/projection.ts';
 import { versionSweepJob } from '../network/extension/tables/unused-versions.ts';
@@ -9,7 +9,7 @@ import { startJobs } from './start-jobs.ts';
 export async function withExtension(network: Application, path: string): Promise<Application> {
   const extension = await loadExtension(path);
   // Validate the schema on every node, before an unusable version replaces the tables of a working one.
-  readSchemaText(extension);
+  readExecutableSchema(extension);
   const projection = createExtensionProjection(extension);
   return {
     ...network,

@@ -1,7 +1,8 @@
-import { isEnumType } from 'graphql';
+import { buildASTSchema, isEnumType, validateSchema } from 'graphql';
 import { expect, test } from 'vitest';
 import { internalErrorCode } from '../../scripts/reference/errors.ts';
 import { commonErrorCodes, errorCodesIn, operations, types } from '../../scripts/reference/schema.ts';
+import { readExecutableSchema } from '../../src/api/graphql/schema-text.ts';
 import { errorCodes } from '../../src/gateway/errors.ts';
 import { recordErrors } from '../../src/network/content/records/errors.ts';
 import { userErrorMessages } from '../../src/network/errors.ts';
@@ -9,6 +10,10 @@ import { userErrorMessages } from '../../src/network/errors.ts';
 const userErrorCodes = Object.keys(userErrorMessages);
 // Only the operations of an extension return record errors.
 const documentedCodes = [...Object.keys(recordErrors), ...commonErrorCodes, ...operations.flatMap(({ errors }) => errorCodesIn(errors))];
+
+test('the schema is valid, which a gateway assumes', () => {
+  expect(validateSchema(buildASTSchema(readExecutableSchema()))).toEqual([]);
+});
 
 test('every operation states its purpose, who can use it and its errors', () => {
   for (const { name, purpose, access, errors } of operations) {

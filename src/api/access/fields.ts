@@ -1,4 +1,4 @@
-import { defaultFieldResolver, Kind, parse, type FieldDefinitionNode, type TypeNode } from 'graphql';
+import { defaultFieldResolver, Kind, type DocumentNode, type FieldDefinitionNode, type TypeNode } from 'graphql';
 import type { Api, Resolver } from '../../gateway/graphql/schema.ts';
 import type { LiveItem, LiveStream } from '../../gateway/live/live-stream.ts';
 import type { Context } from '../../network/model/context.ts';
@@ -19,7 +19,7 @@ export function guardFields(api: Api, backendOnly: boolean): Api {
   return { ...api, resolvers: [resolvers] };
 }
 
-function* findClosedFields(typeDefs: string, backendOnly: boolean): Generator<[type: string, field: string]> {
+function* findClosedFields(typeDefs: DocumentNode, backendOnly: boolean): Generator<[type: string, field: string]> {
   const composites = readCompositeTypes(typeDefs);
   // The loop also visits the types that it adds.
   const reachable = new Set(rootTypes);
@@ -33,9 +33,9 @@ function* findClosedFields(typeDefs: string, backendOnly: boolean): Generator<[t
 }
 
 /** Returns the fields of each object type. Interfaces and unions are included without fields. */
-function readCompositeTypes(typeDefs: string): Map<string, FieldDefinitionNode[]> {
+function readCompositeTypes(typeDefs: DocumentNode): Map<string, FieldDefinitionNode[]> {
   const types = new Map<string, FieldDefinitionNode[]>();
-  for (const node of parse(typeDefs, { noLocation: true }).definitions) {
+  for (const node of typeDefs.definitions) {
     if (node.kind === Kind.INTERFACE_TYPE_DEFINITION || node.kind === Kind.UNION_TYPE_DEFINITION) types.set(node.name.value, []);
     if (node.kind === Kind.OBJECT_TYPE_DEFINITION || node.kind === Kind.OBJECT_TYPE_EXTENSION)
       types.set(node.name.value, [...(types.get(node.name.value) ?? []), ...(node.fields ?? [])]);

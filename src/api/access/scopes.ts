@@ -1,4 +1,4 @@
-import { Kind, parse } from 'graphql';
+import { Kind, type DocumentNode } from 'graphql';
 import { requireScope, type TokenScope } from '../../network/identity/external-users/scopes.ts';
 import type { Api, Resolver } from '../../gateway/graphql/schema.ts';
 
@@ -18,8 +18,8 @@ export function guardScopes(api: Api): Api {
   return { ...api, resolvers };
 }
 
-function readScopes(typeDefs: string): Map<string, TokenScope[]> {
-  const fields = parse(typeDefs, { noLocation: true }).definitions.flatMap((node) =>
+function readScopes(typeDefs: DocumentNode): Map<string, TokenScope[]> {
+  const fields = typeDefs.definitions.flatMap((node) =>
     node.kind === Kind.OBJECT_TYPE_DEFINITION && node.name.value === 'Mutation' ? (node.fields ?? []) : [],
   );
   return new Map(

@@ -3,7 +3,7 @@ import { describeUserError, messageOf } from '../../network/errors.ts';
 import type { LoadedExtension } from '../../network/extension/module/load.ts';
 import { features } from '../../network/registry.ts';
 import { node, resolveNodeType } from './node.ts';
-import { readExecutableSchemaText } from './schema-text.ts';
+import { readExecutableSchema } from './schema-text.ts';
 import type { Resolvers } from '../../network/model/graphql/resolvers.ts';
 
 const userError = {
@@ -19,7 +19,7 @@ export async function loadNetworkApi(extension?: LoadedExtension): Promise<Api> 
   const modules = await Promise.all(features.flatMap((feature) => (feature.resolvers ? [feature.resolvers()] : [])));
   const added = extension ? (await import('./extension/resolvers.ts')).extensionResolvers(extension) : [];
   return {
-    typeDefs: readExecutableSchemaText(extension),
+    typeDefs: readExecutableSchema(extension),
     resolvers: [node, userError, ...modules.flatMap(({ resolvers }) => resolvers), ...added],
     typeResolvers: Object.assign({ Node: resolveNodeType }, ...modules.map(({ typeResolvers }) => typeResolvers)),
   };

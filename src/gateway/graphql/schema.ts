@@ -1,10 +1,10 @@
 import {
   GraphQLObjectType,
   GraphQLScalarType,
-  assertValidSchema,
-  buildSchema,
+  buildASTSchema,
   isAbstractType,
   isObjectType,
+  type DocumentNode,
   type GraphQLFieldResolver,
   type GraphQLResolveInfo,
   type GraphQLSchema,
@@ -16,8 +16,11 @@ import { safeResolver } from './safe-resolver.ts';
 
 /** An application's GraphQL API. */
 export interface Api {
-  /** The schema in SDL. It may declare the scalars `DateTime`, `Position` and `Long`. */
-  readonly typeDefs: string;
+  /**
+   * The parsed schema, which must be valid: checking it would slow down every start. It may declare the scalars `DateTime`, `Position` and
+   * `Long`.
+   */
+  readonly typeDefs: DocumentNode;
   readonly resolvers: readonly Resolvers[];
   /** For each interface and union, returns the concrete type name of a row. */
   readonly typeResolvers?: Readonly<Record<string, (row: never) => string>>;
@@ -25,8 +28,7 @@ export interface Api {
 
 /** @throws if a resolver has no matching field, so that typos fail at startup. */
 export function createSchema({ typeDefs, resolvers, typeResolvers = {} }: Api): GraphQLSchema {
-  const schema = buildSchema(typeDefs);
-  assertValidSchema(schema);
+  const schema = buildASTSchema(typeDefs, { assumeValid: true });
   attachScalars(schema);
   for (const type of Object.values(schema.getTypeMap())) if (isObjectType(type)) makeListsSafe(type);
   for (const group of resolvers) attachResolvers(schema, group);

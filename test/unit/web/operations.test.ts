@@ -1,14 +1,14 @@
-import { Kind, buildSchema, lexicographicSortSchema, parse } from 'graphql';
+import { Kind, buildASTSchema, buildSchema, lexicographicSortSchema, parse } from 'graphql';
 import { assert, describe, expect, test } from 'vitest';
 import { readSiteOperations } from '../../../scripts/generate/files.ts';
 import { documentOf, operationModules, parseDefinitions } from '../../../scripts/generate/operations.ts';
-import { readExecutableSchemaText } from '../../../src/api/graphql/schema-text.ts';
+import { readExecutableSchema } from '../../../src/api/graphql/schema-text.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { prepareDocument } from '../../../src/gateway/graphql/documents.ts';
 import { sourceFiles } from '../../support/source-files.ts';
 
 describe("the site's operations", () => {
-  const schema = buildSchema(readExecutableSchemaText());
+  const schema = buildASTSchema(readExecutableSchema());
   const definitions = parseDefinitions(schema, readSiteOperations());
   const operations = [...definitions]
     .filter(([, { kind }]) => kind === Kind.OPERATION_DEFINITION)

@@ -50,7 +50,7 @@ const named = (value: string): NameNode => ({ kind: Kind.NAME, value });
 /** Any resolver can read `viewerId`, so different viewers must never share the execution of a subscription event. */
 const perViewer: ConstDirectiveNode = { kind: Kind.DIRECTIVE, name: named('perViewer') };
 
-const atLeast: InputValueDefinitionNode = { kind: Kind.INPUT_VALUE_DEFINITION, name: named('atLeast'), type: parseType('Position') };
+export const atLeast: InputValueDefinitionNode = { kind: Kind.INPUT_VALUE_DEFINITION, name: named('atLeast'), type: parseType('Position') };
 
 /** Adds what every field needs and authors could forget. */
 function completeField(field: FieldDefinitionNode, parent: string, objectTypes: ReadonlySet<string>): FieldDefinitionNode {

@@ -1,5 +1,5 @@
 import { fastify } from 'fastify';
-import { graphql } from 'graphql';
+import { graphql, parse } from 'graphql';
 import { createRestAPIClient } from 'masto';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { guardFields } from '../../../../src/api/access/fields.ts';
@@ -138,7 +138,7 @@ test('new operations, nested objects and routes are closed without any declarati
   const { services } = site.system;
   const typeDefs = 'type Query { about: About, added: String } type About { name: String, news: News } type News { text: String }';
   const resolvers = [{ Query: { about: () => ({ name: 'Club', news: { text: 'secret' } }), added: () => 'secret' } }];
-  const schema = createSchema(guardFields({ typeDefs, resolvers }, false));
+  const schema = createSchema(guardFields({ typeDefs: parse(typeDefs), resolvers }, false));
   const { data } = await graphql({ schema, source: '{ added about { name news { text } } }', contextValue: { services, viewerId: null } });
   expect(data).toEqual({ added: null, about: { name: 'Club', news: null } });
 
