@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { nodeOptions } from '../src/operations/cluster/node-options.ts';
 import { settlesWithin, systemClock } from '../src/platform/clock.ts';
-import { neutralEnvironment } from '../test/support/starling-process.ts';
+import { neutralEnvironment } from '../test/support/neutral-environment.ts';
 import type { MemoryLimit } from '../lab/memory-limit.ts';
 
 const starling = fileURLToPath(new URL('../bin/starling.js', import.meta.url));

@@ -7,5 +7,4 @@ export const expectedSkips: readonly { readonly pattern: RegExp; readonly reason
   { pattern: /with EVENTSTOREDB_URL/, reason: 'Set EVENTSTOREDB_URL to test against a real EventStoreDB, which Debian does not package.' },
   { pattern: /a kernel with Landlock/, reason: 'Landlock cannot be installed: the kernel must be built and started with it.' },
   { pattern: /PostgreSQL before 17/, reason: 'This limit exists only since PostgreSQL 17.' },
-  { pattern: /\/bench(-shutdown)?\.test\.ts > |> storms >|> a Git URL installs/, reason: 'These run in "npm run soak".' },
 ];

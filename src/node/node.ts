@@ -8,6 +8,7 @@ import type { Config } from '../config/config.ts';
 import { logFolder, type DataDirectory } from '../platform/disk/data-directory.ts';
 import type { EventLog } from '../events/event-log.ts';
 import type { LmdbEventLog } from '../events/lmdb/log.ts';
+import type { GatewayServices } from '../gateway/context.ts';
 import type { Readiness } from '../gateway/http/server.ts';
 import { limits } from '../config/limits.ts';
 import type { Logger } from '../platform/logger.ts';
@@ -84,6 +85,8 @@ export interface Node {
   readonly ready: () => Promise<Readiness>;
   /** The gateway's URL, if this node runs a gateway. */
   readonly url: string | undefined;
+  /** The gateway's services, if it runs in this process. */
+  readonly gatewayServices: GatewayServices | undefined;
   readonly publicUrl: Config['publicUrl'];
   readonly backendOnly: boolean;
   /** Where uploaded media is stored. */
@@ -184,7 +187,7 @@ export async function startNode(application: Application, config: Config, option
 
   const node = { ...ports, id, roles, startedAt, embeddedLog, logFailed, readSide, actors, commands, ready };
   await startMetrics(config, { ...ports, roles, ready, logDirectory: embeddedLog && directory.inside(logFolder) }, stack);
-  const gateway = loadingGateway
+  const gateway: { readonly url: string; readonly services?: GatewayServices } | undefined = loadingGateway
     ? readSide && (await (await loadingGateway)({ ...node, ...readSide }, config, stack))
     : target && (await workers?.startGateways(target, { ready, metrics: metrics.text, announce: membership.serve }, ports));
   logger.info({ node: id, roles, elapsedMs: clock.now() - startedAt }, 'node started');
@@ -193,6 +196,7 @@ export async function startNode(application: Application, config: Config, option
     openSnapshots,
     workerFailed: workers?.failed,
     url: gateway?.url,
+    gatewayServices: gateway?.services,
     publicUrl: config.publicUrl,
     backendOnly: config.backendOnly,
     media: config.media,

@@ -23,7 +23,7 @@ export async function startGateway(
   ports: GatewayPorts,
   config: Config,
   stack: ShutdownStack,
-): Promise<{ readonly url: string }> {
+): Promise<{ readonly url: string; readonly services: GatewayServices }> {
   const { log, database, clock, siblings, isBuilt } = ports;
   const sessions = createPostgresSessions({ ...ports, isRevoked: apiModule.isSessionEnded });
   stack.push('sessions', () => sessions.close());
@@ -66,7 +66,7 @@ export async function startGateway(
     attach: (server) => attachWebSocket(server, { path: '/graphql', schema, services, trustedProxies, origins, socketRoute, isBuilt }),
   });
   stack.push('gateway', () => gateway.close());
-  return gateway.listen(config);
+  return { url: (await gateway.listen(config)).url, services };
 }
 
 /** Does not wait for the subscription, because the rest of the gateway works without reports from other nodes. */

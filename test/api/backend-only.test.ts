@@ -27,7 +27,7 @@ afterAll(() => system?.stop());
 
 const operationsOf = (type: string) => operations.filter(({ root }) => root.name === type);
 
-test('anonymous clients can run only the queries that logging in needs', async () => {
+test('anonymous clients can run only the queries that logging in needs', { tags: 'journey' }, async () => {
   const allowed: string[] = [];
   for (const operation of operationsOf('Query'))
     if (!codesIn(await gqlResponse(url, documentFor(operation, post.id))).includes('UNAUTHENTICATED')) allowed.push(operation.field.name);

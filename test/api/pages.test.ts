@@ -61,7 +61,7 @@ async function post(input: object) {
   return { id: createPost.post.id as string, path: new URL(createPost.post.url).pathname };
 }
 
-test('every route serves the page with headers that forbid third-party scripts and framing', async () => {
+test('every route serves the page with headers that forbid third-party scripts and framing', { tags: 'journey' }, async () => {
   for (const path of ['/', '/everyone', '/search?q=x', '/settings/sessions', '/tags/sky', '/@ada', '/@ada/followers']) {
     const { status, headers, text } = await open(path);
     expect([path, status, text.includes('src="./assets/main-1a2b.js"')]).toEqual([path, 200, true]);

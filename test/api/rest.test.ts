@@ -31,7 +31,7 @@ async function signUp(name: string) {
   return { id: user.user_id as string, token: session.token as string };
 }
 
-test('two users can post, follow and read timelines', async () => {
+test('two users can post, follow and read timelines', { tags: 'journey' }, async () => {
   const ada = await signUp('ada');
   const bob = await signUp('bob');
   const written = await send('POST', '/tweet/ada', { token: ada.token, form: { tweet: 'Hello, sky' } });

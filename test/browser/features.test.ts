@@ -39,7 +39,10 @@ const suites = {
 describe.skipIf((await findBrowser()) === undefined)('website features on one shared system (skipped without Chromium)', () => {
   let stage: Stage;
   beforeAll(async () => {
-    const [system, windows] = await Promise.all([startWholeSystem({ livedIn: true, operators: 'asha' }), openWindows()]);
+    const [system, windows] = await Promise.all([
+      startWholeSystem({ secondGateway: true, livedIn: true, operators: 'asha' }),
+      openWindows(),
+    ]);
     stage = { system, windows };
   });
   afterAll(async () => {

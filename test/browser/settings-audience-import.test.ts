@@ -15,7 +15,7 @@ const languages = ['en', 'ar'] as const;
 describe.skipIf((await findBrowser()) === undefined)('settings, audience and import on a phone (skipped without Chromium)', () => {
   let system: WholeSystem;
   let windows: Windows;
-  beforeAll(async () => void ([system, windows] = await Promise.all([startWholeSystem(), openWindows()])));
+  beforeAll(async () => void ([system, windows] = await Promise.all([startWholeSystem({ secondGateway: true }), openWindows()])));
   afterEach(() => windows.vacate());
   afterAll(async () => {
     await windows?.close();

@@ -37,7 +37,7 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
 
   beforeAll(async () => {
     [smtp, windows] = await Promise.all([startSmtpServer(), openWindows()]);
-    system = await startWholeSystem({ ...smtp.settings, operators: 'boss' });
+    system = await startWholeSystem({ secondGateway: true, ...smtp.settings, operators: 'boss' });
     boss = await createUser('boss');
   });
   afterEach(() => windows.vacate());

@@ -11,7 +11,6 @@ import { startTestPostgres, type TestPostgres } from '../support/postgres.ts';
 import { newDatabaseUrl } from '../support/small-site.ts';
 import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
-import { sweep } from '../support/sweep.ts';
 
 // Two nodes share a log on three NATS servers, and both receive writes. PostgreSQL is external, so its files are not searched.
 
@@ -121,4 +120,4 @@ const failures = {
   },
 };
 
-test.for(sweep(Object.entries(failures)))('an erasure on replicated JetStream %s', ([, expectSurvived]) => expectSurvived());
+test.for(Object.entries(failures))('an erasure on replicated JetStream %s', { tags: 'costly' }, ([, expectSurvived]) => expectSurvived());

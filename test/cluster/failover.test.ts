@@ -14,11 +14,10 @@ import { eventually } from '../support/wait-for.ts';
 import { sized, soakMinutes } from '../support/soak.ts';
 import { seed } from '../support/seeds.ts';
 import { expectTiming } from '../support/timing.ts';
-import { sweep } from '../support/sweep.ts';
 
 // Injects one fault after another into a cluster of real processes, while clients record every response and subscription event. At the end,
 // the records are compared with the log and the read models. STARLING_SEED=n reproduces the random choices. STARLING_SOAK_MINUTES makes the
-// faults longer and adds the "storms" tests.
+// faults longer.
 //
 // A NATS version that is too old for replicas runs as a single server, so that the oldest supported version can be tested too.
 const natsServers = 'path' in findNatsServer(process.env) ? 3 : 1;
@@ -205,7 +204,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     ]);
   });
 
-  test.each(sweep(['actors-1', 'projections-1', 'gateway-1', 'projections-2']))('kill -9 of %s', async (name) => {
+  test.each(['actors-1', 'projections-1', 'gateway-1', 'projections-2'])('kill -9 of %s', { tags: 'costly' }, async (name) => {
     const { cluster } = running;
     const before = cluster.pidOf(name);
     const { waitedMs } = await survive(`kill -9 of ${name}`, () => cluster.kill(name), 4_000);
@@ -290,8 +289,9 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
   });
 
-  test.each(sweep(['to-server', 'to-client', 'both'] as const))(
+  test.each(['to-server', 'to-client', 'both'] as const)(
     'a network partition between an actor node and NATS: %s',
+    { tags: 'costly' },
     async (direction) => {
       const { waitedMs } = await survivePartition(`network cut ${direction}`, ['actors'], direction);
       expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
@@ -376,7 +376,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
   });
 
-  describe.runIf(soakMinutes > 0)('storms', () => {
+  describe('storms', { tags: 'costly' }, () => {
     test.runIf(natsServers > 1)('two leaders of the log fall silent in a row: all authors post again within 10 s', async () => {
       const { bare } = running;
       const injectFault = async () => {

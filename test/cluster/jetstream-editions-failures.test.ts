@@ -5,7 +5,6 @@ import { allCommits, appendPost, appendPosts, redactedDraft, rewrite, secret } f
 import { findMarkers } from '../support/find-markers.ts';
 import { createSpace, startTraffic, steps } from '../support/jetstream-editions.ts';
 import { startNatsCluster, type NatsCluster } from '../support/nats-cluster.ts';
-import { sweep } from '../support/sweep.ts';
 import { expectTiming } from '../support/timing.ts';
 import { eventually } from '../support/wait-for.ts';
 
@@ -31,8 +30,9 @@ describe('a runner that stops', () => {
   });
   afterAll(() => nats.remove());
 
-  it.each(sweep(Object.entries(steps)))(
+  it.each(Object.entries(steps))(
     'before %s fails no append, and does no harm if it resumes after the next run',
+    { tags: 'costly' },
     async (name, step) => {
       // Waiting for replicas takes seconds, so only the steps that depend on them have any.
       const replicas = /fencing|marking|recording/.test(name) ? 3 : 1;
@@ -75,16 +75,14 @@ describe('a NATS server that fails', () => {
     await expect.poll(() => log.editions!.obstacle(), { timeout: 90_000 }).toBeUndefined();
   }
 
-  it.each(
-    sweep([
-      ['the log', 'killed', 'fencing the log'],
-      ['the log', 'killed', 'marking its end'],
-      ['the log', 'partitioned', 'fencing the log'],
-      ['the cluster', 'killed', 'fencing the log'],
-      ['the draft', 'killed', 'marking its end'],
-      ['the state', 'killed', 'recording the switch'],
-    ] as const),
-  )('loses nothing if the leader of %s is %s while the runner is %s', async (group, fault, step) => {
+  it.each([
+    ['the log', 'killed', 'fencing the log'],
+    ['the log', 'killed', 'marking its end'],
+    ['the log', 'partitioned', 'fencing the log'],
+    ['the cluster', 'killed', 'fencing the log'],
+    ['the draft', 'killed', 'marking its end'],
+    ['the state', 'killed', 'recording the switch'],
+  ] as const)('loses nothing if the leader of %s is %s while the runner is %s', { tags: 'costly' }, async (group, fault, step) => {
     const { nats, space, log, open, openStoppable } = await setUp({ cuttable: fault === 'partitioned' });
     const { runner, proxy } = await openStoppable(((await nats.leaderOf(natsStreamOf(space))) + 1) % 3);
     const draft = await redactedDraft(runner);

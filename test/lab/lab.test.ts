@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findExample, outputPattern } from '../support/code-blocks.ts';
 import { readPage } from '../support/page-links.ts';
-import { neutralEnvironment } from '../support/starling-process.ts';
+import { neutralEnvironment } from '../support/neutral-environment.ts';
 import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { shortLived } from '../support/short-lived.ts';
 import { expectTiming } from '../support/timing.ts';

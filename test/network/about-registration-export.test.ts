@@ -26,7 +26,7 @@ let [url, otherUrl, ada, ben] = ['', '', '', ''];
 
 beforeAll(async () => {
   [smtp, folder] = await Promise.all([startSmtpServer(), createTempDir('your-site')]);
-  system = await startWholeSystem({ livedIn: true, operators: 'ada,boss', ...smtp.settings });
+  system = await startWholeSystem({ secondGateway: true, livedIn: true, operators: 'ada,boss', ...smtp.settings });
   [url, otherUrl] = system.urls;
   await system.caughtUp();
   [ada, ben] = await Promise.all([tokenOf(url, 'ada'), tokenOf(url, 'ben')]);
@@ -80,7 +80,7 @@ describe('the site description', () => {
     expect(await read(otherUrl)).toMatchObject({ name: 'Starling', rules: [], version: 0 });
   });
 
-  test('reaches other gateways, is idempotent, and rejects a conflicting update', async () => {
+  test('reaches other gateways, is idempotent, and rejects a conflicting update', { tags: 'journey' }, async () => {
     expect([await save({}), await save({})]).toEqual(['ok', 'ok']);
     await eventually(async () => (await read(otherUrl)).version === 1, 'the other gateway has the new version');
     expect(await read(otherUrl)).toEqual({
@@ -158,7 +158,7 @@ describe('registration', () => {
     expect(await signUp('next', { invitation: expired.code })).toBe('invitation-invalid');
   });
 
-  test('reserves the handle of a pending application without writing to the log until it is approved', async () => {
+  test('reserves the handle of a pending application without writing to the log until it is approved', { tags: 'journey' }, async () => {
     await smtp.addConfirmedAddress(url, ada, 'ada@example.org');
     await setRegistrationMode('APPROVAL');
     const invited = await invite(1);
@@ -215,7 +215,7 @@ function unpack(name: string) {
 }
 
 describe('an account export', () => {
-  test('contains posts, reactions and relationships, and can be imported again', async () => {
+  test('contains posts, reactions and relationships, and can be imported again', { tags: 'journey' }, async () => {
     const { token } = await register(url, 'mover');
     const write = async (input: object, as = token) =>
       (await gql(url, `mutation { createPost(${inputOf(input)}) { post { id url } } }`, {}, as)).createPost.post;

@@ -18,7 +18,7 @@ const loginDocument =
   'mutation ($input: LoginInput!) { login(input: $input) { token user { handle } position userErrors { code message field } } }';
 const register = async (input: object) => (await system.gql(registerDocument, { input })).register;
 
-describe('register', () => {
+describe('register', { tags: 'journey' }, () => {
   test('creates an account and a session', async () => {
     const payload = await register({ handle: 'Ada_1815', password: 'correct horse', name: ' Ada Lovelace ' });
     expect(payload).toEqual({
@@ -152,7 +152,7 @@ describe('register', () => {
 });
 
 describe('login', () => {
-  test('ignores the case of the handle', async () => {
+  test('ignores the case of the handle', { tags: 'journey' }, async () => {
     await system.register('linus');
     const { login } = await system.gql(loginDocument, { input: { handle: 'LINUS', password: 'correct horse' } });
     expect(login).toEqual({
@@ -399,7 +399,7 @@ describe('a session', () => {
   });
 });
 
-describe('posting', () => {
+describe('posting', { tags: 'journey' }, () => {
   const createDocument =
     'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { id text author { handle postCount } } commandId position userErrors { code message field } } }';
   const deleteDocument =
@@ -528,7 +528,7 @@ describe('posting', () => {
   });
 });
 
-describe('following', () => {
+describe('following', { tags: 'journey' }, () => {
   const document = (field: string) =>
     `mutation ($handle: String!) { ${field}(input: { handle: $handle }) { user { handle followerCount viewerFollows } viewer { handle followingCount followsViewer } position userErrors { code field } } }`;
 

@@ -57,7 +57,7 @@ const inputTypes: Record<string, string> = {
   removeBookmark: 'BookmarkInput',
 };
 
-describe('a home timeline', () => {
+describe('a home timeline', { tags: 'journey' }, () => {
   test('shows replies to the viewer and to followed users, but not to strangers', async () => {
     const [ada, ben, cat, dan] = await createUsers('ada1', 'ben1', 'cat1', 'dan1');
     for (const handle of ['ben1', 'cat1']) await ada.act('follow', { handle });
@@ -125,7 +125,7 @@ describe('a home timeline', () => {
   });
 });
 
-describe('a block', () => {
+describe('a block', { tags: 'journey' }, () => {
   test('hides the follower and following lists, but not the profile', async () => {
     const [ada, ben, cat] = await createUsers('ada12', 'ben12', 'cat12');
     await cat.act('follow', { handle: 'ada12' });
@@ -218,36 +218,40 @@ test('a mute hides a user from timelines and notifications, but not on their pro
   expect(await ada.home()).toHaveLength(3);
 });
 
-test('likes, reposts and bookmarks are idempotent, and disappear when undone or when the post is deleted', async () => {
-  const [ada, ben] = await createUsers('ada6', 'ben6');
-  const id = await ada.post('by ada');
-  const fields = `post { likeCount repostCount viewerLikes viewerReposted viewerBookmarked }`;
-  for (let time = 0; time < 2; time += 1) for (const mutation of ['like', 'repost', 'bookmark']) await ben.act(mutation, { id });
-  expect(await ben.act('like', { id }, fields)).toEqual({
-    post: { likeCount: 1, repostCount: 1, viewerLikes: true, viewerReposted: true, viewerBookmarked: true },
-  });
-  const lists = '{ likedPosts { edges { node { id } } } bookmarkedPosts { edges { node { id } } } }';
-  expect(await ben.read(lists)).toEqual({ likedPosts: { edges: [{ node: { id } }] }, bookmarkedPosts: { edges: [{ node: { id } }] } });
-  expect(
-    await ada.read(
-      `{ post(id: "${id}") { viewerBookmarked likedBy { edges { node { handle } } } repostedBy { edges { node { handle } } } } }`,
-    ),
-  ).toEqual({
-    post: {
-      viewerBookmarked: false,
-      likedBy: { edges: [{ node: { handle: 'ben6' } }] },
-      repostedBy: { edges: [{ node: { handle: 'ben6' } }] },
-    },
-  });
-  for (const mutation of ['unlike', 'undoRepost', 'removeBookmark']) await ben.act(mutation, { id });
-  expect(await ben.act('unlike', { id }, fields)).toEqual({
-    post: { likeCount: 0, repostCount: 0, viewerLikes: false, viewerReposted: false, viewerBookmarked: false },
-  });
-  await ben.act('like', { id });
-  await ada.act('deletePost', { id });
-  expect(await ben.read(lists)).toEqual({ likedPosts: { edges: [] }, bookmarkedPosts: { edges: [] } });
-  expect(await ben.act('like', { id })).toMatchObject({ userErrors: [{ code: 'post-not-found' }] });
-});
+test(
+  'likes, reposts and bookmarks are idempotent, and disappear when undone or when the post is deleted',
+  { tags: 'journey' },
+  async () => {
+    const [ada, ben] = await createUsers('ada6', 'ben6');
+    const id = await ada.post('by ada');
+    const fields = `post { likeCount repostCount viewerLikes viewerReposted viewerBookmarked }`;
+    for (let time = 0; time < 2; time += 1) for (const mutation of ['like', 'repost', 'bookmark']) await ben.act(mutation, { id });
+    expect(await ben.act('like', { id }, fields)).toEqual({
+      post: { likeCount: 1, repostCount: 1, viewerLikes: true, viewerReposted: true, viewerBookmarked: true },
+    });
+    const lists = '{ likedPosts { edges { node { id } } } bookmarkedPosts { edges { node { id } } } }';
+    expect(await ben.read(lists)).toEqual({ likedPosts: { edges: [{ node: { id } }] }, bookmarkedPosts: { edges: [{ node: { id } }] } });
+    expect(
+      await ada.read(
+        `{ post(id: "${id}") { viewerBookmarked likedBy { edges { node { handle } } } repostedBy { edges { node { handle } } } } }`,
+      ),
+    ).toEqual({
+      post: {
+        viewerBookmarked: false,
+        likedBy: { edges: [{ node: { handle: 'ben6' } }] },
+        repostedBy: { edges: [{ node: { handle: 'ben6' } }] },
+      },
+    });
+    for (const mutation of ['unlike', 'undoRepost', 'removeBookmark']) await ben.act(mutation, { id });
+    expect(await ben.act('unlike', { id }, fields)).toEqual({
+      post: { likeCount: 0, repostCount: 0, viewerLikes: false, viewerReposted: false, viewerBookmarked: false },
+    });
+    await ben.act('like', { id });
+    await ada.act('deletePost', { id });
+    expect(await ben.read(lists)).toEqual({ likedPosts: { edges: [] }, bookmarkedPosts: { edges: [] } });
+    expect(await ben.act('like', { id })).toMatchObject({ userErrors: [{ code: 'post-not-found' }] });
+  },
+);
 
 test('a thread lists ancestors and descendants, and stops at a deleted post', async () => {
   const [ada, ben] = await createUsers('ada7', 'ben7');
@@ -278,7 +282,7 @@ test('a thread lists ancestors and descendants, and stops at a deleted post', as
   void two;
 });
 
-test('a post has a content warning, language, visibility, hashtags and mentions', async () => {
+test('a post has a content warning, language, visibility, hashtags and mentions', { tags: 'journey' }, async () => {
   const [ada] = await createUsers('ada8', 'ben8');
   const fields = 'post { contentWarning sensitive language visibility hashtags mentions { handle } } userErrors { code }';
   const input = {
@@ -314,7 +318,7 @@ test('a post has a content warning, language, visibility, hashtags and mentions'
   }
 });
 
-test('a follow, reply, mention, like or repost notifies once, and undoing it removes the notification', async () => {
+test('a follow, reply, mention, like or repost notifies once, and undoing it removes the notification', { tags: 'journey' }, async () => {
   const [ada, ben] = await createUsers('ada9', 'ben9');
   const id = await ada.post('by ada');
   await ben.act('follow', { handle: 'ada9' });

@@ -68,7 +68,7 @@ const otherSystemEvents: readonly [stream: string, event: DomainEvent][] = [
 test('data from every feature stays consistent through a backup, a restore and log copy --forget', async () => {
   const folder = await tempDir('life');
   const [file, data, copy] = [join(folder, 'backup'), join(folder, 'restored'), join(folder, 'copy')];
-  let system: WholeSystem | undefined = await startWholeSystem();
+  let system: WholeSystem | undefined = await startWholeSystem({ secondGateway: true });
   onTestFinished(() => system?.stop());
   const stop = async () => void (await system!.stop().finally(() => (system = undefined)));
   const sql = (text: string) => system!.node.readSide!.database.query({ text });
@@ -109,7 +109,7 @@ test('data from every feature stays consistent through a backup, a restore and l
   expect(await runCommandLine(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
   expect(await readFile(join(data, savedSessionsName), 'utf8')).not.toContain('@example');
   await rename(join(await freshData('empty'), postgresFolder), join(data, postgresFolder));
-  system = await startWholeSystem({ data });
+  system = await startWholeSystem({ secondGateway: true, data });
   expect(await inspect(system, token)).toEqual(before);
   await sql(`insert into starling.invitations values ('expired', '', 1, '{}', 0, 0)`);
   await stop();
@@ -118,7 +118,7 @@ test('data from every feature stays consistent through a backup, a restore and l
   expect(await runCommandLine(['log', 'copy', data, copy, '--forget', '--verify', '--log-level', 'warn'])).toBe(0);
   await rm(join(data, logFolder), { recursive: true });
   await rename(join(copy, logFolder), join(data, logFolder));
-  system = await startWholeSystem({ data });
+  system = await startWholeSystem({ secondGateway: true, data });
   expect.soft(await inspect(system, token)).toEqual(before);
   const remainingLog = JSON.stringify(await readAll(system.node.log));
   expect

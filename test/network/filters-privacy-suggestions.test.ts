@@ -21,7 +21,7 @@ const settings = {
   rates: 'posts=99/30,mentions=99/12,unanswered=9/6,follows=99/12',
 };
 
-beforeAll(async () => void (system = await startWholeSystem(settings)));
+beforeAll(async () => void (system = await startWholeSystem({ ...settings, secondGateway: true })));
 afterAll(() => system?.stop());
 
 /** Writes through one gateway, and reads through the other. */
@@ -66,44 +66,53 @@ async function rest({ token }: TestUser, method: string, path: string, body?: Re
 }
 
 describe('muted words', () => {
-  test('apply to timelines, subscriptions, search, notifications and the unread count until they are unmuted', async () => {
-    const [reader, writer] = await createUsers('reader', 'writer');
-    const before = await reader.mutate('follow', 'handle: "writer"');
-    const changes = reader.subscribe(`homeTimelineChanges(since: "${before}") { __typename }`);
-    const since = await reader.mutate('muteWord', 'word: "Finale"');
-    await eventually(() => changes.length, 'the home timeline is reset');
-    const listen = () => [
-      ...['homeTimeline(', 'publicTimeline(', 'hashtagTimeline(tag: "telly"'].map((list) =>
-        reader.subscribe(`${list} since: "${since}") { node { text } }`),
-      ),
-      reader.subscribe(`notifications(since: "${since}") { node { post { text } } }`),
-    ];
-    const early = listen();
-    const own = await reader.post('my finale #telly');
-    const muted = await writer.post('@reader hush, the FINALÉ! #telly #finale');
-    await writer.post('hush #telly', `contentWarning: "finale" inReplyTo: "${own}"`);
-    await writer.mutate('like', `id: "${own}"`);
-    await writer.post('@reader finales #telly');
+  test(
+    'apply to timelines, subscriptions, search, notifications and the unread count until they are unmuted',
+    { tags: 'journey' },
+    async () => {
+      const [reader, writer] = await createUsers('reader', 'writer');
+      const before = await reader.mutate('follow', 'handle: "writer"');
+      const changes = reader.subscribe(`homeTimelineChanges(since: "${before}") { __typename }`);
+      const since = await reader.mutate('muteWord', 'word: "Finale"');
+      await eventually(() => changes.length, 'the home timeline is reset');
+      const listen = () => [
+        ...['homeTimeline(', 'publicTimeline(', 'hashtagTimeline(tag: "telly"'].map((list) =>
+          reader.subscribe(`${list} since: "${since}") { node { text } }`),
+        ),
+        reader.subscribe(`notifications(since: "${since}") { node { post { text } } }`),
+      ];
+      const early = listen();
+      const own = await reader.post('my finale #telly');
+      const muted = await writer.post('@reader hush, the FINALÉ! #telly #finale');
+      await writer.post('hush #telly', `contentWarning: "finale" inReplyTo: "${own}"`);
+      await writer.mutate('like', `id: "${own}"`);
+      await writer.post('@reader finales #telly');
 
-    for (const received of [...early, ...listen()]) {
-      await eventually(() => JSON.stringify(received).includes('finales'), 'the last post is delivered');
-      expect(JSON.stringify(received)).not.toContain('hush');
-    }
-    for (const list of ['homeTimeline', 'publicTimeline(first: 2)', 'hashtagTimeline(tag: "telly")', 'search(text: "telly", type: POSTS)'])
-      expect(await reader.texts(list), list).toEqual(['@reader finales #telly', 'my finale #telly']);
-    expect(await reader.texts('search(text: "finale", type: HASHTAGS)')).toEqual([]);
-    expect(await reader.notifications()).toEqual(['MENTION writer', 'LIKE writer']);
-    expect(await reader.read('unreadNotifications')).toBe(2);
-    expect(await reader.read(`post(id: "${muted}") { viewerMutedWords }`)).toEqual({ viewerMutedWords: ['Finale'] });
+      for (const received of [...early, ...listen()]) {
+        await eventually(() => JSON.stringify(received).includes('finales'), 'the last post is delivered');
+        expect(JSON.stringify(received)).not.toContain('hush');
+      }
+      for (const list of [
+        'homeTimeline',
+        'publicTimeline(first: 2)',
+        'hashtagTimeline(tag: "telly")',
+        'search(text: "telly", type: POSTS)',
+      ])
+        expect(await reader.texts(list), list).toEqual(['@reader finales #telly', 'my finale #telly']);
+      expect(await reader.texts('search(text: "finale", type: HASHTAGS)')).toEqual([]);
+      expect(await reader.notifications()).toEqual(['MENTION writer', 'LIKE writer']);
+      expect(await reader.read('unreadNotifications')).toBe(2);
+      expect(await reader.read(`post(id: "${muted}") { viewerMutedWords }`)).toEqual({ viewerMutedWords: ['Finale'] });
 
-    const restarted = new MutedWords(system.node.readSide!.database, system.node.clock);
-    await restarted.load((await system.node.log.tail())!.position);
-    expect(restarted.rulesFor(reader.id)).toMatchObject({ words: [{ word: 'Finale' }] });
+      const restarted = new MutedWords(system.node.readSide!.database, system.node.clock);
+      await restarted.load((await system.node.log.tail())!.position);
+      expect(restarted.rulesFor(reader.id)).toMatchObject({ words: [{ word: 'Finale' }] });
 
-    await reader.mutate('unmuteWord', 'word: "FINALE"');
-    expect(await reader.texts('homeTimeline')).toHaveLength(4);
-    expect(await reader.read('unreadNotifications')).toBe(4);
-  });
+      await reader.mutate('unmuteWord', 'word: "FINALE"');
+      expect(await reader.texts('homeTimeline')).toHaveLength(4);
+      expect(await reader.read('unreadNotifications')).toBe(4);
+    },
+  );
 
   test('are validated, and limited in number', async () => {
     const { id, attempt, mutate } = await createUser('picky');
@@ -159,7 +168,7 @@ test('an edit that adds or removes a muted word hides or reveals a post that was
   expect(await wary.texts('homeTimeline')).toEqual(['sorry']);
 });
 
-test('notifications can be filtered by strangers, mentions and group, and report whether they are new', async () => {
+test('notifications can be filtered by strangers, mentions and group, and report whether they are new', { tags: 'journey' }, async () => {
   const [host, pal, passer] = await createUsers('host', 'pal', 'passer');
   await host.mutate('follow', 'handle: "pal"');
   const id = await host.post('hello');
@@ -228,33 +237,37 @@ const suggestedTo = async ({ read }: TestUser): Promise<string[]> =>
     ({ reason, user }: { reason: string; user: TestUser }) => `${reason} ${user.handle}`,
   );
 
-test('suggestions list friends of friends, recommended accounts and popular accounts, and honor every exclusion', async () => {
-  const [seeker, one, two] = await createUsers('seeker', 'friend1', 'friend2', 'by_one', 'by_both', 'greeter');
-  const unwanted = await createUsers('no_blocker', 'no_shy', 'no_ignored', 'no_muted', 'no_blocked', 'no_reported', 'no_asked');
-  expect((await suggestedTo(seeker)).slice(0, 2)).toEqual(['CHOSEN greeter', expect.stringMatching(/^POPULAR/)]);
-  expect((await gql(system.urls[0], '{ suggestions { reason } }')).suggestions).toHaveLength(10);
-  for (const { handle } of [one, two]) await seeker.mutate('follow', `handle: "${handle}"`);
-  for (const handle of ['by_one', 'by_both', 'seeker', 'friend2', ...unwanted.map((each) => each.handle)])
-    await one.mutate('follow', `handle: "${handle}"`);
-  await two.mutate('follow', 'handle: "by_both"');
-  expect((await suggestedTo(seeker)).filter((each) => each.includes(' no_'))).toHaveLength(7);
+test(
+  'suggestions list friends of friends, recommended accounts and popular accounts, and honor every exclusion',
+  { tags: 'journey' },
+  async () => {
+    const [seeker, one, two] = await createUsers('seeker', 'friend1', 'friend2', 'by_one', 'by_both', 'greeter');
+    const unwanted = await createUsers('no_blocker', 'no_shy', 'no_ignored', 'no_muted', 'no_blocked', 'no_reported', 'no_asked');
+    expect((await suggestedTo(seeker)).slice(0, 2)).toEqual(['CHOSEN greeter', expect.stringMatching(/^POPULAR/)]);
+    expect((await gql(system.urls[0], '{ suggestions { reason } }')).suggestions).toHaveLength(10);
+    for (const { handle } of [one, two]) await seeker.mutate('follow', `handle: "${handle}"`);
+    for (const handle of ['by_one', 'by_both', 'seeker', 'friend2', ...unwanted.map((each) => each.handle)])
+      await one.mutate('follow', `handle: "${handle}"`);
+    await two.mutate('follow', 'handle: "by_both"');
+    expect((await suggestedTo(seeker)).filter((each) => each.includes(' no_'))).toHaveLength(7);
 
-  await unwanted[6].mutate('lockAccount', '');
-  await seeker.mutate('follow', 'handle: "no_asked"');
-  const [blocker, shy, ignored] = unwanted;
-  await blocker.mutate('block', 'handle: "seeker"');
-  await shy.mutate('changePrivacy', 'notSuggested: true');
-  const unanswered = await ignored.post('@seeker hello?');
-  await seeker.mutate('mute', 'handle: "no_muted" seconds: 9000');
-  await seeker.mutate('block', 'handle: "no_blocked"');
-  await gql(system.urls[0], 'mutation { report(input: { handle: "no_reported", reason: "rude" }) { commandId } }', {}, seeker.token);
-  const suggested = await suggestedTo(seeker);
-  expect(suggested.slice(0, 3)).toEqual(['FRIENDS by_both', 'FRIENDS by_one', 'CHOSEN greeter']);
-  expect(suggested.join()).not.toMatch(/ no_| seeker| friend/);
-  expect((await rest(seeker, 'GET', '/suggestions?limit=1')).body).toMatchObject([{ name: 'by_both' }]);
-  await seeker.mutate('like', `id: "${unanswered}"`);
-  expect(await suggestedTo(seeker)).toContain('FRIENDS no_ignored');
-});
+    await unwanted[6].mutate('lockAccount', '');
+    await seeker.mutate('follow', 'handle: "no_asked"');
+    const [blocker, shy, ignored] = unwanted;
+    await blocker.mutate('block', 'handle: "seeker"');
+    await shy.mutate('changePrivacy', 'notSuggested: true');
+    const unanswered = await ignored.post('@seeker hello?');
+    await seeker.mutate('mute', 'handle: "no_muted" seconds: 9000');
+    await seeker.mutate('block', 'handle: "no_blocked"');
+    await gql(system.urls[0], 'mutation { report(input: { handle: "no_reported", reason: "rude" }) { commandId } }', {}, seeker.token);
+    const suggested = await suggestedTo(seeker);
+    expect(suggested.slice(0, 3)).toEqual(['FRIENDS by_both', 'FRIENDS by_one', 'CHOSEN greeter']);
+    expect(suggested.join()).not.toMatch(/ no_| seeker| friend/);
+    expect((await rest(seeker, 'GET', '/suggestions?limit=1')).body).toMatchObject([{ name: 'by_both' }]);
+    await seeker.mutate('like', `id: "${unanswered}"`);
+    expect(await suggestedTo(seeker)).toContain('FRIENDS no_ignored');
+  },
+);
 
 test('a limited account notifies only its followers, and is omitted from search and suggestions', async () => {
   const [troll, fan, other] = await createUsers('trollkin', 'fan', 'bystander');

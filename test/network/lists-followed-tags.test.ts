@@ -12,7 +12,7 @@ import { readZip } from '../support/zip.ts';
 import { seed } from '../support/seeds.ts';
 
 let system: WholeSystem;
-beforeAll(async () => void (system = await startWholeSystem({ livedIn: true, operators: 'ben' })));
+beforeAll(async () => void (system = await startWholeSystem({ secondGateway: true, livedIn: true, operators: 'ben' })));
 afterAll(() => system?.stop());
 
 type Edge = { node: { text: string } };
@@ -29,7 +29,7 @@ async function createList(owner: UserClient, input = 'title: "Quay"'): Promise<s
   return `id: "${(await owner.ask(`mutation { createList(input: { ${input} }) { list { id } } }`)).createList.list.id}"`;
 }
 
-test('a list is private to its owner, contains only followed users, and has limits', async () => {
+test('a list is private to its owner, contains only followed users, and has limits', { tags: 'journey' }, async () => {
   const [owner, member] = await signUp(system.urls[0], 'keeper', 'kept');
   const once = `title: " The\\n quay ", commandId: "${'a'.repeat(32)}"`;
   const list = await createList(owner, once);
@@ -75,34 +75,38 @@ test('a list is private to its owner, contains only followed users, and has limi
   expect(await readLatest(owner, 'lists { id }')).toEqual([]);
 });
 
-test('open and resumed home subscriptions track a followed hashtag and its posts, except those of limited accounts', async () => {
-  const [reader, writer] = await signUp(system.urls[0], 'watcher', 'skipper');
-  const changes = async () => `homeTimelineChanges(${await sinceNow(reader)}) { kind: __typename }`;
-  const open = reader.listen<{ kind: string }>(await changes());
-  async function expectChange(action: () => Promise<unknown>, kind: string, kindOnResume = kind) {
-    const [resumed, receivedBefore] = [await changes(), open.entries.length];
-    await action();
-    await expect.poll(() => open.entries.slice(receivedBefore), polling).toEqual([{ kind }]);
-    const { entries } = reader.listen(resumed);
-    await expect.poll(() => entries, polling).toEqual([{ kind: kindOnResume }]);
-  }
-  const { id } = await writer.post('older #buoys');
-  await expectChange(() => reader.act('followTag', 'tag: "buoys"'), 'TimelineReset');
-  await expectChange(() => writer.post('newer #Buoys'), 'PostAdded');
-  const statements = vi.spyOn(system.node.readSide!.database, 'query');
-  expect(await read(reader, 'homeTimeline')).toEqual(['newer #Buoys', 'older #buoys']);
-  expect(JSON.stringify(statements.mock.calls)).not.toContain('followed_tags');
-  statements.mockRestore();
+test(
+  'open and resumed home subscriptions track a followed hashtag and its posts, except those of limited accounts',
+  { tags: 'journey' },
+  async () => {
+    const [reader, writer] = await signUp(system.urls[0], 'watcher', 'skipper');
+    const changes = async () => `homeTimelineChanges(${await sinceNow(reader)}) { kind: __typename }`;
+    const open = reader.listen<{ kind: string }>(await changes());
+    async function expectChange(action: () => Promise<unknown>, kind: string, kindOnResume = kind) {
+      const [resumed, receivedBefore] = [await changes(), open.entries.length];
+      await action();
+      await expect.poll(() => open.entries.slice(receivedBefore), polling).toEqual([{ kind }]);
+      const { entries } = reader.listen(resumed);
+      await expect.poll(() => entries, polling).toEqual([{ kind: kindOnResume }]);
+    }
+    const { id } = await writer.post('older #buoys');
+    await expectChange(() => reader.act('followTag', 'tag: "buoys"'), 'TimelineReset');
+    await expectChange(() => writer.post('newer #Buoys'), 'PostAdded');
+    const statements = vi.spyOn(system.node.readSide!.database, 'query');
+    expect(await read(reader, 'homeTimeline')).toEqual(['newer #Buoys', 'older #buoys']);
+    expect(JSON.stringify(statements.mock.calls)).not.toContain('followed_tags');
+    statements.mockRestore();
 
-  await writer.act('deletePost', `id: "${(await writer.post('closed #buoys', { visibility: 'FOLLOWERS' })).id}"`);
-  await expectChange(() => writer.act('deletePost', `id: "${id}"`), 'PostRemoved', 'TimelineReset');
-  const operator = userClient(system.urls[0], 'ben', await tokenOf(system.urls[0], 'ben'));
-  await expectChange(() => operator.act('decide', 'handle: "skipper", measures: [LIMIT], words: "Stop"'), 'TimelineReset');
-  await writer.post('limited #buoys');
-  for (const end of ['first', 'last']) expect(await read(reader, `homeTimeline(${end}: 9)`)).toEqual([]);
-  await expectChange(() => reader.act('unfollowTag', 'tag: "#BUOYS"'), 'TimelineReset');
-  expect(open.entries).toHaveLength(5);
-});
+    await writer.act('deletePost', `id: "${(await writer.post('closed #buoys', { visibility: 'FOLLOWERS' })).id}"`);
+    await expectChange(() => writer.act('deletePost', `id: "${id}"`), 'PostRemoved', 'TimelineReset');
+    const operator = userClient(system.urls[0], 'ben', await tokenOf(system.urls[0], 'ben'));
+    await expectChange(() => operator.act('decide', 'handle: "skipper", measures: [LIMIT], words: "Stop"'), 'TimelineReset');
+    await writer.post('limited #buoys');
+    for (const end of ['first', 'last']) expect(await read(reader, `homeTimeline(${end}: 9)`)).toEqual([]);
+    await expectChange(() => reader.act('unfollowTag', 'tag: "#BUOYS"'), 'TimelineReset');
+    expect(open.entries).toHaveLength(5);
+  },
+);
 
 test('an edit that adds or removes a followed hashtag adds the post to the home timeline or removes it', async () => {
   const [reader, writer] = await signUp(system.urls[0], 'netter', 'mender');

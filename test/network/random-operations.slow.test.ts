@@ -16,7 +16,7 @@ const operations = Number(process.env['STARLING_OPERATIONS'] ?? 1_300);
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 
 let system: WholeSystem;
-beforeAll(async () => (system = await startWholeSystem({ serverKeys: serverKey })));
+beforeAll(async () => (system = await startWholeSystem({ secondGateway: true, serverKeys: serverKey })));
 afterAll(() => system?.stop());
 
 test(

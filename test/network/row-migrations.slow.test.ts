@@ -59,7 +59,7 @@ async function migrate(): Promise<void> {
 beforeAll(async () => {
   folder = await createTempDir('rows');
   data = await createFreshData(join(folder.path, 'data'));
-  system = await startWholeSystem({ data });
+  system = await startWholeSystem({ secondGateway: true, data });
   for (const handle of partners) await register(system.urls[0], handle);
 });
 
@@ -179,7 +179,7 @@ test('new and migrated settings survive the loss of the database, including thos
   await migrate();
   await system.stop();
   await loseDatabase(data);
-  system = await startWholeSystem({ data });
+  system = await startWholeSystem({ secondGateway: true, data });
   await system.caughtUp();
   await system.runJob({ job: 'restore-user', arguments: { handle: 'gus' } }, quietJob);
   const [url] = system.urls;

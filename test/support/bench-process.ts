@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect } from 'vitest';
 import type { Result } from '../../bench/harness.ts';
-import { neutralEnvironment } from './starling-process.ts';
+import { neutralEnvironment } from './neutral-environment.ts';
 import { tempDir } from './temp-dir.ts';
 import { shortLived } from './short-lived.ts';
 

@@ -2,7 +2,7 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { onTestFinished } from 'vitest';
 import { endWithRunner } from './end-with-runner.ts';
-import { neutralEnvironment } from './starling-process.ts';
+import { neutralEnvironment } from './neutral-environment.ts';
 
 export interface CodeBlock {
   /** The last line of text before the block. */

@@ -46,9 +46,12 @@ async function startOnce(data: string): Promise<void> {
   const config = readConfig({ data, port: '0', internetAccess: 'none' }, {}, false);
   const { node, stop } = await runNode(config, config.roles, silentLogger);
   try {
-    const { caughtUp, projections } = node.readSide!;
+    const { caughtUp, projections, database } = node.readSide!;
     const names = projections.map(({ name }) => name);
     if (!(await caughtUp.waitFor(names, (await node.log.tail())!.position, 60_000))) throw new Error('the read models were not built');
+    // A site uses neither, and they are a third of the files that every test would copy and remove.
+    for (const name of ['template0', 'template1'])
+      for (const text of [`alter database ${name} is_template false`, `drop database ${name}`]) await database.query({ text });
   } finally {
     await stop();
   }

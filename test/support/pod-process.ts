@@ -8,7 +8,7 @@ import { readConfig } from '../../src/config/config.ts';
 import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { endWithRunner } from './end-with-runner.ts';
 import { shortLived } from './short-lived.ts';
-import { neutralEnvironment } from './starling-process.ts';
+import { neutralEnvironment } from './neutral-environment.ts';
 
 // Runs a pod's container as an ordinary process. Its volumes become folders, and its ports become free ports on loopback.
 

@@ -47,6 +47,7 @@ export function useProduct(settings: Parameters<typeof startWholeSystem>[0] = {}
   beforeAll(async () => {
     product.system = await startWholeSystem({
       serverKeys: serverKey,
+      secondGateway: true,
       extension: join(import.meta.dirname, 'records-extension.mjs'),
       ...settings,
     });

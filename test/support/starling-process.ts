@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { endWithRunner } from './end-with-runner.ts';
+import { neutralEnvironment } from './neutral-environment.ts';
 import { eventually } from './wait-for.ts';
 import { shortLived } from './short-lived.ts';
 
@@ -138,13 +139,6 @@ export function launchStarling(args: readonly string[], env: Readonly<Record<str
     child.once('close', (code, signal) => resolve(code ?? signal ?? 'SIGKILL'));
   });
   return { child, output: () => written, ended };
-}
-
-/** Returns the environment without the developer's own settings, which must not affect child processes, and without internet access. */
-export function neutralEnvironment(): NodeJS.ProcessEnv {
-  const ours = /^(STARLING_|DATABASE_URL$|NATS_|OTEL_|EVENTSTOREDB_URL$|PG[A-Z]+$|FORCE_COLOR$|NODE_EXTRA_CA_CERTS$)/;
-  const kept = Object.entries(process.env).filter(([name]) => !ours.test(name) || /^STARLING_(NATS_SERVER|POSTGRES_BIN)$/.test(name));
-  return { ...Object.fromEntries(kept), NO_COLOR: '1', STARLING_INTERNET_ACCESS: 'none' };
 }
 
 /**

@@ -1,13 +1,11 @@
 import { join } from 'node:path';
 import { runNode } from '../../src/operations/run-node.ts';
-import { readConfig } from '../../src/config/config.ts';
+import { readConfig, type Config } from '../../src/config/config.ts';
 import { silentLogger, type Logger } from '../../src/platform/logger.ts';
 import type { RegistrationMode } from '../../src/network/identity/registration/mode-cache.ts';
-import type { StartedApi } from '../../src/node/application.ts';
+import { loadGateway } from '../../src/node/load-gateway.ts';
 import type { Node } from '../../src/node/node.ts';
-import { createShutdownStack } from '../../src/node/shutdown-stack.ts';
-import { startGateway } from '../../src/node/start-gateway.ts';
-import { readProjectionStatuses } from '../../src/projections/runner/statuses.ts';
+import { createShutdownStack, type ShutdownStack } from '../../src/node/shutdown-stack.ts';
 import { dataTemplate } from './data-template.ts';
 import { createFreshData } from './fresh-data.ts';
 import { createLivedInData } from './lived-in/lived-in-data.ts';
@@ -17,9 +15,9 @@ import type { JobServices } from '../../src/network/model/jobs/job.ts';
 
 export interface WholeSystem {
   readonly node: Node;
-  /** The URLs of two gateways that share the same actors and read models. */
+  /** The URLs of the gateways, which share the same actors and read models. The second needs the option `secondGateway`. */
   readonly urls: readonly [string, string];
-  /** The second gateway's services, for calling use cases directly. */
+  /** The last gateway's services, for calling use cases directly. */
   readonly services: JobServices;
   /** Runs a CLI job, such as `replay`. */
   readonly runJob: Awaited<ReturnType<typeof runNode>>['runJob'];
@@ -34,15 +32,18 @@ type Options = NonNullable<Parameters<typeof readConfig>[0]> & {
   readonly livedIn?: boolean;
   /** Creates a new log and new tables. By default, a system starts from a template, which is faster, and shares its log id and site key. */
   readonly firstStart?: boolean;
+  /** Adds a gateway, for tests of what must hold across gateways. */
+  readonly secondGateway?: boolean;
   readonly logger?: Logger;
 };
 
 const createEmptySite = dataTemplate('empty');
 
-/** Runs everything that `starling start` does in this process, plus a second gateway. */
+/** Runs everything that `starling start` does in this process. */
 export async function startWholeSystem({
   livedIn = false,
   firstStart = false,
+  secondGateway = false,
   logger = silentLogger,
   ...settings
 }: Options = {}): Promise<WholeSystem> {
@@ -53,27 +54,11 @@ export async function startWholeSystem({
   const { node, runJob, stop } = await runNode(config, config.roles, logger);
   const readSide = node.readSide!;
   const stack = createShutdownStack(silentLogger);
-  const cluster = {
-    nodes: () => node.membership.members(),
-    understands: (generation: number) => generation <= node.membership.supportedVersions().events,
-    transport: node.transport.name,
-    eventLog: config.logEngine,
-    projections: () => readProjectionStatuses(readSide.database, node.log, readSide.projections),
-  };
-  const ready = async () => ({ ready: true, details: {} });
-  const meters = { count: () => undefined, stop: async () => undefined };
-  const apiModule = await (await loadNetwork(config)).loadApi();
-  let started: StartedApi | undefined;
-  const second = await startGateway(
-    { ...apiModule, start: async (...parts) => (started = await apiModule.start!(...parts)) },
-    { nodeId: node.id, ...node, ...readSide, space: node.log.id, meters, cluster, ready },
-    { ...config, port: 0 },
-    stack,
-  );
+  const second = secondGateway ? await startSecondGateway(node, config, stack) : undefined;
   return {
     node,
-    urls: [node.url!, second.url],
-    services: started!.services as JobServices,
+    urls: second ? [node.url!, second.url] : withoutSecond(node.url!),
+    services: (second?.services ?? node.gatewayServices) as JobServices,
     runJob,
     setRegistration: (way) =>
       runJob({ job: 'registration', arguments: { way } }, { signal: new AbortController().signal, report: () => undefined }),
@@ -89,4 +74,20 @@ export async function startWholeSystem({
       await folder.remove();
     },
   };
+}
+
+async function startSecondGateway(node: Node, config: Config, stack: ShutdownStack) {
+  const startGateway = await loadGateway(await loadNetwork(config));
+  const ready = async () => ({ ready: true, details: {} });
+  const meters = { count: () => undefined, stop: async () => undefined };
+  return startGateway({ nodeId: node.id, ...node, ...node.readSide!, space: node.log.id, meters, ready }, { ...config, port: 0 }, stack);
+}
+
+/** A test that compares two gateways must fail, and not quietly use only one. */
+function withoutSecond(url: string): WholeSystem['urls'] {
+  return Object.defineProperty([url, ''] as const, 1, {
+    get() {
+      throw new Error('this system has one gateway: start it with "secondGateway: true"');
+    },
+  });
 }

@@ -6,11 +6,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { Run } from '../../bench/harness.ts';
 import { descendantsOf, listProcesses } from '../../bench/processes.ts';
 import { benchCommand } from '../support/bench-process.ts';
-import { neutralEnvironment } from '../support/starling-process.ts';
+import { neutralEnvironment } from '../support/neutral-environment.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
-import { soakMinutes } from '../support/soak.ts';
-import { sweep } from '../support/sweep.ts';
 
 /** Starts the benchmark, and waits until its output contains `text`. */
 async function runUntil(text: string, ...scenarios: readonly string[]) {
@@ -47,28 +45,30 @@ async function runUntil(text: string, ...scenarios: readonly string[]) {
   };
 }
 
-test.each(
-  sweep([
-    ['SIGINT', 130, 'redis-server', 'peers', 'peers: plain-sql'],
-    ['SIGTERM', 143, 'nats-server', 'cluster', 'cluster: one actor node'],
-    ['SIGHUP', 129, 'postgres', 'home', 'import took'],
-  ] as const),
-)('on %s, exits with %i, stops %s and keeps the results so far', async (signal, code, server, scenario, text) => {
-  const run = await runUntil(text, 'import', scenario);
-  expect(run.started.map(({ name }) => name)).toContain(server);
-  run.child.kill(signal);
-  await run.expectCleanExit(code);
-  expect(run.output()).toMatch(/commands\/s \(.+ µs CPU\), baseline .+ µs CPU\)/);
-  expect(await run.savedScenarios()).toContain('import');
-});
+test.each([
+  ['SIGINT', 130, 'redis-server', 'peers', 'peers: plain-sql'],
+  ['SIGTERM', 143, 'nats-server', 'cluster', 'cluster: one actor node'],
+  ['SIGHUP', 129, 'postgres', 'home', 'import took'],
+] as const)(
+  'on %s, exits with %i, stops %s and keeps the results so far',
+  { tags: 'costly' },
+  async (signal, code, server, scenario, text) => {
+    const run = await runUntil(text, 'import', scenario);
+    expect(run.started.map(({ name }) => name)).toContain(server);
+    run.child.kill(signal);
+    await run.expectCleanExit(code);
+    expect(run.output()).toMatch(/commands\/s \(.+ µs CPU\), baseline .+ µs CPU\)/);
+    expect(await run.savedScenarios()).toContain('import');
+  },
+);
 
-test.runIf(soakMinutes > 0)('stops all servers when its output is closed', async () => {
+test('stops all servers when its output is closed', { tags: 'costly' }, async () => {
   const run = await runUntil('import took', 'import', 'search', 'posts');
   run.child.stdout.destroy();
   await run.expectCleanExit(141);
 });
 
-test.runIf(soakMinutes > 0)('continues after Starling crashes in one scenario, and stops its orphaned PostgreSQL', async () => {
+test('continues after Starling crashes in one scenario, and stops its orphaned PostgreSQL', { tags: 'costly' }, async () => {
   const run = await runUntil('import took', 'import', 'home', 'apps');
   process.kill(run.started.find(({ name }) => name === 'postgres')!.parent, 'SIGKILL');
   await run.expectCleanExit(1);

@@ -1,17 +1,16 @@
 import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { isInMemory } from '../../bench/disk/reads.ts';
 import { canLimitMemory } from '../../lab/memory-limit.ts';
 import { bench, expectFigures } from '../support/bench-process.ts';
-import { soakMinutes } from '../support/soak.ts';
 
 const peers = spawnSync('redis-server', ['--version']).status === 0 ? ['peers'] : [];
 if (peers.length === 0) console.warn('Skipping the peers benchmark: it needs redis-server.');
 
 test('runs a scenario at a small scale and reports its result and target', () => expectFigures('import'));
 
-test.runIf(soakMinutes > 0)('every single-machine scenario runs at a small scale and reports its result and target', () =>
+test('every single-machine scenario runs at a small scale and reports its result and target', { tags: 'costly' }, () =>
   expectFigures(
     'import',
     'replay',
@@ -33,7 +32,10 @@ test.runIf(soakMinutes > 0)('every single-machine scenario runs at a small scale
   ),
 );
 
-test.runIf(soakMinutes > 0)('the disk scenario runs at a small scale', async ({ skip }) => {
+test('the disk scenario runs at a small scale', { tags: 'costly' }, async ({ skip }) => {
+  // CI keeps its temporary files in memory.
+  if (isInMemory(tmpdir())) vi.stubEnv('TMPDIR', '/var/tmp');
+  onTestFinished(() => void vi.unstubAllEnvs());
   if (!canLimitMemory() || isInMemory(tmpdir())) skip('it needs root, the cgroup memory controller, and a TMPDIR on a disk');
   await expectFigures('disk');
 });

@@ -6,7 +6,6 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { expectToServeSamples } from '../support/serve-samples.ts';
 import { tempDir } from '../support/temp-dir.ts';
-import { soakMinutes } from '../support/soak.ts';
 
 const run = promisify(execFile);
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -31,9 +30,9 @@ async function shareDownloads(folder: string): Promise<void> {
   }
 }
 
-test.runIf(soakMinutes > 0)(
+test(
   'a Git URL installs whatever the path of the build contains, and serves the sample files',
-  { timeout: 900_000 },
+  { timeout: 900_000, tags: 'costly' },
   async ({ signal }) => {
     const folder = await tempDir('git');
     const url = await commitCheckout(join(folder, 'starling.git'));

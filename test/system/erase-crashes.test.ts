@@ -6,10 +6,9 @@ import { freshData } from '../support/fresh-data.ts';
 import { isRunning, postgresPidOf } from '../support/postgres-of.ts';
 import { sized } from '../support/soak.ts';
 import { launchStarling } from '../support/starling-process.ts';
-import { sweep } from '../support/sweep.ts';
 import { eventually } from '../support/wait-for.ts';
 
-const timeout = 900_000;
+const options = { timeout: 900_000, tags: 'costly' };
 const interrupted = { runningSince: null, warnings: [expect.stringContaining('was interrupted: run "starling erase" again')] };
 
 async function start(): Promise<ErasingNode> {
@@ -29,11 +28,12 @@ async function killPostgres({ dataDirectory }: ErasingNode): Promise<void> {
   await eventually(async () => !(await isRunning(pid)), 'PostgreSQL has ended');
 }
 
-test('after kill -9 in any phase, nothing is lost and the next erasure completes', { timeout }, async () => {
+// Only a running node can list the phases, so each case takes every third of them.
+test.for([1, 2, 3])('after kill -9 in any phase, nothing is lost and the next erasure completes (%i of 3)', options, async (part) => {
   const node = await start();
   const phases = await node.listPhases();
   expect(phases).toEqual(expect.arrayContaining(['copying the log', 'switching to the copy', 'cleaning PostgreSQL']));
-  for (const [at, phase] of sweep([...phases.entries()]))
+  for (const [at, phase] of [...phases.entries()].filter(([index]) => index % 3 === part - 1))
     for (const withPostgres of sized([at % 2 === 0], { soak: [false, true] })) {
       const scenario = await beginScenario(node);
       try {
@@ -51,10 +51,10 @@ test('after kill -9 in any phase, nothing is lost and the next erasure completes
     }
 });
 
-test('if only PostgreSQL is killed, the erasure fails and says why, and the next one completes', { timeout }, async () => {
+test('if only PostgreSQL is killed, the erasure fails and says why, and the next one completes', options, async () => {
   const node = await start();
   const phases = await sized(async () => ['rebuilding the tables', 'deleting the old log'], { soak: () => node.listPhases() })();
-  for (const phase of sweep(phases)) {
+  for (const phase of phases) {
     const scenario = await beginScenario(node);
     const error = await node.interrupt(phase, () => killPostgres(node));
     expect(error?.message, phase).toMatch(/PostgreSQL.*again/);
@@ -64,7 +64,7 @@ test('if only PostgreSQL is killed, the erasure fails and says why, and the next
   }
 });
 
-test('a shutdown cancels an erasure, and the command erases the stopped server even after being killed', { timeout }, async () => {
+test('a shutdown cancels an erasure, and the command erases the stopped server even after being killed', options, async () => {
   const node = await start();
   const scenario = await beginScenario(node, { writeTo: [] });
   expect(await node.interrupt('checking the copy', async () => node.process.signal('SIGTERM'))).toMatchObject({ code: 'STOPPING' });

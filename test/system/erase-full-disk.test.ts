@@ -6,11 +6,10 @@ import { beginScenario } from '../support/erasure/scenario.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { canMount, fill, mountDisk } from '../support/small-disk.ts';
 import { sized } from '../support/soak.ts';
-import { sweep } from '../support/sweep.ts';
 
 test.skipIf(!canMount())(
   'a full disk stops an erasure without losing a write, and the next one completes (needs to mount a tmpfs)',
-  { timeout: 900_000 },
+  { timeout: 900_000, tags: 'costly' },
   async () => {
     const disk = await mountDisk('size=600m');
     const filler = join(disk, 'filler');
@@ -28,7 +27,7 @@ test.skipIf(!canMount())(
     await rm(filler);
 
     const mainPhases = ['checking the copy', 'deleting the old log', 'cleaning PostgreSQL'];
-    for (const phase of await sized(async () => sweep(mainPhases), { soak: () => node.listPhases() })()) {
+    for (const phase of await sized(async () => mainPhases, { soak: () => node.listPhases() })()) {
       const scenario = await beginScenario(node);
       const error = await node.interrupt(phase, () => fill(filler));
       expect(error?.message, phase).toMatch(/space.* again/);

@@ -7,7 +7,7 @@ import type { TLSSocket } from 'node:tls';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { createCertificates } from '../support/certificates.ts';
-import { neutralEnvironment } from '../support/starling-process.ts';
+import { neutralEnvironment } from '../support/neutral-environment.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
 /** Node reads extra certificates only when it starts. Every connection goes to the test's server, whatever the resolver says. */

@@ -17,7 +17,6 @@ import { findMarkers } from '../support/find-markers.ts';
 import { releasedProgram } from '../support/released-version.ts';
 import { startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
-import { sweep } from '../support/sweep.ts';
 
 const writerProgram = await bundledProgram(new URL('log-editions-process.ts', import.meta.url));
 const hasStrace = spawnSync('strace', ['-V']).status === 0;
@@ -89,7 +88,7 @@ async function createFollowedLog() {
 const calls = ['mkdir', 'ftruncate', 'fdatasync', 'fsync', 'rename', 'unlink', 'rmdir'];
 
 describe.skipIf(!hasStrace || !isRoot)('a switch of the embedded log (strace)', () => {
-  test.each(sweep(calls))('survives kill -9 at each %s', async (call) => {
+  test.each(calls)('survives kill -9 at each %s', { tags: 'costly' }, async (call) => {
     const log = await createFollowedLog();
     // Appends call fdatasync too, so there are too many to try each.
     const next = (nth: number) => (call === 'fdatasync' ? nth + Math.ceil(nth / 4) : nth + 1);
@@ -124,12 +123,12 @@ describe.skipIf(!hasStrace || !isRoot)('a switch of the embedded log (strace)', 
     await log.expectNextRunCompletes();
   });
 
-  test('leaves a complete log for version 0.2.0, whichever rename is interrupted', async ({ skip }) => {
+  test('leaves a complete log for version 0.2.0, whichever rename is interrupted', { tags: 'costly' }, async ({ skip }) => {
     const released = await releasedProgram('0.2.0');
     if ('missing' in released) return skip(released.missing);
     const data = await openDataDirectory(await tempDir('data'));
     await data.release();
-    for (const nth of sweep([2, 3, 4])) {
+    for (const nth of [2, 3, 4]) {
       const lines = await runWriter(data.inside('log'), { strace: ['--trace=/^rename', `--inject=/^rename:signal=KILL:when=${nth}`] });
       const server = await startStarling({ dataDirectory: data.path, program: released.program });
       expect(await server.stop()).toBe(0);

@@ -12,7 +12,6 @@ import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { signUp, userClient, type UserClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startReceiver } from '../support/webhook-receiver.ts';
-import { sweep } from '../support/sweep.ts';
 
 let folder: TempDir;
 let history: Awaited<ReturnType<typeof writeHistory>>;
@@ -144,7 +143,7 @@ test('an interrupted recovery cannot start, and a finished one shares nothing wi
   expect(await exists(at('none'))).toBe(false);
 });
 
-test.for(sweep(['v2', 'v4']))('a released backup (%s) is recovered up to an event', slow, async (set) => {
+test.for(['v2', 'v4'])('a released backup (%s) is recovered up to an event', slow, async (set) => {
   const file = join(import.meta.dirname, `../released/backup-${set}.tar.gz`);
   const readEventIds = async (name: string) => (await runScripted(['events', '--data', at(name)])).results.match(/(?<=^\{"id":")\w+/gm)!;
   expect(await run(['restore', file, '--data', at(`whole-${set}`)])).toContain('may be undone, including deletions');

@@ -3,7 +3,8 @@ import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { freshData } from '../support/fresh-data.ts';
 import { register } from '../support/graphql-client.ts';
-import { neutralEnvironment, startStarling } from '../support/starling-process.ts';
+import { neutralEnvironment } from '../support/neutral-environment.ts';
+import { startStarling } from '../support/starling-process.ts';
 import { namesOf, postPath, postTraced, startTraceCollector } from '../support/trace-collector.ts';
 
 async function startCollector() {

@@ -80,7 +80,9 @@ export async function runWorker(loadApplication: (config: Config) => Promise<App
 
       const [membership] = await Promise.all([mirrorMembership(ports), node.announce()]);
       const commands = traceCommands(createCommandClient({ ...ports, decider: application.decider, membership }), ports.tracer);
-      return startGateway({ ...ports, membership, commands, siblings, ready: () => node.ready() }, config, stack).finally(siblings.open);
+      const gatewayPorts = { ...ports, membership, commands, siblings, ready: () => node.ready() };
+      const { url } = await startGateway(gatewayPorts, config, stack).finally(siblings.open);
+      return { url };
     },
     status: async (projection) => running.find(({ name }) => name === projection)?.status(),
     metrics: () => metrics.values(),

@@ -25,7 +25,7 @@ export function openClient(options: ClientOptions): Client {
 export function useSystem(settings?: Parameters<typeof startWholeSystem>[0]) {
   let system: WholeSystem;
   let users = 0;
-  beforeAll(async () => void (system = await startWholeSystem(settings)));
+  beforeAll(async () => void (system = await startWholeSystem({ ...settings, secondGateway: true })));
   afterAll(() => system.stop());
   return async () => {
     const handle = `user${++users}`;

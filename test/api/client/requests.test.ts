@@ -27,7 +27,7 @@ describe('after a lost response', () => {
     ['a null commandId', 'mutation { createPost(input: { text: "Hi", commandId: null }) { __typename } }', 1],
     ['an omitted input', `mutation { lockAccount { __typename } ${field} }`, 1],
     ['aliases and fragments', parse(`fragment F on Mutation { b: ${field} } mutation { a: ${field} ...F ... { c: ${field} } }`), 3],
-  ] as const)('a mutation with %s takes effect once', async ([, document, count]) => {
+  ] as const)('a mutation with %s takes effect once', { tags: 'journey' }, async ([, document, count]) => {
     const { client, proxy, system } = await setUp();
     // The third attempt runs as a compiled operation.
     proxy.faults = ['drop', 'drop'];

@@ -24,7 +24,7 @@ let ada: App;
 let amy: User, bea: User, cat: User;
 
 beforeAll(async () => {
-  system = await startWholeSystem({ livedIn: true });
+  system = await startWholeSystem({ secondGateway: true, livedIn: true });
   [url] = system.urls;
   await system.caughtUp();
   [anonymous, ada] = [appAt(url), appAt(url, await tokenOf(url, 'ada'))];
@@ -56,7 +56,7 @@ describe('reading a populated network', () => {
     ['timelines/public', 'publicTimeline('],
     ['timelines/tag/VÖGEL', 'hashtagTimeline(tag: "vögel"'],
     ['favourites', 'likedPosts('],
-  ])('%s matches GraphQL when paginated in either direction', async (path, field) => {
+  ])('%s matches GraphQL when paginated in either direction', { tags: 'journey' }, async (path, field) => {
     const { page } = await gql(url, `{ page: ${field} first: 100) { edges { repostedBy { handle } node { url } } } }`, {}, ada.token);
     const all = await ada.all(`${path}?limit=39`);
     const edges = all.map((status) => ({ repostedBy: status.reblog && { handle: status.account.acct }, node: { url: status.url } }));
@@ -117,7 +117,7 @@ describe('reading a populated network', () => {
 });
 
 describe('writing', () => {
-  it('accepts JSON, multipart and form bodies, and renders the text as HTML', async () => {
+  it('accepts JSON, multipart and form bodies, and renders the text as HTML', { tags: 'journey' }, async () => {
     const status = '<b> @Bea @nobody\r\n#Vögel\n\nhttps://www.example.org/a-path-that-goes-on-and-on?a&b';
     const fields = { status, spoiler_text: 'Birds', language: 'pt-BR', visibility: 'unlisted', in_reply_to_id: '' };
     const form = new FormData();
@@ -233,7 +233,7 @@ describe('writing', () => {
     await expectHidden(id, bea);
   });
 
-  it('follows, mutes temporarily and blocks', async () => {
+  it('follows, mutes temporarily and blocks', { tags: 'journey' }, async () => {
     for (const [verb, flag] of Object.entries({ follow: 'following', mute: 'muting', block: 'blocking' })) {
       const changed = await cat.post(`accounts/${amy.id}/${verb}`, { duration: 3_600 });
       expect(changed).toMatchObject({ [flag]: true, muting_expires_at: verb === 'mute' ? expect.any(String) : null });

@@ -18,7 +18,7 @@ beforeAll(async () => {
   const now = Date.now;
   const offset = 12 * 3_600_000 - (now() % (12 * 3_600_000));
   vi.spyOn(Date, 'now').mockImplementation(() => now() + offset);
-  system = await startWholeSystem({ rates: 'off' });
+  system = await startWholeSystem({ secondGateway: true, rates: 'off' });
   const [url] = system.urls;
   [ada, ben, cyd] = await Promise.all([joinWithApp(url, 'ada'), joinWithApp(url, 'ben'), joinWithApp(url, 'cyd')]);
 });

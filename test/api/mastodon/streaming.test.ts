@@ -14,7 +14,7 @@ let url: string;
 
 beforeAll(async () => {
   service = await startPushService();
-  system = await startWholeSystem({ livedIn: true, pushServices: service.url });
+  system = await startWholeSystem({ secondGateway: true, livedIn: true, pushServices: service.url });
   [url] = system.urls;
 });
 afterAll(async () => {

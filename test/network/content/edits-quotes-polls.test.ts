@@ -23,7 +23,7 @@ import { runOnce } from '../../support/run-job.ts';
 let system: WholeSystem;
 let ada: UserClient, bob: UserClient, cat: UserClient, dan: UserClient;
 beforeAll(async () => {
-  system = await startWholeSystem();
+  system = await startWholeSystem({ secondGateway: true });
   [ada, bob, cat, dan] = await signUp(system.urls[0], 'ada', 'bob', 'cat', 'dan');
   bob = userClient(system.urls[1], 'bob', bob.token);
   await bob.act('follow', 'handle: "ada"');
@@ -55,7 +55,7 @@ async function commitsOf(log: EventLog): Promise<RecordedCommit[]> {
   return commits;
 }
 
-test('an edited post keeps its position in every list, and has an edit history', async () => {
+test('an edited post keeps its position in every list, and has an edit history', { tags: 'journey' }, async () => {
   const post = await ada.post('a sparow #wrong', { language: 'en', contentWarning: 'birds' });
   await ada.post('later sparrow #right');
   await edit(post, 'text: "a sparrow #right" contentWarning: null');
@@ -176,7 +176,7 @@ test('a plain post causes no queries for edits, quotes or polls', async () => {
   query.mockRestore();
 });
 
-test('a quote shows the quoted post until a block, a revocation or a deletion', async () => {
+test('a quote shows the quoted post until a block, a revocation or a deletion', { tags: 'journey' }, async () => {
   const post = await ada.post('quotable');
   const quote = (commandId: string) => cat.post('see @ada', { quote: post.id, commandId });
   const [first, second] = [await quote('first'), await quote('second')];
@@ -199,7 +199,7 @@ test('a quote shows the quoted post until a block, a revocation or a deletion', 
   await expect(cat.post('see', { quote: followersOnly.id })).rejects.toThrow('post-not-found');
 });
 
-test('a poll counts each voter once, until PollEnded is recorded', async () => {
+test('a poll counts each voter once, until PollEnded is recorded', { tags: 'journey' }, async () => {
   const poll = { options: ['wren', 'robin'], seconds: 600, multiple: true, hidesTotals: true };
   for (const wrong of [{ options: ['a'] }, { options: ['a', 'a '] }, { options: ['a', ''] }, { seconds: 59 }])
     await expect(ada.post('?', { poll: { ...poll, ...wrong } })).rejects.toThrow(/2 to 4 different|31 days/);

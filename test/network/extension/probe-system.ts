@@ -19,7 +19,7 @@ export function useProbeSystem() {
   const client = clientOf(() => site.system);
 
   beforeAll(async () => {
-    site.system = await startWholeSystem({ extension: probePath, serverKeys: serverKey, logger });
+    site.system = await startWholeSystem({ extension: probePath, serverKeys: serverKey, secondGateway: true, logger });
     [site.ada, site.bob] = await signUp(site.system.urls[0], 'ada', 'bob');
     for (const url of site.system.urls) await eventually(() => gql(url, '{ user(handle: "ada") { extNotes } }'), 'the tables are built');
   });

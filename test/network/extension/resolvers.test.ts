@@ -15,7 +15,7 @@ const { site, logged, url, query, respond, mutate, job } = useProbeSystem();
 
 const idOf = async (handle: string): Promise<string> => (await query(`{ user(handle: "${handle}") { id } }`)).user.id;
 
-test('publishes the combined schema', async () => {
+test('publishes the combined schema', { tags: 'journey' }, async () => {
   const text = await (await fetch(`${url()}/graphql/schema.graphql`)).text();
   expect(text).toContain('extItems(first: Int = 5, atLeast: Position): [ExtItem!] @perViewer @listSize(assumedSize: 5)');
   expect(text).not.toContain('extend type');
@@ -30,7 +30,7 @@ describe('the context', () => {
     expect(post).toEqual({ extProbe: { id, userId }, author: { extProbe: { id: userId } } });
   });
 
-  test('identifies each caller, also in compiled operations and identical subscriptions', async () => {
+  test('identifies each caller, also in compiled operations and identical subscriptions', { tags: 'journey' }, async () => {
     probe.resolve = (_, __, { viewerId, hasServerKey }) => [viewerId, hasServerKey];
     const [gateway] = site.system.urls;
     const clients = [site.ada, site.bob, userClient(gateway, '', serverKey), userClient(gateway, '')];

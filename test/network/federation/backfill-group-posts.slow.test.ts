@@ -241,7 +241,7 @@ describe('groups', async () => {
   };
   const post = (text: string, more: Json = {}) => author.note(text, { audience: group.uri, ...more });
 
-  test('a group is found by "!name@host", and shows its earlier and featured posts', async () => {
+  test('a group is found by "!name@host", and shows its earlier and featured posts', { tags: 'journey' }, async () => {
     const earlier = [post('Earlier 1', ago(10)), post('Earlier 2', ago(20))];
     serveCollection(group, 'outbox', { orderedItems: earlier.map((note) => group.activity('Announce', author.activity('Create', note))) });
     serveCollection(group, 'featured', { orderedItems: [earlier[1]] });

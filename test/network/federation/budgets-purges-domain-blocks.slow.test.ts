@@ -159,7 +159,7 @@ test('unsigned deletions of unknown actors are counted, and only large ones hold
   expect(outcomes.filter((outcome) => outcome === 429)).toHaveLength(2);
 });
 
-test("a member's block of a domain hides it, and ends and refuses its follows", async () => {
+test("a member's block of a domain hides it, and ends and refuses its follows", { tags: 'journey' }, async () => {
   const [bob, booster, late] = [other.user('bob'), peer.user('booster'), other.user('late')];
   await follow(ada, bob, other);
   await follow(ada, booster, peer);

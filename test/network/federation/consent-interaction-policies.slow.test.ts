@@ -223,7 +223,7 @@ describe('an interaction policy', async () => {
   const policyOf = (rule: Json): Json => ({ interactionPolicy: { canReply: rule, canAnnounce: rule, canLike: rule } });
   const isCollapsed = async (id: string): Promise<boolean> => (await readPost(ben, id, 'line { hidden }'))['line'].hidden;
 
-  test('refuses what the author forbids, except the reply of someone whom the post mentions', async () => {
+  test('refuses what the author forbids, except the reply of someone whom the post mentions', { tags: 'journey' }, async () => {
     const { note, id } = await publish(gus, 'Just saying', { ...policyOf({ automaticApproval: [gus.uri] }), ...mentioning(uriOf(ben)) });
     const forbidden = [ada, ben].map(async (user) => (await readPost(user, id, 'it: viewerForbiddenInteractions'))['it']);
     expect(await Promise.all(forbidden)).toEqual([

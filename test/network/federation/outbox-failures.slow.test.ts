@@ -18,7 +18,7 @@ let ada: UserClient, ben: UserClient;
 
 beforeAll(async () => {
   [healthy, flaky] = await Promise.all([startScriptedPeer(), startScriptedPeer()]);
-  system = await startFederatedSystem([healthy.origin, flaky.origin]);
+  system = await startFederatedSystem([healthy.origin, flaky.origin], { secondGateway: true });
   [ada, ben] = await signUp(system.origin, 'ada', 'ben');
   for (const follower of [healthy.user('bob'), healthy.user('bea'), flaky.user('cy')])
     for (const { handle } of [ada, ben]) await follower.send(system, 'Follow', `${system.origin}/users/${handle}`);

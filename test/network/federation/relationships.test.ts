@@ -111,7 +111,7 @@ describe('remote followers', () => {
     expect(await bob.isIn('followers')).toBe(true);
   });
 
-  test('a private account answers when its owner decides, and accepts a repeated Follow again', async () => {
+  test('a private account answers when its owner decides, and accepts a repeated Follow again', { tags: 'journey' }, async () => {
     const [pia] = await signUp(system.origin, 'pia');
     await pia.act('lockAccount');
     const [bob, eve] = [meet(pia), meet(pia)];
@@ -180,7 +180,7 @@ async function befriend(local: UserClient): Promise<ReturnType<typeof meet>> {
 }
 
 describe('blocks', () => {
-  test('a block ends both follows even on a server that ignores Block, and rejects new ones', async () => {
+  test('a block ends both follows even on a server that ignores Block, and rejects new ones', { tags: 'journey' }, async () => {
     const bob = await befriend(ada);
     const block = await bob.undergo('block');
     await bob.send(system, 'Follow', uriOf(ada));

@@ -32,7 +32,8 @@ const codes = { raced: '', partlyUsed: '', revoked: '', revokedInOutage: '', int
 const { url, mutate, outcome, query, sql, job, logIn, createUser } = clientOf(() => system);
 
 const data = () => join(folder.path, 'data');
-const start = async () => void (system = await startWholeSystem({ ...smtp.settings, data: data(), operators: 'boss' }));
+const start = async () =>
+  void (system = await startWholeSystem({ secondGateway: true, ...smtp.settings, data: data(), operators: 'boss' }));
 const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
 const invite = async (uses: number) => ((await job('create-invitation', { uses, note: 'Choir' })) as { code: string }).code;
 const signUp = (handle: string, invitation: string) => outcome(`register(${input({ handle, password, invitation })})`);

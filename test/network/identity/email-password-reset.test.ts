@@ -19,7 +19,7 @@ let deletedUserId: string;
 
 beforeAll(async () => {
   smtp = await startSmtpServer();
-  system = await startWholeSystem({ livedIn: true, operators: 'hiro', ...smtp.settings });
+  system = await startWholeSystem({ secondGateway: true, livedIn: true, operators: 'hiro', ...smtp.settings });
   [url] = system.urls;
 });
 afterAll(async () => {
@@ -67,27 +67,31 @@ test('deleting an account invalidates its links immediately', async () => {
 });
 
 describe('a password reset', () => {
-  test('applies to the link’s account, revokes its sessions and other links, and sends emails in its language', async () => {
-    const [ada, other] = [await createUser('ada', 'ada@example.org', 'de-AT'), await register(url, 'm_other')];
-    const earlier = await ada.link();
-    expect(await requestReset('@M_Ada')).toBe('done');
-    const { subject, links, token } = await smtp.next(ada.address);
-    expect([subject, links]).toEqual(['Setze dein Passwort für Starling zurück', [`https://starling.example/reset#${token}`]]);
-    expect(JSON.stringify(await sql('select * from starling.links'))).not.toContain(token);
-    expect(await gql(url, `{ accountLink(token: "${token}") { handle } }`)).toEqual({ accountLink: { handle: 'm_ada' } });
-    expect(await reset(token, 'short')).toBe('password-too-short');
+  test(
+    'applies to the link’s account, revokes its sessions and other links, and sends emails in its language',
+    { tags: 'journey' },
+    async () => {
+      const [ada, other] = [await createUser('ada', 'ada@example.org', 'de-AT'), await register(url, 'm_other')];
+      const earlier = await ada.link();
+      expect(await requestReset('@M_Ada')).toBe('done');
+      const { subject, links, token } = await smtp.next(ada.address);
+      expect([subject, links]).toEqual(['Setze dein Passwort für Starling zurück', [`https://starling.example/reset#${token}`]]);
+      expect(JSON.stringify(await sql('select * from starling.links'))).not.toContain(token);
+      expect(await gql(url, `{ accountLink(token: "${token}") { handle } }`)).toEqual({ accountLink: { handle: 'm_ada' } });
+      expect(await reset(token, 'short')).toBe('password-too-short');
 
-    const session = await act(
-      'resetPassword',
-      { token, password: 'a new password' },
-      { token: other.token, more: 'token user { handle }' },
-    );
-    expect(session.user.handle).toBe('m_ada');
-    expect(await Promise.all([ada, other, session].map((each) => isLoggedIn(each.token)))).toEqual([false, true, true]);
-    expect((await smtp.next(ada.address)).subject).toBe('Dein Passwort bei Starling wurde geändert');
-    expect([await reset(token), await reset(earlier, 'a third password')]).toEqual(['link-invalid', 'link-invalid']);
-    expect(await outcomeOf('login', { handle: 'm_ada', password: 'a new password' })).toBe('done');
-  });
+      const session = await act(
+        'resetPassword',
+        { token, password: 'a new password' },
+        { token: other.token, more: 'token user { handle }' },
+      );
+      expect(session.user.handle).toBe('m_ada');
+      expect(await Promise.all([ada, other, session].map((each) => isLoggedIn(each.token)))).toEqual([false, true, true]);
+      expect((await smtp.next(ada.address)).subject).toBe('Dein Passwort bei Starling wurde geändert');
+      expect([await reset(token), await reset(earlier, 'a third password')]).toEqual(['link-invalid', 'link-invalid']);
+      expect(await outcomeOf('login', { handle: 'm_ada', password: 'a new password' })).toBe('done');
+    },
+  );
 
   test('rejects a link that is expired, altered or meant for another purpose', async () => {
     const { token, userId, link } = await createUser('late');
@@ -139,7 +143,7 @@ describe('a password reset', () => {
 });
 
 describe('an email address', () => {
-  test('must be a single address, requires reauthentication to change, and takes effect once confirmed', async () => {
+  test('must be a single address, requires reauthentication to change, and takes effect once confirmed', { tags: 'journey' }, async () => {
     const { token, userId, address, link } = await createUser('mover');
     for (const wrong of ['a@example.org, b@example.org', 'a@example.org\r\nBcc: b@example.org'])
       expect([await outcomeOf('changeEmail', { address: wrong }, { token }), await requestReset(wrong)]).toEqual(

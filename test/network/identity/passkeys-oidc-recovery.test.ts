@@ -26,7 +26,14 @@ let provider: TestProvider;
 let smtp: SmtpServer;
 beforeAll(async () => {
   [provider, smtp] = await Promise.all([startIdentityProvider(identities), startSmtpServer()]);
-  system = await startWholeSystem({ ...smtp.settings, livedIn: true, oidc: provider.address, publicUrl: origin, operators: 'the_boss' });
+  system = await startWholeSystem({
+    secondGateway: true,
+    ...smtp.settings,
+    livedIn: true,
+    oidc: provider.address,
+    publicUrl: origin,
+    operators: 'the_boss',
+  });
   provider.open(`${origin}/provider`);
 });
 afterAll(async () => {
@@ -127,7 +134,7 @@ test('an old session cannot change login methods until that same session reauthe
 });
 
 describe('a passkey', () => {
-  test('logs in once per challenge, tolerates a decreasing counter, and stops working when removed', async () => {
+  test('logs in once per challenge, tolerates a decreasing counter, and stops working when removed', { tags: 'journey' }, async () => {
     const { token } = await signUp('key_once');
     const sign = await addPasskey(token);
     const signed = await sign({ counter: 9 });
@@ -228,7 +235,7 @@ test('a login link works once, only for its own user, until it expires or its se
 });
 
 describe('logging in with the identity provider', () => {
-  test('suggests a handle, and cannot be unlinked until the account has a password', async () => {
+  test('suggests a handle, and cannot be unlinked until the account has a password', { tags: 'journey' }, async () => {
     expect((await logInWithProvider('sato')).newcomer).toMatchObject({ handle: null, name: null });
     const { ticket, handle, name } = (await logInWithProvider('maria')).newcomer;
     expect([handle, name]).toEqual(['maria_jo', 'María Jo']);

@@ -26,7 +26,13 @@ let turn = 0;
 // Nora and Hiro are operators, Mod and Mod2 moderators.
 beforeAll(async () => {
   [smtp, pushService] = await Promise.all([startSmtpServer(), startPushService()]);
-  system = await startWholeSystem({ livedIn: true, operators: 'nora,hiro', pushServices: pushService.url, ...smtp.settings });
+  system = await startWholeSystem({
+    secondGateway: true,
+    livedIn: true,
+    operators: 'nora,hiro',
+    pushServices: pushService.url,
+    ...smtp.settings,
+  });
   for (const handle of ['nora', 'hiro']) tokens[handle] = await tokenOf(url(), handle);
   await join('mod', 'mod2', 'witness', 'witness2');
   for (const handle of ['mod', 'mod2']) await act('nora', 'setModerator', { handle, moderator: true });
@@ -78,59 +84,65 @@ async function logAfterErasure(): Promise<string> {
   return text;
 }
 
-test('reports of one post form one case and send one email; a decision closes them all and notifies everyone without naming the moderator', async () => {
-  await join('rude');
-  for (const caller of ['mod', 'rude', 'witness'])
-    await smtp.addConfirmedAddress(url(), tokens[caller]!, `${caller}@example.org`, caller === 'rude' ? 'de' : 'en');
-  const device = pushService.newDevice((await ask('nora', '{ webPushKey }')).webPushKey);
-  const subscribe = 'mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }';
-  await gql(url(), subscribe, { input: { ...device.subscription, mentions: true, answers: true } }, tokens['nora']);
-  const postId = await post('rude', 'You fool', await post('witness', 'Good morning'));
-  for (const caller of ['witness', 'witness2']) {
-    await act(caller, 'report', { postId, reason: 'insult' });
-    await system.caughtUp();
-  }
-  expect((await smtp.next('mod@example.org')).links).toEqual(['https://starling.example/moderation']);
-  expect(await casesOf('rude', 'post { text } above { text } reports { by }')).toMatchObject([
-    { post: { text: 'You fool' }, above: [{ text: 'Good morning' }], reports: [{ by: 'witness' }, { by: 'witness2' }] },
-  ]);
-  await expect.poll(() => device.received).toMatchObject([{ body: 'A report is awaiting review.', path: 'moderation' }]);
-  await act('mod', 'makeNote', { handle: 'rude', words: 'Watch him' });
-  const words = 'No.\r\nBcc: other@example.org';
-  const input = { handle: 'rude', postId, measures: ['DELETE', 'WARN'], rule: 'Be kind', words, commandId: 'once' };
-  for (const _ of [1, 2]) expect(await codeOf('mod', 'decide', input)).toBe('ok');
+test(
+  'reports of one post form one case and send one email; a decision closes them all and notifies everyone without naming the moderator',
+  { tags: 'journey' },
+  async () => {
+    await join('rude');
+    for (const caller of ['mod', 'rude', 'witness'])
+      await smtp.addConfirmedAddress(url(), tokens[caller]!, `${caller}@example.org`, caller === 'rude' ? 'de' : 'en');
+    const device = pushService.newDevice((await ask('nora', '{ webPushKey }')).webPushKey);
+    const subscribe = 'mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }';
+    await gql(url(), subscribe, { input: { ...device.subscription, mentions: true, answers: true } }, tokens['nora']);
+    const postId = await post('rude', 'You fool', await post('witness', 'Good morning'));
+    for (const caller of ['witness', 'witness2']) {
+      await act(caller, 'report', { postId, reason: 'insult' });
+      await system.caughtUp();
+    }
+    expect((await smtp.next('mod@example.org')).links).toEqual(['https://starling.example/moderation']);
+    expect(await casesOf('rude', 'post { text } above { text } reports { by }')).toMatchObject([
+      { post: { text: 'You fool' }, above: [{ text: 'Good morning' }], reports: [{ by: 'witness' }, { by: 'witness2' }] },
+    ]);
+    await expect.poll(() => device.received).toMatchObject([{ body: 'A report is awaiting review.', path: 'moderation' }]);
+    await act('mod', 'makeNote', { handle: 'rude', words: 'Watch him' });
+    const words = 'No.\r\nBcc: other@example.org';
+    const input = { handle: 'rude', postId, measures: ['DELETE', 'WARN'], rule: 'Be kind', words, commandId: 'once' };
+    for (const _ of [1, 2]) expect(await codeOf('mod', 'decide', input)).toBe('ok');
 
-  expect(await casesOf('rude')).toEqual([]);
-  expect((await ask('witness', `{ post(id: "${postId}") { id } }`)).post).toBeNull();
-  const mail = {
-    to: ['rude@example.org'],
-    subject: 'Starling: Verwarnung · Beitrag gelöscht',
-    text: expect.stringMatching(/Die Moderation von Starling.*Regel: Be kind.*innerhalb von 30 Tagen.*Einspruch erheben:\s+\S+\/standing/s),
-  };
-  expect(await smtp.next('rude@example.org')).toMatchObject(mail);
-  expect((await smtp.next('witness@example.org')).text).toContain('have acted');
-  expect(smtp.unreadOf('mod@example.org')).toEqual([]);
-  expect(await ask('rude', '{ unreadStanding standing { history { by words post { text } } } }')).toEqual({
-    unreadStanding: 1,
-    standing: { history: [{ by: null, words, post: { text: 'You fool' } }] },
-  });
-  expect((await accountOf('rude', 'history { kind by }')).history).toEqual(['DECISION', 'NOTE'].map((kind) => ({ kind, by: 'mod' })));
-  expect(await ask('witness2', '{ unreadStanding standing { reports { outcome } } }')).toEqual({
-    unreadStanding: 1,
-    standing: { reports: [{ outcome: 'ACTED' }] },
-  });
-  await ask('witness2', 'mutation { markStandingRead { position } }');
-  expect(await ask('witness2', '{ unreadStanding }')).toEqual({ unreadStanding: 0 });
+    expect(await casesOf('rude')).toEqual([]);
+    expect((await ask('witness', `{ post(id: "${postId}") { id } }`)).post).toBeNull();
+    const mail = {
+      to: ['rude@example.org'],
+      subject: 'Starling: Verwarnung · Beitrag gelöscht',
+      text: expect.stringMatching(
+        /Die Moderation von Starling.*Regel: Be kind.*innerhalb von 30 Tagen.*Einspruch erheben:\s+\S+\/standing/s,
+      ),
+    };
+    expect(await smtp.next('rude@example.org')).toMatchObject(mail);
+    expect((await smtp.next('witness@example.org')).text).toContain('have acted');
+    expect(smtp.unreadOf('mod@example.org')).toEqual([]);
+    expect(await ask('rude', '{ unreadStanding standing { history { by words post { text } } } }')).toEqual({
+      unreadStanding: 1,
+      standing: { history: [{ by: null, words, post: { text: 'You fool' } }] },
+    });
+    expect((await accountOf('rude', 'history { kind by }')).history).toEqual(['DECISION', 'NOTE'].map((kind) => ({ kind, by: 'mod' })));
+    expect(await ask('witness2', '{ unreadStanding standing { reports { outcome } } }')).toEqual({
+      unreadStanding: 1,
+      standing: { reports: [{ outcome: 'ACTED' }] },
+    });
+    await ask('witness2', 'mutation { markStandingRead { position } }');
+    expect(await ask('witness2', '{ unreadStanding }')).toEqual({ unreadStanding: 0 });
 
-  expect(await logAfterErasure()).not.toContain('You fool');
-  const decisionId = (await accountOf('rude', 'lastDecision')).lastDecision;
-  expect(await codeOf('witness', 'appeal', { decisionId, words: 'Not mine' })).toBe('cannot-appeal');
-  await act('rude', 'appeal', { decisionId, words: 'A joke' });
-  expect((await smtp.next('mod@example.org')).subject).toContain('An appeal');
-  expect(await logAfterErasure()).toContain('You fool');
-});
+    expect(await logAfterErasure()).not.toContain('You fool');
+    const decisionId = (await accountOf('rude', 'lastDecision')).lastDecision;
+    expect(await codeOf('witness', 'appeal', { decisionId, words: 'Not mine' })).toBe('cannot-appeal');
+    await act('rude', 'appeal', { decisionId, words: 'A joke' });
+    expect((await smtp.next('mod@example.org')).subject).toContain('An appeal');
+    expect(await logAfterErasure()).toContain('You fool');
+  },
+);
 
-test('evidence survives a profile change and the deletion of the post and the account', async () => {
+test('evidence survives a profile change and the deletion of the post and the account', { tags: 'journey' }, async () => {
   await join('sly');
   await act('sly', 'updateProfile', { bio: 'Nasty bio' });
   const { id } = await upload(url(), tokens['sly']!);

@@ -37,22 +37,26 @@ const followersOnly = { visibility: 'FOLLOWERS' };
 const idOf = ({ handle }: UserClient) => userIdOf(handle as Handle, system.node.log.namespace);
 const sees = async (reader: UserClient, { id }: { id: string }) => (await reader.ask(`{ post(id: "${id}") { id } }`)).post !== null;
 
-test('a reply to a followers-only post is followers-only by default; outsiders cannot interact with it, and nobody can repost', async () => {
-  const post = await wren.post('psst', followersOnly);
-  const reply = await friend.post('I hear', { inReplyTo: post.id });
-  expect([reply.visibility, await sees(wren, reply), await sees(warden, reply)]).toEqual(['FOLLOWERS', true, false]);
-  const loud = await friend.post('aloud', { inReplyTo: post.id, visibility: 'PUBLIC' });
-  const around = await warden.ask(
-    `{ post(id: "${loud.id}") { inReplyTo { id } ancestors { id } linesAbove { post { id } } } user(handle: "wren") { postCount } }`,
-  );
-  expect(around).toEqual({ post: { inReplyTo: null, ancestors: [], linesAbove: [{ post: null }] }, user: { postCount: 1 } });
-  const grouped = await warden.ask('{ publicTimeline(first: 1) { grouped { node { text inReplyTo { text } } } } }');
-  expect(grouped.publicTimeline.grouped).toEqual([{ node: { text: 'aloud', inReplyTo: null } }]);
-  for (const user of [wren, friend]) expect(await user.act('repost', `id: "${post.id}"`)).toBe('post-closed');
-  for (const mutation of ['like', 'repost', 'bookmark', 'pin', 'deletePost', 'hideAnswer', 'leaveThread'])
-    expect(await warden.act(mutation, `id: "${reply.id}"`), mutation).toBe('post-not-found');
-  await expect(warden.post('me too', { inReplyTo: post.id })).rejects.toThrow('post-not-found');
-});
+test(
+  'a reply to a followers-only post is followers-only by default; outsiders cannot interact with it, and nobody can repost',
+  { tags: 'journey' },
+  async () => {
+    const post = await wren.post('psst', followersOnly);
+    const reply = await friend.post('I hear', { inReplyTo: post.id });
+    expect([reply.visibility, await sees(wren, reply), await sees(warden, reply)]).toEqual(['FOLLOWERS', true, false]);
+    const loud = await friend.post('aloud', { inReplyTo: post.id, visibility: 'PUBLIC' });
+    const around = await warden.ask(
+      `{ post(id: "${loud.id}") { inReplyTo { id } ancestors { id } linesAbove { post { id } } } user(handle: "wren") { postCount } }`,
+    );
+    expect(around).toEqual({ post: { inReplyTo: null, ancestors: [], linesAbove: [{ post: null }] }, user: { postCount: 1 } });
+    const grouped = await warden.ask('{ publicTimeline(first: 1) { grouped { node { text inReplyTo { text } } } } }');
+    expect(grouped.publicTimeline.grouped).toEqual([{ node: { text: 'aloud', inReplyTo: null } }]);
+    for (const user of [wren, friend]) expect(await user.act('repost', `id: "${post.id}"`)).toBe('post-closed');
+    for (const mutation of ['like', 'repost', 'bookmark', 'pin', 'deletePost', 'hideAnswer', 'leaveThread'])
+      expect(await warden.act(mutation, `id: "${reply.id}"`), mutation).toBe('post-not-found');
+    await expect(warden.post('me too', { inReplyTo: post.id })).rejects.toThrow('post-not-found');
+  },
+);
 
 test('registering a mentioned handle later grants no access, and an unknown visibility is treated as followers-only', async () => {
   const { log, clock, random } = system.node;

@@ -4,9 +4,9 @@ import { startScriptedPeer, type Json, type ScriptedUser } from './scripted-peer
 import { startFederatedSystem } from './system.ts';
 
 /** Starts a Starling with the users ada and ben, and two scripted peers, for all tests of a file. */
-export async function useScriptedSite() {
+export async function useScriptedSite(settings?: Parameters<typeof startFederatedSystem>[1]) {
   const [peer, other] = await Promise.all([startScriptedPeer(), startScriptedPeer()]);
-  const system = await startFederatedSystem([peer.origin, other.origin]);
+  const system = await startFederatedSystem([peer.origin, other.origin], settings);
   afterEach(() => void (peer.intercept = other.intercept = peer.refuse = other.refuse = undefined));
   afterAll(async () => {
     await system.stop();

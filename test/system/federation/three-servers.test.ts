@@ -10,7 +10,7 @@ test.skipIf(!hasSnac)('a third server finds the reply in a conversation with sna
   const [homeOrigin = '', thirdOrigin = '', snacOrigin = ''] = await freeOrigins(3);
   const [home, third, snac] = await Promise.all([
     startFederatedSystem([thirdOrigin, snacOrigin], { publicUrl: homeOrigin }),
-    startFederatedSystem([homeOrigin, snacOrigin], { publicUrl: thirdOrigin }),
+    startFederatedSystem([homeOrigin, snacOrigin], { publicUrl: thirdOrigin, secondGateway: true }),
     startSnac(snacOrigin),
   ]);
   for (const server of [home, third, snac]) onTestFinished(() => server.stop());

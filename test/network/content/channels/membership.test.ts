@@ -4,7 +4,7 @@ import { password } from '../../../support/lived-in/people.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { handlesOf, notificationsOf, useClubSite } from './club-site.ts';
 
-const { site, join, openClub } = useClubSite();
+const { site, join, openClub } = useClubSite({ secondGateway: true });
 const members = (role = 'MEMBER') => `members(role: ${role}) { edges { node { handle } } }`;
 
 test('only the users whom the operator chooses can create channels', async () => {

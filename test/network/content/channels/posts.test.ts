@@ -10,7 +10,7 @@ import { homeOf, notificationsOf, textsOf, useClubSite } from './club-site.ts';
 const { site, caseOf, openClub } = useClubSite();
 const postAs = async (user: Member, id: string, fields = 'text') => (await user.ask(`{ post(id: "${id}") { ${fields} } }`)).post;
 
-test('a post reaches the members and nobody else, and its replies and edits stay in the channel', async () => {
+test('a post reaches the members and nobody else, and its replies and edits stay in the channel', { tags: 'journey' }, async () => {
   const { id, manager, ann, ben, outsider, post, page } = await openClub('APPROVAL');
   await outsider.act('follow', `handle: "${ann.handle}"`);
   await outsider.act('setFollowOptions', `handle: "${ann.handle}" notify: true`);

@@ -13,7 +13,11 @@ import { quietJob, useModeratedSite, type Member } from '../../../support/modera
 
 const [news, slow, intranet] = await Promise.all([startLinkedSite(), startLinkedSite(), startLinkedSite()]);
 afterAll(() => Promise.all([news, slow, intranet].map((each) => each.close())));
-const { site, join, caseOf, decide } = useModeratedSite({ storageQuota: '10', previewOrigins: `${news.origin},${slow.origin}` });
+const { site, join, caseOf, decide } = useModeratedSite({
+  secondGateway: true,
+  storageQuota: '10',
+  previewOrigins: `${news.origin},${slow.origin}`,
+});
 
 const fields = 'linkPreview { url title description image { id url } }';
 const sql = (text: string) => site.system.services.database.query({ text });
@@ -44,7 +48,7 @@ function holdPage(path: string) {
   return { url, requested };
 }
 
-test('previews are off until an operator turns them on, which fetches nothing old', async () => {
+test('previews are off until an operator turns them on, which fetches nothing old', { tags: 'journey' }, async () => {
   const ann = await join();
   await share(ann, `${news.origin}/old`);
   await expect(enable(true, site.mod)).rejects.toThrow(/admin/i);
@@ -54,7 +58,7 @@ test('previews are off until an operator turns them on, which fetches nothing ol
   expect(news.requests).toEqual(['/new', '/new.jpg']);
 });
 
-test('a preview appears in GraphQL, in a home page without SQL, and in Mastodon apps', async () => {
+test('a preview appears in GraphQL, in a home page without SQL, and in Mastodon apps', { tags: 'journey' }, async () => {
   const ann = await join();
   const { preview, url } = await share(ann, `Read ${news.origin}/story#end, not ${news.origin}/second`);
   expect(preview).toMatchObject({ url: `${news.origin}/story#end`, title: 'story', description: 'A summary' });

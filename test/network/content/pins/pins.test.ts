@@ -5,7 +5,7 @@ import { startWholeSystem, type WholeSystem } from '../../../support/whole-syste
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 
 let system: WholeSystem;
-beforeAll(async () => void (system = await startWholeSystem({ livedIn: true })));
+beforeAll(async () => void (system = await startWholeSystem({ secondGateway: true, livedIn: true })));
 afterAll(() => system?.stop());
 
 async function createAuthor(handle: string, count: number) {
@@ -24,7 +24,7 @@ async function pinsOf(handle: string, token?: string): Promise<string> {
   return user.pinnedPosts.map(({ text }: { text: string }) => text).join('');
 }
 
-test('lists the latest pin first, and frees a slot when a post is unpinned or deleted', async () => {
+test('lists the latest pin first, and frees a slot when a post is unpinned or deleted', { tags: 'journey' }, async () => {
   const { to } = await createAuthor('pin_order', 6);
   for (const post of [2, 0, 4, 1, 3, 0]) expect(await to('pin', post)).toBeUndefined();
   expect(await pinsOf('pin_order')).toBe('31402');

@@ -15,7 +15,7 @@ async function change(length: number): Promise<void> {
   );
 }
 
-test('every API, the website and the instance document follow the post length', async () => {
+test('every API, the website and the instance document follow the post length', { tags: 'journey' }, async () => {
   const ann = await product.customer();
   const [fits, tooLong] = ['李'.repeat(5_000), '李'.repeat(5_001)];
   await expect(ann.post(fits)).rejects.toThrow('post-too-long');

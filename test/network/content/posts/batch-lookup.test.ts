@@ -11,7 +11,7 @@ describe.each([
   let reader: UserClient, author: UserClient;
 
   beforeAll(async () => {
-    system = await startWholeSystem(settings);
+    system = await startWholeSystem({ ...settings, secondGateway: true });
     [reader, author] = await signUp(system.urls[0], 'reader', 'author');
   });
   afterAll(() => system.stop());

@@ -21,7 +21,7 @@ const statusesOf = async (handle: string) => `accounts/${(await app.get(`account
 const newestFirst = ['after', 'before', '2022', '2021 b', '2021 a', '2019', '2018'].map((text) => `#tide ${text}`);
 
 beforeAll(async () => {
-  system = await startWholeSystem();
+  system = await startWholeSystem({ secondGateway: true });
   [ada, ben, cyd] = await signUp(system.urls[0], 'ada', 'ben', 'cyd');
   app = appAt(system.urls[1], ben.token);
   await ada.post('#tide before');

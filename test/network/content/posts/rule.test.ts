@@ -10,7 +10,7 @@ let system: WholeSystem;
 let ann: UserClient;
 
 beforeAll(async () => {
-  system = await startWholeSystem();
+  system = await startWholeSystem({ secondGateway: true });
   Object.assign(system.services, { postRule });
   [ann] = await signUp(system.urls[1], 'ann');
 });

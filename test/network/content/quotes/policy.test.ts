@@ -7,7 +7,7 @@ let system: WholeSystem;
 let author: AppUser, follower: AppUser, stranger: AppUser;
 
 beforeAll(async () => {
-  system = await startWholeSystem({ rates: 'off' });
+  system = await startWholeSystem({ secondGateway: true, rates: 'off' });
   const [url] = system.urls;
   [author, follower, stranger] = await Promise.all([
     joinWithApp(url, 'author'),

@@ -21,7 +21,7 @@ let owner: UserClient, author: UserClient;
 let owners = 0;
 
 beforeAll(async () => {
-  system = await startWholeSystem({ rates: `commands=${perHour}` });
+  system = await startWholeSystem({ secondGateway: true, rates: `commands=${perHour}` });
   [author] = await signUp(system.urls[0], 'author');
 });
 afterAll(() => system.stop());
@@ -57,7 +57,7 @@ test('keeps users, collections and keys apart', async () => {
   expect(await storedRecords()).toHaveLength(3);
 });
 
-test('frees a key on deletion, and does not repeat a retried deletion', async () => {
+test('frees a key on deletion, and does not repeat a retried deletion', { tags: 'journey' }, async () => {
   expect(codeOf(await remove())).toBe('ok');
   await create();
   const deleted = await remove({ commandId: 'delete' });

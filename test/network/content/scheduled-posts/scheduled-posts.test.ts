@@ -24,7 +24,7 @@ let author: AppUser, reader: AppUser;
 let pairs = 0;
 
 beforeAll(async () => {
-  system = await startWholeSystem();
+  system = await startWholeSystem({ secondGateway: true });
 });
 afterAll(() => system.stop());
 
@@ -119,7 +119,7 @@ describe('editing', () => {
 });
 
 describe('publishing', () => {
-  test('a post stays private until it is due, and competing gateways publish it once', async () => {
+  test('a post stays private until it is due, and competing gateways publish it once', { tags: 'journey' }, async () => {
     await schedule({ text: `hi @${reader.handle}`, contentWarning: 'careful', poll: { options: ['a', 'b'], seconds: 600 } });
     await publishAt(0.999);
     expect([await published(), await waiting(reader), await reader.get('notifications')]).toEqual([[], [], []]);

@@ -15,7 +15,7 @@ import { startWholeSystem, type WholeSystem } from '../../../support/whole-syste
 type Data = Readonly<Record<string, any>>;
 
 let system: WholeSystem;
-beforeAll(async () => void (system = await startWholeSystem({ livedIn: true })));
+beforeAll(async () => void (system = await startWholeSystem({ secondGateway: true, livedIn: true })));
 afterAll(() => system?.stop());
 
 let userCount = 0;
@@ -69,7 +69,7 @@ test('nested thread queries are rejected as too complex', async () => {
   expect((await gqlResponse(system.urls[0], query)).errors).toMatchObject([{ extensions: { code: 'QUERY_TOO_COMPLEX' } }]);
 });
 
-test('participants are notified about replies until they are excluded or leave the thread', async () => {
+test('participants are notified about replies until they are excluded or leave the thread', { tags: 'journey' }, async () => {
   const [maria, ama, hiro] = await threeUsers();
   const { position } = (await maria.ask('{ notifications { pageInfo { position } } }')).notifications.pageInfo;
   const received = maria.subscribe(`notifications(since: "${position}") { node { kind } }`);
@@ -111,7 +111,7 @@ test('a reply notifies at most 20 participants, and prefers those who posted in 
   expect(to).toEqual(expect.arrayContaining([{ id: maria.id }, { id: ama.id }]));
 });
 
-test('reply controls apply to the whole thread, and can be changed', async () => {
+test('reply controls apply to the whole thread, and can be changed', { tags: 'journey' }, async () => {
   const [[maria, followed, mentioned], stranger] = [await threeUsers(), await createUser()];
   await maria.actOnUser('follow', followed);
   const root = await maria.post(`a @${mentioned.handle}`, undefined, 'whoMayAnswer: FOLLOWED');

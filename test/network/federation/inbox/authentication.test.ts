@@ -10,7 +10,7 @@ import { generateKeys, mentioning, type ScriptedPeer, type ScriptedUser } from '
 import { useScriptedSite } from '../../../support/federation/scripted-site.ts';
 import { Authenticator } from '../../../../src/network/federation/inbox/authenticator.ts';
 
-const { system, peer, other, ada, ben, uriOf, follow, requestFollow, lastCommit } = await useScriptedSite();
+const { system, peer, other, ada, ben, uriOf, follow, requestFollow, lastCommit } = await useScriptedSite({ secondGateway: true });
 const { services } = system;
 const inbox = `${system.origin}/inbox`;
 const newKeys = generateKeys();

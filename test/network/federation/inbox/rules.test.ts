@@ -69,7 +69,7 @@ describe('local rules', () => {
     }
   });
 
-  test('a followers-only post reaches followers, but not a user whom only its text names', async () => {
+  test('a followers-only post reaches followers, but not a user whom only its text names', { tags: 'journey' }, async () => {
     const remote = peer.user('private');
     await follow(ben, remote);
     await remote.send(system, 'Create', remote.note('About @ada', { to: remote.followers, cc: [] }));

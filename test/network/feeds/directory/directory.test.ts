@@ -18,7 +18,7 @@ async function directory(viewer: Member, order: string, after?: string): Promise
   return [...handlesOf(page), ...(page.pageInfo.hasNextPage ? await directory(viewer, order, page.pageInfo.endCursor) : [])];
 }
 
-test('sorts by registration or by the last post that is not followers-only, in GraphQL and in apps', async () => {
+test('sorts by registration or by the last post that is not followers-only, in GraphQL and in apps', { tags: 'journey' }, async () => {
   const [ann, bob] = [await join('ann'), await join('bob')];
   for (const author of [ann, site.root, site.mod, ann]) await author.post('Hello');
   await site.mod2.post('Secret', { visibility: 'FOLLOWERS' });

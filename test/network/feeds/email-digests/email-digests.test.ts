@@ -73,7 +73,7 @@ test("collects an hour's mentions and messages in one email in the user's langua
   expect(quotesIn(await deliver(ada))).toEqual([['@ada later']]);
 });
 
-test('names the group of a message', async () => {
+test('names the group of a message', { tags: 'journey' }, async () => {
   const gus = await subscriber('gus');
   await signUp(system.urls[0], 'hal');
   const send = 'mutation { sendMessage(input: { to: ["gus", "hal"], text: "secret words" }) { message { conversation { id } } } }';

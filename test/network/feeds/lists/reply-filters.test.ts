@@ -16,7 +16,7 @@ const contentsOf = (statuses: readonly { content: string }[]) => statuses.map(({
 const accountId = async (handle: string): Promise<string> => (await app.get(`accounts/lookup?acct=${handle}`)).id;
 
 beforeAll(async () => {
-  system = await startWholeSystem();
+  system = await startWholeSystem({ secondGateway: true });
   const users = await signUp(system.urls[0], 'owner', 'author', 'member', 'friend', 'stranger');
   [owner, author] = users;
   app = appAt(system.urls[1], owner.token);

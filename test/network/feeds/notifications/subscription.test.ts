@@ -59,47 +59,51 @@ async function listed(handle: string): Promise<string[]> {
   return rows.map(({ kind, actor }) => `${kind} ${actor.handle}`).toReversed();
 }
 
-test('delivers the same notifications as the query: each once, and none from the user or from hidden users', async () => {
-  const live = await subscribe(ann);
-  const { postId, position: written } = await system.post(ann, `hello @${ann}`);
-  await system.follow(ben, ann);
-  await react(ann, 'PostLiked', postId, ann);
-  await react(ben, 'PostLiked', postId, ann);
-  // A reply that also mentions the parent's author counts only as a reply.
-  await system.post(ben, `yes @${ann}`, { postId, author: ann });
-  await system.append(ann, { type: 'UserMuted', mutedId: system.idOf(eve) });
-  await react(eve, 'PostLiked', postId, ann);
-  await system.append(ann, { type: 'UserUnmuted', mutedId: system.idOf(eve) });
-  await system.block(eve, ann);
-  await system.post(eve, `hidden @${ann}`);
-  await react(ben, 'PostReposted', postId, ann);
-  await system.post(ben, `and @${ann.toUpperCase()}`);
-  await eventually(() => live.entries.length >= 5, 'all notifications are delivered');
-  const expected = [
-    `FOLLOW ${ben}`,
-    `LIKE ${ben} hello @${ann}`,
-    `REPLY ${ben} yes @${ann}`,
-    `REPOST ${ben} hello @${ann}`,
-    `MENTION ${ben} and @${ann.toUpperCase()}`,
-  ];
-  expect(summarize(live.entries)).toEqual(expected);
-  expect(live.failure).toBeUndefined();
-  expect(await listed(ann)).toEqual(expected.map((each) => each.split(' ').slice(0, 2).join(' ')));
+test(
+  'delivers the same notifications as the query: each once, and none from the user or from hidden users',
+  { tags: 'journey' },
+  async () => {
+    const live = await subscribe(ann);
+    const { postId, position: written } = await system.post(ann, `hello @${ann}`);
+    await system.follow(ben, ann);
+    await react(ann, 'PostLiked', postId, ann);
+    await react(ben, 'PostLiked', postId, ann);
+    // A reply that also mentions the parent's author counts only as a reply.
+    await system.post(ben, `yes @${ann}`, { postId, author: ann });
+    await system.append(ann, { type: 'UserMuted', mutedId: system.idOf(eve) });
+    await react(eve, 'PostLiked', postId, ann);
+    await system.append(ann, { type: 'UserUnmuted', mutedId: system.idOf(eve) });
+    await system.block(eve, ann);
+    await system.post(eve, `hidden @${ann}`);
+    await react(ben, 'PostReposted', postId, ann);
+    await system.post(ben, `and @${ann.toUpperCase()}`);
+    await eventually(() => live.entries.length >= 5, 'all notifications are delivered');
+    const expected = [
+      `FOLLOW ${ben}`,
+      `LIKE ${ben} hello @${ann}`,
+      `REPLY ${ben} yes @${ann}`,
+      `REPOST ${ben} hello @${ann}`,
+      `MENTION ${ben} and @${ann.toUpperCase()}`,
+    ];
+    expect(summarize(live.entries)).toEqual(expected);
+    expect(live.failure).toBeUndefined();
+    expect(await listed(ann)).toEqual(expected.map((each) => each.split(' ').slice(0, 2).join(' ')));
 
-  // A subscription can resume from either a cursor or a position.
-  const { rows } = await system.readModel.notifications(system.idOf(ann), { take: 'first', count: 100 });
-  expect(rows).toHaveLength(5);
-  const after = await subscribe(ann, { after: live.entries[1]!.cursor });
-  const since = await subscribe(ann, { since: formatPosition(written) });
-  await eventually(() => after.entries.length >= 3 && since.entries.length >= 5, 'they resume');
-  await react(ben, 'PostLiked', (await system.post(ann, 'later')).postId, ann);
-  await eventually(
-    () => [live, after, since].every(({ entries }) => entries.at(-1)?.node.post?.text === 'later'),
-    'all three subscriptions receive the new like',
-  );
-  const all = [...expected, `LIKE ${ben} later`];
-  expect([live, after, since].map(({ entries }) => summarize(entries))).toEqual([all, all.slice(2), all]);
-});
+    // A subscription can resume from either a cursor or a position.
+    const { rows } = await system.readModel.notifications(system.idOf(ann), { take: 'first', count: 100 });
+    expect(rows).toHaveLength(5);
+    const after = await subscribe(ann, { after: live.entries[1]!.cursor });
+    const since = await subscribe(ann, { since: formatPosition(written) });
+    await eventually(() => after.entries.length >= 3 && since.entries.length >= 5, 'they resume');
+    await react(ben, 'PostLiked', (await system.post(ann, 'later')).postId, ann);
+    await eventually(
+      () => [live, after, since].every(({ entries }) => entries.at(-1)?.node.post?.text === 'later'),
+      'all three subscriptions receive the new like',
+    );
+    const all = [...expected, `LIKE ${ben} later`];
+    expect([live, after, since].map(({ entries }) => summarize(entries))).toEqual([all, all.slice(2), all]);
+  },
+);
 
 test('notifies once for a repeated like, and omits undone actions when resuming', async () => {
   const { postId, position } = await system.post(ann, 'a post');

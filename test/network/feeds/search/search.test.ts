@@ -46,26 +46,31 @@ async function find(type: string, text: string, page = '', token?: string): Prom
   return edges.map(({ node }: Data) => node.handle ?? node.text ?? `${node.tag} ${node.postCount}`);
 }
 
-test('finds users by a prefix of their name or handle, ranked by exact handle, then followees, then follower count', async () => {
-  const ada = await signUp('ada', 'Ada Lovelace');
-  const [lov, lover, june] = [await signUp('lov'), await signUp('lover'), await signUp('june_moves', 'Zoë 東京太郎 Lovejoy')];
-  await lov.act('follow(input: { handle: "lover" })');
-  await ada.act('follow(input: { handle: "june_moves" })');
-  for (const one of [lov, lover]) await one.act('follow(input: { handle: "ada" })');
-  expect(await find('USERS', 'Love')).toEqual(['ada', 'june_moves', 'lover']);
-  expect(await ada.find('USERS', '@Lov')).toEqual(['lov', 'june_moves', 'ada', 'lover']);
-  for (const text of ['june_m', 'moves', 'zoe', 'love JUNE', '京太', '東']) expect(await find('USERS', text), text).toEqual(['june_moves']);
-  expect(await find('USERS', 'ove')).toEqual([]);
+test(
+  'finds users by a prefix of their name or handle, ranked by exact handle, then followees, then follower count',
+  { tags: 'journey' },
+  async () => {
+    const ada = await signUp('ada', 'Ada Lovelace');
+    const [lov, lover, june] = [await signUp('lov'), await signUp('lover'), await signUp('june_moves', 'Zoë 東京太郎 Lovejoy')];
+    await lov.act('follow(input: { handle: "lover" })');
+    await ada.act('follow(input: { handle: "june_moves" })');
+    for (const one of [lov, lover]) await one.act('follow(input: { handle: "ada" })');
+    expect(await find('USERS', 'Love')).toEqual(['ada', 'june_moves', 'lover']);
+    expect(await ada.find('USERS', '@Lov')).toEqual(['lov', 'june_moves', 'ada', 'lover']);
+    for (const text of ['june_m', 'moves', 'zoe', 'love JUNE', '京太', '東'])
+      expect(await find('USERS', text), text).toEqual(['june_moves']);
+    expect(await find('USERS', 'ove')).toEqual([]);
 
-  await june.act('updateProfile(input: { name: "June" })');
-  expect(await find('USERS', 'Lovejoy')).toEqual([]);
-  expect(await find('USERS', 'june')).toEqual(['june_moves']);
-  await june.act('block(input: { handle: "ada" })');
-  await lover.act('mute(input: { handle: "ada" })');
-  expect(await ada.find('USERS', 'june')).toEqual([]);
-  expect(await lover.find('USERS', 'ada')).toEqual([]);
-  expect(await ada.find('USERS', 'lover')).toEqual(['lover']);
-});
+    await june.act('updateProfile(input: { name: "June" })');
+    expect(await find('USERS', 'Lovejoy')).toEqual([]);
+    expect(await find('USERS', 'june')).toEqual(['june_moves']);
+    await june.act('block(input: { handle: "ada" })');
+    await lover.act('mute(input: { handle: "ada" })');
+    expect(await ada.find('USERS', 'june')).toEqual([]);
+    expect(await lover.find('USERS', 'ada')).toEqual([]);
+    expect(await ada.find('USERS', 'lover')).toEqual(['lover']);
+  },
+);
 
 test('paginates ranked results', async () => {
   for (let user = 1; user <= 5; user += 1) await signUp(`page_${user}`);
@@ -79,7 +84,7 @@ test('paginates ranked results', async () => {
   });
 });
 
-test('finds posts that contain all the words, in any script, newest first', async () => {
+test('finds posts that contain all the words, in any script, newest first', { tags: 'journey' }, async () => {
   const [eve, fay] = [await signUp('eve'), await signUp('fay')];
   const texts = ['Café in Venice', '東京は夜の七時', 'ร้านกาแฟในกรุงเทพ', 'Venice: another cafe, https://example.org/hidden'];
   const ids: string[] = [];
@@ -109,7 +114,7 @@ test('finds posts that contain all the words, in any script, newest first', asyn
   expect(await fay.find('POSTS', 'cafe')).toEqual([]);
 });
 
-test('finds hashtags by prefix, most used first', async () => {
+test('finds hashtags by prefix, most used first', { tags: 'journey' }, async () => {
   const gil = await signUp('gil');
   for (const text of ['#SanFrancisco', '#sanfrancisco and #sandiego', '#santa', '#2026wahl', '#東京']) await gil.post(text);
   await gil.post('#sandiego', 'visibility: UNLISTED');

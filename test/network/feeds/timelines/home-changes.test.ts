@@ -67,7 +67,7 @@ async function queryHome(handle: string): Promise<{ cursors: string[]; position:
 const summarize = (changes: readonly Change[]) =>
   changes.map(({ __typename, edge }) => [__typename, edge?.node.text, edge?.repostedBy?.handle].filter(Boolean).join(' '));
 
-test('delivers added and removed entries with their cursors, and a reset when a relationship changes', async () => {
+test('delivers added and removed entries with their cursors, and a reset when a relationship changes', { tags: 'journey' }, async () => {
   for (const user of ['ann', 'ben', 'eve', 'joe']) await system.register(user);
   const from = formatPosition(await system.follow('ann', 'ben'));
   const live = await subscribe('ann');

@@ -7,7 +7,7 @@ import type { Handle } from '../../../../src/platform/handle.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 
-const { site, join, decide } = useModeratedSite();
+const { site, join, decide } = useModeratedSite({ secondGateway: true });
 const dayMs = 86_400_000;
 
 let ann: Member, ben: Member, cyd: Member;
@@ -43,7 +43,7 @@ async function startTrend(tag: string, more?: object): Promise<[tag: string, pos
   return [tag, id];
 }
 
-test('ranks by distinct accounts, and serves Mastodon apps with history and pagination', async () => {
+test('ranks by distinct accounts, and serves Mastodon apps with history and pagination', { tags: 'journey' }, async () => {
   const [, id] = await startTrend('café');
   await cyd.post('#Café');
   await ben.post('#loud');

@@ -15,7 +15,7 @@ let author: string;
 
 beforeAll(async () => {
   service = await startPushService();
-  system = await startWholeSystem({ pushServices: service.url });
+  system = await startWholeSystem({ secondGateway: true, pushServices: service.url });
   [url] = system.urls;
   author = (await register(url, 'author', 'correct horse')).token;
 });

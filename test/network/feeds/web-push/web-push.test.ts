@@ -13,7 +13,7 @@ let service: PushService;
 
 beforeAll(async () => {
   service = await startPushService();
-  system = await startWholeSystem({ livedIn: true, pushServices: service.url });
+  system = await startWholeSystem({ secondGateway: true, livedIn: true, pushServices: service.url });
 });
 afterAll(async () => {
   await system?.stop();
@@ -53,7 +53,7 @@ async function receivedBy(device: Device): Promise<string[]> {
 }
 
 describe.concurrent('Web Push', () => {
-  test('sends mentions and replies once, by the device’s preferences and language, tagged by thread', async () => {
+  test('sends mentions and replies once, by the device’s preferences and language, tagged by thread', { tags: 'journey' }, async () => {
     const [ada, bob, cy] = [await signUp('p_ada'), await signUp('p_bob'), await signUp('p_cy')];
     const [adaDevice, bobDevice] = [
       await subscribe(ada, { mentions: false, language: 'de-AT' }),

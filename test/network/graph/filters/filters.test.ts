@@ -25,7 +25,7 @@ let readers = 0;
 
 beforeAll(async () => {
   pushService = await startPushService();
-  system = await startWholeSystem({ pushServices: pushService.url });
+  system = await startWholeSystem({ secondGateway: true, pushServices: pushService.url });
   [url] = system.urls;
   author = await joinWithApp(url, 'author');
 });

@@ -23,7 +23,7 @@ let system: WholeSystem;
 let reader: User, author: User, other: User;
 let round = 0;
 
-beforeAll(async () => void (system = await startWholeSystem({ rates: 'off' })));
+beforeAll(async () => void (system = await startWholeSystem({ secondGateway: true, rates: 'off' })));
 afterAll(() => system.stop());
 beforeEach(async () => {
   round += 1;
@@ -66,7 +66,7 @@ async function home(): Promise<string[]> {
   return texts;
 }
 
-test('options need a follow, are private, and change independently', async () => {
+test('options need a follow, are private, and change independently', { tags: 'journey' }, async () => {
   expect(await reader.act('setFollowOptions', `handle: "${author.handle}", notify: true`)).toBe('follow-required');
   const account = createRestAPIClient({ url: system.urls[0], accessToken: reader.app.token }).v1.accounts.$select(author.app.id);
   expect(await account.follow({ notify: true })).toMatchObject({ following: true, notifying: true, showingReblogs: true });

@@ -12,7 +12,7 @@ import { startWholeSystem, type WholeSystem } from '../../../support/whole-syste
 import { seed } from '../../../support/seeds.ts';
 
 let system: WholeSystem;
-beforeAll(async () => void (system = await startWholeSystem()));
+beforeAll(async () => void (system = await startWholeSystem({ secondGateway: true })));
 afterAll(() => system?.stop());
 
 const readLatest = async (user: UserClient, fields: string) => (await system.caughtUp(), user.ask(`{ ${fields} }`));
@@ -23,7 +23,7 @@ const context = { signal: new AbortController().signal, report: () => undefined 
 const verify = () =>
   verifySystem({ log: system.node.log, database: system.node.readSide!.database }, { sample: { users: 10, seed: 1 } }, context);
 
-test('a follow request notifies the account and grants access only once accepted, using the REST API', async () => {
+test('a follow request notifies the account and grants access only once accepted, using the REST API', { tags: 'journey' }, async () => {
   const [ada, bob] = await signUp(system.urls[0], 'ada', 'bob');
   const rest = async ({ token }: UserClient, method: string, path: string, body?: object) => {
     const headers = { authorization: `Bearer ${token}`, ...(body && { 'content-type': 'application/json' }) };

@@ -53,7 +53,7 @@ async function exportOf({ handle }: AppUser): Promise<string> {
 }
 
 describe('writing', () => {
-  test('replaces a note through either API', async () => {
+  test('replaces a note through either API', { tags: 'journey' }, async () => {
     expect((await setNote({ text: ' one\r\ntwo ' })).user.privateNote).toBe('one\ntwo');
     expect(await author.get(`accounts/relationships?id=${subject.id}`)).toMatchObject([{ note: 'one\ntwo' }]);
     expect(await author.post(notePath, { comment: '<b>A & B</b>' })).toMatchObject({ id: subject.id, note: '<b>A & B</b>' });

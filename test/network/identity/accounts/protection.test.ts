@@ -14,7 +14,7 @@ const { url, mutate, outcome, query, sql, logIn, signUp, createUser } = clientOf
 
 beforeAll(async () => {
   smtp = await startSmtpServer();
-  system = await startWholeSystem({ ...smtp.settings, operators: 'boss' });
+  system = await startWholeSystem({ secondGateway: true, ...smtp.settings, operators: 'boss' });
   boss = await createUser('boss');
 });
 afterAll(async () => {

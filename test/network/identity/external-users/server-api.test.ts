@@ -29,7 +29,12 @@ let otherUrl: string;
 let operator: ReturnType<typeof userClient>;
 
 beforeAll(async () => {
-  system = await startWholeSystem({ serverKeys: `${newKey}, ${serverKey}`, operators: 'boss,reserved', rates: 'profile=2' });
+  system = await startWholeSystem({
+    secondGateway: true,
+    serverKeys: `${newKey}, ${serverKey}`,
+    operators: 'boss,reserved',
+    rates: 'profile=2',
+  });
   [url, otherUrl] = system.urls;
   await system.runJob({ job: 'create-user', arguments: { handle: 'boss', password: 'correct horse' } }, jobContext);
   const { login } = await gql(url, 'mutation { login(input: { handle: "boss", password: "correct horse" }) { token } }');
@@ -49,7 +54,7 @@ function connect(connectionParams: Record<string, string>) {
 }
 
 describe('server keys', () => {
-  test('every configured key works, and a retired one gets an error that says so', async () => {
+  test('every configured key works, and a retired one gets an error that says so', { tags: 'journey' }, async () => {
     const query = '{ userByExternalId(externalId: "nobody") { id } viewer { id } }';
     for (const key of [newKey, serverKey]) expect(await gql(url, query, {}, key)).toEqual({ userByExternalId: null, viewer: null });
     expect(await gqlResponse(url, query, {}, `${serverKey}x`)).toMatchObject({ status: 401, ...error('UNAUTHENTICATED', 'retired') });
@@ -99,7 +104,7 @@ describe('server keys', () => {
 });
 
 describe('ensureUser', () => {
-  test('twenty concurrent calls on two gateways create one account', async () => {
+  test('twenty concurrent calls on two gateways create one account', { tags: 'journey' }, async () => {
     const results = await Promise.all(
       Array.from({ length: 20 }, (_, index) => ensureUser(system.urls[index % 2]!, 'racer', { handle: `racer${index}` })),
     );

@@ -11,7 +11,7 @@ let url: string;
 let ada: string;
 
 beforeAll(async () => {
-  system = await startWholeSystem();
+  system = await startWholeSystem({ secondGateway: true });
   [url] = system.urls;
   ada = (await register(url, 'ada', 'correct horse')).token;
 });

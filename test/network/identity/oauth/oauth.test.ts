@@ -14,7 +14,7 @@ let other: string;
 let ada: string;
 
 beforeAll(async () => {
-  system = await startWholeSystem();
+  system = await startWholeSystem({ secondGateway: true });
   [url, other] = system.urls;
   ada = await signUp('ada');
 });
@@ -43,25 +43,29 @@ test.each([
   ]);
 });
 
-test('a code is bound to its app, redirect URI and PKCE verifier, and is revoked with the session that created it', async () => {
-  const [app, second] = [await newApp(url), await newApp(url)];
-  const claims = [
-    [pkce, {}],
-    [pkce, { code_verifier: 'w' }],
-    [{}, { code_verifier: verifier }],
-    [{}, second.pair],
-    [{}, { redirect_uri: 'x://' }],
-  ];
-  for (const [authorization, redemption] of claims)
-    expect(await app.redeem({ code: (await app.allow(ada, authorization)).code, ...redemption })).toMatchObject(badGrant);
-  for (const client_secret of ['', 'wrong'])
-    expect(await app.redeem({ client_secret })).toMatchObject({ status: 401, body: { error: 'invalid_client' } });
-  expect((await app.redeem({ grant_type: 'password' })).body.error).toBe('unsupported_grant_type');
-  const bob = await signUp('bob');
-  const { code } = await app.allow(bob);
-  await gql(url, 'mutation { logoutEverywhere { userErrors { code } } }', {}, bob);
-  expect(await app.redeem({ code })).toMatchObject(badGrant);
-});
+test(
+  'a code is bound to its app, redirect URI and PKCE verifier, and is revoked with the session that created it',
+  { tags: 'journey' },
+  async () => {
+    const [app, second] = [await newApp(url), await newApp(url)];
+    const claims = [
+      [pkce, {}],
+      [pkce, { code_verifier: 'w' }],
+      [{}, { code_verifier: verifier }],
+      [{}, second.pair],
+      [{}, { redirect_uri: 'x://' }],
+    ];
+    for (const [authorization, redemption] of claims)
+      expect(await app.redeem({ code: (await app.allow(ada, authorization)).code, ...redemption })).toMatchObject(badGrant);
+    for (const client_secret of ['', 'wrong'])
+      expect(await app.redeem({ client_secret })).toMatchObject({ status: 401, body: { error: 'invalid_client' } });
+    expect((await app.redeem({ grant_type: 'password' })).body.error).toBe('unsupported_grant_type');
+    const bob = await signUp('bob');
+    const { code } = await app.allow(bob);
+    await gql(url, 'mutation { logoutEverywhere { userErrors { code } } }', {}, bob);
+    expect(await app.redeem({ code })).toMatchObject(badGrant);
+  },
+);
 
 test('an invalid app registration or authorization request gets an error that names the parameter', async () => {
   const invalidUris = [

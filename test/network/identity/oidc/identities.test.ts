@@ -15,7 +15,7 @@ const { mutate, outcome, query, sql, job, signUp, createUser } = clientOf(() => 
 beforeAll(async () => {
   provider = await startIdentityProvider();
   provider.open(`${publicUrl}/provider`);
-  system = await startWholeSystem({ oidc: provider.address, publicUrl, operators: 'boss' });
+  system = await startWholeSystem({ secondGateway: true, oidc: provider.address, publicUrl, operators: 'boss' });
   boss = await createUser('boss');
 });
 afterAll(async () => {

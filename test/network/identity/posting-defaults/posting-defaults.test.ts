@@ -4,8 +4,8 @@ import { startWholeSystem } from '../../../support/whole-system.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { register } from '../../../support/graphql-client.ts';
 
-test('a post uses the latest default visibility while the read model is behind', async () => {
-  const system = await startWholeSystem();
+test('a post uses the latest default visibility while the read model is behind', { tags: 'journey' }, async () => {
+  const system = await startWholeSystem({ secondGateway: true });
   onTestFinished(() => system.stop());
   const { token } = await register(system.urls[0], 'eve');
   await system.caughtUp();

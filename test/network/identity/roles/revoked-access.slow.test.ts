@@ -16,7 +16,12 @@ const { url, mutate, outcome, query, sql, job, logIn, signUp, createUser } = cli
 
 async function restart(operators?: string): Promise<void> {
   await system?.stop();
-  system = await startWholeSystem({ ...smtp.settings, data: join(folder.path, 'data'), ...(operators && { operators }) });
+  system = await startWholeSystem({
+    secondGateway: true,
+    ...smtp.settings,
+    data: join(folder.path, 'data'),
+    ...(operators && { operators }),
+  });
 }
 
 beforeAll(async () => {

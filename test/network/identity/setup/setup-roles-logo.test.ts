@@ -23,7 +23,7 @@ let system: WholeSystem;
 let founder: { readonly token: string; readonly user: { readonly handle: string } };
 let ben: string;
 
-beforeAll(async () => void (system = await startWholeSystem()));
+beforeAll(async () => void (system = await startWholeSystem({ secondGateway: true })));
 afterAll(() => system?.stop());
 
 const run = (job: JobName, args = {}): Promise<AnyData> => system.runJob({ job, arguments: args }, quiet);
@@ -63,7 +63,7 @@ describe('a setup link', () => {
     expect(await stateOf(token)).toBe('VALID');
   });
 
-  test('creates one account and one operator when six people use the links of two gateways at once', async () => {
+  test('creates one account and one operator when six people use the links of two gateways at once', { tags: 'journey' }, async () => {
     await system.setRegistration('CLOSED');
     const tokens = [secretOf(await offer()), secretOf(await offer())];
     const results = await Promise.all(

@@ -44,7 +44,7 @@ async function passTime(interval: string): Promise<void> {
   await sql(`update starling.delivery_destinations set ${earlier('paused_until')}, ${earlier('probe_until')}`);
 }
 
-test('each job is leased once, unless it has expired or its lane is busy', async () => {
+test('each job is leased once, unless it has expired or its lane is busy', { tags: 'journey' }, async () => {
   await Promise.all([add('a', 5), add('expired')]);
   expect(await queue.lease(hourMs, ['a'])).toBeUndefined();
   const ids = (await leaseAtOnce()).map(({ id }) => id);

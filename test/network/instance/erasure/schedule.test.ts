@@ -19,7 +19,7 @@ import { Endings } from '../../../../src/operations/erase/planning/endings.ts';
 import { systemStreamsOf } from '../../../../src/operations/jobs/system-streams.ts';
 
 let system: WholeSystem;
-beforeAll(async () => void (system = await startWholeSystem()));
+beforeAll(async () => void (system = await startWholeSystem({ secondGateway: true })));
 afterAll(() => system.stop());
 
 const dayMs = 24 * 3_600_000;
@@ -40,7 +40,7 @@ test('an existing log gets no schedule, and status suggests one', async () => {
   expect(describeSchedule(status)).toContain('starling erase --every 7d');
 });
 
-test('a new system erases after a week, once for all gateways, even if PostgreSQL publishes all tables', async () => {
+test('a new system erases after a week, once for all gateways, even if PostgreSQL publishes all tables', { tags: 'journey' }, async () => {
   const { database } = system.node.readSide!;
   await database.query({ text: 'create publication cdc for all tables' });
   const [[ada], marker] = [await signUp(system.urls[0], 'ada'), markerFor('weekly')];

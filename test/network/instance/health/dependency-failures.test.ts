@@ -19,7 +19,11 @@ beforeAll(async () => {
       done(new Error('5.7.8 Username and Password not accepted'));
     },
   });
-  system = await startWholeSystem({ mail: smtp.settings.mail.replace('//', '//starling:hush@'), publicUrl: 'https://social.example' });
+  system = await startWholeSystem({
+    secondGateway: true,
+    mail: smtp.settings.mail.replace('//', '//starling:hush@'),
+    publicUrl: 'https://social.example',
+  });
 });
 afterAll(async () => {
   await system?.stop();
@@ -54,7 +58,7 @@ describe('email', () => {
     await untilNoWarnings(system);
   });
 
-  test('a failed login pauses every gateway and raises the alert, but leaves the node ready', async () => {
+  test('a failed login pauses every gateway and raises the alert, but leaves the node ready', { tags: 'journey' }, async () => {
     const { address, requestReset } = await userWithAddress('cyd');
     logins.accepted = false;
     await requestReset();

@@ -20,7 +20,7 @@ let url: string, other: string, token: string;
 let video: Buffer, slow: Buffer;
 beforeAll(async () => {
   if (ffmpegMissing) return;
-  system = await startWholeSystem({ ffmpeg, operators: 'ada' });
+  system = await startWholeSystem({ secondGateway: true, ffmpeg, operators: 'ada' });
   [url, other] = system.urls;
   await system.runJob({ job: 'create-user', arguments: { handle: 'ada', password: 'correct horse' } }, quiet);
   ({ token } = (await gql(url, `mutation { login(input: { handle: "ada", password: "correct horse" }) { token } }`)).login);

@@ -18,7 +18,7 @@ async function request(path: string, body?: string, { token } = ada, more = {}) 
 }
 const photo = (fields: Record<string, string>) => formOf(sample('location.jpg'), fields);
 
-test('a tweet can have images and no text, and lists of the maximum size include them', async () => {
+test('a tweet can have images and no text, and lists of the maximum size include them', { tags: 'journey' }, async () => {
   const [one, two] = [await ada.upload(photo({ description: 'Dusk' })), await ada.upload()];
   const write = () => request('/tweet/ada', `media_ids=${one.id}&media_ids=${two.id}`, ada, { 'idempotency-key': 'once' });
   const written = await write();

@@ -14,7 +14,7 @@ import { serverKey } from '../../../support/server-api.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
-const { site, join, decide } = useModeratedSite({ serverKeys: serverKey });
+const { site, join, decide } = useModeratedSite({ secondGateway: true, serverKeys: serverKey });
 const mutation = 'mutation ($enabled: Boolean!) { setMembersOnly(enabled: $enabled) { __typename } }';
 const timeline = '{ publicTimeline { pageInfo { position } } }';
 
@@ -29,13 +29,13 @@ async function statusOf(path: string, token?: string): Promise<number> {
 
 beforeEach(() => setMembersOnly(true));
 
-test('only operators change the setting', async () => {
+test('only operators change the setting', { tags: 'journey' }, async () => {
   const { errors } = await gqlResponse(site.system.urls[0], mutation, { enabled: false }, site.mod.token);
   expect(errors).toMatchObject([{ extensions: { code: 'FORBIDDEN' } }]);
   expect(await site.system.runJob({ job: 'members-only', arguments: {} }, quietJob)).toEqual({ membersOnly: true, registration: 'OPEN' });
 });
 
-test("a visitor's subscription on another gateway ends before the next post, and a member's continues", async () => {
+test("a visitor's subscription on another gateway ends before the next post, and a member's continues", { tags: 'journey' }, async () => {
   await setMembersOnly(false);
   const { position } = (await site.root.ask(timeline)).publicTimeline.pageInfo;
   const listen = (token?: string) =>

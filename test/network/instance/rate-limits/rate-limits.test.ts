@@ -49,7 +49,7 @@ test('all upload routes share one limit, which deleting an upload does not reset
   for (const { status, headers } of responses) expect([status, Number(headers.get('retry-after')) > 60]).toEqual([429, true]);
 });
 
-test('all commands are limited, but users can still protect themselves and delete their account', async () => {
+test('all commands are limited, but users can still protect themselves and delete their account', { tags: 'journey' }, async () => {
   const [ada, ben] = [await join(), await join()];
   const { id } = await ada.post('hello');
   expect(await countAccepted(4, (index) => ada.act('updateProfile', `bio: "${index}"`))).toBe(2);

@@ -99,7 +99,11 @@ const ways: Record<string, (name: string) => Promise<void>> = {
   },
 };
 
-test.for(Object.keys(ways))('%s publishes nothing, and gives no lost URL or session to anyone else', async (way) => {
+const outcome = 'publishes nothing, and gives no lost URL or session to anyone else';
+test(`restore ${outcome}`, { tags: 'journey' }, () => expectSafeRewind('restore'));
+test.for(Object.keys(ways).filter((way) => way !== 'restore'))(`%s ${outcome}`, expectSafeRewind);
+
+async function expectSafeRewind(way: string): Promise<void> {
   await ways[way]!(way.replaceAll(' ', '-'));
   const system = await start(way.replaceAll(' ', '-'));
   const [url] = system.urls;
@@ -127,7 +131,7 @@ test.for(Object.keys(ways))('%s publishes nothing, and gives no lost URL or sess
 
   await signUp(url, 'ben');
   await expect(gql(url, '{ scheduledPosts { id } }', {}, bensToken)).rejects.toThrow('UNAUTHENTICATED');
-});
+}
 
 test('the source of a move sends nothing until that is allowed', async () => {
   await run('move', at('saved'), at('target'));

@@ -43,7 +43,7 @@ async function write(from: Member, to: Member): Promise<{ isRequest: boolean }> 
   return (await to.ask(`{ conversation(with: ["${from.handle}"]) { isRequest } }`)).conversation;
 }
 
-test('a site is not a small community until its operator says so', async () => {
+test('a site is not a small community until its operator says so', { tags: 'journey' }, async () => {
   const [ann, ben] = [await join(), await join()];
   await ann.post('Before');
   expect([await homeOf(ben), await write(ann, ben), await invite(ann)]).toEqual([[], { isRequest: true }, 'FORBIDDEN']);
@@ -52,7 +52,7 @@ test('a site is not a small community until its operator says so', async () => {
   expect(await homeOf(ben), 'the Home of an existing member').toEqual([]);
 });
 
-test("a newcomer's Home has everyone's public threads, live, until they turn that off", async () => {
+test("a newcomer's Home has everyone's public threads, live, until they turn that off", { tags: 'journey' }, async () => {
   const [ann, muted] = [await join(), await join()];
   const thread = await ann.post('Open #day');
   await ann.post('A reply', { inReplyTo: thread.id });

@@ -4,7 +4,7 @@ import { startWholeSystem } from '../../../support/whole-system.ts';
 import { signUp } from '../../../support/user-client.ts';
 import { readAll } from '../../../support/whole-log.ts';
 
-test('only changes are recorded, and muting does not hide a conversation that has left the archive', async () => {
+test('only changes are recorded, and muting does not hide a conversation that has left the archive', { tags: 'journey' }, async () => {
   const system = await startWholeSystem();
   onTestFinished(() => system.stop());
   const [ada, , cyd] = await signUp(system.urls[0], 'ada', 'ben', 'cyd');

@@ -26,7 +26,7 @@ let number = 0;
 
 beforeAll(async () => {
   pushService = await startPushService();
-  system = await startWholeSystem({ livedIn: true, operators: 'nora', rates: 'on', pushServices: pushService.url });
+  system = await startWholeSystem({ secondGateway: true, livedIn: true, operators: 'nora', rates: 'on', pushServices: pushService.url });
   warden = userClient(system.urls[0], 'nora', await tokenOf(system.urls[0], 'nora'));
 });
 afterAll(async () => {
@@ -69,28 +69,32 @@ async function listOf(user: UserClient, requests = false): Promise<string[]> {
   return edges.map(({ node }: { node: { unread: number; lastMessage: { text: string } } }) => `${node.lastMessage.text} ${node.unread}`);
 }
 
-test('two users who message each other concurrently share one conversation, which nobody else can access', async () => {
-  const [ann, ben, cem] = await threeUsers();
-  const [first, second] = await Promise.all([send(ann, [ben], `#psst @${cem.handle}`), send(atOtherGateway(ben), [ann, ben], 'psst')]);
-  expect(first.conversationId).toBe(second.conversationId);
-  expect(await textsIn(ben, first.conversationId)).toHaveLength(2);
-  expect(await readLatest(ben, `message(id: "${first.number}") { id }`)).toEqual({ id: first.id });
-  for (const outsider of [cem, warden]) {
-    for (const field of [
-      `message(id: "${first.id}")`,
-      `message(id: "${first.number}")`,
-      `conversation(id: "${first.conversationId}")`,
-      `node(id: "${first.id}")`,
-    ])
-      expect(await readLatest(outsider, `${field} { id }`)).toBeNull();
-    expect(await send(outsider, first.conversationId, 'me too')).toBe('conversation-not-found');
-    expect(await outsider.act('markConversationRead', `id: "${first.conversationId}"`)).toBe('conversation-not-found');
-    expect(await outsider.act('report', `messageId: "${first.id}" reason: "x"`)).toBe('message-not-found');
-  }
-  expect(await readLatest(cem, 'unreadNotifications')).toBe(0);
-  expect(await ben.act('deleteMessage', `id: "${first.id}"`)).toBe('message-not-found');
-  expect(await system.node.metrics.text()).toContain('command="SendMessage"');
-});
+test(
+  'two users who message each other concurrently share one conversation, which nobody else can access',
+  { tags: 'journey' },
+  async () => {
+    const [ann, ben, cem] = await threeUsers();
+    const [first, second] = await Promise.all([send(ann, [ben], `#psst @${cem.handle}`), send(atOtherGateway(ben), [ann, ben], 'psst')]);
+    expect(first.conversationId).toBe(second.conversationId);
+    expect(await textsIn(ben, first.conversationId)).toHaveLength(2);
+    expect(await readLatest(ben, `message(id: "${first.number}") { id }`)).toEqual({ id: first.id });
+    for (const outsider of [cem, warden]) {
+      for (const field of [
+        `message(id: "${first.id}")`,
+        `message(id: "${first.number}")`,
+        `conversation(id: "${first.conversationId}")`,
+        `node(id: "${first.id}")`,
+      ])
+        expect(await readLatest(outsider, `${field} { id }`)).toBeNull();
+      expect(await send(outsider, first.conversationId, 'me too')).toBe('conversation-not-found');
+      expect(await outsider.act('markConversationRead', `id: "${first.conversationId}"`)).toBe('conversation-not-found');
+      expect(await outsider.act('report', `messageId: "${first.id}" reason: "x"`)).toBe('message-not-found');
+    }
+    expect(await readLatest(cem, 'unreadNotifications')).toBe(0);
+    expect(await ben.act('deleteMessage', `id: "${first.id}"`)).toBe('message-not-found');
+    expect(await system.node.metrics.text()).toContain('command="SendMessage"');
+  },
+);
 
 test('validates input, allows eight participants, and is idempotent', async () => {
   const [ann, ...others] = [...(await threeUsers()), ...(await threeUsers()), ...(await threeUsers())] as const;
@@ -108,7 +112,7 @@ test('validates input, allows eight participants, and is idempotent', async () =
   expect(await textsIn(ann, once.conversationId)).toEqual(['once']);
 });
 
-test('delivers messages, read receipts and deletions across gateways, except disabled read receipts', async () => {
+test('delivers messages, read receipts and deletions across gateways, except disabled read receipts', { tags: 'journey' }, async () => {
   const [ann, ben, cem] = await threeUsers();
   const changes = atOtherGateway(ann).listen('messageChanges { message { text } deletedId conversation { readMarks { upTo } } }');
   let seen = 0;

@@ -50,7 +50,7 @@ const lastMessage = async (user: UserClient, group: { id: string }) =>
 const listed = async (user: UserClient, filter = 'requests: false'): Promise<string[]> =>
   (await query(user, `conversations(${filter}) { edges { node { id } } }`)).edges.map(({ node }: { node: { id: string } }) => node.id);
 
-test('a new member gets a request, and can neither find nor report an earlier message', async () => {
+test('a new member gets a request, and can neither find nor report an earlier message', { tags: 'journey' }, async () => {
   const { ann, ben, cem, dan, group } = await startGroup();
   const early = await lastMessage(ann, group);
   const changes = dan.listen<{ message?: object }>('messageChanges { message { text } deletedId updated { id } }');

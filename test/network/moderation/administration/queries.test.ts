@@ -7,7 +7,7 @@ import { readAccounts, similarHandles } from '../../../../src/network/moderation
 
 const postgres = usePostgres();
 
-test('lists and counts accounts without deleted ones, and finds similar handles', async () => {
+test('lists and counts accounts without deleted ones, and finds similar handles', { tags: 'journey' }, async () => {
   const writer = createWriter();
   for (const user of [1, 2, 3, 4, 10]) await writer.register(user);
   const append = (user: number, event: DomainEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);

@@ -8,7 +8,7 @@ import { quietJob, useModeratedSite, type Member } from '../../../support/modera
 import { userClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
-const { site, join } = useModeratedSite();
+const { site, join } = useModeratedSite({ secondGateway: true });
 
 const list = async (member = site.root) => (await member.ask('{ announcements { id text revision viewerDismissed } }')).announcements;
 const edit = (id: string, revision: number, text: string, by = site.mod) =>
@@ -37,7 +37,7 @@ afterEach(async () => {
   for (const { id } of await list()) await remove(id);
 });
 
-test('every member receives each change, and a dismissal applies to one member', async () => {
+test('every member receives each change, and a dismissal applies to one member', { tags: 'journey' }, async () => {
   const ann = await join();
   const [annSees, bobSees] = [watch(ann), watch(await join())];
   await ann.act('block', 'handle: "mod"');

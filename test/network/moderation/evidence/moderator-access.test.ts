@@ -110,7 +110,7 @@ describe('a case', () => {
     expect(await lastEntry(site.mod, 'appealable')).toEqual({ appealable: true });
   });
 
-  test('shows the quoted post as it was, a link, and the images of later reports', async () => {
+  test('shows the quoted post as it was, a link, and the images of later reports', { tags: 'journey' }, async () => {
     const [ada, ben] = [await join(), await join()];
     const quoted = await ada.post('original');
     const { id, url } = await ben.post('look at this', { quote: quoted.id });

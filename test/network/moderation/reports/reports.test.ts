@@ -38,7 +38,7 @@ const errorCodesOf = async (token: string | undefined, input: object) =>
   (await system.request(reportMutation, { input }, token)).errors.map(({ extensions }) => extensions?.code);
 
 describe('a report', () => {
-  test('of a post or a user reaches the operators, with the text and the reason', async () => {
+  test('of a post or a user reaches the operators, with the text and the reason', { tags: 'journey' }, async () => {
     const [ada, eve] = [await system.register('ada1'), await system.register('eve1')];
     const post = await system.createPost(eve.token, 'Buy followers');
     expect(await report(ada.token, { postId: post.id, reason: ' spam ' })).toEqual([]);

@@ -27,7 +27,7 @@ test('an operator’s handle cannot be claimed by signing up', () => {
   expect(registered).toEqual({ register: { token: null, userErrors: [{ code: 'handle-taken' }] } });
 });
 
-test('only operators can see the operations dashboard', async () => {
+test('only operators can see the operations dashboard', { tags: 'journey' }, async () => {
   const query = '{ machineRoom { at } }';
   for (const token of [undefined, tokens.ada]) {
     const { errors } = await gqlResponse(url, query, {}, token);

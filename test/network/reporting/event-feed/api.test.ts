@@ -20,7 +20,7 @@ let url: string;
 let ann: UserClient;
 
 beforeAll(async () => {
-  system = await startWholeSystem({ serverKeys: serverKey });
+  system = await startWholeSystem({ secondGateway: true, serverKeys: serverKey });
   [url] = system.urls;
   [ann] = await signUp(url, 'ann');
 });
@@ -53,7 +53,7 @@ describe('GET /events', () => {
     expect(await response.json()).toMatchObject({ error: { message: expect.stringContaining(message) } });
   });
 
-  it("waits for an event, whose position is the mutation's", async () => {
+  it("waits for an event, whose position is the mutation's", { tags: 'journey' }, async () => {
     const waiting = getPage(system.urls[1], { after: await now(), wait: '50' });
     const { createPost } = await ann.ask(
       'mutation { createPost(input: { text: "Hello" }) { position post { id createdAt author { id } } } }',

@@ -10,7 +10,7 @@ import { Copy } from './copy.ts';
 import { askAs, createRandomActions, type User } from './random-actions.ts';
 import { ChannelCopy, isChannelEvent } from './channel-copy.ts';
 
-const fixture = useModeratedSite({ serverKeys: serverKey, rates: 'off' });
+const fixture = useModeratedSite({ secondGateway: true, serverKeys: serverKey, rates: 'off' });
 const { site } = fixture;
 const copy = new Copy();
 const channelTypes = publicEvents.map(({ type }) => type).filter((type) => type.startsWith('channel.'));

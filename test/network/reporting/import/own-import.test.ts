@@ -44,6 +44,7 @@ beforeAll(async () => {
   const extension = join(folder.path, 'rules.mjs');
   await writeFile(extension, rule);
   system = await startWholeSystem({
+    secondGateway: true,
     extension,
     ffmpeg,
     storageQuota: '10',
@@ -73,7 +74,7 @@ const followList = (...handles: string[]) =>
 const image = (url: string) => ({ attachment: [{ mediaType: 'image/jpeg', url, name: 'A view' }] });
 
 describe('formats', () => {
-  test('imports a Mastodon archive as history, reports what it skipped, and is safe to repeat', async () => {
+  test('imports a Mastodon archive as history, reports what it skipped, and is safe to repeat', { tags: 'journey' }, async () => {
     const [ada, fan] = [await member('ada'), await member('fan')];
     await fan.act('follow', 'handle: "ada"');
     const notes = [

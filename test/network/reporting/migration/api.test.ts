@@ -30,7 +30,7 @@ async function send(rows: readonly (object | string)[] | string, token = serverK
   return result;
 }
 
-test("the manual's rows arrive with their ids, dates and data, and a second run changes nothing", async () => {
+test("the manual's rows arrive with their ids, dates and data, and a second run changes nothing", { tags: 'journey' }, async () => {
   const rows = codeBlocksOf(await readFile(new URL('../../../../docs/building/migration.md', import.meta.url), 'utf8'))[0]!.code;
   expect(await send(rows)).toMatchObject({ created: 6, unchanged: 0, rejected: [] });
   expect(

@@ -9,7 +9,7 @@ async function sendMessage(from: Customer, to: Customer, text: string): Promise<
   expect(await from.act('sendMessage', `to: ["${to.id}"], text: "${text}"`)).toBeUndefined();
 }
 
-test('the feed has what users see in their own lists, with the ids of the product', async () => {
+test('the feed has what users see in their own lists, with the ids of the product', { tags: 'journey' }, async () => {
   const [jose, ben] = await pair();
   const read = await product.watchFeed();
   const { id } = await ben.post('Hello');

@@ -24,7 +24,7 @@ async function writeTwoRuns(writer: Writer) {
 }
 
 describe('statistics', () => {
-  it('count events by run, by type and by the second of their timestamp', async () => {
+  it('count events by run, by type and by the second of their timestamp', { tags: 'journey' }, async () => {
     const writer = createWriter();
     const { readModel, reach } = await postgres.project(writer.log, [statisticsProjection]);
     const last = await writeTwoRuns(writer);

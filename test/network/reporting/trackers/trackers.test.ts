@@ -20,7 +20,7 @@ async function textsOf(id: string, token: string): Promise<string[]> {
   return tracker.messages.edges.map(({ node }: { node: { text: string } }) => node.text);
 }
 
-test('a tracker stores each message that matches a keyword, until it is stopped', async () => {
+test('a tracker stores each message that matches a keyword, until it is stopped', { tags: 'journey' }, async () => {
   const [ada, bob] = [await system.register('ada'), await system.register('bob')];
   await system.gql(post, { text: 'An early moth' }, bob.token);
   const input = { track: ['moth', 'red admiral'], commandId: 'once' };

@@ -113,7 +113,7 @@ test('three workers deliver each event once and in order, in bodies that Express
   expect(new Set(receiver.requests.map(({ id }) => id)).size).toBe(receiver.requests.length);
 });
 
-test('signs with every secret, and sends only the chosen types', async () => {
+test('signs with every secret, and sends only the chosen types', { tags: 'journey' }, async () => {
   const newSecret = Buffer.alloc(64, 'new').toString('base64');
   await startWorker({ webhookSecret: `${newSecret}, ${webhookSecret}`, webhookTypes: 'post.created' });
   await post('signed');
