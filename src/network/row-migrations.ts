@@ -1,6 +1,5 @@
 import type { Queryable } from '../projections/postgres/database.ts';
 import type { NetworkServices } from './model/context.ts';
-import { freezeRows } from './model/row-migration/table.ts';
 import { migrateKeys } from './model/row-migration/migrate-keys.ts';
 import type { RowMigration } from './model/row-migration/row-migration.ts';
 import { features } from './registry.ts';
@@ -53,7 +52,6 @@ export function rowMigrationJob(services: NetworkServices): PeriodicJob {
 
 /** Returns the milliseconds until the next round. */
 async function migrate(services: NetworkServices, signal: AbortSignal): Promise<number> {
-  await freezeRows(services.database);
   const pending = await pendingRowMigrations(services.database);
   if (pending.length === 0) return services.clock.sleep(idleMs, signal).then(() => 0);
   // After an upgrade, the read models are rebuilt first.

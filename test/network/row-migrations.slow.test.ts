@@ -42,7 +42,7 @@ async function newUser(handle: string, storedAs: 'events' | 'rows' = 'events') {
   return { ...userClient(system.urls[0], handle, token), token, userId, ...ids, settings: await settingsOf({ token }) };
 }
 
-const legacyUser = (handle: string) => withMigrationPaused(system, () => newUser(handle, 'rows'));
+const legacyUser = (handle: string) => withMigrationPaused(() => newUser(handle, 'rows'));
 
 /** Runs the migration three times concurrently, as the gateways of a cluster do. Its command ids are dropped, as erasure drops them. */
 async function migrate(): Promise<void> {
@@ -74,7 +74,7 @@ test('a new system has nothing to migrate', async () => {
 });
 
 test('rows become events once, and status warns until then', async () => {
-  const ada = await withMigrationPaused(system, async () => {
+  const ada = await withMigrationPaused(async () => {
     const user = await newUser('ada', 'rows');
     expect(await warnings()).toMatch(/not in the event log yet.*conversations; filters.*posting defaults; trackers/);
     expect((await eventsOf(user)).join()).not.toMatch(/Default|Filter|Conversation|Tracker/);
@@ -109,7 +109,7 @@ test('resumes after a crash between appending the events and removing the rows',
 
 test('a later change wins, even over rows from an old database dump', async () => {
   const tables = ['starling.app_notes', 'starling.conversation_marks', 'trackers.trackers'];
-  const cyd = await withMigrationPaused(system, async () => {
+  const cyd = await withMigrationPaused(async () => {
     const user = await newUser('cyd', 'rows');
     for (const table of tables) await sql(`create table ${table}_dump as table ${table}`);
     return user;
@@ -155,22 +155,6 @@ test('keeps only the rows that could not be recorded', async () => {
   await expect(migrateKeys(system.services, migration, ['bad', 'good'])).rejects.toThrow('disk full');
   expect(await sql(migration.selectKeys)).toEqual([{ key: 'bad' }]);
   await sql('drop table pending');
-});
-
-test('a change waits for a row that a 0.3.0 node is still writing, and keeps that node from writing another', async () => {
-  const { token, userId } = await register(system.urls[0], 'eve');
-  const store = (name: string, value: string) =>
-    sql(`insert into starling.app_notes values ('${userId}', 'posting', '${name}', '${value}')`);
-  const { changing } = await withMigrationPaused(system, async () => {
-    await store('sensitive', 'true');
-    const request = appAt(system.urls[0], token).patch('accounts/update_credentials', { source: { privacy: 'unlisted' } });
-    const waiting = `select from pg_stat_activity where wait_event_type = 'Lock' and query like 'update starling.row_migration%'`;
-    await expect.poll(() => sql(waiting), patient).not.toEqual([]);
-    await store('language', '"de"');
-    return { changing: request };
-  });
-  expect((await changing).source).toMatchObject({ privacy: 'unlisted', sensitive: true, language: 'de' });
-  expect(await sql('select frozen from starling.row_migration')).toEqual([{ frozen: true }]);
 });
 
 test('new and migrated settings survive the loss of the database, including those of a suspended user', async () => {

@@ -1,3 +1,4 @@
+import { features } from '../../src/network/registry.ts';
 import { mutedWordId, type WordGroup } from '../../src/network/graph/filters/word-groups.ts';
 import { live } from '../../src/network/model/live-schema.ts';
 import { hashToNumericId } from '../../src/network/model/numeric-ids.ts';
@@ -12,17 +13,19 @@ interface Owner {
   readonly userId: string;
 }
 
-/** Holds up the migration during `work`, with the lock that a node of version 0.3.0 takes while it writes a legacy row. */
-export async function withMigrationPaused<Result>({ services }: WholeSystem, work: () => Promise<Result>): Promise<Result> {
-  const { database } = services;
-  for (;;) {
-    await database.query({ text: 'update starling.row_migration set frozen = false' });
-    const done = await database.transaction({}, async (db) => {
-      await db.query({ text: 'set local idle_in_transaction_session_timeout = 0' });
-      const unfrozen = await db.query({ text: 'select from starling.row_migration where not frozen for share' });
-      return unfrozen.length > 0 ? { result: await work() } : undefined;
-    });
-    if (done) return done.result;
+/** Holds up the migration during `work`, on every gateway in this process. */
+export async function withMigrationPaused<Result>(work: () => Promise<Result>): Promise<Result> {
+  const migrations = features.flatMap(({ rowMigrations = [] }) => rowMigrations);
+  const originals = migrations.map(({ record }) => record);
+  const working = Promise.resolve().then(work);
+  for (const [index, migration] of migrations.entries()) {
+    const record: typeof migration.record = (...args) => Promise.allSettled([working]).then(() => originals[index]!(...args));
+    Object.assign(migration, { record });
+  }
+  try {
+    return await working;
+  } finally {
+    for (const [index, migration] of migrations.entries()) Object.assign(migration, { record: originals[index] });
   }
 }
 

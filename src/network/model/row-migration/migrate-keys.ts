@@ -1,6 +1,5 @@
 import { waitForLogTail } from '../read-your-writes.ts';
 import type { MigrationServices, RowMigration } from './row-migration.ts';
-import { freezeRows } from './table.ts';
 
 /** Migrates the rows of one key ahead of the background task. Afterwards the key has no legacy rows, and the read model has their events. */
 export async function migrateKeyNow<Services extends MigrationServices>(
@@ -21,7 +20,6 @@ export async function migrateKeys<Services extends MigrationServices>(
   { record, clear }: RowMigration<Services>,
   keys: readonly string[],
 ): Promise<void> {
-  await freezeRows(services.database);
   // `record` may consult the read model.
   await waitForLogTail(services);
   const outcomes = await Promise.allSettled(keys.map((key) => record(services, key)));
