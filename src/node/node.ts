@@ -1,5 +1,4 @@
 import { createCommandClient, type CommandClient } from '../actors/command-client.ts';
-import { waitForCompleteView } from '../actors/cluster/complete-view.ts';
 import type { Membership } from '../actors/cluster/members.ts';
 import type { ActorHost } from '../actors/runtime/host.ts';
 import type { SnapshotStore } from '../actors/snapshots/snapshots.ts';
@@ -111,7 +110,7 @@ export interface NodeOptions {
   /** The components that are already running. Each is pushed once it has started, and they are stopped in reverse order. */
   readonly stack: ShutdownStack;
   /** Called after the database has been migrated and before any request is served. */
-  readonly beforeServing?: (database: Database, log: EventLog, isClusterUpToDate: () => Promise<boolean>) => Promise<void>;
+  readonly beforeServing?: (database: Database, log: EventLog) => Promise<void>;
 }
 
 /** Starts the components in dependency order. If this throws, the caller must stop `options.stack`. */
@@ -219,8 +218,7 @@ export async function startNode(application: Application, config: Config, option
     return {
       ...ports,
       roles: ownRoles,
-      beforeServing: async (database: Database, opened: EventLog) =>
-        options.beforeServing?.(database, opened, () => waitForCompleteView(membership, clock).then(isClusterUpToDate)),
+      beforeServing: options.beforeServing,
       stateMigrations: application.stateMigrations ?? [],
       databaseConnections: workers?.plan.connections.main ?? databaseConnections,
       snapshotDirectory: directory.inside(snapshotFolder),
