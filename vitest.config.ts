@@ -84,7 +84,8 @@ export default defineConfig({
     reporters: [new QuietReporter(), new SkipReporter(), new SampleReporter(turn, files), new TimeReporter(cpuSecondsPerFile)],
     projects: [
       project('unit', filesOf('unit'), { testTimeout: 60_000 }),
-      project('journeys', journeys, { globalSetup, tagsFilter: ['journey'] }),
+      // The slow suite has these tests too, so a run that names no project would repeat them.
+      project('journeys', process.argv.includes('journeys') ? journeys : [], { globalSetup, tagsFilter: ['journey'] }),
       project('slow', filesOf('slow'), { globalSetup }),
       project('system', filesOf('system'), { globalSetup }),
       project('four-cores', filesOf('system').filter(isRepeatedOnFourCores), { globalSetup, env: { STARLING_CORES: '4' } }),

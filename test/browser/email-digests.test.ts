@@ -15,7 +15,7 @@ test.skipIf(chromium === undefined)(
   'members turn on digests, get one from the gateways, and unsubscribe (skipped without Chromium)',
   async () => {
     const [smtp, proxy, windows] = await Promise.all([startSmtpServer(), startPathProxy('/sky'), openWindows()]);
-    const system = await startWholeSystem({ ...smtp.settings, publicUrl: proxy.url });
+    const system = await startWholeSystem({ secondGateway: true, ...smtp.settings, publicUrl: proxy.url });
     onTestFinished(async () => {
       await windows.close();
       await Promise.all([system.stop(), proxy.close(), smtp.stop()]);

@@ -1,5 +1,5 @@
 import type { Reporter, TestModule, Vitest } from 'vitest/node';
-import { leftOutNote, runsFile, turnsPerCycle, type Turn } from './sampler.ts';
+import { leftOutNote, runsFile, type Turn } from './sampler.ts';
 import type { TestFile } from './suites.ts';
 
 /** Names the files and tests that the sampler left out of a run. */
@@ -26,7 +26,9 @@ export class SampleReporter implements Reporter {
         .map(({ fullName }) => `${relativeModuleId} > ${fullName}`),
     );
     if (files.length + tests.length === 0) return;
-    const title = `Left out by the sampler: ${files.length} files and ${tests.length} tests of other files. ${turnsPerCycle} consecutive turns run them all.`;
-    this.#vitest.logger.log([title, ...files.toSorted(), ...new Set(tests.toSorted())].join('\n  '));
+    const title = `Left out by the sampler: ${count(files, 'file')}, and ${count(tests, 'test')} of other files`;
+    this.#vitest.logger.log([title, ...files.toSorted(), ...tests.toSorted()].join('\n  '));
   }
 }
+
+const count = ({ length }: readonly string[], noun: string): string => `${length} ${noun}${length === 1 ? '' : 's'}`;

@@ -9,7 +9,7 @@ const patiently = { timeout: 45_000, interval: 200 };
 test.skipIf(!hasSnac)('a third server finds the reply in a conversation with snac2, and notices its deletion', async () => {
   const [homeOrigin = '', thirdOrigin = '', snacOrigin = ''] = await freeOrigins(3);
   const [home, third, snac] = await Promise.all([
-    startFederatedSystem([thirdOrigin, snacOrigin], { publicUrl: homeOrigin }),
+    startFederatedSystem([thirdOrigin, snacOrigin], { publicUrl: homeOrigin, secondGateway: true }),
     startFederatedSystem([homeOrigin, snacOrigin], { publicUrl: thirdOrigin, secondGateway: true }),
     startSnac(snacOrigin),
   ]);

@@ -14,7 +14,7 @@ let ben: UserClient;
 
 beforeAll(async () => {
   smtp = await startSmtpServer();
-  system = await startWholeSystem({ ...smtp.settings, rates: 'off' });
+  system = await startWholeSystem({ secondGateway: true, ...smtp.settings, rates: 'off' });
   [ben] = await signUp(system.urls[0], 'ben');
 });
 afterAll(async () => {

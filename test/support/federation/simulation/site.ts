@@ -43,7 +43,12 @@ export class SimulatedSite {
   }
 
   async #start(): Promise<void> {
-    this.system = await startFederatedSystem(this.#peers, { data: this.#data, publicUrl: this.link.origin, port: '0' });
+    this.system = await startFederatedSystem(this.#peers, {
+      data: this.#data,
+      publicUrl: this.link.origin,
+      port: '0',
+      secondGateway: true,
+    });
     await this.system.caughtUp();
     this.link.target = this.system.urls[0];
   }
