@@ -12,6 +12,7 @@ import {
 } from 'graphql';
 import { subscribe } from 'node:diagnostics_channel';
 import { writeFile } from 'node:fs/promises';
+import { get as httpGet, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { readSchemaText } from '../../src/api/graphql/schema-text.ts';
 import { gqlResponse } from '../support/graphql-client.ts';
@@ -141,10 +142,15 @@ async function query(url: string, field: string, token: string | undefined): Pro
 }
 
 async function get(url: string, path: string, token: string | undefined): Promise<string> {
-  const response = await fetch(`${url}${path}`, { redirect: 'manual', headers: token ? { authorization: `Bearer ${token}` } : {} });
-  if (response.status === 429 || response.status === 500) throw new Error(`${path}: ${response.status}`);
-  if (response.headers.get('content-type') !== 'application/zip') return `${response.status} ${await response.text()}`;
+  const headers = { accept: '*/*', 'user-agent': 'node', ...(token && { authorization: `Bearer ${token}` }) };
+  // `fetch` would use more CPU to send a request than the server uses to handle it.
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    httpGet(`${url}${path}`, { headers }, resolve).on('error', reject);
+  });
+  const [status, body] = [response.statusCode!, Buffer.concat(await response.toArray())];
+  if (status === 429 || status === 500) throw new Error(`${path}: ${status}`);
+  if (response.headers['content-type'] !== 'application/zip') return `${status} ${body.toString()}`;
   const archive = join(await tempDir('walk'), 'export.zip');
-  await writeFile(archive, Buffer.from(await response.arrayBuffer()));
+  await writeFile(archive, body);
   return readZip(archive);
 }
