@@ -200,9 +200,8 @@ test(`pages from SQL, pages from memory and subscriptions agree with a model (se
   }
 });
 
-test('verify finds no errors, and a replay builds the same rows', async () => {
+test('verify rebuilds the same rows, and finds no errors', async () => {
   expect(
     await verifySystem({ log: system.node.log, database: system.node.readSide!.database }, { sample: { users: 100, seed } }, context),
   ).toMatchObject({ sound: true });
-  expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, context))).not.toMatch(/"outcome":"(?!equal)/);
 });

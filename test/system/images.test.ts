@@ -74,10 +74,8 @@ test('killing the decoder fails one upload, and killing the node loses no posted
   await eventually(async () => !(await isRunning(second)), 'the decoder exits with its node');
   const again = await start(data);
   await gql(again.url, `mutation { deletePost(input: { id: "${deleted}" }) { position } }`, {}, token);
-  for (const command of ['replay', 'verify']) {
-    const { exitCode, output } = await runStarling([command, '--data', data]);
-    expect(exitCode, output).toBe(0);
-  }
+  const { exitCode, output } = await runStarling(['verify', '--data', data]);
+  expect(exitCode, output).toBe(0);
   await expectIntact(posts, again.url, token);
   expect(await again.stop()).toBe(0);
 });

@@ -124,9 +124,8 @@ test('an edit can keep an existing image after its upload record is gone', async
   expect(await read(ann, post, 'media { id description }')).toEqual({ media: [{ id, description: 'A starling' }] });
 });
 
-test('a replay builds the same rows', async () => {
+test('verify rebuilds the same rows', async () => {
   await system.caughtUp();
   const { log, readSide } = system.node;
   expect(await verifySystem({ log, database: readSide!.database }, { sample: { users: 10, seed: 1 } }, job)).toMatchObject({ sound: true });
-  expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
 });

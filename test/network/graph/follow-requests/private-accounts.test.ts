@@ -173,7 +173,7 @@ test(`SQL, memory and subscriptions agree with the model after random activity (
   for (const user of users) await write(user, 'PUBLIC');
 });
 
-test('follows and requests are the same for any batch size, for duplicate batches, and in a replay', async () => {
+test('follows and requests are the same for any batch size, for duplicate batches, and in a bulk load', async () => {
   const { log, readSide } = system.node;
   const { database } = readSide!;
   const end = (await log.tail())!.position.commit;
@@ -192,7 +192,6 @@ test('follows and requests are the same for any batch size, for duplicate batche
     expect(await rowsOf(schema)).toEqual(await rowsOf(live));
   }
   expect(await verify()).toMatchObject({ sound: true });
-  expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, context))).not.toMatch(/"outcome":"(?!equal)/);
 
   await database.query({
     text: `insert into ${live}.hashtags select 'so', id, place, false, false from ${live}.posts where closed limit 1`,

@@ -2,12 +2,9 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import type { JobContext } from '../../../../src/operations/jobs/context.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
-import { systemClock } from '../../../../src/platform/clock.ts';
 import { limits } from '../../../../src/config/limits.ts';
-import { silentLogger } from '../../../../src/platform/logger.ts';
 import type { Node } from '../../../../src/node/node.ts';
-import { networkProjection, projections } from '../../../../src/network/tables.ts';
-import { replay } from '../../../../src/projections/replay/replay.ts';
+import { projections } from '../../../../src/network/tables.ts';
 import { startSystem, type System } from '../../../integration/gateway/system.ts';
 import { closeReportJob, listReportsJob, deletePostJob } from '../../../../src/operations/admin/moderation.ts';
 import { createUserJob, deleteUserJob, listUsersJob, passwordJob, restoreJob, suspendJob } from '../../../../src/operations/admin/users.ts';
@@ -213,18 +210,12 @@ describe('an operator', () => {
   });
 });
 
-test('reports are the same after a replay, and `verify` compares them with the log', async () => {
+test('`verify` rebuilds the same reports, and finds those that differ from the log', async () => {
   const { log, database } = system;
-  const ports = { log, database, clock: systemClock, logger: silentLogger };
-  const rebuilt = await replay({ projections: [networkProjection], ...ports });
-  expect(rebuilt.projections[0]).toMatchObject({ outcome: 'equal' });
-  const faults = async () => {
-    const found = await verifySystem({ log, database }, { sample: { users: 10, seed: 1 } }, job);
-    return found.faults.find(({ kind }) => kind === 'reports')?.count;
-  };
-  expect(await faults()).toBe(0);
+  const verify = () => verifySystem({ log, database }, { sample: { users: 10, seed: 1 } }, job);
+  expect(await verify()).toMatchObject({ sound: true });
   const { reports } = await listReportsJob.run(node, { count: 3 }, job);
   await database.query({ text: `update ${live}.reports set reason = 'other' where id = $1`, values: [reports[0]!.id] });
   await database.query({ text: `delete from ${live}.reports where id = $1`, values: [reports[1]!.id] });
-  expect(await faults()).toBe(2);
+  expect((await verify()).faults.find(({ kind }) => kind === 'reports')?.count).toBe(2);
 });
