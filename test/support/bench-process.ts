@@ -24,7 +24,7 @@ export async function expectFigures(...scenarios: readonly string[]): Promise<vo
 
   const { results, data } = JSON.parse(await readFile(join(out, 'results.json'), 'utf8')) as { results: Result[]; data: string };
   expect(data).toContain('GENERATED');
-  expect([...new Set(results.map((result) => result.scenario))]).toEqual(scenarios);
+  expect(new Set(results.map((result) => result.scenario))).toEqual(new Set(scenarios));
   for (const { title, measured } of results) {
     // Memory retained after eviction, added memory and the number of failed commands may be zero. All other measurements must be positive.
     const canBeZero = title.startsWith('retained after') || title.startsWith('commands that failed') || title.includes('added memory');

@@ -8,28 +8,15 @@ import { bench, expectFigures } from '../support/bench-process.ts';
 const peers = spawnSync('redis-server', ['--version']).status === 0 ? ['peers'] : [];
 if (peers.length === 0) console.warn('Skipping the peers benchmark: it needs redis-server.');
 
-test('runs a scenario at a small scale and reports its result and target', () => expectFigures('import'));
-
-test('every single-machine scenario runs at a small scale and reports its result and target', { tags: 'costly' }, () =>
-  expectFigures(
-    'import',
-    'replay',
-    'restore',
-    'events',
-    'home',
-    'apps',
-    'search',
-    ...peers,
-    'pictures',
-    'posts',
-    'latency',
-    'fan-out',
-    'federation',
-    'social',
-    'channels',
-    'memory',
-    'scaling',
-  ),
+test.for(
+  [
+    ['import', 'replay', 'restore', 'events', 'home', 'apps'],
+    ['search', ...peers, 'pictures'],
+    ['posts', 'latency', 'fan-out', 'social'],
+    ['memory', 'scaling', 'federation', 'channels'],
+  ].map((names) => names.join(' ')),
+)('the scenarios %s run at a small scale, and report their results and targets', { tags: 'costly' }, (names) =>
+  expectFigures(...names.split(' ')),
 );
 
 test('the disk scenario runs at a small scale', { tags: 'costly' }, async ({ skip }) => {

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { extract } from 'tar';
 import { expect, onTestFinished, test } from 'vitest';
 import { eraseUpgraded } from '../released/erase.ts';
@@ -43,8 +44,9 @@ async function fetchResponses(url: string, tokens: Readonly<Record<string, strin
     Object.fromEntries(await Promise.all(handles.map(async (handle) => [handle, await load(handle)] as const)));
   // Starting the node added a run, with the events of the upgrade and of any erasure. Wait for it to appear in the statistics, then remove it.
   const statistics = await eventually(async () => {
-    const now = (await gql(url, queries.statistics)).statistics;
-    return now.runs.edges.length > expected.answers.statistics.runs.edges.length && now;
+    // The totals and the runs are separate statements, so they agree only if no event arrives in between.
+    const [now, later] = [(await gql(url, queries.statistics)).statistics, (await gql(url, queries.statistics)).statistics];
+    return now.runs.edges.length > expected.answers.statistics.runs.edges.length && isDeepStrictEqual(now, later) && now;
   }, 'the statistics include the new run');
   const { node: newRun } = statistics.runs.edges.shift();
   statistics.amount -= newRun.amount;
