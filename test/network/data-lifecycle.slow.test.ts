@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Command } from '../../src/actors/decider.ts';
 import { savedSessionsName } from '../../src/operations/backup/saved-sessions.ts';
-import { runCommandLine } from '../../src/cli/command-line.ts';
+import { runCommand } from '../support/command-line.ts';
 import { createTown } from '../../src/operations/demo/town.ts';
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { logFolder, postgresFolder } from '../../src/platform/disk/data-directory.ts';
@@ -106,7 +106,7 @@ test('data from every feature stays consistent through a backup, a restore and l
   await system.runJob({ job: 'backup', arguments: { file } }, quiet);
   await stop();
 
-  expect(await runCommandLine(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
+  expect(await runCommand(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
   expect(await readFile(join(data, savedSessionsName), 'utf8')).not.toContain('@example');
   await rename(join(await freshData('empty'), postgresFolder), join(data, postgresFolder));
   system = await startWholeSystem({ secondGateway: true, data });
@@ -115,7 +115,7 @@ test('data from every feature stays consistent through a backup, a restore and l
   await stop();
 
   // `log copy` guarantees that the existing read models stay valid, so `verify` compares them with the copied log.
-  expect(await runCommandLine(['log', 'copy', data, copy, '--forget', '--verify', '--log-level', 'warn'])).toBe(0);
+  expect(await runCommand(['log', 'copy', data, copy, '--forget', '--verify', '--log-level', 'warn'])).toBe(0);
   await rm(join(data, logFolder), { recursive: true });
   await rename(join(copy, logFolder), join(data, logFolder));
   system = await startWholeSystem({ secondGateway: true, data });

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { runCommandLine } from '../../../src/cli/command-line.ts';
+import { runCommand } from '../../support/command-line.ts';
 import { findObject } from '../../../src/network/federation/objects/queries.ts';
 import type { JobName } from '../../../src/operations/control/protocol.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
@@ -62,7 +62,7 @@ test.for(['a folder', 'S3'])('with media in %s, remote content reaches every API
   expect(readZip(archive, 'messages.ndjson')).toContain('Private');
   await run('backup', { file: backup });
   await system.stop();
-  expect(await runCommandLine(['restore', backup, '--data', data, '--log-level', 'warn'])).toBe(0);
+  expect(await runCommand(['restore', backup, '--data', data, '--log-level', 'warn'])).toBe(0);
   system = await startFederatedSystem([peer.origin], { data, publicUrl: origin });
   await system.caughtUp();
   await bob.send(system, 'Create', reported);

@@ -1,7 +1,7 @@
 import { cp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runCommandLine } from '../../../src/cli/command-line.ts';
+import { runCommand } from '../../support/command-line.ts';
 import { logFolder, postgresFolder } from '../../../src/platform/disk/data-directory.ts';
 import { outbox, postsOn, quiet, runImport, writeFiles } from '../../support/archives.ts';
 import { summarize } from '../../support/federation/deliveries.ts';
@@ -148,9 +148,9 @@ test('after an older log is restored, new posts are sent, and the deletions that
 
   await rm(log, { recursive: true });
   await rename(older, log);
-  expect(await runCommandLine(['replay', '--force', '--data', data, '--log-level', 'warn'])).toBe(0);
+  expect(await runCommand(['replay', '--force', '--data', data, '--log-level', 'warn'])).toBe(0);
   // This commit comes before any gateway could notice the loss.
-  expect(await runCommandLine(['post', 'delete', removed.id, '--data', data, '--log-level', 'warn'])).toBe(0);
+  expect(await runCommand(['post', 'delete', removed.id, '--data', data, '--log-level', 'warn'])).toBe(0);
   await start();
   expect(await takeDeliveries()).toEqual(['Delete', 'Delete']);
 });
@@ -223,7 +223,7 @@ test('a restored backup keeps its key, and repeats only the retractions that wer
   peer.intercept = peer.refuse = undefined;
 
   data = join(folder.path, 'restored');
-  expect(await runCommandLine(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
+  expect(await runCommand(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
   await startWithEmptyDatabase();
   await system.settled();
   expect(system.services.federation.publicKeyPem).toBe(publicKeyPem);

@@ -1,7 +1,7 @@
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { runCommandLine } from '../../../../src/cli/command-line.ts';
+import { runCommand } from '../../../support/command-line.ts';
 import { createSessionTable } from '../../../../src/gateway/sessions/session-table.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
@@ -17,7 +17,7 @@ test('a user token keeps its restrictions and its lifetime through a restore, a 
   const folder = await tempDir('tokens');
   const [file, data] = [join(folder, 'backup'), join(folder, 'restored')];
   const { token, expiresAt } = await createBackup(file);
-  expect(await runCommandLine(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
+  expect(await runCommand(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
   await rename(join(await freshData('empty'), postgresFolder), join(data, postgresFolder));
   const newKey = 'the-key-that-replaces-the-other-one';
   const system = await startWholeSystem({ data, serverKeys: newKey });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createRestAPIClient } from 'masto';
 import sharp from 'sharp';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { runCommandLine } from '../../../../src/cli/command-line.ts';
+import { runCommand } from '../../../support/command-line.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import type { JobName } from '../../../../src/operations/control/protocol.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
@@ -187,7 +187,7 @@ describe('the logo, the cover picture and the accent color', () => {
     const folder = await tempDir('setup');
     const [file, data] = [join(folder, 'backup'), join(folder, 'restored')];
     await run('backup', { file });
-    expect(await runCommandLine(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
+    expect(await runCommand(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
     await rename(join(await freshData('empty'), postgresFolder), join(data, postgresFolder));
     const restored = await startWholeSystem({ data, operators: 'dan' });
     try {

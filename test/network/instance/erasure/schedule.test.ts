@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runCommandLine } from '../../../../src/cli/command-line.ts';
+import { runCommand } from '../../../support/command-line.ts';
 import { describeSchedule } from '../../../../src/cli/output/erasure.ts';
 import { runsStream, type RunId, type StreamName } from '../../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../../src/events/memory-log.ts';
@@ -29,7 +29,7 @@ const onDay = (day: number) => ({
   ...system.node.readSide!,
   clock: { ...systemClock, now: () => Date.now() + day * dayMs },
 });
-const eraseCommand = (...args: string[]) => runCommandLine(['erase', '--data', system.node.directory.path, ...args]);
+const eraseCommand = (...args: string[]) => runCommand(['erase', '--data', system.node.directory.path, ...args]);
 
 test('an existing log gets no schedule, and status suggests one', async () => {
   const log = createMemoryLog({ eventTypes, random: systemRandom });

@@ -1,7 +1,7 @@
 import { cp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { runCommandLine } from '../../../../src/cli/command-line.ts';
+import { runCommand } from '../../../support/command-line.ts';
 import { logFolder, postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import { statusOf } from '../../../support/dependency-status.ts';
 import { createFreshData, freshData } from '../../../support/fresh-data.ts';
@@ -22,7 +22,7 @@ let folder: Awaited<ReturnType<typeof createTempDir>>;
 let kept: string, lost: string[], bensToken: string, savedAt: string;
 
 const at = (...names: string[]) => join(folder.path, ...names);
-const run = async (...words: string[]) => expect(await runCommandLine([...words, '--log-level', 'warn'])).toBe(0);
+const run = async (...words: string[]) => expect(await runCommand([...words, '--log-level', 'warn'])).toBe(0);
 const pathOf = async (user: UserClient, text: string) =>
   new URL((await user.ask(`mutation { createPost(input: { text: "${text}" }) { post { url } } }`)).createPost.post.url).pathname;
 

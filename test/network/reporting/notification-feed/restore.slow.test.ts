@@ -1,7 +1,7 @@
 import { rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { runCommandLine } from '../../../../src/cli/command-line.ts';
+import { runCommand } from '../../../support/command-line.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import { freshData } from '../../../support/fresh-data.ts';
 import { gql } from '../../../support/graphql-client.ts';
@@ -34,7 +34,7 @@ test('after a restore, a cursor continues with the first new notification, and a
   await before.stop();
   expect(sent).toHaveLength(4);
 
-  expect(await runCommandLine(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
+  expect(await runCommand(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
   await rename(join(await freshData('empty'), postgresFolder), join(data, postgresFolder));
   const after = await startWholeSystem({ data, serverKeys: serverKey });
   onTestFinished(() => after.stop());

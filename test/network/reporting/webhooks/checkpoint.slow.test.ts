@@ -1,7 +1,7 @@
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { runCommandLine } from '../../../../src/cli/command-line.ts';
+import { runCommand } from '../../../support/command-line.ts';
 import type { RawSettings } from '../../../../src/config/config.ts';
 import { ensureCheckpoint, recordCheckpoint } from '../../../../src/network/reporting/webhooks/checkpoint.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
@@ -76,7 +76,7 @@ test('a backup and a copy of the log continue with the first undelivered event',
   await system.post('lost');
   await system.stop();
 
-  expect(await runCommandLine(['restore', file, '--data', restored, '--log-level', 'warn'])).toBe(0);
+  expect(await runCommand(['restore', file, '--data', restored, '--log-level', 'warn'])).toBe(0);
   await useEmptyDatabase(restored);
   await receiver.restart();
   system = await start({ data: restored, ...receiver.settings });
@@ -85,7 +85,7 @@ test('a backup and a copy of the log continue with the first undelivered event',
   await system.post('copied');
   await system.stop();
 
-  expect(await runCommandLine(['log', 'copy', restored, copy, '--forget', '--log-level', 'warn'])).toBe(0);
+  expect(await runCommand(['log', 'copy', restored, copy, '--forget', '--log-level', 'warn'])).toBe(0);
   await useEmptyDatabase(copy);
   await receiver.restart();
   await start({ data: copy, ...receiver.settings });

@@ -5,7 +5,7 @@ import type { Link } from './link.ts';
 import { createFreshData, freshData } from '../../fresh-data.ts';
 import { signUp } from '../../user-client.ts';
 import { startFederatedSystem, type FederatedSystem } from '../system.ts';
-import { runCommandLine } from '../../../../src/cli/command-line.ts';
+import { runCommand } from '../../command-line.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import type { Context } from '../../../../src/network/model/context.ts';
 import { contextFor } from '../../../../src/network/federation/server/services.ts';
@@ -70,7 +70,7 @@ export class SimulatedSite {
     return async () => {
       await this.stop();
       this.#generation += 1;
-      assert.equal(await runCommandLine(['restore', file, '--data', this.#data, '--log-level', 'error']), 0);
+      assert.equal(await runCommand(['restore', file, '--data', this.#data, '--log-level', 'error']), 0);
       await this.#startWithEmptyDatabase();
     };
   }
