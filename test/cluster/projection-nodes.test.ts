@@ -1,4 +1,3 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { projections } from '../../src/network/tables.ts';
 import { startNatsServer } from '../support/nats-server.ts';
@@ -10,9 +9,6 @@ import { signUp, type UserClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
 
 const pgBouncer = await findPgBouncer();
-
-/** Without a pause, the writes would use a whole core while a lease expires. It is far shorter than a read may wait. */
-const writeIntervalMs = 100;
 
 /** Posts, and reads the post back through the search and network projections. The read may time out only if `isFailingOver`. */
 async function readOwnWrite(user: UserClient, word: string, isFailingOver: boolean): Promise<void> {
@@ -61,10 +57,7 @@ test.for(['PostgreSQL', 'PgBouncer'])(
     }
     let posts = 0;
     async function writeUntil(layout: string, { isFailingOver = false } = {}): Promise<void> {
-      while ((await readLayout()) !== layout) {
-        await readOwnWrite(ada, `word${posts++}x`, isFailingOver);
-        await pause(writeIntervalMs);
-      }
+      while ((await readLayout()) !== layout) await readOwnWrite(ada, `word${posts++}x`, isFailingOver);
       await readOwnWrite(ada, `word${posts++}x`, isFailingOver);
     }
 
