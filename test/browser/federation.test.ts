@@ -68,9 +68,20 @@ describe.skipIf((await findBrowser()) === undefined)('federation on a phone (ski
     expect(peer.requests.join()).not.toContain('bob.b');
     await window.keyboard.press('Enter');
     await window.evaluate('window.isSamePage = true');
+    // A remote profile is read again after its server has been asked. That response is from before the follow, but arrives after it.
+    let [profileReads, release]: [number, (() => Promise<void>) | undefined] = [0, undefined];
+    await window.route('**/graphql', async (route) => {
+      if (!route.request().postData()?.includes('pins:pinnedPosts') || ++profileReads !== 2) return route.continue();
+      const response = await route.fetch();
+      release = () => route.fulfill({ response });
+    });
     await window.locator('main .user-row a').click();
+    const deliverOutdatedProfile = await eventually(() => release, 'the profile is read again', 40_000);
     const button = window.locator('.profile .follow');
+    const followed = window.waitForResponse((response) => response.request().postData()?.includes('result:follow(') ?? false);
     await button.getByText('Follow', { exact: true }).click();
+    await (await followed).finished();
+    await deliverOutdatedProfile();
     await button.getByText('Requested').waitFor();
     await bob.send(starling, 'Accept', await delivered('Follow', bob.uri));
     await button.getByText('Following').waitFor();

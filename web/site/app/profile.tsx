@@ -90,7 +90,10 @@ function useProfile(handle: string): ApiError | null {
 
 /** New pins would push down what the viewer is reading, so they appear only near the top of the page. */
 async function reloadProfile(handle: string): Promise<void> {
+  const before = cachedUser(handle).peek();
   const { user } = await execute(profileQuery, { handle });
+  // The viewer may have followed or blocked the user meanwhile, which this response would undo on the screen.
+  if (cachedUser(handle).peek() !== before) return reloadProfile(handle);
   for (const post of user?.pins ?? []) storePost(post);
   if (user) storeUser(scrollY < readingOffset ? user : { ...user, pinnedPosts: cachedUser(handle).peek()?.pinnedPosts ?? [] });
 }
