@@ -20,6 +20,8 @@ const filesOf = (name: Suite): string[] =>
 
 /** `npm test` is never sampled, so it includes the journeys of costly files. */
 const journeys = files.filter(({ hasJourney }) => hasJourney).map(({ path }) => path);
+/** The slow suite has these tests too, so a run that names no project would repeat them. */
+const isJourneysNamed = /--project[ =]journeys\b/.test(process.argv.join(' '));
 const isFailover = (path: string): boolean => path === 'test/cluster/failover.test.ts';
 /** From three cores on, a node runs as several processes by default, so the main user journeys are repeated that way. */
 const isRepeatedOnFourCores = (path: string): boolean => /^test\/system\/(clients|first-hour|operators|ended-sessions)\.test/.test(path);
@@ -84,8 +86,7 @@ export default defineConfig({
     reporters: [new QuietReporter(), new SkipReporter(), new SampleReporter(turn, files), new TimeReporter(cpuSecondsPerFile)],
     projects: [
       project('unit', filesOf('unit'), { testTimeout: 60_000 }),
-      // The slow suite has these tests too, so a run that names no project would repeat them.
-      project('journeys', process.argv.includes('journeys') ? journeys : [], { globalSetup, tagsFilter: ['journey'] }),
+      project('journeys', isJourneysNamed ? journeys : [], { globalSetup, tagsFilter: ['journey'] }),
       project('slow', filesOf('slow'), { globalSetup }),
       project('system', filesOf('system'), { globalSetup }),
       project('four-cores', filesOf('system').filter(isRepeatedOnFourCores), { globalSetup, env: { STARLING_CORES: '4' } }),

@@ -12,6 +12,13 @@ export class QuietReporter extends DefaultReporter {
     if (test.result().state === 'failed') super.printTestCase(state, test);
   }
 
+  /** If no file matches, Vitest would list every file of every suite. */
+  override onTestRunEnd(...outcome: Parameters<DefaultReporter['onTestRunEnd']>): void {
+    const [modules, errors] = outcome;
+    if (modules.length + errors.length > 0) return super.onTestRunEnd(...outcome);
+    this.error('No test file of this suite matches. "npx vitest run FILTER" searches all suites.');
+  }
+
   override reportTestSummary(files: RunnerTestFile[], errors: unknown[], leakCount: number): void {
     super.reportTestSummary(files.map(withoutOtherSuites), errors, leakCount);
   }

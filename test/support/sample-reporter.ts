@@ -18,7 +18,7 @@ export class SampleReporter implements Reporter {
   }
 
   onTestRunEnd(modules: readonly TestModule[]): void {
-    const suites = new Set(modules.map(({ project }) => project.name));
+    const suites = new Set(this.#vitest.projects.map(({ name }) => name));
     const files = this.#files.filter(({ path, suite }) => suites.has(suite) && !runsFile(this.#turn, path)).map(({ path }) => path);
     const tests = modules.flatMap(({ relativeModuleId, children }) =>
       [...children.allTests('skipped')]

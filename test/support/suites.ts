@@ -1,4 +1,4 @@
-import { importsOf, sourceFiles, type SourceFile } from './source-files.ts';
+import { importsOf, sourceFiles, withoutComments, type SourceFile } from './source-files.ts';
 
 // Decides which suite runs a test file. docs/contributing/testing.md describes the suites.
 
@@ -14,8 +14,16 @@ export interface TestFile {
   readonly hasJourney: boolean;
 }
 
-/** Every fixture that starts PostgreSQL, a whole system or a Starling process imports one of these. */
-const starters = ['test/support/postgres-template.ts', 'test/support/starling-process.ts'];
+/** A test that starts PostgreSQL, a whole system or a Starling process imports one of these, or a fixture that does. */
+const starters = [
+  'test/support/postgres-template.ts',
+  'test/support/starling-process.ts',
+  'src/cli/embed.ts',
+  'src/operations/run-node.ts',
+  'src/node/launch.ts',
+];
+
+const journeyTag = /\btags: (?:\[[^\]]*)?'journey'/;
 
 /** Lists every test file. `sources` are all files in `test/`, because a test can start a system through any of them. */
 export function listTestFiles(sources: readonly SourceFile[] = sourceFiles('test')): TestFile[] {
@@ -25,8 +33,12 @@ export function listTestFiles(sources: readonly SourceFile[] = sourceFiles('test
     .map(({ path, text }) => {
       const isQuick = /^test\/(unit|network|api)\//.test(path) && !path.endsWith('.slow.test.ts') && !startsSystem.has(path);
       const suite = folderSuites.find((name) => path.startsWith(`test/${name}/`)) ?? (isQuick ? 'unit' : 'slow');
-      return { path, suite, hasJourney: suite === 'slow' && text.includes(`tags: 'journey'`) };
+      return { path, suite, hasJourney: suite === 'slow' && tagsJourney(text) };
     });
+}
+
+export function tagsJourney(text: string): boolean {
+  return text.includes('journey') && journeyTag.test(withoutComments(text));
 }
 
 /** Whether a test with these tags was collected by `npm test` only because its file has a journey. */

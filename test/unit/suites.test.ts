@@ -1,22 +1,31 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { sourceFiles } from '../support/source-files.ts';
-import { listTestFiles } from '../support/suites.ts';
+import { listTestFiles, tagsJourney } from '../support/suites.ts';
+
+const importOf = (path: string): string => `import { start } from '${path}';`;
 
 describe('a test file', () => {
   const fixtures = [
-    { path: 'test/support/whole-system.ts', text: "import { copy } from './postgres-template.ts';" },
-    { path: 'test/support/site.ts', text: "import { start } from './whole-system.ts';" },
+    { path: 'test/support/whole-system.ts', text: importOf('./postgres-template.ts') },
+    { path: 'test/support/site.ts', text: importOf('./whole-system.ts') },
   ];
   const placeOf = (path: string, text: string) => listTestFiles([...fixtures, { path, text }])[0];
-  const usesSite = "import { useSite } from '../support/site.ts';";
+  const usesSite = importOf('../support/site.ts');
 
   test('that starts a system, even through another fixture, is not in npm test', () => {
     for (const path of ['test/network/new.test.ts', 'test/unit/new.test.ts', 'test/elsewhere/new.test.ts'])
       expect(placeOf(path, usesSite)).toEqual({ path, suite: 'slow', hasJourney: false });
   });
 
-  test('joins npm test by tagging a journey, and stays in the slow suite', () => {
-    const text = `${usesSite}\ntest('works', { tags: 'journey' }, () => {});`;
+  test('that embeds Starling is not in npm test, even if a comment mentions the tag', () => {
+    const text = `${importOf('../../src/cli/embed.ts')} // { tags: 'journey' }`;
+    expect(placeOf('test/network/new.test.ts', text)).toMatchObject({ suite: 'slow', hasJourney: false });
+  });
+
+  test.for(["'journey'", "['other', 'journey']"])('joins npm test with the tags %s, and stays in the slow suite', (tags) => {
+    const text = `${usesSite}\ntest('works', { tags: ${tags} }, () => {});`;
     expect(placeOf('test/network/new.test.ts', text)).toMatchObject({ suite: 'slow', hasJourney: true });
   });
 
@@ -25,6 +34,20 @@ describe('a test file', () => {
     expect(placeOf('test/network/new.test.ts', text)?.suite).toBe('unit');
     expect(placeOf('test/network/new.slow.test.ts', text)?.suite).toBe('slow');
   });
+});
+
+test('every file that looks like a test is in a suite, which takes only test/**/*.test.ts', () => {
+  const found = ['src', 'test', 'web', 'client/src', 'bench', 'lab', 'scripts']
+    .flatMap((folder) =>
+      readdirSync(join(import.meta.dirname, '../..', folder), { recursive: true }).map((name) => `${folder}/${String(name)}`),
+    )
+    .filter((path) => /\.(test|spec)\.[cm]?[jt]sx?$/.test(path) && !path.includes('/node_modules/'));
+  expect(new Set(found)).toEqual(new Set(listTestFiles().map(({ path }) => path)));
+});
+
+test('no journey is in a suite that needs more than Node, where npm test would ignore it', () => {
+  const files = sourceFiles('test/system', 'test/browser', 'test/cluster', 'test/lab');
+  expect(files.filter(({ text }) => tagsJourney(text)).map(({ path }) => path)).toEqual([]);
 });
 
 test('every feature has a journey, in a file whose path names the feature', () => {

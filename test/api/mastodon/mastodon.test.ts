@@ -56,7 +56,7 @@ describe('reading a populated network', () => {
     ['timelines/public', 'publicTimeline('],
     ['timelines/tag/VÖGEL', 'hashtagTimeline(tag: "vögel"'],
     ['favourites', 'likedPosts('],
-  ])('%s matches GraphQL when paginated in either direction', { tags: 'journey' }, async (path, field) => {
+  ])('%s matches GraphQL when paginated in either direction', async (path, field) => {
     const { page } = await gql(url, `{ page: ${field} first: 100) { edges { repostedBy { handle } node { url } } } }`, {}, ada.token);
     const all = await ada.all(`${path}?limit=39`);
     const edges = all.map((status) => ({ repostedBy: status.reblog && { handle: status.account.acct }, node: { url: status.url } }));
