@@ -26,12 +26,17 @@ export async function expectFigures(...scenarios: readonly string[]): Promise<vo
   expect(data).toContain('GENERATED');
   expect(new Set(results.map((result) => result.scenario))).toEqual(new Set(scenarios));
   for (const { title, measured } of results) {
-    // Memory retained after eviction, added memory and the number of failed commands may be zero. All other measurements must be positive.
-    const canBeZero = title.startsWith('retained after') || title.startsWith('commands that failed') || title.includes('added memory');
-    expect(measured.median, title).toBeGreaterThanOrEqual(canBeZero ? 0 : Number.MIN_VALUE);
+    expect(measured.median, title).toBeGreaterThanOrEqual(lowestValueOf(title));
     expect(Number.isFinite(measured.median), title).toBe(true);
     expect(stdout).toContain(title);
   }
   expect(await readdir(out)).toEqual(expect.arrayContaining(['results.json', 'results.svg']));
   expect(await readFile(join(out, 'results.svg'), 'utf8')).toMatch(/^<svg[\s\S]*<\/svg>\s*$/);
+}
+
+function lowestValueOf(title: string): number {
+  // These are differences of resident memory. At a small scale, they are smaller than its noise.
+  if (title.startsWith('home timeline index') || title.includes('added memory')) return -Infinity;
+  // The small database fits in memory, so nothing has to be read from the disk.
+  return /^(retained after|commands that failed|pages read from the disk)/.test(title) ? 0 : Number.MIN_VALUE;
 }

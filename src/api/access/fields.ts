@@ -1,5 +1,5 @@
 import { defaultFieldResolver, Kind, type DocumentNode, type FieldDefinitionNode, type TypeNode } from 'graphql';
-import type { Api, Resolver } from '../../gateway/graphql/schema.ts';
+import type { ParsedApi, Resolver } from '../../gateway/graphql/schema.ts';
 import type { LiveItem, LiveStream } from '../../gateway/live/live-stream.ts';
 import type { Context } from '../../network/model/context.ts';
 import { anonymousFields, anonymousSiteFields, ownContentFields } from './allowlist.ts';
@@ -8,7 +8,7 @@ import { missingCredentialsError, requiresCredentials } from './policy.ts';
 const rootTypes = ['Query', 'Mutation', 'Subscription'];
 
 /** Guards every operation that is not on the allowlist, and every field that leads from an allowed operation to further objects. */
-export function guardFields(api: Api, backendOnly: boolean): Api {
+export function guardFields(api: ParsedApi, backendOnly: boolean): ParsedApi {
   const resolvers: Record<string, Record<string, Resolver>> = {};
   for (const [type, fields] of api.resolvers.flatMap((group) => Object.entries(group))) Object.assign((resolvers[type] ??= {}), fields);
   for (const [type, name] of findClosedFields(api.typeDefs, backendOnly)) {

@@ -1,9 +1,9 @@
 import { Kind, type DocumentNode } from 'graphql';
 import { requireScope, type TokenScope } from '../../network/identity/external-users/scopes.ts';
-import type { Api, Resolver } from '../../gateway/graphql/schema.ts';
+import type { ParsedApi, Resolver } from '../../gateway/graphql/schema.ts';
 
 /** Makes each mutation require the scope that its `@scope` directive names. A new mutation is closed to scoped tokens until it names one. */
-export function guardScopes(api: Api): Api {
+export function guardScopes(api: ParsedApi): ParsedApi {
   const scopes = readScopes(api.typeDefs);
   const guard =
     (name: string, resolver: Resolver): Resolver =>

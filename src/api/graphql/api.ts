@@ -1,4 +1,4 @@
-import type { Api } from '../../gateway/graphql/schema.ts';
+import type { ParsedApi } from '../../gateway/graphql/schema.ts';
 import { describeUserError, messageOf } from '../../network/errors.ts';
 import type { LoadedExtension } from '../../network/extension/module/load.ts';
 import { features } from '../../network/registry.ts';
@@ -15,7 +15,7 @@ const userError = {
 } satisfies Resolvers;
 
 /** Assembles the GraphQL API from all features and the extension module. */
-export async function loadNetworkApi(extension?: LoadedExtension): Promise<Api> {
+export async function loadNetworkApi(extension?: LoadedExtension): Promise<ParsedApi> {
   const modules = await Promise.all(features.flatMap((feature) => (feature.resolvers ? [feature.resolvers()] : [])));
   const added = extension ? (await import('./extension/resolvers.ts')).extensionResolvers(extension) : [];
   return {

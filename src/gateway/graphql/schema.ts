@@ -1,7 +1,9 @@
 import {
   GraphQLObjectType,
   GraphQLScalarType,
+  assertValidSchema,
   buildASTSchema,
+  buildSchema,
   isAbstractType,
   isObjectType,
   type DocumentNode,
@@ -17,18 +19,23 @@ import { safeResolver } from './safe-resolver.ts';
 /** An application's GraphQL API. */
 export interface Api {
   /**
-   * The parsed schema, which must be valid: checking it would slow down every start. It may declare the scalars `DateTime`, `Position` and
-   * `Long`.
+   * The schema in SDL. It may declare the scalars `DateTime`, `Position` and `Long`. A parsed document is assumed to be valid, which makes
+   * the start faster.
    */
-  readonly typeDefs: DocumentNode;
+  readonly typeDefs: string | DocumentNode;
   readonly resolvers: readonly Resolvers[];
   /** For each interface and union, returns the concrete type name of a row. */
   readonly typeResolvers?: Readonly<Record<string, (row: never) => string>>;
 }
 
+export interface ParsedApi extends Api {
+  readonly typeDefs: DocumentNode;
+}
+
 /** @throws if a resolver has no matching field, so that typos fail at startup. */
 export function createSchema({ typeDefs, resolvers, typeResolvers = {} }: Api): GraphQLSchema {
-  const schema = buildASTSchema(typeDefs, { assumeValid: true });
+  const schema = typeof typeDefs === 'string' ? buildSchema(typeDefs) : buildASTSchema(typeDefs, { assumeValid: true });
+  assertValidSchema(schema);
   attachScalars(schema);
   for (const type of Object.values(schema.getTypeMap())) if (isObjectType(type)) makeListsSafe(type);
   for (const group of resolvers) attachResolvers(schema, group);

@@ -1,4 +1,4 @@
-import { graphql, parse, type GraphQLScalarType } from 'graphql';
+import { graphql, type GraphQLScalarType } from 'graphql';
 import { expect, test, vi } from 'vitest';
 import { toBuffer } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
@@ -8,8 +8,8 @@ const source = '{ notes { id text at greeting } }';
 
 function start(notes: readonly object[], bytesMax?: number) {
   const schema = createSchema({
-    typeDefs: parse(`scalar DateTime interface Node { id: ID! } type Query { notes: [Note]! }
-      type Note implements Node { id: ID! text: String! at: DateTime greeting: String }`),
+    typeDefs: `scalar DateTime interface Node { id: ID! } type Query { notes: [Note]! }
+      type Note implements Node { id: ID! text: String! at: DateTime greeting: String }`,
     // The greeting depends on the viewer, but is deliberately not marked as such.
     resolvers: [{ Query: { notes: () => notes }, Note: { greeting: (_note: unknown, _: unknown, viewer?: string) => viewer } }],
   });
