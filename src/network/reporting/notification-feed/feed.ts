@@ -56,12 +56,15 @@ export class NotificationFeed {
 
   /** @throws {FeedError}, {LogUnavailable}, NOT_CAUGHT_UP */
   async read({ after, limit, waitMs, signal }: NotificationQuery): Promise<NotificationPage> {
-    const { log, clock } = this.#ports;
+    const { log, clock, caughtUp } = this.#ports;
     const deadline = clock.monotonicMs() + waitMs;
     let reached = await this.#cursors.resolve(after ?? undefined);
     const scanEnd = commitNumberOf(reached) + limits.feedScanCommitsMax;
-    const end = (await log.tail())?.position.commit ?? 0;
+    const tail = (await log.tail())?.position;
+    const end = tail?.commit ?? 0;
     const hasMore = (): boolean => !isAtEndOfCommit(reached) || commitNumberOf(reached) < end;
+    // A block or an unlike that was acknowledged before this request must count, although it may lie far beyond the page.
+    if (hasMore()) await waitForPosition({ logId: log.id, caughtUp }, ['network'], tail);
     const notifications: NotificationPage['notifications'][number][] = [];
     for (let steps = 0; notifications.length < limit && commitNumberOf(reached) < scanEnd && !signal.aborted;) {
       const timeoutMs = hasMore() ? limits.feedReadTimeoutMs : deadline - clock.monotonicMs();

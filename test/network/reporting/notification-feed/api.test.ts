@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { readNotificationPage, useProduct, type Customer, statusOf } from '../../../support/product.ts';
+import { eventually } from '../../../support/wait-for.ts';
 
 const product = useProduct();
 const pair = async () => [await product.customer({ name: 'José', data: { username: 'josé' } }), await product.customer()] as const;
@@ -59,6 +60,23 @@ test('blocks, mutes, muted words and undoing leave a notification out, and likin
   await jose.act('unlike', `id: "${id}"`);
   await jose.act('like', `id: "${id}"`);
   expect(await read()).toEqual([]);
+});
+
+test('a block counts as soon as it is acknowledged, even while the read model is behind', async () => {
+  const [jose, ben] = await pair();
+  const { id } = await ben.post('Hello');
+  const read = await product.watchFeed();
+  await jose.act('like', `id: "${id}"`);
+  await product.system.caughtUp();
+  const { database, caughtUp } = product.system.services;
+  const { reading } = await database.transaction({}, async (session) => {
+    await session.query({ text: 'lock table starling.checkpoints in exclusive mode' });
+    await ben.act('block', `handle: "${jose.id}"`);
+    const request = read();
+    await eventually(() => caughtUp.hasWaiters('network'), 'the feed waits for the read model');
+    return { reading: request };
+  });
+  expect(await reading).toEqual([]);
 });
 
 test('a direct message appears without its text, unless it is a request', async () => {
