@@ -5,6 +5,7 @@ import { mentioning, startScriptedPeer, type ScriptedPeer, type ScriptedUser } f
 import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { gql } from '../../support/graphql-client.ts';
 import { upload } from '../../support/images.ts';
+import { appAt } from '../../support/mastodon-app.ts';
 import { serverKey } from '../../support/server-api.ts';
 import { signUp, userClient, type CreatedPost, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -16,7 +17,7 @@ import { forgetRoutes, pathsOf } from '../canary-walk.ts';
 let system: FederatedSystem;
 let peer: ScriptedPeer, remote: ScriptedUser;
 let ada: UserClient, ben: UserClient, server: UserClient;
-let remotePostId: string;
+let remotePostId: string, publicPostId: string;
 
 const act = async (user: UserClient, mutation: string, input: string) => expect(await user.act(mutation, input), mutation).toBeUndefined();
 
@@ -35,7 +36,7 @@ beforeAll(async () => {
   const canQuote = { automaticApproval: ['https://www.w3.org/ns/activitystreams#Public'] };
   await remote.send(system, 'Create', remote.note('Quote me', { interactionPolicy: { canQuote } }));
   remotePostId = (await arrivesAtHome(ada, 'Quote me')).id;
-  await ada.post('Hello, world');
+  publicPostId = (await ada.post('Hello, world')).id;
   await system.settled();
   await eventually(() => JSON.stringify(peer.received).includes('Hello, world'), 'an ordinary post reaches the peer');
 });
@@ -75,9 +76,10 @@ describe.each(['OPEN', 'APPROVAL'])('a channel with the access %s', (access) => 
     const ids = [id, ...posts.map((post) => post.id)];
     const values = { ':handle': ['ada', 'ben', id], ':id': ids, ':number': posts.map(({ url }) => url.split('/').at(-1)!), others: ids };
     const paths = pathsOf(values, '').filter((path) => !/^\/(api|rest|graphi?ql|media)/.test(path));
-    expect(paths).toContain(`/objects/${posts[0]!.id}`);
+    expect(paths).toContain(`/quote-authorizations/${posts[0]!.id}`);
     const unknown = await fetchAs(remote, '/objects/019a8c5e-7b1a-7c3d-8e4f-0123456789ab');
-    for (const each of ids) expect.soft(await fetchAs(remote, `/objects/${each}`)).toBe(unknown);
+    for (const each of ids)
+      for (const route of ['objects', 'quote-authorizations']) expect.soft(await fetchAs(remote, `/${route}/${each}`)).toBe(unknown);
     for (const reader of [remote, undefined])
       for (const path of paths) {
         const text = await fetchAs(reader, path);
@@ -107,6 +109,7 @@ describe.each(['OPEN', 'APPROVAL'])('a channel with the access %s', (access) => 
     const question = await ada.post('canarypoll', { channel: id, poll: { options: ['canaryyes', 'no'], seconds: 3_600 } });
     posts.push(plain, question, await ada.post('canaryquote', { channel: id, quote: remotePostId }));
     posts.push(await ben.post(`canaryreply @${remote.handle}`, { inReplyTo: plain.id, visibility: 'PUBLIC' }));
+    posts.push(await ben.post('canarylocalquote', { channel: id, quote: publicPostId }));
     await act(ada, 'editPost', `id: "${plain.id}", text: "canaryedited @other@${peer.host} @${remote.handle}"`);
     await act(ada, 'pinChannelPost', `id: "${plain.id}"`);
     await act(ben, 'like', `id: "${plain.id}"`);
@@ -147,7 +150,18 @@ describe.each(['OPEN', 'APPROVAL'])('a channel with the access %s', (access) => 
     peer.requests.length = 0;
   });
 
-  test('sends nothing when posts are deleted, a member is banned, and it is suspended and deleted', async () => {
+  test('is not named by a direct message that replies to one of its posts', async () => {
+    const app = appAt(system.origin, ada.token);
+    const parent = posts[0]!.url.split('/').at(-1)!;
+    await app.post('statuses', { status: `@${remote.handle} Have a look`, visibility: 'direct', in_reply_to_id: parent });
+    await system.settled();
+    expect(peer.received).toMatchObject([{ type: 'Create' }]);
+    expect(JSON.stringify(peer.received.splice(0))).not.toContain(posts[0]!.id);
+    peer.requests.length = 0;
+  });
+
+  test('sends nothing when a quote is revoked, posts are deleted, a member is banned, and it is suspended and deleted', async () => {
+    await act(ada, 'revokeQuote', `id: "${posts[4]!.id}"`);
     await act(ada, 'deletePost', `id: "${posts[2]!.id}"`);
     await act(ada, 'removeChannelPost', `id: "${posts[3]!.id}"`);
     await act(ada, 'pinChannelPost', `id: "${posts[0]!.id}", pinned: false`);

@@ -148,14 +148,24 @@ test("nothing is served without a signature, with the wrong key, or to someone e
   for (const reader of [undefined, neighbor, impostor]) expect(await crawl(reader)).toEqual([]);
 });
 
-test("a local-only user's public post does not leave, even if others repost, quote or reply to it", async () => {
-  const { id } = await hermit.post(`canaryhermit @${readers.stranger.handle}`);
+test("not even the id of a local-only user's public post leaves, whatever they and others do with it", async () => {
+  const { stranger } = readers;
+  const { id } = await hermit.post(`canaryhermit @${stranger.handle}`, { quote: (await ben.post('Quote me')).id });
   await act(ben, 'repost', `id: "${id}"`);
   await ben.post('Look', { quote: id, inReplyTo: id });
   await system.settled();
-  const paths = [`/objects/${id}`, `/objects/${id}/activity`, '/users/hermit/outbox', '/users/ben/outbox'];
-  const fetched = await Promise.all(paths.map(async (path) => (await readers.stranger.get(system.origin + path)).text()));
-  expect(canariesIn([fetched, peers.stranger.received])).toEqual([]);
+  // It must remain a reply, or it would appear in home timelines without its context.
+  const { inReplyTo } = peers.stranger.received.at(-1)!['object'];
+  expect((await stranger.get(inReplyTo)).status).toBe(404);
+  const paths = [`/objects/${id}`, `/objects/${id}/activity`, `/quote-authorizations/${id}`, '/users/hermit/outbox', '/users/ben/outbox'];
+  const fetchAll = () => Promise.all(paths.map(async (path) => (await stranger.get(system.origin + path)).text()));
+  const fetched = await fetchAll();
+
+  await act(ben, 'undoRepost', `id: "${id}"`);
+  await act(ben, 'revokeQuote', `id: "${id}"`);
+  await act(hermit, 'deletePost', `id: "${id}"`);
+  await system.settled();
+  expect(JSON.stringify([fetched, await fetchAll(), peers.stranger.received]).match(new RegExp(`.{0,40}(canary|${id})`, 'g'))).toBeNull();
 });
 
 test('a secret from another server is shown only to its audience here', async () => {

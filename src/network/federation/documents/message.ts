@@ -8,6 +8,7 @@ import type { MessageId } from '../../messaging/direct-messages/events.ts';
 import { findMessage, type MessageRow } from '../../messaging/direct-messages/queries/messages.ts';
 import { live } from '../../model/live-schema.ts';
 import { writeContent } from './content.ts';
+import { keptLocal } from '../objects/kept-local.ts';
 import { findObjectUri } from '../objects/queries.ts';
 import type { Document } from '../protocol/document.ts';
 import { objectUri } from '../protocol/local-uris.ts';
@@ -41,6 +42,7 @@ export async function findRecipients(db: Queryable, id: MessageId): Promise<User
 /** Other servers show a conversation as a thread, so each message replies to the one before it. Changes of a group are not sent. */
 async function findPrevious(db: Queryable, { sender, conversationId, position }: MessageRow): Promise<MessageId | undefined> {
   const text = `select message_id from ${live}.deliveries where user_id = $1 and conversation = $2 and place < $3
+    and not ${keptLocal('deliveries.message_id')}
     and exists (select from ${live}.messages where id = message_id and change is null offset 0) order by place desc limit 1`;
   return (await db.query<{ message_id: MessageId }>({ text, values: [sender.id, conversationId, positionParameter(position)] }))[0]
     ?.message_id;

@@ -57,7 +57,8 @@ export async function writePost(services: FederatingServices, post: PostRow): Pr
     url: postUrl(context, post),
     published: toIsoTime(writtenAt(post)),
     updated: post.edited && toIsoTime(post.edited.at),
-    inReplyTo,
+    // A reply to a post that is kept local must still look like a reply, so it names a parent that does not exist.
+    inReplyTo: post.inReplyTo ? (inReplyTo ?? `${objectUri(origin, post.id)}/parent`) : undefined,
     ...(audience !== 'followers' && { replies: writeReplies(origin, post.id), ...(await writeGroupAudience(services, post, note)) }),
     ...(post.language && { contentMap: { [post.language]: content } }),
     ...(post.poll && tally && toQuestion(post.poll, tally)),

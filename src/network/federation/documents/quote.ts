@@ -6,6 +6,7 @@ import { live } from '../../model/live-schema.ts';
 import { parsePostId, type PostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { renderQuoteLink } from '../../model/text-html.ts';
+import { keptLocal } from '../objects/kept-local.ts';
 import { findObjectUri } from '../objects/queries.ts';
 import type { Document } from '../protocol/document.ts';
 import { objectUri, parseObjectUri } from '../protocol/local-uris.ts';
@@ -24,10 +25,10 @@ export interface QuoteRow {
   readonly approvalUri: string | null;
 }
 
-/** Returns undefined if the post quotes nothing, or the quote was revoked. */
+/** Returns undefined if the post quotes nothing or is kept local, or if the quote was revoked. */
 export async function findQuoteRow(db: Queryable, postId: PostId): Promise<QuoteRow | undefined> {
   const text = `select author_id as "authorId", quoted_id as "quotedId", quoted_author_id as "quotedAuthorId", uri as "approvalUri"
-    from ${live}.quotes left join starling.federation_quote_approvals using (post_id) where post_id = $1`;
+    from ${live}.quotes left join starling.federation_quote_approvals using (post_id) where post_id = $1 and not ${keptLocal('$1::uuid')}`;
   return (await db.query<QuoteRow>({ name: 'federated-quote', text, values: [postId] }))[0];
 }
 

@@ -8,6 +8,7 @@ import { findPost } from '../../model/lookups.ts';
 import { parsePostId, type PostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
+import { keptLocal } from '../objects/kept-local.ts';
 import { actorUri } from '../protocol/local-uris.ts';
 import { findFederatedUser, findSuspendedUser, wasDeletedUser } from '../server/local-users.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
@@ -90,6 +91,6 @@ export async function getPostByNumber(services: FederatingServices, number: stri
 /** Mastodon deletes its copy of a post after status 404, so a suspension must look different. */
 async function explainMissingPost(db: Queryable, id: PostId): Promise<Served> {
   const text = `select case when ended is not null or state <> 'suspended' then 'gone' when state is not null then 'suspended' end as served
-    from ${live}.entries left join ${live}.absences on user_id = owner_id where post_id = $1 and not reposted and channel_id is null`;
+    from ${live}.entries left join ${live}.absences on user_id = owner_id where post_id = $1 and not reposted and not ${keptLocal('$1::uuid')}`;
   return (await db.query<{ served: 'gone' | 'suspended' | null }>({ text, values: [id] }))[0]?.served ?? undefined;
 }

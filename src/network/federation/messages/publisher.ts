@@ -4,7 +4,7 @@ import type { MessageId } from '../../messaging/direct-messages/events.ts';
 import { live } from '../../model/live-schema.ts';
 import { wrap } from '../documents/content.ts';
 import { isWrittenHere, type Publisher } from '../outbox/publisher.ts';
-import { objectUri } from '../protocol/local-uris.ts';
+import { findObjectUri } from '../objects/queries.ts';
 import { findRecipients, writeMessage } from '../documents/message.ts';
 
 interface MessageJob {
@@ -36,8 +36,10 @@ export const messagePublisher: Publisher<MessageJob> = {
     }));
   },
   async write({ type, messageId }, { services, context }) {
-    if (type === 'Delete')
-      return { activity: { type, object: { id: objectUri(services.federation.origin, messageId), type: 'Tombstone' } } };
+    if (type === 'Delete') {
+      const id = await findObjectUri(services, messageId);
+      return id === undefined ? undefined : { activity: { type, object: { id, type: 'Tombstone' } } };
+    }
     const note = await writeMessage(services, viewerOf(context), messageId);
     return note && { activity: wrap(type, note) };
   },

@@ -7,6 +7,7 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { shortHash } from '../actors/commands.ts';
 import { objectUri, parseObjectUri } from '../protocol/local-uris.ts';
 import type { FederatingServices } from '../server/services.ts';
+import { isKeptLocal } from './kept-local.ts';
 
 /** A post or a direct message, whoever may see it. */
 export interface KnownObject {
@@ -45,12 +46,12 @@ function findLocalObjects(db: Queryable, id: string): Promise<readonly KnownObje
   return db.query({ name: 'local-objects', text, values: [id] });
 }
 
-/** A remote object that has been deleted gets a local URI that leads nowhere. */
-export async function findObjectUri({ database, federation }: FederatingServices, id: string): Promise<string> {
+/** Returns undefined for an object that is kept local. A remote one that has been deleted gets a local URI that leads nowhere. */
+export async function findObjectUri({ database, federation }: FederatingServices, id: string): Promise<string | undefined> {
   const [row] = await database.query<{ uri: string }>({
     name: 'remote-object-uri',
     text: `select uri from ${live}.remote_objects where id = $1`,
     values: [id],
   });
-  return row?.uri ?? objectUri(federation.origin, id);
+  return row?.uri ?? ((await isKeptLocal(database, id)) ? undefined : objectUri(federation.origin, id));
 }

@@ -10,7 +10,7 @@ import type { PostRow } from '../../model/post-row.ts';
 import { readQuietUntil } from '../outbox/checkpoint.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { idTimestamp, clockSkewMsMax, type PostId } from '../../model/post-id.ts';
-import { live } from '../../model/live-schema.ts';
+import { isKeptLocal } from '../objects/kept-local.ts';
 import { isSilent } from '../../content/posts/details.ts';
 import { addresseesOf } from '../../feeds/notifications/recipients.ts';
 
@@ -54,7 +54,7 @@ export const postPublisher: Publisher<PostJob> = {
   async write({ type, postId }, { services, context, actor, isRetraction }) {
     const id = objectUri(services.federation.origin, postId);
     if (type === 'Delete')
-      return (await wasAlwaysLocal(services, postId))
+      return (await isKeptLocal(services.database, postId))
         ? undefined
         : { activity: { type, to: [publicCollection], object: { id, type: 'Tombstone' } } };
     const post = await context.loaders.posts.load(postId);
@@ -82,11 +82,4 @@ async function predatesFederation(
 ): Promise<boolean> {
   const since = Math.max(services.federation.firstCommit, isRetraction ? 0 : await readQuietUntil(services));
   return (history ?? migratedId) !== undefined || !isWrittenHere(id, createdAt) || position.commit <= since;
-}
-
-/** It is in a channel, or its author has kept their account local from before the post until now, so no server knows it. */
-async function wasAlwaysLocal({ database }: FederatingServices, postId: PostId): Promise<boolean> {
-  const text = `select from ${live}.entries where post_id = $1 and not reposted and (channel_id is not null
-    or exists (select from ${live}.privacy where user_id = owner_id and choice = 'localOnly' and privacy.place < entries.place))`;
-  return (await database.query({ name: 'always-local-post', text, values: [postId] })).length > 0;
 }

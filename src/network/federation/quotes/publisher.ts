@@ -1,6 +1,7 @@
 import type { PostId } from '../../model/post-id.ts';
 import { findAuthor } from '../../moderation/administration/queries.ts';
 import { audienceOf, writePost } from '../documents/post.ts';
+import { isKeptLocal } from '../objects/kept-local.ts';
 import { isWrittenHere, type Publisher } from '../outbox/publisher.ts';
 import { haveSameOrigin, uriOf, urisOf, type Document } from '../protocol/document.ts';
 import { objectUri } from '../protocol/local-uris.ts';
@@ -42,7 +43,9 @@ export const quotePublisher: Publisher<QuoteJob> = {
       return { activity: { type: result ? 'Accept' : 'Reject', object: job.request, result } };
     }
     if (job.type === 'revoke')
-      return { activity: { type: 'Delete', object: { id: authorizationUri(origin, job.postId), type: 'Tombstone' } } };
+      return (await isKeptLocal(services.database, job.postId))
+        ? undefined
+        : { activity: { type: 'Delete', object: { id: authorizationUri(origin, job.postId), type: 'Tombstone' } } };
     const post = await context.loaders.posts.load(job.postId);
     const [note, row] = await Promise.all([post && writePost(services, post), findQuoteRow(services.database, job.postId)]);
     const object = uriOf(note?.['quote']);

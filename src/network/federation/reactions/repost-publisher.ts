@@ -36,13 +36,9 @@ export const repostPublisher: Publisher<RepostJob> = {
       text: `select place, ended from ${live}.entries where post_id = $1 and reposted and owner_id = $2 and $3 in (place, ended)`,
       values: [postId, context.viewerId, place],
     });
-    if (entry === undefined || (!isUndo && entry.ended !== null)) return undefined;
-    const announce = {
-      id: activityUri(actor, shortHash(`${postId} ${entry.place}`)),
-      type: 'Announce',
-      actor,
-      object: await findObjectUri(services, postId),
-    };
+    const object = await findObjectUri(services, postId);
+    if (entry === undefined || object === undefined || (!isUndo && entry.ended !== null)) return undefined;
+    const announce = { id: activityUri(actor, shortHash(`${postId} ${entry.place}`)), type: 'Announce', actor, object };
     if (isUndo) return { activity: { type: 'Undo', ...writeAudience('public', actor, []), published: toIsoTime(time), object: announce } };
     const seen = await context.loaders.posts.load(postId);
     const post = seen?.author.remote?.hiddenFromVisitors ? seen : await contextFor(services, null).loaders.posts.load(postId);
