@@ -1,7 +1,8 @@
-import { engineEvents, type EventType, type EventTypes } from '../events/event-types.ts';
+import { engineEvents, type DomainEvent, type EventType, type EventTypes } from '../events/event-types.ts';
+import { streamOwner, type StreamName } from '../events/ids.ts';
 import type { EventEffect, EventEffects, EventsAffecting } from './model/event-effects.ts';
 import { features } from './registry.ts';
-import type { Undoable, UndoRule } from './model/undo-rule.ts';
+import type { AnyEvent, Undoable, UndoRule } from './model/undo-rule.ts';
 
 /** Every event that a log can hold. */
 export const eventTypes: EventTypes = Object.assign({}, engineEvents, ...features.map(({ events }) => events));
@@ -18,7 +19,10 @@ const engineTraits: Record<keyof typeof engineEvents, Traits> = {
 
 const traits: Readonly<Record<EventType, Traits>> = Object.assign({}, engineTraits, ...features.map(({ events }) => events));
 
-export const undoRuleOf = (type: EventType): UndoRule => traits[type].ifUndone;
+export function undoRuleOf(event: DomainEvent, stream: StreamName): UndoRule {
+  const rule = traits[event.type].ifUndone;
+  return typeof rule === 'function' ? rule(event as AnyEvent, streamOwner(stream)) : rule;
+}
 
 export const eventsAffecting: EventsAffecting = {
   cache: typesWith('cache'),

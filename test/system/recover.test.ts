@@ -90,8 +90,10 @@ test('the commands in the manual recover a running system to just before an impo
   const before = await positionOf('data');
   const point = /--until (\S+)/.exec(await run(dryRun))![1]!;
   const output = await run([...recover.slice(0, -1), point]);
-  expect(output).toMatch(/undone: 1 account deletion, 1 block,.* 1 password change, 1 post deletion, 1 profile change, 1 suspension\./);
+  expect(output).toMatch(/undone: 1 account deletion,.* 1 password change, 1 post deletion, 1 profile change, 1 suspension\./);
   expect(output).toContain('Kept from after the point: the end of invitations');
+  expect(output).toContain('  @ada: 1 block\n');
+  expect(output).toContain('active again: @cyd (deleted), @dan (suspended).');
 
   const copy = await start('data-recovered');
   expect(await publicTexts(copy.url)).toEqual(['by cyd', 'deleted later', 'kept']);

@@ -3,7 +3,7 @@ import { serverSettings } from '../../config/settings.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { parseSystemAddress, requireSeparate, systemForms } from '../../operations/log-copy/system-location.ts';
 import { parseUntil, untilForms } from '../../operations/recover/point.ts';
-import { previewRecovery, recoverSystem } from '../../operations/recover/recover-system.ts';
+import { previewRecovery, recoverSystem, type RecoveryRequest } from '../../operations/recover/recover-system.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
 import type { CommandContext } from '../command.ts';
@@ -21,6 +21,10 @@ export const spec: CommandSpec = {
   ],
   options: {
     until: { placeholder: 'POINT', description: `the last moment to include: ${untilForms}` },
+    'undo-restrictions': {
+      placeholder: 'WHOSE',
+      description: 'also undo the later restrictions of these comma-separated @usernames and channel ids, or of "all"',
+    },
     'dry-run': { description: 'create nothing, but show what would be undone, and the point before each recent import' },
   },
   settings: ['logLevel'],
@@ -33,7 +37,8 @@ export const spec: CommandSpec = {
     logLevel: 'log level (default warn)',
   },
   notes: [
-    'The source is only read. Everything after the point is undone in the new system, including deletions, suspensions, blocks and password changes. Erased content does not come back. The copy is never more open than the source: it keeps the stricter access settings, and scheduled posts that were changed or are overdue wait for their authors.',
+    'The source is only read. What happened after the point is undone in the new system, including the deletion of posts and accounts, the suspension of accounts, and password changes. Erased content does not come back.',
+    'The copy keeps later restrictions, such as blocks, removals from channels and groups, revoked roles, and the suspension or deletion of channels. It also keeps the stricter site settings, and scheduled posts that were changed or are overdue wait for their authors.',
     'The new system sends no email, Web Push notifications or webhooks, and does not federate, until you run "starling outbound allow". Its event log has a new id, as after a restore.',
     'If the command is interrupted, run it again. To recover into a cluster, recover into a directory, and then use "starling move".',
   ],
@@ -46,12 +51,17 @@ export async function run(
   const config = readConfig(flags, undefined, undefined, { logLevel: 'warn' });
   const from = await parseSystemAddress(positionals[0]!, config);
   const until = parseUntil(text['until'] ?? 'end', clock.now());
+  const whose = text['undo-restrictions'];
+  const request: RecoveryRequest = {
+    until,
+    undoRestrictions: whose === 'all' ? whose : (whose?.split(',').map((name) => name.trim()) ?? []),
+  };
   const display = createProgressDisplay(terminal, clock);
   const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
   const context = { config, ports, job: { signal: interrupts.signal, report: display.show } };
 
   if (switches.has('dry-run')) {
-    const preview = await previewRecovery(from, until, context).finally(display.finish);
+    const preview = await previewRecovery(from, request, context).finally(display.finish);
     for (const line of [...describePoint(preview), ...findWarnings(preview), ...describeImports(preview)]) terminal.print(line);
     return 0;
   }
@@ -61,7 +71,7 @@ export async function run(
   const to = await parseSystemAddress(positionals[1], config);
   if (to.engine !== 'lmdb') throw new UsageError('TO must be a new data directory: recover into one, and then use "starling move"');
   await requireSeparate(from, to);
-  const recovered = await recoverSystem(from, to.directory, until, context).finally(display.finish);
+  const recovered = await recoverSystem(from, to.directory, request, context).finally(display.finish);
   const lines = [
     ...describePoint(recovered),
     ...findWarnings(recovered, to.directory),

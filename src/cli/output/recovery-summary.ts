@@ -1,19 +1,23 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
-import type { LogId } from '../../events/ids.ts';
+import { streamOwner, type LogId } from '../../events/ids.ts';
 import { formatPosition } from '../../events/position.ts';
 import type { RecoveredSystem, RecoveryPreview } from '../../operations/recover/recover-system.ts';
 import { toIsoTime } from '../../platform/iso-time.ts';
 import { counted } from '../../text/counted.ts';
-import { undoRuleOf } from '../../network/events.ts';
+import { isChannelId } from '../../network/model/channel.ts';
+import { describeRestrictions } from './restrictions.ts';
 import { commandInDirectory } from './start-command.ts';
 
 /** A backup does not know what was closed after it. */
 function settingsWarning(directory?: string): string {
   const command = (words: string) => `"${directory === undefined ? `starling ${words}` : commandInDirectory(words, directory, [])}"`;
   const where = directory === undefined ? ' on this system' : '';
-  return `the site has the settings of the backup. If you closed it after that, run ${command('registration close')} or ${command('members-only on')}${where} before you start it.`;
+  return `the site has the settings of the backup. If you closed it after that, run ${command('registration close')} or ${command('members-only on')}${where} before you start it. If you turned off the small-community mode or ended invitations, they are valid again, so repeat that too.`;
 }
+
+const membersWarning =
+  'whoever left a private channel or a group after the backup, or was removed, banned or demoted, has their access back. The website asks the managers of private channels to check their members. Suspend or delete channels again if you had done so.';
 
 const erasedNames: Partial<Record<EventType, string>> = {
   AccountDeleted: 'account',
@@ -23,13 +27,16 @@ const erasedNames: Partial<Record<EventType, string>> = {
   InvitationEnded: 'invitation',
 };
 
-export function describePoint({ lastKept, omitted, carriedOver }: RecoveryPreview): string[] {
+export function describePoint(recovery: RecoveryPreview): string[] {
+  const { lastKept, omitted, carriedOver, undoneRestrictions } = recovery;
   const describe = ({ time, events }: RecordedCommit) => `${toIsoTime(Math.floor(time))} (${events[0].type})`;
-  const carried = [...new Set(carriedOver.map(({ rule }) => rule.keeps))];
+  const carried = [...new Set(carriedOver.flatMap(({ rule }) => ('keeps' in rule ? rule.keeps : [])))];
   return [
     `Kept:    ${counted(lastKept.commit, 'commit')}, up to ${describe(lastKept)}`,
     `Omitted: ${omitted.first ? `${counted(omitted.commits, 'commit')}, from ${describe(omitted.first)}` : 'nothing'}`,
     ...(carried.length > 0 ? [`Kept from after the point: ${carried.join('; ')}`] : []),
+    ...describeRestrictions('Later restrictions that are kept, unless you pass --undo-restrictions:', carriedOver, recovery),
+    ...describeRestrictions('Later restrictions that are undone:', undoneRestrictions, recovery),
   ];
 }
 
@@ -43,22 +50,29 @@ export function describeImports({ imports, logId }: RecoveryPreview): string[] {
 
 export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem>, directory?: string): string[] {
   const { omitted, repairs, accounts, backupTime, hasTables = true, missingImages = 0, logFaults = [] } = recovery;
-  const repaired = [...repairs.values()].flat().flatMap((repair) => (repair === 'password' ? [] : repair.type));
   const erased = new Map<string, number>();
-  for (const name of repaired.map((type) => erasedNames[type] ?? 'account setting')) erased.set(name, (erased.get(name) ?? 0) + 1);
-  const protections = new Map<string, number>();
-  for (const [type, count] of omitted.events) {
-    const rule = undoRuleOf(type);
-    if (typeof rule === 'object' && 'warn' in rule)
-      protections.set(rule.warn, (protections.get(rule.warn) ?? 0) + count - (erased.get(erasedNames[type] ?? '') ?? 0));
-  }
+  for (const [stream, all] of repairs)
+    for (const repair of all) {
+      if (repair === 'password') continue;
+      const isChannel = repair.type === 'AccountDeleted' && isChannelId(streamOwner(stream)!);
+      const name = isChannel ? 'channel' : (erasedNames[repair.type] ?? 'account setting');
+      erased.set(name, (erased.get(name) ?? 0) + 1);
+    }
+  // The deletion of erased content is repeated, so it is not undone.
+  const protections = new Map(omitted.warnings);
+  for (const [name, count] of erased) protections.set(`${name} deletion`, (protections.get(`${name} deletion`) ?? 0) - count);
+  const reopened = [...omitted.closedAccounts]
+    .filter(([stream]) => !repairs.get(stream)?.some((repair) => repair !== 'password' && repair.type === 'AccountDeleted'))
+    .map(([stream, standing]) => `@${accounts.get(stream)} (${standing})`);
   const undone = list([...protections].toSorted(([a], [b]) => a.localeCompare(b, 'en')));
   const withoutPassword = [...repairs].filter(([, all]) => all.includes('password')).map(([stream]) => `@${accounts.get(stream)}`);
 
   return [
     undone && `these later changes are undone: ${undone}. Repeat them, or tell their users, before you open the site.`,
+    reopened.length > 0 && `these accounts are active again: ${reopened.join(', ')}.`,
     backupTime &&
       `all deletions, suspensions, blocks and password changes since the backup of ${backupTime} are undone, and cannot be counted.`,
+    backupTime && membersWarning,
     backupTime && settingsWarning(directory),
     omitted.backdated > 0 &&
       `a clock was wrong, so the omitted part includes ${counted(omitted.backdated, 'commit')} with an earlier time. To choose the point exactly, use an id from "starling events".`,
@@ -80,6 +94,7 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
 export function restoreWarnings(savedAt: string, directory?: string): string[] {
   return [
     `whatever happened after ${savedAt}, when the backup began, may be undone, including deletions, erasures, suspensions, blocks and password changes. Repeat those before you open the site.`,
+    membersWarning,
     settingsWarning(directory),
     'scheduled posts that are overdue at the first start are not published, and wait for their authors. Later ones are published, even if their authors canceled them after the backup, so ask your members to check them.',
     'if the site federates, the posts and direct messages that were waiting for other servers are not sent. Deletions and blocks are.',

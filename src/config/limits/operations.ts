@@ -50,6 +50,8 @@ export const operationsLimits = {
   recoveryImportsShownMax: 20,
   /** Pause after which imported commits are listed as a separate import. */
   recoveryImportGapMs: 30_000,
+  /** How long after a restore the managers of private channels are asked to check their members. */
+  restoreNoticeMs: 30 * 86_400_000,
 
   // ---- Readiness
   /** Commits that a read model can lag behind before the node is no longer ready. At full load, this is only a moment. */

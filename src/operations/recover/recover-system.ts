@@ -1,4 +1,8 @@
 import { mkdir, rm } from 'node:fs/promises';
+import { UsageError } from '../../config/usage-error.ts';
+import { userIdOf, userStreamOf, type StreamName } from '../../events/ids.ts';
+import { parseChannelId } from '../../network/model/channel.ts';
+import type { Handle } from '../../platform/handle.ts';
 import { variants } from '../../media/image.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { logFolder, openDataDirectory, unfinishedRestore, type DataDirectory } from '../../platform/disk/data-directory.ts';
@@ -30,10 +34,16 @@ export interface RecoveredSystem extends RecoveryPreview {
 
 type Context = Omit<RecoveryContext, 'stack'>;
 
-export async function previewRecovery(from: SystemAddress, until: Until, context: Context): Promise<RecoveryPreview> {
+export interface RecoveryRequest {
+  readonly until: Until;
+  /** The usernames and channel ids whose later restrictions are undone too. */
+  readonly undoRestrictions: 'all' | readonly string[];
+}
+
+export async function previewRecovery(from: SystemAddress, request: RecoveryRequest, context: Context): Promise<RecoveryPreview> {
   const stack = createShutdownStack(context.ports.logger);
   try {
-    return await survey(await openSource(from, undefined, { ...context, stack }), until, context);
+    return await survey(await openSource(from, undefined, { ...context, stack }), request, context);
   } finally {
     await stack.stop();
   }
@@ -44,7 +54,7 @@ export async function previewRecovery(from: SystemAddress, until: Until, context
  * @throws {JobFailed}
  * @throws {DataDirectoryError}
  */
-export async function recoverSystem(from: SystemAddress, to: string, until: Until, context: Context): Promise<RecoveredSystem> {
+export async function recoverSystem(from: SystemAddress, to: string, request: RecoveryRequest, context: Context): Promise<RecoveredSystem> {
   const directory = await openDataDirectory(to, { forRestore: true });
   const stack = createShutdownStack(context.ports.logger);
   try {
@@ -53,7 +63,7 @@ export async function recoverSystem(from: SystemAddress, to: string, until: Unti
     const scratch = directory.inside(unfinishedRestore);
     await mkdir(scratch, { mode: 0o700 });
     await syncPath(directory.path);
-    const recovered = await fill(directory, from, until, { ...context, stack }).finally(() => stack.stop());
+    const recovered = await fill(directory, from, request, { ...context, stack }).finally(() => stack.stop());
     await syncPath(directory.path);
     await rm(scratch, { recursive: true });
     await syncPath(directory.path);
@@ -66,18 +76,35 @@ export async function recoverSystem(from: SystemAddress, to: string, until: Unti
   }
 }
 
-async function survey({ log, logId, backupTime }: RecoverySource, until: Until, { job }: Context): Promise<RecoveryPreview> {
-  return { ...(await surveyLog(log, await resolveBounds(until, log, logId), job)), logId, backupTime };
+async function survey(
+  { log, logId, backupTime }: RecoverySource,
+  { until, undoRestrictions }: RecoveryRequest,
+  { job }: Context,
+): Promise<RecoveryPreview> {
+  const objection = undoRestrictions === 'all' ? 'all' : new Set(undoRestrictions.map((name) => streamOfName(name, log.namespace)));
+  const found = await surveyLog(log, await resolveBounds(until, log, logId), job, objection);
+  const unknown = objection !== 'all' && [...undoRestrictions].find((name) => !found.accounts.has(streamOfName(name, log.namespace)));
+  if (unknown) throw new UsageError(`--undo-restrictions: no user or channel "${unknown}" exists at that point`);
+  return { ...found, logId, backupTime };
 }
 
-async function fill(directory: DataDirectory, from: SystemAddress, until: Until, context: RecoveryContext): Promise<RecoveredSystem> {
+function streamOfName(name: string, namespace: string): StreamName {
+  return userStreamOf(parseChannelId(name) ?? userIdOf(name.replace(/^@/, '').toLowerCase() as Handle, namespace));
+}
+
+async function fill(
+  directory: DataDirectory,
+  from: SystemAddress,
+  request: RecoveryRequest,
+  context: RecoveryContext,
+): Promise<RecoveredSystem> {
   const { ports, job, stack } = context;
   const scratch = directory.inside(unfinishedRestore);
   const source = await openSource(from, scratch, context);
   const { location } = source;
   // The tables are read before the log, because rows are deleted once they have become events.
   const snapshot = await snapshotTables({ ...location, from: location.log, sourceLogId: source.log.id, ports }, stack);
-  const found = await survey(source, until, context);
+  const found = await survey(source, request, context);
 
   const log = await writeLog(source.log, found, directory.inside(logFolder), context);
   stack.push('recovered log', () => log.close());

@@ -6,7 +6,7 @@ import { streamOwner, rewindsStream, type StreamName } from '../../events/ids.ts
 import type { Position } from '../../events/position.ts';
 import { isRedacted } from '../../events/redaction.ts';
 import { generationOf } from '../../events/codec.ts';
-import { eventsAffecting, eventTypes } from '../../network/events.ts';
+import { eventsAffecting, eventTypes, undoRuleOf } from '../../network/events.ts';
 import { migrationGeneration } from '../../network/model/row-migration/row-migration.ts';
 import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
 import { isErasedImage } from '../../network/model/image.ts';
@@ -17,7 +17,8 @@ import { readCommits } from '../log-copy/read-commits.ts';
 import { ErasedContent, type Repair } from './erased-content.ts';
 import { trackImports, type ImportRun } from './imports.ts';
 import { exceeds, type Bounds } from './point.ts';
-import { CarryOvers, type CarriedOver } from './carry-over.ts';
+import { CarryOvers, type CarriedOver, type Objection } from './carry-over.ts';
+import { isChannelId } from '../../network/model/channel.ts';
 
 /** Describes a log on both sides of the recovery point. */
 export interface Survey {
@@ -26,9 +27,13 @@ export interface Survey {
   readonly time: number;
   /** The accounts that exist at the point. A channel has no handle, so it gets a word that can replace an erased name. */
   readonly accounts: ReadonlyMap<StreamName, Handle>;
+  /** The names of the channels at the point. */
+  readonly channelNames: ReadonlyMap<StreamName, string>;
   readonly images: ReadonlySet<string>;
   readonly repairs: ReadonlyMap<StreamName, readonly Repair[]>;
   readonly carriedOver: readonly CarriedOver[];
+  /** What would have been carried over if the operator had not objected. */
+  readonly undoneRestrictions: readonly CarriedOver[];
   /** Changes if an erasure changes any of the kept commits. */
   readonly redactionDigest: string;
   readonly omitted: Readonly<Omitted>;
@@ -40,8 +45,10 @@ interface Omitted {
   commits: number;
   /** Commits that are omitted although their time is within the bounds. */
   backdated: number;
-  /** Counts events by type, except those of accounts that were registered after the point. */
-  readonly events: Map<EventType, number>;
+  /** Counts the events that cause a warning by its noun, except those of accounts that were registered after the point. */
+  readonly warnings: Map<string, number>;
+  /** The accounts that were suspended or deleted after the point, and still are. */
+  readonly closedAccounts: Map<StreamName, 'suspended' | 'deleted'>;
   /** The accounts whose sessions were revoked after the point. */
   readonly loggedOut: Set<StreamName>;
   /** The trackers that were started or stopped after the point. */
@@ -54,17 +61,24 @@ interface Omitted {
 const migratedSettings = new Set<EventType>(['EmailAddressSet', 'InvitationCreated']);
 
 /** @throws {JobFailed} if no commit is within the bounds. */
-export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report }: JobContext): Promise<Survey> {
+export async function surveyLog(
+  log: EventLog,
+  bounds: Bounds,
+  { signal, report }: JobContext,
+  objection: Objection = new Set(),
+): Promise<Survey> {
   const accounts = new Map<StreamName, Handle>();
+  const channelNames = new Map<StreamName, string>();
   const images = new Set<string>();
   const imports: ImportRun[] = [];
   const erased = new ErasedContent();
-  const carryOvers = new CarryOvers();
+  const carryOvers = new CarryOvers(accounts);
   const omitted: Omitted = {
     first: undefined,
     commits: 0,
     backdated: 0,
-    events: new Map(),
+    warnings: new Map(),
+    closedAccounts: new Map(),
     loggedOut: new Set(),
     trackers: new Set(),
     hasMigration: false,
@@ -76,12 +90,15 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
   function keep(commit: RecordedCommit): void {
     lastKept = commit;
     erased.keep(commit);
+    carryOvers.keep(commit);
     digest.add(commit);
     for (const event of commit.events) {
       isUpgraded ||=
         generationOf(event, eventTypes) >= migrationGeneration && event.type !== 'EventErased' && commit.stream !== rewindsStream;
       if (event.type === 'UserRegistered') accounts.set(commit.stream, event.handle);
       if (event.type === 'ChannelCreated') accounts.set(commit.stream, 'channel' as Handle);
+      if (event.type === 'ProfileChanged' && event.name !== undefined && isChannelId(streamOwner(commit.stream)!))
+        channelNames.set(commit.stream, event.name);
       if (event.type === 'AccountDeleted') accounts.delete(commit.stream);
       for (const image of imagesInEvent(event)) if (!isErasedImage(image)) images.add(image.id);
     }
@@ -94,12 +111,18 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
     if (commit.metadata?.commandId.startsWith('Migrate') || (!isUpgraded && migratedSettings.has(commit.events[0].type)))
       omitted.hasMigration = true;
     erased.omit(commit);
-    if (streamOwner(commit.stream) !== undefined && !accounts.has(commit.stream)) return;
     carryOvers.omit(commit);
+    if (streamOwner(commit.stream) !== undefined && !accounts.has(commit.stream)) return;
     for (const event of commit.events) {
       const { type } = event;
       if ('trackerId' in event) omitted.trackers.add(event.trackerId);
-      omitted.events.set(type, (omitted.events.get(type) ?? 0) + 1);
+      const rule = undoRuleOf(event, commit.stream);
+      if (typeof rule === 'object' && 'warn' in rule) {
+        omitted.warnings.set(rule.warn, (omitted.warnings.get(rule.warn) ?? 0) + 1);
+        if (type === 'AccountSuspended' || type === 'AccountDeleted')
+          omitted.closedAccounts.set(commit.stream, type === 'AccountDeleted' ? 'deleted' : 'suspended');
+      }
+      if (type === 'AccountRestored') omitted.closedAccounts.delete(commit.stream);
       if (eventsAffecting.sessions.has(type)) omitted.loggedOut.add(commit.stream);
     }
   }
@@ -126,8 +149,8 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
   }
   const time = Math.min(bounds.time, omitted.first?.time ?? Infinity);
   const repairs = erased.repairs();
-  const carriedOver = await carryOvers.decide(log, lastKept.commit, repairs);
-  return { lastKept, time, accounts, images, repairs, carriedOver, redactionDigest: digest.result(), omitted, imports };
+  const decided = await carryOvers.decide(log, lastKept.commit, repairs, objection);
+  return { lastKept, time, accounts, channelNames, images, repairs, ...decided, redactionDigest: digest.result(), omitted, imports };
 }
 
 /** Two reads of the same commits have the same digest unless an erasure changed them in between. */

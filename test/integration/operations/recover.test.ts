@@ -1,9 +1,10 @@
+import { randomUUID } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { readConfig } from '../../../src/config/config.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
+import { userIdOf, userStreamOf, type UserId } from '../../../src/events/ids.ts';
 import { openLmdbImport } from '../../../src/events/lmdb/log.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { packEventPosition } from '../../../src/events/position.ts';
@@ -113,7 +114,34 @@ describe('what is carried over', () => {
   const canceled = { type: 'ScheduledPostCanceled', scheduleId } as const;
   const draft = { type: 'ScheduledPostFailed', scheduleId, code: 'schedule-interrupted' } as const;
 
+  const [locked, unlocked] = [{ type: 'AccountLocked' }, { type: 'AccountUnlocked' }] as const;
+  const choice = (name: 'localOnly' | 'indexable', on: boolean) => ({ type: 'PrivacyChosen', choice: name, on }) as const;
+  const audience = (visibility: 'public' | 'unlisted' | 'followers', whileLocked = false) =>
+    ({ type: 'DefaultVisibilityChosen', visibility, whileLocked }) as const;
+  const [one, two, stranger] = ['one', 'two', 'stranger'].map((name) => userIdOf(name as Handle, randomUUID())) as [UserId, UserId, UserId];
+  const operators = (...operatorIds: UserId[]) => ({ type: 'OperatorsChanged', operatorIds }) as const;
+  const [given, taken] = [
+    { type: 'RoleGiven', by: one },
+    { type: 'RoleTaken', by: one },
+  ] as const;
+
   test.for<[string, DomainEvent[], DomainEvent[], DomainEvent[]]>([
+    ['making an account private', [], [locked], [locked]],
+    ['making it private for a while', [], [locked, unlocked], []],
+    ['making it private again', [locked], [unlocked, locked], []],
+    [
+      'stricter privacy',
+      [choice('indexable', true)],
+      [choice('localOnly', true), choice('indexable', false)],
+      [choice('localOnly', true), choice('indexable', false)],
+    ],
+    ['looser privacy', [choice('localOnly', true)], [choice('localOnly', false), choice('indexable', true)], []],
+    ['a narrower default audience', [], [audience('unlisted'), audience('unlisted', true)], [audience('unlisted')]],
+    ['revoking a role', [given], [taken], [taken]],
+    ['revoking a later role', [], [given, taken], []],
+    ['replacing an operator', [operators(one, two)], [operators(two, stranger)], [operators(two)]],
+    ['blocking a later account', [], [{ type: 'UserBlocked', blockedId: stranger }], []],
+    ['suspending an account', [], [{ type: 'AccountSuspended' }], []],
     ['closing registration', [], [mode('CLOSED')], [mode('CLOSED')]],
     ['a stricter mode', [mode('APPROVAL')], [mode('CLOSED'), mode('INVITED')], [mode('INVITED')]],
     ['a more open mode', [mode('INVITED')], [mode('APPROVAL')], []],
@@ -130,9 +158,13 @@ describe('what is carried over', () => {
   });
 
   test('is named, and the protections that are undone are counted', async () => {
-    const found = await survey([], [mode('CLOSED'), { type: 'AccountLocked' }]);
-    expect(describePoint(found).at(-1)).toBe('Kept from after the point: the stricter registration mode');
-    expect(findWarnings(found)).toEqual([expect.stringContaining('are undone: 1 privacy change.')]);
+    const found = await survey([], [mode('CLOSED'), locked, { type: 'RecoveryCodeUsed' }]);
+    expect(describePoint(found).slice(2)).toEqual([
+      'Kept from after the point: the stricter registration mode',
+      expect.stringContaining('restrictions that are kept'),
+      '  @u0: 1 private account',
+    ]);
+    expect(findWarnings(found)).toEqual([expect.stringContaining('are undone: 1 other login change.')]);
   });
 });
 

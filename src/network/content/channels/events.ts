@@ -2,6 +2,9 @@ import { field } from '../../../events/fields.ts';
 import { channelAccesses, channelPostings } from '../../model/channel.ts';
 import { defineEvent } from '../../../events/event-types.ts';
 import { parsePostId } from '../../model/post-id.ts';
+import { keepStricter } from '../../model/undo-rule.ts';
+import { keepChannelClosed } from '../../identity/accounts/recovery.ts';
+import { keepDemotions, keepStricterRules } from './recovery.ts';
 
 export const channelCreatorNames = ['EVERYONE', 'STAFF', 'NOBODY'] as const;
 
@@ -17,18 +20,18 @@ export const channelEvents = {
     generation: 6,
     fields: rules,
     affects: ['cache'],
-    ifUndone: { warn: 'privacy change' },
+    ifUndone: keepStricterRules,
   }),
   /** The invitation lasts until the user is accepted, removed or banned. */
   ChannelInvitationSent: defineEvent('ChannelInvitationSent', { ...aboutUser, ifUndone: 'harmless' }),
-  ChannelManagerAdded: defineEvent('ChannelManagerAdded', { ...aboutUser, affects: ['cache'], ifUndone: 'harmless' }),
-  ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', { ...aboutUser, affects: ['cache'], ifUndone: { warn: 'privacy change' } }),
+  ChannelManagerAdded: defineEvent('ChannelManagerAdded', { ...aboutUser, affects: ['cache'], ifUndone: keepDemotions }),
+  ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', { ...aboutUser, affects: ['cache'], ifUndone: keepDemotions }),
   /** Precedes `AccountSuspended` or `AccountRestored` in the same commit. `by` is absent for a server key. */
   ChannelModerated: defineEvent('ChannelModerated', {
     generation: 6,
     fields: { by: field.userId.optional() },
     affects: [],
-    ifUndone: 'harmless',
+    ifUndone: keepChannelClosed,
   }),
   /**
    * Precedes `PostDeleted` in the author's stream. A deletion that begins its commit would enter the moderation record, and thus show the post
@@ -44,6 +47,8 @@ export const channelEvents = {
     generation: 6,
     fields: { creators: field.oneOf(channelCreatorNames) },
     affects: [],
-    ifUndone: 'harmless',
+    ifUndone: keepStricter('the stricter rule for creating channels', (event) =>
+      channelCreatorNames.findIndex((name) => name === (event?.['creators'] ?? 'STAFF')),
+    ),
   }),
 };

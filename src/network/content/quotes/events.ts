@@ -3,6 +3,12 @@ import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { isQuotePolicy, type QuotePolicy } from '../../model/quote-policy.ts';
+import { keepRestriction } from '../../model/undo-rule.ts';
+
+const keepStricterDefault = keepRestriction('privacy setting', {
+  types: ['DefaultQuotePolicyChosen'],
+  strictness: (event) => ['followers', 'nobody'].indexOf(String(event?.['policy'])),
+});
 
 export const quoteEvents = {
   /** Appended to the quoted author's stream. `postId` is the quoting post. */
@@ -37,7 +43,7 @@ export const quoteEvents = {
     generation: 5,
     fields: { policy: field.matching(isQuotePolicy) },
     affects: [],
-    ifUndone: { warn: 'privacy change' },
+    ifUndone: keepStricterDefault,
     redaction: { placeholder: true },
   }),
 };

@@ -1,12 +1,18 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { keepRestriction } from '../../model/undo-rule.ts';
+
+const keepUnsubscribed = keepRestriction('canceled email digest', {
+  types: ['EmailDigestsChosen'],
+  strictness: (event) => Number(!event?.['enabled']),
+});
 
 export const digestEvents = {
   EmailDigestsChosen: defineEvent('EmailDigestsChosen', {
     generation: 5,
     fields: { enabled: field.boolean },
     affects: [],
-    ifUndone: { warn: 'email digest change' },
+    ifUndone: keepUnsubscribed,
     redaction: { placeholder: true },
   }),
 };

@@ -1,5 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { keepMutes, keepShutOut } from './recovery.ts';
 
 export const blockEvents = {
   /**
@@ -10,26 +11,26 @@ export const blockEvents = {
     generation: 2,
     fields: { blockedId: field.userId },
     affects: ['cache', 'timelines'],
-    ifUndone: { warn: 'block' },
+    ifUndone: keepShutOut,
   }),
   UserUnblocked: defineEvent('UserUnblocked', {
     generation: 2,
     fields: { blockedId: field.userId },
     affects: ['timelines'],
-    ifUndone: 'harmless',
+    ifUndone: keepShutOut,
   }),
   UserMuted: defineEvent('UserMuted', {
     generation: 2,
     fields: { mutedId: field.userId },
     affects: ['timelines'],
-    ifUndone: { warn: 'mute' },
+    ifUndone: keepMutes,
     redaction: { placeholder: true },
   }),
   UserUnmuted: defineEvent('UserUnmuted', {
     generation: 2,
     fields: { mutedId: field.userId },
     affects: ['timelines'],
-    ifUndone: 'harmless',
+    ifUndone: keepMutes,
     redaction: { placeholder: true },
   }),
   /**
@@ -39,7 +40,7 @@ export const blockEvents = {
     generation: 4,
     fields: { mutedId: field.userId, until: field.integer },
     affects: [],
-    ifUndone: 'harmless',
+    ifUndone: keepMutes,
     redaction: { placeholder: true },
   }),
 };

@@ -1,5 +1,8 @@
 import { defineEvent, type DomainEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { keepRestriction, switchedBy } from '../../model/undo-rule.ts';
+
+const keepBlocked = keepRestriction('blocked domain', { ...switchedBy('DomainBlocked', 'DomainUnblocked'), per: 'domain' });
 
 /** `domain` is the part of a remote handle after the "@". It does not include subdomains. */
 export const domainBlockEvents = {
@@ -8,14 +11,14 @@ export const domainBlockEvents = {
     generation: 6,
     fields: { domain: field.nonEmptyText },
     affects: ['timelines'],
-    ifUndone: { warn: 'block' },
+    ifUndone: keepBlocked,
     redaction: { placeholder: true },
   }),
   DomainUnblocked: defineEvent('DomainUnblocked', {
     generation: 6,
     fields: { domain: field.nonEmptyText },
     affects: ['timelines'],
-    ifUndone: 'harmless',
+    ifUndone: keepBlocked,
     redaction: { placeholder: true },
   }),
 };

@@ -1,25 +1,30 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { inChannel, keepRestriction, switchedBy } from '../../model/undo-rule.ts';
+import { keepShutOut } from '../blocks/recovery.ts';
 
 // These events are appended to the followee's stream. The follower's stream has `UserFollowed`, for both a follow and a follow request.
 
+const keepLocked = keepRestriction('private account', switchedBy('AccountLocked', 'AccountUnlocked'));
+
 export const followRequestEvents = {
   /** Makes the account private. Follows later in the log become requests, and existing followers remain. */
-  AccountLocked: defineEvent('AccountLocked', { generation: 4, fields: {}, affects: ['cache'], ifUndone: { warn: 'privacy change' } }),
+  AccountLocked: defineEvent('AccountLocked', { generation: 4, fields: {}, affects: ['cache'], ifUndone: keepLocked }),
   /** Makes the account public and accepts all pending requests. */
-  AccountUnlocked: defineEvent('AccountUnlocked', { generation: 4, fields: {}, affects: ['cache', 'subscriptions'], ifUndone: 'harmless' }),
+  AccountUnlocked: defineEvent('AccountUnlocked', { generation: 4, fields: {}, affects: ['cache', 'subscriptions'], ifUndone: keepLocked }),
   /** Has no effect unless a request is pending. */
   FollowerAccepted: defineEvent('FollowerAccepted', {
     generation: 4,
     fields: { followerId: field.userId },
     affects: ['cache', 'subscriptions'],
-    ifUndone: 'harmless',
+    // Only a channel checks that a request is pending, so only there does this show that a removed follower is back.
+    ifUndone: inChannel(keepShutOut, 'harmless'),
   }),
   /** Removes a follower or declines a request. */
   FollowerRemoved: defineEvent('FollowerRemoved', {
     generation: 4,
     fields: { followerId: field.userId },
     affects: ['cache', 'subscriptions'],
-    ifUndone: { warn: 'privacy change' },
+    ifUndone: keepShutOut,
   }),
 };

@@ -6,6 +6,8 @@ import { hasValidDetails, profileDetailsOf, type ProfileDetails } from './profil
 import { eraseImage, isImage, isErasedImage, type Image } from '../../model/image.ts';
 import { wholeStream, type RedactionRule } from '../../../events/redaction-rules.ts';
 import { parseHandle } from '../../../events/ids.ts';
+import { inChannel } from '../../model/undo-rule.ts';
+import { keepChannelClosed } from './recovery.ts';
 
 /** Omitted fields are unchanged. */
 export type ProfileChanged = { readonly type: 'ProfileChanged'; readonly name?: string; readonly bio?: string } & ProfileImages &
@@ -151,16 +153,21 @@ export const accountEvents = {
     generation: 3,
     fields: {},
     affects: ['cache', 'sessions', 'timelines'],
-    ifUndone: { warn: 'suspension' },
+    ifUndone: inChannel(keepChannelClosed, { warn: 'suspension' }),
   }),
-  AccountRestored: defineEvent('AccountRestored', { generation: 3, fields: {}, affects: ['cache', 'timelines'], ifUndone: 'harmless' }),
+  AccountRestored: defineEvent('AccountRestored', {
+    generation: 3,
+    fields: {},
+    affects: ['cache', 'timelines'],
+    ifUndone: inChannel(keepChannelClosed, 'harmless'),
+  }),
 
   AccountDeleted: defineEvent<AccountDeleted, [true?]>({
     version: 1,
     generation: 3,
     personal: [],
     affects: ['cache', 'sessions', 'timelines'],
-    ifUndone: { warn: 'account deletion' },
+    ifUndone: inChannel(keepChannelClosed, { warn: 'account deletion' }),
     redaction: { ends: wholeStream },
     toFields: operatorField,
     fits: isOperatorField,

@@ -1,7 +1,18 @@
 import { defineEvent, type DomainEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { keepRestriction } from '../../model/undo-rule.ts';
 
 const languageKey = () => 'default language';
+
+const keepNarrower = keepRestriction('privacy setting', {
+  types: ['DefaultVisibilityChosen'],
+  per: 'whileLocked',
+  strictness(event) {
+    const steps = ['public', 'unlisted', 'followers'].indexOf(String(event?.['visibility']));
+    // The default of a private account is the narrowest audience, and that of a public account the widest.
+    return event === undefined ? 0 : steps - (event['whileLocked'] ? 2 : 0);
+  },
+});
 
 export const postingDefaultEvents = {
   DefaultVisibilityChosen: defineEvent('DefaultVisibilityChosen', {
@@ -12,7 +23,7 @@ export const postingDefaultEvents = {
       whileLocked: field.boolean,
     },
     affects: [],
-    ifUndone: { warn: 'privacy change' },
+    ifUndone: keepNarrower,
     redaction: { placeholder: true },
   }),
 

@@ -1,5 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import { keepRestriction } from '../../model/undo-rule.ts';
 
 /**
  * All are off by default. `strangersApart` filters notifications from strangers, `hidesReadMarks` turns off read receipts, `localOnly` opts out of
@@ -7,6 +8,13 @@ import { field } from '../../../events/fields.ts';
  */
 export const privacyChoices = ['strangersApart', 'notSuggested', 'hidesReadMarks', 'localOnly', 'indexable'] as const;
 export type PrivacyChoice = (typeof privacyChoices)[number];
+
+const keepPrivate = keepRestriction('privacy setting', {
+  types: ['PrivacyChosen'],
+  per: 'choice',
+  // `indexable` is the only choice that exposes a user.
+  strictness: (event) => (event?.['on'] ? (event['choice'] === 'indexable' ? -1 : 1) : 0),
+});
 
 export const privacyEvents = {
   PrivacyChosen: defineEvent('PrivacyChosen', {
@@ -16,7 +24,7 @@ export const privacyEvents = {
     oldest: ({ choice }) => (choice === 'indexable' ? { version: 2, generation: 6 } : { version: 1, generation: 4 }),
     upcasters: { 1: (fields) => fields },
     affects: [],
-    ifUndone: { warn: 'privacy change' },
+    ifUndone: keepPrivate,
     redaction: { placeholder: true },
   }),
 };

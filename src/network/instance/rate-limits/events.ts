@@ -1,9 +1,15 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
+import { keepRestriction } from '../../model/undo-rule.ts';
 
 /** Its last event is the current exemption from an upgrade. Most sites never had one, and their stream is empty. */
 export const upgradeExemptionStream = 'rate-limits' as StreamName;
+
+const keepLimited = keepRestriction('revoked rate limit exemption', {
+  types: ['RateLimitExemptionSet'],
+  strictness: (event) => Number(!event?.['exempt']),
+});
 
 export const rateEvents = {
   /** Accounts that were created before this time, in milliseconds since the epoch, are exempt. Null ends the exemption permanently. */
@@ -19,6 +25,6 @@ export const rateEvents = {
     generation: 5,
     fields: { exempt: field.boolean },
     affects: ['cache'],
-    ifUndone: { warn: 'rate limit exemption change' },
+    ifUndone: keepLimited,
   }),
 };

@@ -7,6 +7,7 @@ import { isRecord } from '../../../platform/json.ts';
 import { eraseImage, hasClips, isImage, isErasedImage, type Image } from '../../model/image.ts';
 import { postTime, type PostId } from '../../model/post-id.ts';
 import { isGroupChange, changesMembers, type GroupChange } from '../groups/change.ts';
+import { keepDepartures } from '../groups/recovery.ts';
 import { isRemoteOrigin, type RemoteContent } from '../../model/remote.ts';
 
 // Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
@@ -41,7 +42,7 @@ export const messageEvents = {
     generation: 6,
     personal: ['text', 'media', 'contentWarning', 'remote'],
     affects: ['subscriptions'],
-    ifUndone: 'harmless',
+    ifUndone: keepDepartures,
     redaction: {
       rules: [
         {

@@ -1,8 +1,15 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parseConversationId } from '../direct-messages/events.ts';
+import { keepRestriction } from '../../model/undo-rule.ts';
 
 const fields = { conversationId: field.id(parseConversationId) };
+
+const keepForbidden = keepRestriction('privacy setting', {
+  types: ['GroupRejoinAllowed', 'GroupRejoinForbidden'],
+  per: 'conversationId',
+  strictness: (event) => Number(event?.type !== 'GroupRejoinAllowed'),
+});
 
 /** Whether a user who has left a group can be added again. The changes that other members see are messages (see `change.ts`). */
 export const groupEvents = {
@@ -10,14 +17,14 @@ export const groupEvents = {
     generation: 5,
     fields,
     affects: [],
-    ifUndone: 'harmless',
+    ifUndone: keepForbidden,
     redaction: { placeholder: true },
   }),
   GroupRejoinForbidden: defineEvent('GroupRejoinForbidden', {
     generation: 5,
     fields,
     affects: [],
-    ifUndone: { warn: 'privacy change' },
+    ifUndone: keepForbidden,
     redaction: { placeholder: true },
   }),
 };

@@ -1901,6 +1901,7 @@ export interface ObjectTypes {
     readonly registrationOpen: boolean;
     readonly removedTrends: ReadonlyArray<Source<'RemovedTrend'>>;
     readonly resolve: Source<'Resolved'>;
+    readonly restoredChannels?: Source<'RestoredChannels'> | null;
     readonly scheduledPosts: ReadonlyArray<Source<'ScheduledPost'>>;
     readonly search: Source<'SearchConnection'>;
     readonly sendsMail: boolean;
@@ -2015,6 +2016,10 @@ export interface ObjectTypes {
   Resolved: {
     readonly post?: Source<'Post'> | null;
     readonly user?: Source<'User'> | null;
+  };
+  RestoredChannels: {
+    readonly channels: ReadonlyArray<Source<'Channel'>>;
+    readonly restoredAt: number;
   };
   RetryDeliveriesPayload: {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;

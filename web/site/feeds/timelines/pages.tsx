@@ -4,6 +4,7 @@ import { lazy } from '../../../ui/lazy.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { outbox } from '../../model/outbox.ts';
 import { publicTimeline, getTimeline, type Timeline } from './timeline.ts';
+import { restoredChannels } from '../../model/restored-channels.ts';
 import { viewer } from '../../model/viewer.ts';
 import { CommunityHeader } from '../../components/community-header.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -26,6 +27,9 @@ import {
 import { role } from '../../identity/roles/role.ts';
 import { siteUrl } from '../../../base/urls.ts';
 
+const RestoredChannelsNotice = lazy(async () => (await import('../../content/channels/restored.tsx')).RestoredChannelsNotice, {
+  hideSpinner: true,
+});
 const UnreadAnnouncements = lazy(async () => (await import('../../moderation/announcements/card.tsx')).UnreadAnnouncements, {
   hideSpinner: true,
 });
@@ -42,6 +46,7 @@ export function Home() {
         <Composer />
       </div>
       <div class="home-notices" hidden={!isReady}>
+        {restoredChannels.value && <RestoredChannelsNotice />}
         {hasUnreadAnnouncements() && <UnreadAnnouncements />}
         <AddressPrompt onSettled={() => setPromptSettled(true)} />
       </div>

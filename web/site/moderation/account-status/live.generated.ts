@@ -7,9 +7,13 @@ export type RoleAndNoticesQuery = {
   readonly viewerRole: Role | null;
   readonly unreadStanding: number;
   readonly pendingChannelCount: number;
+  readonly restoredChannels: {
+    readonly restoredAt: string;
+    readonly channels: ReadonlyArray<{ readonly id: string; readonly name: string }>;
+  } | null;
 };
 export const roleAndNoticesQuery = (
-  "{viewerRole unreadStanding pendingChannelCount}"
+  "{viewerRole unreadStanding pendingChannelCount restoredChannels{restoredAt channels{id name}}}"
 ) as Operation<RoleAndNoticesQuery, Record<string, never>>;
 
 export type QueueLengthQuery = { readonly moderation: { readonly waiting: number } };

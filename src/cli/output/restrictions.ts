@@ -1,0 +1,33 @@
+import { streamOwner, userStreamOf, type StreamName } from '../../events/ids.ts';
+import { isChannelId } from '../../network/model/channel.ts';
+import type { AnyEvent, RestrictionLabel } from '../../network/model/undo-rule.ts';
+import type { CarriedOver } from '../../operations/recover/carry-over.ts';
+import type { Survey } from '../../operations/recover/survey.ts';
+import { sanitizeLine } from '../../text/control-characters.ts';
+import { counted } from '../../text/counted.ts';
+
+type Names = Pick<Survey, 'accounts' | 'channelNames'>;
+
+/** Returns one line for each channel and user. Whom a user has blocked or muted is private, so those are only counted. */
+export function describeRestrictions(title: string, carried: readonly CarriedOver[], { accounts, channelNames }: Names): string[] {
+  const byStream = new Map<StreamName, RestrictionLabel[]>();
+  for (const { stream, rule, events } of carried) {
+    if (!('describe' in rule)) continue;
+    const labels = events.flatMap((event) => rule.describe(event as AnyEvent, isChannelId(streamOwner(stream)!)) ?? []);
+    byStream.set(stream, [...(byStream.get(stream) ?? []), ...labels]);
+  }
+
+  const lines = [...byStream].map(([stream, labels]) => {
+    const owner = streamOwner(stream)!;
+    const parts = [...new Set(labels.map(({ noun }) => noun))].map((noun) => {
+      const matching = labels.filter((label) => label.noun === noun);
+      if (!isChannelId(owner)) return counted(matching.length, noun);
+      const handles = matching.flatMap(({ userId }) => (userId ? `@${accounts.get(userStreamOf(userId)) ?? 'deleted'}` : []));
+      return handles.length > 0 ? `${noun} of ${handles.join(', ')}` : noun;
+    });
+    const name = isChannelId(owner) ? `Channel "${sanitizeLine(channelNames.get(stream) ?? '')}" (${owner})` : `@${accounts.get(stream)}`;
+    return `  ${name}: ${parts.join('; ')}`;
+  });
+  // The few channels come last, where they stay on the screen.
+  return lines.length > 0 ? [title, ...lines.toSorted()] : [];
+}

@@ -1,0 +1,26 @@
+import type { UserId } from '../../../events/ids.ts';
+import { channelAccesses, channelPostings } from '../../model/channel.ts';
+import { findStricter, type AnyEvent, type Restriction } from '../../model/undo-rule.ts';
+
+const management = {
+  types: ['ChannelManagerAdded', 'ChannelManagerRemoved'],
+  per: 'userId',
+  strictness: (event: AnyEvent | undefined) => Number(event?.type !== 'ChannelManagerAdded'),
+};
+
+export const keepDemotions: Restriction = {
+  describe: (event) => ({ noun: 'demotion', userId: event['userId'] as UserId }),
+  carryOver: (undone, kept) => findStricter(management, undone, kept),
+};
+
+export const keepStricterRules: Restriction = {
+  describe: () => ({ noun: 'stricter rule' }),
+  carryOver(undone, kept) {
+    const before = kept.findLast(({ type }) => type === 'ChannelCreated' || type === 'ChannelRulesChanged')!;
+    // Both lists end with their strictest value.
+    const stricter = (rule: string, values: readonly string[]) =>
+      values.findLast((value) => value === before[rule] || value === undone.at(-1)![rule]);
+    const [access, posting] = [stricter('access', channelAccesses), stricter('posting', channelPostings)];
+    return access === before['access'] && posting === before['posting'] ? [] : [{ type: 'ChannelRulesChanged', access, posting }];
+  },
+};
