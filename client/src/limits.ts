@@ -27,6 +27,8 @@ export const feedWaitSeconds = 20;
 /** The server's limits for one batch of a migration. */
 export const migrationRowsMax = 1_000;
 export const migrationBytesMax = 1024 * 1024;
+/** How far ahead a migration looks for the rows of users, unless it is given an array. */
+export const migrationLookaheadBytes = 32 * 1024 * 1024;
 /** Posts whose dates are far apart are written one at a time. */
 export const migrationTimeoutMs = 300_000;
 

@@ -1,6 +1,7 @@
 import type { ClientContext } from './context.ts';
+import { HeldAuthors } from './held-authors.ts';
 import { fetchJson } from './http.ts';
-import { migrationBytesMax, migrationRowsMax, migrationTimeoutMs } from './limits.ts';
+import { migrationBytesMax, migrationLookaheadBytes, migrationRowsMax, migrationTimeoutMs } from './limits.ts';
 import { withRetries } from './retry.ts';
 import type { RetryOptions } from './types.ts';
 
@@ -53,21 +54,33 @@ interface BatchResult extends Omit<MigrationTotals, 'rejected'> {
   readonly position: string | null;
 }
 
-type Batch = { readonly row: MigrationRow; readonly line: string }[];
+type Rows = Iterable<MigrationRow> | AsyncIterable<MigrationRow>;
 
-/** Sends one batch at a time, so that the rows stay in order and need not fit in memory. A batch is safe to retry. */
-export async function migrate(
-  context: ClientContext,
-  rows: Iterable<MigrationRow> | AsyncIterable<MigrationRow>,
-  options: MigrateOptions = {},
-): Promise<MigrationTotals> {
+interface Entry {
+  readonly row: MigrationRow;
+  readonly line: string;
+  readonly bytes: number;
+}
+
+/** Sends one batch at a time, so that the rows need not fit in memory. A batch is safe to retry. */
+export async function migrate(context: ClientContext, rows: Rows, options: MigrateOptions = {}): Promise<MigrationTotals> {
   const url = new URL('migrate', context.url).href;
   let totals = { created: 0, unchanged: 0, rejected: 0 };
-  async function onTooLarge(row: MigrationRow): Promise<void> {
-    await options.onRejected?.(row, { code: 'row-invalid', message: `A row can have at most ${migrationBytesMax} bytes.` });
+  const held = new HeldAuthors();
+  async function reject(row: MigrationRow, code: string, message: string): Promise<void> {
+    held.add(row, code);
+    await options.onRejected?.(row, { code, message });
     totals = { ...totals, rejected: totals.rejected + 1 };
   }
-  for await (const batch of toBatches(rows, onTooLarge)) {
+  for await (const entries of toBatches(usersFirst(rows))) {
+    const batch: Entry[] = [];
+    for (const entry of entries) {
+      const reason = held.explain(entry.row);
+      if (entry.bytes > migrationBytesMax) await reject(entry.row, 'row-invalid', `A row can have at most ${migrationBytesMax} bytes.`);
+      else if (reason === undefined) batch.push(entry);
+      else await reject(entry.row, 'user-rejected', reason);
+    }
+    if (batch.length === 0) continue;
     const body = batch.map(({ line }) => line).join('');
     const { created, unchanged, rejected, position } = await withRetries(
       context,
@@ -80,33 +93,50 @@ export async function migrate(
         ),
     );
     if (position) context.position.advanceTo(position);
-    for (const { line, code, message } of rejected) await options.onRejected?.(batch[line - 1]!.row, { code, message });
-    totals = { created: totals.created + created, unchanged: totals.unchanged + unchanged, rejected: totals.rejected + rejected.length };
+    for (const { line, code, message } of rejected) await reject(batch[line - 1]!.row, code, message);
+    totals = { ...totals, created: totals.created + created, unchanged: totals.unchanged + unchanged };
     options.onProgress?.(totals);
   }
   return totals;
 }
 
-async function* toBatches(
-  rows: Iterable<MigrationRow> | AsyncIterable<MigrationRow>,
-  onTooLarge: (row: MigrationRow) => Promise<void>,
-): AsyncGenerator<Batch> {
+/** A user's row decides who can read their posts, so it overtakes the other rows. Those stay in order. */
+async function* usersFirst(rows: Rows): AsyncGenerator<Entry> {
   const encoder = new TextEncoder();
-  let batch: Batch = [];
+  const lookaheadBytes = Array.isArray(rows) ? Infinity : migrationLookaheadBytes;
+  const waiting = new Set<Entry>();
   let bytes = 0;
   for await (const row of rows) {
     const line = `${JSON.stringify(row, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value))}\n`;
-    const { length } = encoder.encode(line);
-    if (length > migrationBytesMax) {
-      await onTooLarge(row);
+    const entry = { row, line, bytes: encoder.encode(line).length };
+    if (row.type === 'user') {
+      yield entry;
       continue;
     }
-    if (batch.length === migrationRowsMax || bytes + length > migrationBytesMax) {
+    waiting.add(entry);
+    bytes += entry.bytes;
+    if (bytes < lookaheadBytes + migrationBytesMax) continue;
+    for (const oldest of waiting) {
+      if (bytes - oldest.bytes < lookaheadBytes) break;
+      waiting.delete(oldest);
+      bytes -= oldest.bytes;
+      yield oldest;
+    }
+  }
+  yield* waiting;
+}
+
+/** A row that is too large gets a batch of its own. */
+async function* toBatches(entries: AsyncIterable<Entry>): AsyncGenerator<readonly Entry[]> {
+  let batch: Entry[] = [];
+  let bytes = 0;
+  for await (const entry of entries) {
+    if (batch.length === migrationRowsMax || bytes + entry.bytes > migrationBytesMax) {
       yield batch;
       [batch, bytes] = [[], 0];
     }
-    batch.push({ row, line });
-    bytes += length;
+    batch.push(entry);
+    bytes += entry.bytes;
   }
-  if (batch.length > 0) yield batch;
+  yield batch;
 }

@@ -1,4 +1,5 @@
 const idBytes = 16;
+const timestampBytes = 6;
 /** Four ids is the largest typed array that V8 stores on its heap, without a separate backing buffer. */
 const capacityMin = 4 * idBytes;
 
@@ -25,6 +26,17 @@ export class IdSet {
   has(id: string): boolean {
     parseInto(target, id);
     return this.#find() >= 0;
+  }
+
+  /** Whether the set has this UUIDv7 with any timestamp. Unlike `has`, it takes linear time. */
+  hasWithAnyTime(id: string): boolean {
+    parseInto(target, id);
+    for (let from = 0; from < this.#size * idBytes; from += idBytes) {
+      let offset = idBytes - 1;
+      while (offset >= timestampBytes && this.#bytes[from + offset] === target[offset]) offset--;
+      if (offset < timestampBytes) return true;
+    }
+    return false;
   }
 
   add(id: string): void {

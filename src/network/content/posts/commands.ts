@@ -1,7 +1,7 @@
 import { isDataJson } from '../../model/data.ts';
 import { hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails, inChannel } from './details.ts';
 import { isPostHistory } from './history.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { idTimestamp, parsePostId, undatedPostTime } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import type { PostHistory } from '../../model/post-row.ts';
 import { limits } from '../../../config/limits.ts';
@@ -140,6 +140,9 @@ function decidePost(
   if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);
   // A restarted import sends the same post ids again, possibly after the actor's deduplication window has passed.
   if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
+  // Such an id is a date and a hash. A second export may have another date for the same post, or none.
+  const isDerived = history ?? details?.migratedId ?? idTimestamp(postId) === undatedPostTime;
+  if (isDerived && state.deletedPosts?.hasWithAnyTime(postId)) return accept();
   if (refused) return reject('post-rejected');
   const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
   return accept(

@@ -5,8 +5,8 @@ import type { FollowState } from '../../graph/follows/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
 
 interface MigrationState {
-  /** The users and posts that were followed or liked by a migration. They are kept forever, so that repeating it revives nothing. */
-  migratedTargets: IdSet | undefined;
+  /** The users and posts that were unfollowed or unliked, or liked by a migration. They are kept forever, so that no migration revives anything. */
+  settledTargets: IdSet | undefined;
 }
 
 const migrateFollow = defineCommand('MigrateFollow', {
@@ -15,9 +15,9 @@ const migrateFollow = defineCommand('MigrateFollow', {
   fields: { followeeId: field.userId, originalTime: field.integer },
   fingerprint: ['followeeId'],
   conflictKey: ({ followeeId }) => followeeId,
-  decide({ followeeId, originalTime }, { userId, followees, migratedTargets }: MigrationState & FollowState & ActorState) {
+  decide({ followeeId, originalTime }, { userId, followees, settledTargets }: MigrationState & FollowState & ActorState) {
     if (followeeId === userId) return reject('cannot-follow-self');
-    return followees?.has(followeeId) || migratedTargets?.has(followeeId)
+    return followees?.has(followeeId) || settledTargets?.has(followeeId)
       ? accept()
       : accept({ type: 'UserFollowed', followeeId, originalTime });
   },
@@ -29,19 +29,22 @@ const migrateLike = defineCommand('MigrateLike', {
   fields: { postId: field.id(parsePostId), authorId: field.userId, originalTime: field.integer },
   fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,
-  decide: ({ postId, authorId, originalTime }, { migratedTargets }: MigrationState) =>
-    migratedTargets?.has(postId) ? accept() : accept({ type: 'PostLiked', postId, authorId, originalTime }),
+  decide: ({ postId, authorId, originalTime }, { settledTargets }: MigrationState) =>
+    settledTargets?.has(postId) ? accept() : accept({ type: 'PostLiked', postId, authorId, originalTime }),
 });
 
-function remember(state: MigrationState, target: string, originalTime: number | undefined): void {
-  if (originalTime !== undefined) (state.migratedTargets ??= new IdSet()).add(target);
+function remember(state: MigrationState, target: string): void {
+  (state.settledTargets ??= new IdSet()).add(target);
 }
 
 const handlers: EventHandlers<MigrationState> = {
-  UserFollowed: (state, { followeeId, originalTime }) => remember(state, followeeId, originalTime),
-  PostLiked: (state, { postId, originalTime }) => remember(state, postId, originalTime),
+  UserUnfollowed: (state, { followeeId }) => remember(state, followeeId),
+  PostUnliked: (state, { postId }) => remember(state, postId),
+  PostLiked(state, { postId, originalTime }) {
+    if (originalTime !== undefined) remember(state, postId);
+  },
 };
 
-const initial: MigrationState = { migratedTargets: undefined };
+const initial: MigrationState = { settledTargets: undefined };
 
 export const migrationCommands = { initial, rejections: [], commands: [migrateFollow, migrateLike], handlers } as const;

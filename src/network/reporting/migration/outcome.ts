@@ -5,6 +5,7 @@ export interface Rejected {
     | 'row-invalid'
     | 'conflict'
     | 'user-not-found'
+    | 'user-rejected'
     | 'post-not-found'
     | 'handle-taken'
     | 'account-suspended'

@@ -1,11 +1,13 @@
 import { hash } from 'node:crypto';
-import { deriveTimedId, type UserId } from '../../../events/ids.ts';
+import { deriveTimedId } from '../../../events/ids.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import type { CreatePost } from '../../content/posts/commands.ts';
 import { idTimestamp, type PostId } from '../../model/post-id.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
+import type { Author } from './authors.ts';
+import { findDeletedPosts, recordPosts } from './ledger.ts';
 import { compare, notFound, type Outcome } from './outcome.ts';
-import { findMigratedPosts, type KnownPost, type KnownUser } from './queries.ts';
+import { findMigratedPosts, type KnownPost } from './queries.ts';
 import type { MigratedPost } from './rows.ts';
 import { sendWrites, toOutcome, usersAtOnce, type MigrationServices } from './send.ts';
 
@@ -15,7 +17,7 @@ import { sendWrites, toOutcome, usersAtOnce, type MigrationServices } from './se
 /** The most by which the dates in one group differ. */
 const groupSpanMs = 3_600_000;
 
-type Users = ReadonlyMap<string, KnownUser>;
+type Users = ReadonlyMap<string, Author>;
 type Parent = Pick<KnownPost, 'postId' | 'authorId'> & { readonly isFollowersOnly: boolean };
 
 /** Returns once the read model shows the posts. */
@@ -30,13 +32,38 @@ export async function migratePosts(services: MigrationServices, rows: readonly M
   // A further round has the parents that a concurrent request created, as when a client has retried too early.
   for (;;) {
     const posts = await findAll();
-    const isNew = (row: MigratedPost) => !posts.has(row.id) && !outcomes.has(row) && firstById.get(row.id) === row && users.has(row.author);
-    const written = await writeInOrder(services, rows.filter(isNew), users, posts);
+    const absent = rows.filter((row) => !posts.has(row.id) && !outcomes.has(row) && users.has(row.author));
+    const deleted = await findDeletedPosts(
+      services,
+      absent.map(({ id }) => id),
+    );
+    for (const row of absent) {
+      const outcome = deleted.has(row.id) ? 'unchanged' : checkAuthorsRow(row, users.get(row.author)!);
+      if (outcome) outcomes.set(row, outcome);
+    }
+    const fresh = absent.filter((row) => !outcomes.has(row) && firstById.get(row.id) === row);
+    // The posts that exist are included, because the ledger lacks those that an earlier release migrated.
+    await recordPosts(
+      services,
+      new Map([
+        ...[...posts].map(([id, { postId }]) => [id, postId] as const),
+        ...fresh.map((row) => [row.id, postIdOf(row, users)] as const),
+      ]),
+    );
+    const written = await writeInOrder(services, fresh, users, posts);
     for (const [row, outcome] of written) outcomes.set(row, outcome);
     if (written.size > 0) await waitForLogTail(services);
     if (written.size === 0 || outcomes.size === rows.length)
       return rows.map((row) => outcomes.get(row) ?? explainUnwritten(row, users, posts));
   }
+}
+
+/** Even a followers-only post is held back, because anyone could follow an account that should be private. */
+function checkAuthorsRow({ line, author }: MigratedPost, { row }: Author): Outcome | undefined {
+  if (row === undefined) return undefined;
+  const cause = row === 'rejected' ? 'was rejected' : 'may be among the invalid lines';
+  const message = `The row of the user ${JSON.stringify(author)} ${cause}, so it is unknown whether their account is private. Send a valid row for them, and then this row again.`;
+  return { line, code: 'user-rejected', message };
 }
 
 function explainUnwritten(row: MigratedPost, users: Users, posts: ReadonlyMap<string, KnownPost>): Outcome {
@@ -100,7 +127,7 @@ function takeGroup(waiting: MigratedPost[], parents: ReadonlyMap<string, Parent>
 }
 
 function toCommand(row: MigratedPost, users: Users, parent: Parent | undefined): CreatePost {
-  const { id, text, createdAt, visibility, details } = row;
+  const { id, text, visibility, details } = row;
   const author = users.get(row.author)!;
   // A mentioned user may have been deleted, which must not keep the post out.
   const mentions = row.mentions.flatMap((user) => users.get(user)?.handle ?? []);
@@ -108,15 +135,15 @@ function toCommand(row: MigratedPost, users: Users, parent: Parent | undefined):
   const listsMentions = mentions.length > 0 || extractEntities(text).handles.length > 0;
   return {
     type: 'CreatePost',
-    postId: postIdOf(author.userId, id, createdAt),
+    postId: postIdOf(row, users),
     text,
     details: { ...details, ...(listsMentions && { mentions }), migratedId: id },
-    closed: visibility === undefined ? author.locked || parent?.isFollowersOnly === true : visibility === 'FOLLOWERS',
+    closed: visibility === undefined ? author.isPrivate || parent?.isFollowersOnly === true : visibility === 'FOLLOWERS',
     ...(parent && { inReplyTo: { postId: parent.postId, authorId: parent.authorId } }),
   };
 }
 
-/** An actor ignores a post id that it has seen, even after a deletion. This derivation must therefore never change. */
-function postIdOf(authorId: UserId, externalId: string, createdAt: number): PostId {
-  return deriveTimedId(createdAt, hash('sha256', `migrated ${authorId} ${externalId}`, 'buffer')) as PostId;
+/** An actor ignores a post id that it has seen, and a deleted one with any date. This derivation must therefore never change. */
+function postIdOf({ id, author, createdAt }: MigratedPost, users: Users): PostId {
+  return deriveTimedId(createdAt, hash('sha256', `migrated ${users.get(author)!.userId} ${id}`, 'buffer')) as PostId;
 }

@@ -12,6 +12,8 @@ export interface KnownUser {
   readonly name: string;
   readonly bio: string;
   readonly data: DataJson | null;
+  /** Milliseconds since the epoch. */
+  readonly createdAt: number;
   readonly locked: boolean;
   /** The account is private, or has been. */
   readonly wasLocked: boolean;
@@ -31,7 +33,7 @@ export interface KnownPost {
 export function findKnownUsers(db: Queryable, externalIds: readonly string[]): Promise<Map<string, KnownUser>> {
   return findByExternalId(
     db,
-    `select users.id as "userId", handle, name, bio, user_data as data,
+    `select users.id as "userId", handle, name, bio, user_data as data, users.created_at::float8 as "createdAt",
         exists (select from ${live}.locks where locks.user_id = users.id and ended is null) as locked,
         exists (select from ${live}.locks where locks.user_id = users.id) as "wasLocked"
       from ${live}.external_users link join ${live}.users on users.id = link.user_id where link.external_id = wanted.id order by link.place limit 1`,
@@ -48,6 +50,15 @@ export function findMigratedPosts(db: Queryable, externalIds: readonly string[])
       from (select * from ${live}.posts where migrated_id = wanted.id offset 0) posts where not ${isDeleted('author_id')} order by place limit 1`,
     externalIds,
   );
+}
+
+/** Counts the user's migrated posts that anyone can read. */
+export async function countOpenMigratedPosts(db: Queryable, userId: UserId): Promise<number> {
+  const [row] = await db.query<{ count: number }>({
+    text: `select count(*)::int from ${live}.posts where author_id = $1 and migrated_id is not null and not closed`,
+    values: [userId],
+  });
+  return row!.count;
 }
 
 async function findByExternalId<Row>(db: Queryable, select: string, externalIds: readonly string[]): Promise<Map<string, Row>> {

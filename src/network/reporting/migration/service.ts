@@ -5,6 +5,7 @@ import { externalIdRule, parseExternalId } from '../../identity/external-users/e
 import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import { findInvalidUsers } from './invalid-users.ts';
 import { migrateRows } from './migrate.ts';
 import { addOutcomes, type MigrationResult } from './outcome.ts';
 import { findMigratedPosts } from './queries.ts';
@@ -20,7 +21,8 @@ export async function migrateLines(context: Context, text: string): Promise<Migr
   if (lines.filter((line) => line.trim() !== '').length > limits.migrationRowsMax)
     throw badUserInput(`A request can have at most ${limits.migrationRowsMax} rows. Send the others in further requests.`);
   const { rows, invalid } = parseLines(lines, 1, context.services.clock.now());
-  const result = addOutcomes({ created: 0, unchanged: 0, rejected: invalid }, await migrateRows(context.services, rows));
+  const invalidUsers = findInvalidUsers(invalid.map(({ line }) => lines[line - 1]!));
+  const result = addOutcomes({ created: 0, unchanged: 0, rejected: invalid }, await migrateRows(context.services, rows, invalidUsers));
   return { ...result, rejected: result.rejected.toSorted((a, b) => a.line - b.line) };
 }
 

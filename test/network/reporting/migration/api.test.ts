@@ -20,6 +20,8 @@ const as = (externalId: string, document: string, variables = {}) => product.ser
 const find = async (externalId: string, fields: string) =>
   (await product.server.request(`query ($externalId: ID!) { postByExternalId(externalId: $externalId) { ${fields} } }`, { externalId }))
     .postByExternalId;
+const logIn = (externalId: string) =>
+  product.server.request('mutation ($externalId: ID!) { ensureUser(input: { externalId: $externalId }) { __typename } }', { externalId });
 const logLength = async () => (await product.system.node.log.tail())!.position.commit;
 
 async function send(rows: readonly (object | string)[] | string, token = serverKey) {
@@ -159,6 +161,61 @@ test('a row makes an existing account private before its posts arrive, but only 
   await early.act('unlockAccount', 'commandId: "1"');
   expect(await send([row])).toMatchObject({ rejected: [{ code: 'conflict' }] });
   expect(await early.viaServer.request('{ viewer { locked } }')).toEqual({ viewer: { locked: false } });
+  expect(await send([post('also of early', early.externalId, 2)])).toMatchObject({ created: 1 });
+  expect(await find('also of early', 'id'), 'it was private in the product').toBeNull();
+});
+
+test.for([
+  ['a wrong value', (id: string) => user(id, { locked: 1 })],
+  ['a wrong type', (id: string) => ({ type: 'User', id, locked: true })],
+  ['damaged JSON', (id: string) => `{"type": "user", "id": "${id}", "bio": "say "hi"", "locked": true}`],
+] as const)("a user's row with %s holds back their posts, also in later requests, until it is corrected", async ([name, toRow]) => {
+  const { externalId } = await product.customer();
+  const posts = [post(name, externalId, 1), post(`${name} 2`, externalId, 2, { visibility: 'FOLLOWERS' })];
+  const held = { code: 'user-rejected' };
+  expect(await send([posts[0]!, toRow(externalId)])).toMatchObject({ created: 0, rejected: [held, { code: 'row-invalid' }] });
+  expect(await send(posts)).toMatchObject({ created: 0, rejected: [held, held] });
+  expect(await send([...posts, user(externalId, { locked: true })])).toMatchObject({ created: 3, rejected: [] });
+  expect(await find(name, 'id')).toBeNull();
+});
+
+test("a line that may be anyone's row holds back the posts of users who have none", async () => {
+  const { externalId } = await product.customer();
+  const result = await send(['{"type": "user", "i', post('of unknown', externalId, 1), user('known'), post('of known', 'known', 1)]);
+  expect(result).toMatchObject({ created: 2, rejected: [{ code: 'row-invalid' }, { line: 2, code: 'user-rejected' }] });
+});
+
+test('a rejected row counts even if the user logs in only afterwards', async () => {
+  await send([user('first', { handle: 'wanted' })]);
+  expect(await send([user('second', { handle: 'wanted', locked: true })])).toMatchObject({ rejected: [{ code: 'handle-taken' }] });
+  await logIn('second');
+  expect(await send([post('of second', 'second', 1)])).toMatchObject({ rejected: [{ code: 'user-rejected' }] });
+});
+
+test("a private user's row says so if their posts came first and are public", async () => {
+  const { externalId } = await product.customer();
+  await send([post('too soon', externalId, 1)]);
+  const { rejected } = await send([user(externalId, { locked: true })]);
+  expect(rejected).toMatchObject([{ code: 'conflict', message: expect.stringContaining('anyone can read 1 post') }]);
+});
+
+test('the client sends users first, and holds back posts for the rows that the server cannot attribute', async () => {
+  const [late, large, nameless] = [await product.customer(), await product.customer(), await product.customer()];
+  const filler = Array.from({ length: limits.migrationRowsMax }, () => post('filler', 'nobody', 1));
+  async function run(...rows: object[]) {
+    const codes = new Map<unknown, string>();
+    await product.server.migrate((rows as MigrationRow[]).values(), {
+      onRejected: (row, { code }) => codes.set('id' in row && row.id, code),
+    });
+    return codes;
+  }
+  const tooLarge = user(large.externalId, { locked: true, bio: 'x'.repeat(limits.migrationBytesMax) });
+  const posts = [post('of late', late.externalId, 1), post('of large', large.externalId, 1)];
+  const codes = await run(...posts, ...filler, user(late.externalId, { locked: true }), tooLarge);
+  expect([codes.get('of late'), codes.get('of large')]).toEqual([undefined, 'user-rejected']);
+  expect(await find('of late', 'id')).toBeNull();
+  const withoutId = { type: 'user', user_id: nameless.externalId, locked: true };
+  expect((await run(withoutId, ...filler, post('of nameless', nameless.externalId, 1))).get('of nameless')).toBe('user-rejected');
 });
 
 test('the client reports a row that fits in no request, and accepts a bigint as an id', async () => {
@@ -194,6 +251,24 @@ test('running it again revives nothing that was undone or deleted, also after an
   expect(await send(rows)).toMatchObject({ created: 0, unchanged: 6, rejected: [{ code: 'account-deleted' }, { code: 'user-not-found' }] });
   expect(await logLength()).toBe(before);
   expect(await find('goes', 'id')).toBeNull();
+
+  const changed = [post('goes', 'u1', 5), post('goes', 'u2', 2), post('of u3', 'u1', 3), user('u3', { handle: 'another' })];
+  for (const row of changed) expect(await send([row])).toMatchObject({ created: 0 });
+  expect(await logLength()).toBe(before);
+});
+
+test('a deleted account that had logged in first does not return, and neither do its rows after a new sign-up', async () => {
+  const { externalId } = await product.customer();
+  const rows = [user(externalId), user('r1'), post('of former', externalId, 1), { type: 'follow', follower: 'r1', followee: externalId }];
+  await send(rows);
+  await product.server.request('mutation ($externalId: ID!) { deleteUser(input: { externalId: $externalId }) { __typename } }', {
+    externalId,
+  });
+  const deleted = { code: 'account-deleted' };
+  expect(await send(rows)).toMatchObject({ created: 0, rejected: [deleted, {}, {}] });
+  await logIn(externalId);
+  const recent = post('of returned', externalId, 0, { createdAt: new Date(Date.now() + 1_000).toISOString() });
+  expect(await send([...rows, recent])).toMatchObject({ created: 1, rejected: [deleted, deleted] });
 });
 
 test('concurrent runs of the client write each row once, beyond the size of a request and the rate limits', async () => {

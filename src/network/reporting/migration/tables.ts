@@ -1,0 +1,36 @@
+import type { StateTableSql } from '../../../projections/migrate.ts';
+import { keepRows } from '../../model/recovery.ts';
+import type { StateTable } from '../../model/state-table.ts';
+
+export const ledgerTables: StateTableSql = {
+  name: 'the ledger of migrations',
+  schema: 'starling',
+  sql: `
+create table if not exists starling.migrated_users (
+  -- A hash of the external id.
+  key text collate "C" primary key,
+  -- Null until the user has an account. Once that account is deleted, this never changes.
+  user_id uuid,
+  -- Whether the user's latest row was rejected. Null until a row has arrived.
+  is_rejected boolean,
+  -- The latest value of "locked" in the user's rows.
+  is_private boolean);
+create table if not exists starling.migrated_posts (
+  key text collate "C" primary key,
+  post_id uuid not null);`,
+};
+
+const policies = {
+  notInLogBecause: 'erasure removes external ids from the log',
+  backup: 'all',
+  // A row says that something was deleted only if the read model agrees.
+  onRecovery: keepRows,
+  onAccountDeletion: 'keep',
+  expiry: 'never',
+  onErasure: { skipBecause: 'it has only hashes and ids, which must outlive a deletion' },
+} as const;
+
+export const ledgerState: StateTable[] = [
+  { name: 'starling.migrated_users', description: 'the record of which users were migrated, and whose rows were rejected', ...policies },
+  { name: 'starling.migrated_posts', description: 'the record of which posts were migrated', ...policies },
+];
