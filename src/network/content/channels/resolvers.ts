@@ -17,6 +17,7 @@ import { mayCreateChannels, setChannelCreators } from './service/creators.ts';
 import { createChannel, updateChannel, deleteChannel, suspendChannel } from './service/manage.ts';
 import { joinChannel, leaveChannel, setChannelOptions } from './service/membership.ts';
 import { setChannelRole } from './service/roles.ts';
+import { findRestoredChannels } from './restored/service.ts';
 import { channelCreators } from './setting.ts';
 import { loadChannel, isStaff, mayStartThread } from './service/access.ts';
 import { getExternalId } from '../../identity/external-users/service/read.ts';
@@ -38,6 +39,7 @@ export const resolvers = {
     channels: (_, args, context) => listChannels(context, args),
     ownChannelPosts: (_, args, context) => listOwnChannelPosts(context, args),
     pendingChannelCount: (_, args, context) => countPendingChannels(context, args),
+    restoredChannels: (_, __, context) => findRestoredChannels(context),
     mayCreateChannels: (_, __, context) => mayCreateChannels(context),
   },
   Mutation: {

@@ -5,7 +5,6 @@ import { rewinds } from './setting.ts';
 export const rewindsFeature: Feature<'rewinds'> = {
   events: rewindEvents,
   settings: [rewinds],
-  resolvers: () => import('./resolvers.ts'),
   jobs: () => import('./jobs.ts'),
   export: { noneBecause: 'it stores nothing about users' },
 };

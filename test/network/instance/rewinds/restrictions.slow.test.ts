@@ -2,7 +2,7 @@ import { join as joinPath } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { formatPosition } from '../../../../src/events/position.ts';
-import { findRestoredChannels } from '../../../../src/network/instance/rewinds/service.ts';
+import { findRestoredChannels } from '../../../../src/network/content/channels/restored/service.ts';
 import { rewinds } from '../../../../src/network/instance/rewinds/setting.ts';
 import { runCommand } from '../../../support/command-line.ts';
 import { quietJob, type Member } from '../../../support/moderated-site.ts';

@@ -1,10 +1,10 @@
-import { limits } from '../../../config/limits.ts';
-import { viewerOf } from '../../../gateway/context.ts';
-import { findChannels } from '../../content/channels/queries.ts';
-import type { ChannelRow } from '../../model/channel.ts';
-import type { Context } from '../../model/context.ts';
+import { limits } from '../../../../config/limits.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
+import { findChannels } from '../queries.ts';
+import type { ChannelRow } from '../../../model/channel.ts';
+import type { Context } from '../../../model/context.ts';
 import { findManagedPrivateChannels } from './queries.ts';
-import { rewinds } from './setting.ts';
+import { rewinds } from '../../../instance/rewinds/setting.ts';
 
 interface RestoredChannels {
   /** Milliseconds since the epoch. */
