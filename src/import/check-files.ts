@@ -3,7 +3,7 @@ import { isPublicOrUnlisted } from '../network/content/posts/details.ts';
 import { createReadContext, type ReadContext } from './archive/reading.ts';
 import type { FollowsFile } from './follows-file.ts';
 import { openFollows } from './follows-format.ts';
-import { createSkippedRows, type OnSkipped, type Skipped } from './skipped.ts';
+import { createSkippedRows, type OnSkipped, type Skipped, sumByReason } from './skipped.ts';
 import { createOrderCheck } from './links.ts';
 import { findFollowingFile, type Following, readFollowing } from './personal/following-file.ts';
 import { type ArchivedMessage, readMessages } from './personal/messages-file.ts';
@@ -15,6 +15,9 @@ import { openReactions, type ReactionsFile, readReactions } from './reactions-fi
 import { ImportFileError } from './text/import-file-error.ts';
 import type { FileUser } from './users.ts';
 import type { Ignored } from './columns/ignored.ts';
+import { ChosenValues, type ColumnValue } from './columns/chosen-values.ts';
+import { suggestDateColumn } from './columns/dates.ts';
+import { excludedReason } from './columns/marks.ts';
 import { surveyColumns } from './columns/survey.ts';
 
 export interface ImportFiles {
@@ -36,6 +39,10 @@ export interface ImportFiles {
   readonly dateColumn?: string | undefined;
   /** Columns that do not mark rows as private or deleted, whatever their names suggest. */
   readonly ignoreColumns?: readonly string[] | undefined;
+  /** Values whose rows are imported, whatever Starling would make of them. */
+  readonly keepValues?: readonly ColumnValue[] | undefined;
+  /** Values whose rows are skipped. */
+  readonly skipValues?: readonly ColumnValue[] | undefined;
 }
 
 /** The input files, after each has been read completely and validated. */
@@ -59,11 +66,14 @@ export interface CheckedFiles {
   readonly ignored: readonly Ignored[];
   /** Posts for all members of a members-only site, which become followers-only. */
   readonly narrowed: number;
+  /** The column of the posts that seems to have their dates, unless the dates are kept. */
+  readonly unusedDateColumn: string | undefined;
 }
 
 /** @throws {ImportFileError} */
 export async function checkFiles(files: ImportFiles, context: CheckContext): Promise<CheckedFiles> {
-  const reading = { ...createReadContext(context), ignoreColumns: files.ignoreColumns };
+  const chosenValues = new ChosenValues(files.keepValues, files.skipValues);
+  const reading = { ...createReadContext(context), ignoreColumns: files.ignoreColumns, chosenValues };
   const skippedRows = createSkippedRows();
   const followingFile = files.follows === undefined ? undefined : await findFollowingFile(files.follows, context.signal);
   const follows =
@@ -81,6 +91,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     files.reactions === undefined
       ? undefined
       : await withMarks(await openReactions(files.reactions, naming), ({ user, post, kind }) => [user, post, kind], reading);
+  chosenValues.requireColumns(files.posts ?? files.follows ?? files.messages!);
   const media = { images: 0, others: 0 };
   const state: CheckState = {
     ...context,
@@ -131,6 +142,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     ]),
     ...(unknown > 0 ? [{ what: 'likes and reposts of posts that the posts file does not have', count: unknown }] : []),
   ];
+  const reasons = sumByReason(leftOut).map(({ what }) => what);
   return {
     follows,
     following,
@@ -144,7 +156,8 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     newcomers: [...state.newcomers],
     privateAuthors: state.privateAuthors,
     leftOut: leftOut.filter(({ count }) => count > 0),
-    ignored: reading.ignored.list(),
+    ignored: reading.ignored.list((column) => reasons.some((what) => what.endsWith(excludedReason('', column)))),
+    unusedDateColumn: posts?.format === 'table' && !posts.date ? suggestDateColumn(posts.layout) : undefined,
     narrowed: archive?.posts.filter(({ isNarrowed }) => isNarrowed).length ?? 0,
   };
 }

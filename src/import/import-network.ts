@@ -54,6 +54,8 @@ export interface ImportSummary {
   readonly ignored?: readonly Ignored[];
   /** Posts for all members of a members-only site, which became followers-only. */
   readonly narrowed?: number;
+  /** The posts are dated today, although this column seems to have their dates. */
+  readonly unusedDateColumn?: string;
   /** Posts that the operator should review. */
   readonly warnings?: readonly Skipped[];
   /** The first items of `leftOut` and `warnings`, by their `what`. */
@@ -225,10 +227,11 @@ export async function previewImport(request: ImportFiles, context: CheckContext)
   };
 }
 
-function noticesAbout({ ignored, narrowed }: CheckedFiles, accounts: readonly ArchivedAccount[]) {
+function noticesAbout({ ignored, narrowed, unusedDateColumn }: CheckedFiles, accounts: readonly ArchivedAccount[]) {
   return {
     ...(ignored.length > 0 && { ignored }),
     ...(narrowed > 0 && { narrowed }),
+    ...(unusedDateColumn && { unusedDateColumn }),
     ...(accounts.some(({ network, locked }) => network === 'twitter' && !locked) && { hasPublicTweets: true as const }),
   };
 }

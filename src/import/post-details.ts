@@ -52,14 +52,18 @@ export function findDetailColumns(header: Row): DetailColumns | undefined {
   return Object.values(columns).some((found) => found.length > 0) ? columns : undefined;
 }
 
+export const isFilled = (cell = ''): boolean => cell.trim() !== '' && !isMissing(cell);
+
 /** Returns the details in a row, undefined if it has none, or an error message. */
 export function parseDetailCells(row: Row, columns: DetailColumns): PostDetails | string | undefined {
-  const cell = (name: keyof DetailColumns) => columns[name].map((at) => row[at]?.trim()).find((text) => text && !isMissing(text));
-  const isSet = (name: keyof DetailColumns) => parseBoolean(cell(name) ?? 'false') !== false;
-  const word = cell('visibility') ?? 'public';
+  const cells = (name: keyof DetailColumns) => columns[name].map((at) => row[at]?.trim() ?? '');
+  const cell = (name: keyof DetailColumns) => cells(name).find(isFilled);
+  const isSet = (name: keyof DetailColumns) => cells(name).some((text) => isFilled(text) && parseBoolean(text) !== false);
+  // Here, "None" can also mean that nobody may see the post.
+  const word = cells('visibility').find((text) => isFilled(text) || text === 'None') ?? 'public';
   const audience = parseAudience(word);
   if (audience === undefined)
-    return `the visibility ${quote(word)} is not supported: remove such posts, or change it to public, unlisted or followers`;
+    return `the visibility ${quote(word)} is not supported: change it to public, unlisted or followers, or skip such posts with --skip-values COLUMN=VALUE`;
   const details = toPostDetails(isSet('protected') ? 'followers' : audience, cell('warning'), isSet('sensitive'));
   if (!hasValidWarning(details)) return 'the content warning is too long or damaged';
   return Object.keys(details).length > 0 ? details : undefined;

@@ -7,16 +7,17 @@ import { type OnSkipped, type Skipped, skippedItem } from './skipped.ts';
 import { type LinkColumns, type Links, parseFileId, parseLinks } from './links.ts';
 import type { ArchivedAccount } from './personal/archived-account.ts';
 import { parseImages, type ImageColumns, type PostImages } from './images/columns.ts';
-import { type DetailColumns, parseDetailCells } from './post-details.ts';
+import { type DetailColumns, isFilled, parseDetailCells } from './post-details.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 import { isRepeatedHeader, type Layout, readRows, checkRepeatedHeader } from './text/layout.ts';
 import { readLines } from './text/lines.ts';
 import { unescapeHtml, paragraphsToText } from './text/markup.ts';
 import { isMissingText } from '../text/cells.ts';
+import { concernsAudience } from '../text/row-marks.ts';
 import { isBlank, oneColumn, type Row } from './text/rows.ts';
 import { type FileUser, type Naming, parseUser, invalidUserMessage } from './users.ts';
 import { parseDateCell } from './columns/dates.ts';
-import { checkMarks, excludedReason, type Excluded } from './columns/marks.ts';
+import { checkMarks, excludedReason, type Excluded, type MarkColumn } from './columns/marks.ts';
 import type { SurveyedColumns } from './columns/survey.ts';
 
 export interface Post extends Links, PostImages {
@@ -120,20 +121,28 @@ export function readPosts(file: PostsFile, onSkipped?: OnSkipped): AsyncGenerato
   return withoutExcluded(file.areNewestFirst ? readReversed(file) : readPostRows(file), onSkipped);
 }
 
-type TableRow = Post | (Excluded & Pick<Post, 'id' | 'line'>);
+/** `statesAudience` is set on a reply whose row says who can read it. `isPrivate` is set on a row that is excluded for its audience. */
+type TableRow = (Post & { readonly statesAudience?: true }) | (Excluded & Pick<Post, 'id' | 'line'> & { readonly isPrivate: boolean });
 
-/** A repost goes with its original, because its row may repeat the text. */
+/** A repost goes with its original, because its row may repeat the text. A reply in a private thread is not public by default. */
 async function* withoutExcluded(batches: AsyncIterable<readonly TableRow[]>, onSkipped?: OnSkipped): AsyncGenerator<readonly Post[]> {
-  const excludedIds = new Set<string | undefined>();
-  function isKept(row: TableRow): row is Post {
-    const isRepost = 'reposts' in row && excludedIds.has(row.reposts);
-    if (!isRepost && !('excludedBy' in row)) return true;
-    if (row.id !== undefined) excludedIds.add(row.id);
-    const what = 'excludedBy' in row ? excludedReason('posts', row.excludedBy) : 'reposts of private or deleted posts';
-    onSkipped?.(skippedItem(what, row.id ?? (row.line ? `line ${row.line}` : '')));
-    return false;
+  const [excludedIds, privateIds] = [new Set<string | undefined>(), new Set<string | undefined>()];
+  function skip({ id, line }: TableRow, what: string, isPrivate: boolean): [] {
+    if (id !== undefined) excludedIds.add(id);
+    if (id !== undefined && isPrivate) privateIds.add(id);
+    onSkipped?.(skippedItem(what, id ?? (line ? `line ${line}` : '')));
+    return [];
   }
-  for await (const batch of batches) yield batch.filter((row) => isKept(row));
+  function screen(row: TableRow): Post | [] {
+    if ('excludedBy' in row) return skip(row, excludedReason('posts', row.excludedBy), row.isPrivate);
+    const { statesAudience, ...post } = row;
+    if (excludedIds.has(post.reposts) || privateIds.has(post.reposts)) return skip(row, 'reposts of private or deleted posts', false);
+    if (privateIds.has(post.replyTo) && !statesAudience)
+      return skip(row, 'replies to private posts that have no audience of their own', true);
+    if (post.id !== undefined && post.details?.visibility === 'followers') privateIds.add(post.id);
+    return post;
+  }
+  for await (const batch of batches) yield batch.flatMap((row) => screen(row));
 }
 
 async function* readReversed(file: PostsTable): AsyncGenerator<readonly TableRow[]> {
@@ -196,8 +205,11 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
     return `the row has ${row.length} cells instead of ${width}: put quotation marks around any text that contains the separator`;
   const marked = checkMarks(row, file.surveyed?.marks);
   if (typeof marked === 'string') return marked;
-  const id = marked && parseFileId(row[file.links?.id ?? -1]);
-  if (marked) return id === undefined ? marked : { ...marked, id };
+  if (marked) {
+    const id = parseFileId(row[file.links?.id ?? -1]);
+    const isPrivate = audienceMarks(row, file).some(({ at, mark }) => mark(row[at] ?? '') === 'skip');
+    return { ...marked, isPrivate, ...(id !== undefined && { id }) };
+  }
   const time = file.date && parseDateCell(row[file.date.at] ?? '', file.date.now);
   if (typeof time === 'string') return time;
   const details = file.details && parseDetailCells(row, file.details);
@@ -218,10 +230,27 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
   if (typeof links === 'string') return links;
   // Images affect the id only if the post has no text. The NUL prevents collisions with a text.
   const key = imagesOnly?.map(({ name }) => `\0${name}`).join('') ?? cell;
-  const post = { text, ...(text !== key && { key }), ...links, ...media, ...(details && { details }), ...(time !== undefined && { time }) };
+  const post = {
+    text,
+    ...(text !== key && { key }),
+    ...links,
+    ...media,
+    ...(details && { details }),
+    ...(time !== undefined && { time }),
+    ...('replyTo' in links && hasOwnAudience(row, file) && { statesAudience: true as const }),
+  };
   if (file.author === undefined) return { ...post, author: writer };
   const author = parseUser(row[file.author], naming);
   return author === undefined ? invalidUserMessage(row[file.author], naming) : { ...post, author };
+}
+
+function audienceMarks(row: Row, { surveyed }: PostsTable): readonly MarkColumn[] {
+  return surveyed?.marks.filter(({ name, at }) => concernsAudience(name) || concernsAudience(row[at] ?? '')) ?? [];
+}
+
+function hasOwnAudience(row: Row, file: PostsTable): boolean {
+  const { visibility = [], protected: flags = [] } = file.details ?? {};
+  return [...visibility, ...flags, ...audienceMarks(row, file).map(({ at }) => at)].some((at) => isFilled(row[at]));
 }
 
 /** Returns an error message if the text is not a valid post. */

@@ -14,6 +14,7 @@ import { detectRecordPath } from './text/records.ts';
 import { firstRows, isBlank, oneColumn, type Row } from './text/rows.ts';
 import { type FileUser, type Naming, detectNaming, parseUser, quote } from './users.ts';
 import { normalizeName } from '../text/cells.ts';
+import { findMarkUnlessIgnored, type MarkColumn } from './columns/marks.ts';
 import { surveyColumns } from './columns/survey.ts';
 import { systemClock } from '../platform/clock.ts';
 
@@ -75,11 +76,12 @@ export async function openPosts(
     ...Object.values<readonly number[]>(details).flat(),
   ];
   const surveyed = await surveyColumns(path, (images ?? file).layout, used, reading);
+  const marks = [...surveyed.marks, ...(date ? findDateMark(file.layout.header![date.at]!, date.at, reading) : [])];
   return {
     ...file,
     images,
     date,
-    surveyed,
+    surveyed: { ...surveyed, marks },
     areEscaped: await areEscaped(readTextColumn(file)),
     areNewestFirst: await areNewestFirst(file),
   };
@@ -89,6 +91,12 @@ function findDateColumn(file: PostLines | PostsTable, name: string): PostsTable[
   const at = file.format === 'table' ? (file.layout.header?.map(normalizeName).indexOf(normalizeName(name)) ?? -1) : -1;
   if (at < 0) throw new ImportFileError(file.path, undefined, `has no column ${quote(name)}: correct --date-column, or omit it`);
   return { at, now: systemClock.now() };
+}
+
+/** A column such as `published_at` still excludes rows when it supplies the dates. Its other values are checked as dates. */
+function findDateMark(name: string, at: number, reading: ReadContext): MarkColumn[] {
+  const mark = findMarkUnlessIgnored(name, reading);
+  return mark ? [{ name: name.trim(), at, mark: (cell) => (mark(cell) === 'skip' ? 'skip' : 'keep') }] : [];
 }
 
 /** Later posts have numerically greater ids, so descending ids mean newest first. */

@@ -8,21 +8,34 @@ export type Verdict = 'keep' | 'skip' | 'unclear';
 /** Judges a row by its cell in one column. */
 export type Mark = (cell: string) => Verdict;
 
-const subject = '(?:(?:post|user|author|account) )?(?:(?:is|was|has) ?)?';
+const subject = '(?:(?:post|comment|user|author|account) )?(?:(?:is|was|has) ?)?';
 const removed = 'deleted|soft deleted|removed|trashed|discarded|destroyed|hidden|unpublished|rejected|unfollowed|banned|suspended';
-const restricted = 'private|secret|confidential|direct|draft|pending|spam|(?:friends|members|me) only|only me';
+const restricted = 'private|secret|confidential|direct(?: ?message)?|dm|private message|(?:friends|members|me|local) ?only|only me';
+const unfinished = 'draft|auto draft|pending|unapproved|scheduled|spam';
 
-const excludingName = new RegExp(`^${subject}(?:${removed}|${restricted})(?: flag)?$`);
+const excludingName = new RegExp(`^${subject}(?:${removed}|${restricted}|${unfinished})(?: flag)?$`);
 const excludingEventName = new RegExp(`^${subject}(?:(?:${removed}|deletion|delete) ?(?:at|on|date|time|by(?: id)?)|date (?:${removed}))$`);
 const includingName = new RegExp(`^${subject}(?:public|visible|published|approved|accepted|active)(?: flag)?$`);
 const includingEventName = /^(?:published|approved|accepted) (?:at|on)$/;
 const audienceName = /^(?:privacy|audience|access)(?: (?:level|setting|type))?$/;
-const stateName = /^(?:(?:post|follow|moderation) )?(?:status|state)$/;
-const suspiciousWord = /\b(?:private|privacy|protected|visibility|audience|secret|confidential|hidden|draft|deleted|deletion|removed)\b/;
+const statusName = /^(?:(?:post|follow|moderation|review|approval|publication|publish) )?(?:status|state)$/;
+const suspiciousWord =
+  /\b(?:private|privacy|protected|visibility|audience|secret|confidential|hidden|draft|deleted|deletion|removed|followers only|recipients?|receivers?|circle)\b/;
+const suspiciousName =
+  /^(?:post password|limited(?: scope)?|(?:user|author) (?:is )?locked|(?:is )?scheduled (?:at|for)|visible (?:to|user ids)|shared with)$/;
+const audienceWord = new RegExp(String.raw`\b(?:${restricted}|public|privacy|audience|access|scope)\b`);
 /** These describe other posts, or are totals. */
 const harmlessName = /^(?:retweeted|quoted?|reblog|renote|reply)\b|\b(?:count|total)$/;
 
-const excludingValue = new RegExp(`^(?:${removed}|${restricted}|trash|requested|blocked)$`);
+/** Such a column usually means something else, so only its values can make it a mark. */
+const generalName = /^(?:(?:(?:post|message) )?(?:type|kind)|to)$|(?:^| )(?:status|state)$/;
+
+const excludingValue = new RegExp(`^(?:${removed}|${restricted}|${unfinished}|trash|requested|blocked)$`);
+const includingValue =
+  /^(?:public|publish(?:ed)?|posted|live|online|visible|active|approved|accepted|confirmed|following|normal|ok|edited)$/;
+const suspiciousValue = new RegExp(
+  String.raw`\b(?:${removed}|${restricted}|${unfinished}|trash|friends|followers|members|internal|restricted|protected|unlisted|circle|whisper|pm|revision|archived)\b`,
+);
 
 /** Returns undefined if the name does not suggest that the column keeps rows from the public. */
 export function findMark(column: string): Mark | undefined {
@@ -32,13 +45,43 @@ export function findMark(column: string): Mark | undefined {
   if (includingName.test(name)) return (cell) => toVerdict(parseFlagOrDate(cell));
   if (includingEventName.test(name)) return (cell) => (isUnset(cell) ? 'skip' : 'keep');
   if (audienceName.test(name)) return judgeAudience;
-  // "state" can mean anything, so only familiar values count.
-  if (stateName.test(name)) return (cell) => (excludingValue.test(normalizeName(cell)) ? 'skip' : 'keep');
-  return suspiciousWord.test(name) && !harmlessName.test(name) ? (cell) => (isUnset(cell) ? 'keep' : 'unclear') : undefined;
+  if (name === 'scope') return (cell) => (isEmpty(cell) ? 'keep' : judgeAudience(cell));
+  if (name === 'state') return (cell) => (looksLikePlace(cell) && judgeGeneral(cell) === 'keep' ? 'keep' : judgeStatus(cell));
+  if (statusName.test(name)) return judgeStatus;
+  const isSuspicious = suspiciousName.test(name) || (suspiciousWord.test(name) && !harmlessName.test(name));
+  return isSuspicious ? (cell) => (isUnset(cell) ? 'keep' : 'unclear') : undefined;
 }
 
+/** For a column such as `type`, most of whose values say nothing about who may see the row. */
+export function findGeneralMark(column: string): Mark | undefined {
+  const name = normalizeName(column.slice(0, 200));
+  if (!generalName.test(name) || (statusName.test(name) && name !== 'state') || harmlessName.test(name)) return undefined;
+  // ActivityPub's addressing, which only the reader of an outbox understands.
+  if (name === 'to') return (cell) => (/^(?:\[|https?:)/.test(cell) && !/\bPublic\b/.test(cell) ? 'unclear' : 'keep');
+  return judgeGeneral;
+}
+
+/** Whether a column's name, or a value, is about who may read a row, as opposed to whether the row exists. */
+export function concernsAudience(nameOrValue: string): boolean {
+  return audienceWord.test(normalizeName(nameOrValue.slice(0, 200)));
+}
+
+function judgeStatus(cell: string): Verdict {
+  if (isEmpty(cell) || includingValue.test(normalizeName(cell))) return 'keep';
+  return excludingValue.test(normalizeName(cell)) ? 'skip' : 'unclear';
+}
+
+function judgeGeneral(cell: string): Verdict {
+  // A longer cell is somebody's words.
+  const value = cell.length > 40 ? '' : normalizeName(cell);
+  return excludingValue.test(value) ? 'skip' : suspiciousValue.test(value) ? 'unclear' : 'keep';
+}
+
+/** A "state" may be part of an address, such as CA or New York. */
+const looksLikePlace = (cell: string): boolean => /^(?:[A-Z]{2}$|\p{Lu}\p{Ll})/u.test(cell.trim()) && !/ed$/.test(cell.trim());
+
 function judgeAudience(cell: string): Verdict {
-  if (/^(?:public|everyone|everybody)$/i.test(cell.trim())) return 'keep';
+  if (/^(?:public|everyone|everybody|global|world)$/i.test(cell.trim())) return 'keep';
   return excludingValue.test(normalizeName(cell)) ? 'skip' : 'unclear';
 }
 

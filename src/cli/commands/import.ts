@@ -47,6 +47,11 @@ export const spec: CommandSpec = {
       placeholder: 'LIST',
       description: 'comma-separated columns that do not mark rows as private or deleted, although their names suggest it',
     },
+    'keep-values': {
+      placeholder: 'LIST',
+      description: 'import the rows with these values, which Starling does not know or would skip, such as status=1,status=archived',
+    },
+    'skip-values': { placeholder: 'LIST', description: 'skip the rows with these values, such as status=0,status=flagged' },
     report: { placeholder: 'FILE', description: 'write a list of everything that was skipped to this new CSV file' },
     'posts-format': {
       placeholder: 'FORMAT',
@@ -76,7 +81,7 @@ export const spec: CommandSpec = {
   notes: [
     `A ZIP file can be up to ${limits.importZipBytesMax / 1024 ** 3} GiB. Tweets become public unless the archive shows that the account was protected or you add --followers-only.`,
     'Tables can be CSV, TSV or JSON, in UTF-8 or UTF-16, and optionally gzipped. docs/running/import.md describes the formats.',
-    'Rows that a column such as "is_private" or "deleted_at" marks are skipped. The summary names every column that is ignored.',
+    'Rows that a column such as "is_private" or "deleted_at" marks are skipped, and an unknown status stops the import. The summary names every column that is ignored.',
     'Numeric user ids become handles: 1117 becomes u1117. Posts without an author are assigned to random users, favoring users with many followers.',
     'Images are saved to the media store of the running server. If Starling is not running, set STARLING_MEDIA as you do for "starling start".',
     'All files are validated first. If a line is invalid, the command reports it and imports nothing. To resume an interrupted import, run it again with the same files and seed; nothing is duplicated. With different follows or a different seed, posts without an author get different authors and are imported a second time.',
@@ -111,6 +116,8 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const options = {
     dateColumn: given.text['date-column'],
     ignoreColumns: given.text['ignore-columns'],
+    keepValues: given.text['keep-values'],
+    skipValues: given.text['skip-values'],
     server: given.text['server'],
     report: path(given.text['report']),
     followersOnly: given.switches.has('followers-only') || undefined,

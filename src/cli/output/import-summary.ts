@@ -1,14 +1,12 @@
-import { resolve } from 'node:path';
 import { counted } from '../../text/counted.ts';
 import { duration } from '../terminal/progress.ts';
 import type { ImportSummary } from '../../import/import-network.ts';
 import type { Skipped } from '../../import/skipped.ts';
 import { describeSkipReason } from './skip-reasons.ts';
-import { isDateName } from '../../import/columns/dates.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 import { shellWord } from './start-command.ts';
 
-type ImportFlags = Readonly<Partial<Record<'reactions' | 'messages' | 'password' | 'report' | 'posts' | 'date-column', string>>>;
+type ImportFlags = Readonly<Partial<Record<'reactions' | 'messages' | 'password' | 'report', string>>>;
 
 /** Yields the summary that `starling import` prints. `args` contains the command's options. */
 export function* summaryLines(summary: ImportSummary, args: ImportFlags): Generator<string> {
@@ -27,7 +25,7 @@ export function* summaryLines(summary: ImportSummary, args: ImportFlags): Genera
   if (summary.narrowed) yield `${describeNarrowed(summary.narrowed)} They are followers-only here, because this site is public.`;
   yield* itemized('Skipped', leftOut, examples);
   yield* ignoredLines('Ignored', summary);
-  const dateColumn = findUnusedDate(summary, args);
+  const dateColumn = summary.unusedDateColumn;
   if (dateColumn && summary.posts > 0) yield `The posts are dated today, because you did not pass --date-column ${shellWord(dateColumn)}.`;
   yield* itemized('Warning', warnings, examples);
   if (warnings.length > 0) yield 'These posts are still visible. To delete one, run "starling post delete ID".';
@@ -52,7 +50,7 @@ export function* previewLines(preview: Preview, args: ImportFlags): Generator<st
   if (narrowed) yield `${describeNarrowed(narrowed)} They would be followers-only, unless this site is members-only too.`;
   yield* itemized('Would skip', leftOut, examples);
   yield* ignoredLines('Would ignore', preview);
-  const dateColumn = findUnusedDate(preview, args);
+  const dateColumn = preview.unusedDateColumn;
   if (dateColumn && preview.posts > 0)
     yield `The posts would be dated today. To keep their dates, add --date-column ${shellWord(dateColumn)}.`;
   if (preview.hasPublicTweets) yield 'The tweets would be public. If they were protected or for a Circle, add --followers-only.';
@@ -75,11 +73,6 @@ function* itemized(label: string, entries: readonly Skipped[], examples: NonNull
 
 function* ignoredLines(label: string, { ignored = [] }: Preview): Generator<string> {
   for (const { path, kind, names } of ignored) yield `${label} these ${kind} of ${sanitizeLine(path)}: ${names.join(', ')}.`;
-}
-
-function findUnusedDate({ ignored }: Preview, args: ImportFlags): string | undefined {
-  if (args.posts === undefined || args['date-column'] !== undefined) return undefined;
-  return ignored?.find(({ path, kind }) => kind === 'columns' && path === resolve(args.posts!))?.names.find(isDateName);
 }
 
 /** A longer list of accounts would push the rest of the summary off the screen. */

@@ -31,6 +31,8 @@ export const skipReasons = {
   repost: 'reposts',
   direct: 'direct posts and posts for an audience that Starling does not have',
   circle: 'Twitter Circle tweets and replies to them',
+  community: 'tweets in Communities, whose audience the archive does not record',
+  deleted: 'deleted posts',
   outdated: 'earlier versions of edited tweets',
   mediaOnly: 'posts that are only a picture or video that could not be imported',
   tooLong: 'posts that are too long',

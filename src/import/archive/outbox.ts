@@ -41,8 +41,10 @@ export async function readOutboxArchive(folder: Folder, file: InputFile, reading
   const actor = forThisSite(await readObject(folder.file('actor.json')), reading);
   let actorId = asString(actor['id']);
   const posts: ArchivedPost[] = [];
+  const deleted = new Set<string>();
   for await (const activity of readAllRecords([file], '$.orderedItems.*', reading)) {
     actorId ??= asString(activity['actor']);
+    if (activity['type'] === 'Delete') deleted.add(reading.retain(file, idOf(activity['object']) ?? ''));
     const note = forThisSite(getRecord(activity, 'object'), reading);
     const post = parseActivity(activity, note, folder, asString(actor['followers']));
     if (post === undefined) continue;
@@ -53,7 +55,8 @@ export async function readOutboxArchive(folder: Folder, file: InputFile, reading
   const server = serverOverride ?? parseUrl(actorId ?? '')?.host;
   const username = asString(actor['preferredUsername']) ?? /\/(?:users\/|@)(\w+)$/.exec(actorId ?? '')?.[1];
   const network = folder.names.includes('private.json') ? 'starling' : 'activitypub';
-  return { folder, network, server, username, posts, ...(await readAccount(folder, actor, server, reading)) };
+  const marked = posts.map((post) => (deleted.has(post.id) ? { leftOut: skipReasons.deleted, ...post } : post));
+  return { folder, network, server, username, posts: marked, ...(await readAccount(folder, actor, server, reading)) };
 }
 
 /** A members-only site exports the narrower audience. The original one applies only where it again means "all members". */

@@ -33,12 +33,18 @@ export function parseTweet(tweet: JsonRecord, folder: Folder, longTweets: LongTw
   // A quote is a tweet that ends with the URL of another. A note may lack that URL.
   const quote = [text, visible].map((each) => linkedTweet.exec(each)).find((found) => found && found[1] !== id);
   const media = parseMedia(id, extended ?? entities, folder);
+  const leftOut = tweet['deleted_at']
+    ? skipReasons.deleted
+    : (tweet['community_id_str'] ?? tweet['community_id'])
+      ? skipReasons.community
+      : undefined;
   const replyTo = asString(tweet['in_reply_to_status_id_str'] ?? tweet['in_reply_to_status_id']);
   return {
     id,
     text: quote && !text.includes(quote[0]) ? `${text} ${quote[0]}` : text,
     time,
     ...media,
+    ...(leftOut && { leftOut }),
     ...(note && { isLongTweet: true }),
     ...(versionsOf(tweet).indexOf(id) > 0 && { editedAt: time }),
     ...(quote && { quotes: quote[1]! }),

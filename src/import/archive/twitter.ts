@@ -3,6 +3,7 @@ import type { Folder } from '../folders/folder.ts';
 import { type Skipped, skippedItem } from '../skipped.ts';
 import { emptyAccount, type Profile } from '../personal/archived-account.ts';
 import { type InputFile, pathOf } from '../text/input-file.ts';
+import { readBeginning } from '../text/lines.ts';
 import { unescapeHtml } from '../text/markup.ts';
 import type { JsonRecord } from '../text/records.ts';
 import {
@@ -55,9 +56,10 @@ export async function readTwitterArchive(folder: Folder, reading: ReadContext, s
     }
   }
   const isWhole = singleFile === undefined || /^tweets?\.js$/.test(basename(singleFile));
-  await addTweets(isWhole ? read(tweetsFile) : readAllRecords([singleFile], '$.*', reading));
+  if (isWhole) await addTweets(read(tweetsFile));
+  else await addTweets(readAllRecords([singleFile], '$.*', reading), await findReasonOfFile(singleFile));
   await addTweets(read('twitter-circle-tweet'), skipReasons.circle);
-  if (isWhole) await addTweets(read('community-tweet'), 'tweets in Communities, whose audience the archive does not record');
+  if (isWhole) await addTweets(read('community-tweet'), skipReasons.community);
 
   const leftOut = [...(isWhole ? await missingParts(folder) : []), ...longTweets.unmatched()];
   for (const [stem, what] of Object.entries(notImported))
@@ -65,7 +67,7 @@ export async function readTwitterArchive(folder: Folder, reading: ReadContext, s
   const account = getRecord(await readLastRecord(read('account')), 'account');
   const profile = parseProfile(account, getRecord(await readLastRecord(read('profile')), 'profile'));
   const locked = await isProtected(read('protected-history'));
-  leaveOutCircleReplies(posts);
+  leaveOutRestrictedReplies(posts);
   return {
     folder,
     network: 'twitter',
@@ -79,6 +81,12 @@ export async function readTwitterArchive(folder: Folder, reading: ReadContext, s
 
 export function hasTweets(folder: Folder): boolean {
   return findPartFiles(folder, tweetsFile).length > 0;
+}
+
+/** A file says what it contains in its first line, also after it has been renamed. */
+async function findReasonOfFile(file: string): Promise<string | undefined> {
+  const kind = /window\.YTD\.\w*?(deleted|community|circle)/.exec((await readBeginning(file)).split('=', 1)[0]!)?.[1];
+  return kind && skipReasons[kind as 'deleted' | 'community' | 'circle'];
 }
 
 function findPartFiles(folder: Folder, stem: string): InputFile[] {
@@ -109,10 +117,12 @@ async function isProtected(history: AsyncIterable<JsonRecord>): Promise<boolean>
   return protectedAt >= unprotectedAt;
 }
 
-/** A reply to a Circle tweet was visible only to that Circle. */
-function leaveOutCircleReplies(posts: Map<string, ArchivedPost>): void {
-  for (const post of [...posts.values()].toSorted((a, b) => compareIds(a.id, b.id)))
-    if (posts.get(post.replyTo ?? '')?.leftOut === skipReasons.circle) posts.set(post.id, { ...post, leftOut: skipReasons.circle });
+/** A reply to a tweet in a Circle or a Community had the same audience. */
+function leaveOutRestrictedReplies(posts: Map<string, ArchivedPost>): void {
+  for (const post of [...posts.values()].toSorted((a, b) => compareIds(a.id, b.id))) {
+    const leftOut = posts.get(post.replyTo ?? '')?.leftOut;
+    if (leftOut === skipReasons.circle || leftOut === skipReasons.community) posts.set(post.id, { ...post, leftOut });
+  }
 }
 
 /** Each version of an edited tweet has its own record and id. */

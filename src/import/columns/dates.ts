@@ -1,4 +1,5 @@
 import { normalizeName } from '../../text/cells.ts';
+import type { Layout } from '../text/layout.ts';
 import { quote } from '../users.ts';
 
 const isoDate = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|UTC|[+-]\d\d(?::?\d\d)?)?)?$/i;
@@ -20,6 +21,22 @@ function parseTime(text: string): number {
   return Date.parse(`${day}T${time}${/^[+-]/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : 'Z'}`);
 }
 
-export function isDateName(column: string): boolean {
-  return /^(?:(?:created|posted|inserted|creation)(?: (?:at|on|date|time))?|date|time|timestamp|date ?time)$/.test(normalizeName(column));
+/** A time without a zone may be local, and so up to 14 hours ahead of UTC. */
+const zoneOffsetMsMax = 14 * 3_600_000;
+
+export const isFutureDate = (cell: string, now: number): boolean => parseTime(cell.trim()) > now + zoneOffsetMsMax;
+
+export const isPublicationDateName = (column: string): boolean => /^published(?: (?:at|on))?$/.test(normalizeName(column));
+
+/** Returns the column that probably has the dates of the posts. */
+export function suggestDateColumn({ header = [], first }: Pick<Layout, 'header' | 'first'>): string | undefined {
+  const isCreation = /^(?:(?:created|posted|inserted|creation)(?: (?:at|on|date|time))?|post date|date|time|timestamp|date ?time)$/;
+  const isPublication = /^(?:(?:published|approved|accepted) (?:at|on)|(?:published|publish|publication|pub) date)$/;
+  const names = header.map(normalizeName);
+  // "published" alone can also be a flag.
+  const at = [
+    names.findIndex((name) => isCreation.test(name)),
+    names.findIndex((name, index) => isPublication.test(name) || (name === 'published' && parseTime(first?.[index]?.trim() ?? '') >= 0)),
+  ].find((index) => index >= 0);
+  return header[at ?? -1]?.trim();
 }

@@ -25,7 +25,10 @@ export class IgnoredParts {
     }
   }
 
-  list(): Ignored[] {
-    return [...this.#found.values()].map(({ path, kind, names }) => ({ path, kind, names: [...names] }));
+  /** `hadEffect` names the columns that have excluded a row after all. */
+  list(hadEffect: (column: string) => boolean): Ignored[] {
+    return [...this.#found.values()]
+      .map(({ path, kind, names }) => ({ path, kind, names: [...names].filter((name) => !hadEffect(name)) }))
+      .filter(({ names }) => names.length > 0);
   }
 }

@@ -1,15 +1,21 @@
-import { findMark, type Mark } from '../../text/row-marks.ts';
+import { systemClock } from '../../platform/clock.ts';
+import { findGeneralMark, findMark, type Mark } from '../../text/row-marks.ts';
+import { skipReasons } from '../archive/archived-post.ts';
+import type { ReadContext } from '../archive/reading.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import type { JsonRecord } from '../text/records.ts';
 import type { Row } from '../text/rows.ts';
 import { quote } from '../users.ts';
+import type { ChosenValues } from './chosen-values.ts';
+import { isFutureDate, isPublicationDateName } from './dates.ts';
 import type { IgnoredParts } from './ignored.ts';
 
 export interface ColumnContext {
   readonly ignored: IgnoredParts;
   /** Columns that do not mark rows as private or deleted, whatever their names suggest. */
   readonly ignoreColumns?: readonly string[] | undefined;
+  readonly chosenValues?: ChosenValues;
 }
 
 /** A column that can mark a row as private or deleted. */
@@ -30,17 +36,42 @@ export function checkMarks(row: Row, columns: readonly MarkColumn[] = []): Exclu
   for (const { name, at, mark } of columns) {
     const verdict = mark(row[at] ?? '');
     if (verdict === 'skip') return { excludedBy: name };
-    if (verdict === 'unclear')
-      problem ??= `the column ${quote(name)} may mark this row as private or deleted, but ${quote(row[at] ?? '')} is unclear there. Remove the rows that must not be imported, and add --ignore-columns ${quote(name)}`;
+    if (verdict === 'unclear') problem ??= describeUnclearCell(name, row[at] ?? '');
   }
   return problem;
+}
+
+function describeUnclearCell(column: string, cell: string): string {
+  const pair = quote(`${column}=${cell.trim()}`);
+  // A value can be chosen only if the operator can copy it from this message.
+  const choice =
+    pair.includes('…') || pair.includes(',')
+      ? 'Remove the rows that must not be imported'
+      : `Add --skip-values ${pair} to skip such rows, or --keep-values ${pair} to import them`;
+  return `the column ${quote(column)} may mark this row as private or deleted, but ${quote(cell)} is unclear there. ${choice}. If the column marks nothing, add --ignore-columns ${quote(column)}`;
 }
 
 export const excludedReason = (kind: string, column: string): string => `${kind} that the column ${quote(column)} excludes`;
 
 /** Returns undefined for a column that is no mark, or that the operator has chosen to ignore. */
-export function findMarkUnlessIgnored(name: string, { ignoreColumns = [] }: ColumnContext): Mark | undefined {
-  return ignoreColumns.some((each) => each.toLowerCase() === name.trim().toLowerCase()) ? undefined : findMark(name);
+export function findMarkUnlessIgnored(name: string, { ignoreColumns = [], chosenValues }: ColumnContext): Mark | undefined {
+  const isIgnored = ignoreColumns.some((each) => each.toLowerCase() === name.trim().toLowerCase());
+  const mark = isIgnored ? undefined : withoutScheduled(name, findMark(name) ?? findGeneralMark(name));
+  return chosenValues?.applyTo(name, mark) ?? mark;
+}
+
+/** A row whose date of publication lies ahead has not been published. */
+function withoutScheduled(name: string, mark: Mark | undefined): Mark | undefined {
+  if (mark === undefined || !isPublicationDateName(name)) return mark;
+  const now = systemClock.now();
+  return (cell) => (isFutureDate(cell, now) ? 'skip' : mark(cell));
+}
+
+/** Returns the mark of a column that the caller does not read. It reports the column as ignored if it is none, or probably none. */
+export function accountFor(name: string, file: InputFile, reading: ColumnContext): Mark | undefined {
+  const mark = findMarkUnlessIgnored(name, reading);
+  if (mark === undefined || findGeneralMark(name)) reading.ignored.add(file, 'columns', [name]);
+  return mark;
 }
 
 /**
@@ -48,16 +79,19 @@ export function findMarkUnlessIgnored(name: string, { ignoreColumns = [] }: Colu
  * @param known The fields that the caller reads, or that merely repeat those.
  * @throws {ImportFileError}
  */
-export function checkFields(record: JsonRecord, known: ReadonlySet<string>, file: InputFile, reading: ColumnContext): string | undefined {
+export function checkFields(record: JsonRecord, known: ReadonlySet<string>, file: InputFile, reading: ReadContext): string | undefined {
   const columns: MarkColumn[] = [];
   const row: string[] = [];
   for (const [name, value] of Object.entries(record)) {
     if (known.has(name) || value === null) continue;
-    const mark = findMarkUnlessIgnored(name, reading);
-    if (mark) columns.push({ name, mark, at: row.push(typeof value === 'string' ? value : JSON.stringify(value)) - 1 });
-    else reading.ignored.add(file, 'columns', [name]);
+    const mark = accountFor(name, file, reading);
+    if (mark) columns.push({ name, mark, at: row.push(toCell(value)) - 1 });
   }
   const found = checkMarks(row, columns);
+  if (typeof found === 'string' && reading.skipsUnclear) return skipReasons.direct;
   if (typeof found === 'string') throw new ImportFileError(file, undefined, found.replace('this row', 'a post'));
   return found && excludedReason('posts', found.excludedBy);
 }
+
+/** An empty list says as little as an empty cell. */
+const toCell = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value).replace(/^\[\]$/, ''));

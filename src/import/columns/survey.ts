@@ -3,7 +3,7 @@ import type { Layout } from '../text/layout.ts';
 import { fieldNamesOf } from '../text/record-rows.ts';
 import { readRecords, type RecordPath } from '../text/records.ts';
 import { ignoredNamesMax } from './ignored.ts';
-import { findMarkUnlessIgnored, type MarkColumn } from './marks.ts';
+import { accountFor, findMarkUnlessIgnored, type MarkColumn } from './marks.ts';
 
 export interface SurveyedColumns {
   /** Includes the marks that the first records of a JSON file lack. */
@@ -36,11 +36,15 @@ export async function surveyColumns(
         usedNames.has(name) ? [] : { name, at: header.indexOf(name) },
       )
     : header.flatMap((name, at) => (used.includes(at) ? [] : { name: name.trim(), at }));
-  const marks: MarkColumn[] = [];
+  // A column that is read, such as "visibility", marks rows only by the values that the operator has chosen.
+  const marks = header.flatMap((name, at): MarkColumn | never[] => {
+    const mark = used.includes(at) ? reading.chosenValues?.applyTo(name, undefined) : undefined;
+    return mark ? { name: name.trim(), at, mark } : [];
+  });
   for (const { name, at } of others) {
-    const mark = findMarkUnlessIgnored(name, reading);
+    const mark = name === '' ? undefined : accountFor(name, path, reading);
     if (mark) marks.push({ name, mark, at: at < 0 ? header.push(name) - 1 : at });
-    else if (name !== '' || layout.first?.[at]?.trim()) reading.ignored.add(path, 'columns', [name || `number ${at + 1}`]);
+    else if (name === '' && layout.first?.[at]?.trim()) reading.ignored.add(path, 'columns', [`number ${at + 1}`]);
   }
   return { layout: { ...layout, header }, marks };
 }

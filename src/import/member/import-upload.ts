@@ -55,7 +55,13 @@ export async function importUpload(
   onProgress({ phase: 'reading', done: 0, total: 0 });
   const request = { ...(await identifyUpload(job, signal)), author: job.handle, passwordHash: noPassword, seed: 1, inFlight };
   const remoteAccounts = job.federates && job.server === undefined ? new RemoteAccounts(job.host) : undefined;
-  const files = await checkFiles(request, { signal, count: () => undefined, remoteAccounts, isClosedSite: job.isClosedSite });
+  const files = await checkFiles(request, {
+    signal,
+    count: () => undefined,
+    remoteAccounts,
+    isClosedSite: job.isClosedSite,
+    skipsUnclear: true,
+  });
   const skipped: ImportReport['skipped'] = {};
   for (const list of remoteAccounts?.batches() ?? [])
     if (!(await gateway.importAccountList(list))) addCount(skipped, 'accounts', list.accounts.length);

@@ -67,6 +67,8 @@ function warningAbout({ leftOut, details }: ArchivePost, { closed, unlisted }: E
   if (leftOut === skipReasons.outdated) return 'outdated versions of edited tweets that an earlier import published';
   const isWider =
     leftOut === skipReasons.circle ||
+    leftOut === skipReasons.community ||
+    leftOut === skipReasons.deleted ||
     leftOut === skipReasons.direct ||
     (!isPublicOrUnlisted(details) && !closed) ||
     (!isPublic(details) && !unlisted);

@@ -16,6 +16,7 @@ import {
   parseArguments,
 } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
+import type { ColumnValue } from '../../import/columns/chosen-values.ts';
 import { ImportFailed } from '../../import/import-failed.ts';
 import { importNetwork } from '../../import/import-network.ts';
 import { type ImageUploader, openUploader } from '../../import/images/intake.ts';
@@ -35,6 +36,16 @@ function hostArg(value: unknown, name: string): string {
   return host;
 }
 
+function columnValuesArg(list: unknown, name: string): ColumnValue[] {
+  return textArg(list, name)
+    .split(',')
+    .map((pair) => {
+      const at = pair.indexOf('=');
+      if (at < 1) throw invalidArgument(name, 'must be a list such as status=0,status=archived');
+      return { column: pair.slice(0, at), value: pair.slice(at + 1) };
+    });
+}
+
 const parameters = {
   follows: optional(pathArg),
   posts: optional(pathArg),
@@ -50,6 +61,8 @@ const parameters = {
       .split(',')
       .map((column) => column.trim()),
   ),
+  keepValues: optional(columnValuesArg),
+  skipValues: optional(columnValuesArg),
   report: optional(pathArg),
   password: optional(textArg),
   seed: integerArg(1, 0, 2 ** 32 - 1),

@@ -1,16 +1,19 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { previewLines } from '../../../src/cli/output/import-summary.ts';
+import { previewImport } from '../../../src/import/import-network.ts';
+import { parseImportArguments } from '../../../src/operations/import/job.ts';
 import { checkFiles, type ImportFiles } from '../../../src/import/check-files.ts';
 import { parseDateCell } from '../../../src/import/columns/dates.ts';
 import { readPosts } from '../../../src/import/posts-file.ts';
 import { findMark } from '../../../src/text/row-marks.ts';
-import { outbox, writeFolder, type Files } from '../../support/archives.ts';
+import { outbox, statusUrl, tweet, twitterFile, writeFolder, type Files } from '../../support/archives.ts';
 
 /** The option that names a file is that file's name, up to the dot. */
 async function check(files: Files, options: ImportFiles = {}) {
   const folder = await writeFolder(files);
   const paths = Object.fromEntries(Object.keys(files).map((name) => [name.split(/[./]/)[0]!, join(folder, name.split('/')[0]!)]));
-  const checked = await checkFiles({ ...paths, ...options }, { signal: new AbortController().signal, count: () => undefined });
+  const checked = await checkFiles({ ...options, ...paths }, { signal: new AbortController().signal, count: () => undefined });
   const posts = [];
   if (checked.posts) for await (const batch of readPosts(checked.posts)) posts.push(...batch);
   return { ...checked, posts, texts: posts.map(({ text }) => text), ignored: checked.ignored.flatMap(({ names }) => names) };
@@ -42,6 +45,60 @@ describe('a table of posts', () => {
     expect(await check(files, { ignoreColumns: ['Privacy'] })).toMatchObject({ texts: ['one', 'two'], ignored: ['privacy'] });
   });
 
+  test('stops at an unknown status, until the operator says what it means', async () => {
+    const files = { 'posts.csv': 'author,text,status\nada,one,published\nada,two,deleted_by_user\nada,three,1\nada,four,draft\n' };
+    const choose = (options: Record<string, string>) => check(files, parseImportArguments(options));
+    await expect(check(files)).rejects.toThrow(/posts.csv:3: the column "status" .* --skip-values "status=deleted_by_user"/);
+    await expect(choose({ skipValues: 'status=deleted_by_user' })).rejects.toThrow('posts.csv:4:');
+    expect((await choose({ skipValues: 'Status=Deleted_by_user', keepValues: 'status=1' })).texts).toEqual(['one', 'three']);
+    await expect(choose({ skipValues: 'statsu=1' })).rejects.toThrow('no column "statsu"');
+  });
+
+  test('skips a chosen value in any column', async () => {
+    const files = { 'posts.csv': 'author,text,visibility,board\nada,one,public,1\nada,two,direct,1\nada,three,public,7\n' };
+    expect((await check(files, parseImportArguments({ skipValues: 'visibility=direct,board=7' }))).texts).toEqual(['one']);
+  });
+
+  test('names a column such as "type" as ignored, unless a value in it excludes a row', async () => {
+    const table = (value: string) => check({ 'posts.csv': `author,text,type,state\nada,one,review,CA\nada,two,${value},New York\n` });
+    expect(await table('recipe')).toMatchObject({ texts: ['one', 'two'], ignored: ['type', 'state'] });
+    expect(await table('private')).toMatchObject({ texts: ['one'], ignored: ['state'] });
+    await expect(table('for_friends')).rejects.toThrow('the column "type"');
+  });
+
+  test.for([
+    { visibility: ['friends'] },
+    { visibility: 'None' },
+    { followers_only: true },
+    { recipient_id: 7 },
+    { to: ['https://social.example/users/ben'] },
+  ])('stops at a late record with %j', async (fields) => {
+    const records = [...Array.from({ length: 30 }, () => ({ author: 'ada', text: 'Hello' })), { author: 'ada', text: 'Psst', ...fields }];
+    await expect(check({ 'posts.json': JSON.stringify(records) })).rejects.toThrow(/is unclear|is not supported/);
+  });
+
+  test('makes a post followers-only if any of its columns says so', async () => {
+    const { posts } = await check({ 'posts.csv': 'author,text,protected,user.protected\nada,one,false,true\n' });
+    expect(posts[0]!.details).toEqual({ visibility: 'followers' });
+  });
+
+  test('does not publish a reply in a private thread by default, or the repost of a followers-only post', async () => {
+    const rows = ['1,private,,,private,', '2,inherits,1,,,', '3,deeper,2,,,', '4,own,1,,public,', '5,deleted,,,deleted,', '6,stays,5,,,'];
+    rows.push('7,followers,,,,followers', '8,inherits,7,,,', '9,own,7,,,public', '10,RT followers,,7,,');
+    const table = `id,text,in_reply_to,repost_of,status,visibility\n${rows.join('\n')}\n`;
+    const { posts } = await check({ 'posts.csv': table }, parseImportArguments({ author: 'ada' }));
+    expect(posts.map(({ id }) => id)).toEqual(['4', '6', '7', '9']);
+  });
+
+  test('offers the dates of a column that also marks rows, and skips what is unpublished or scheduled', async () => {
+    const files = { 'posts.csv': 'author,text,published_at\nada,one,2019-03-04\nada,draft,\nada,scheduled,2999-01-01\n' };
+    const request = { posts: join(await writeFolder(files), 'posts.csv') };
+    const preview = await previewImport(request, { signal: new AbortController().signal, count: () => undefined });
+    expect([...previewLines(preview, {})].join()).toMatch(/and 1 post\..*To keep their dates, add --date-column published_at/);
+    const dated = await check(files, { dateColumn: 'published_at' });
+    expect(dated).toMatchObject({ posts: [{ time: Date.UTC(2019, 2, 4) }], unusedDateColumn: undefined });
+  });
+
   test('has marks and other fields that only a late JSON record contains', async () => {
     const records = Array.from({ length: 30 }, (_, at) => ({ author: 'ada', text: `Post ${at}`, deletedAt: null }));
     const late = { author: 'ada', text: 'Deleted', deletedAt: '2020-01-01', tags: ['a'] };
@@ -65,6 +122,22 @@ test('an archive names the fields and files that are ignored', async () => {
   expect([texts, ignored]).toEqual([['One'], ['data', 'scheduled_posts.json']]);
 });
 
+test('an outbox loses what was deleted, or is for a channel, one server or nobody', async () => {
+  const restricted = [{ to: ['https://social.example/channels/1'] }, { to: undefined }, { localOnly: true }, { directMessage: true }, {}];
+  const { orderedItems } = JSON.parse(outbox('ada', { content: 'One' }, ...restricted.map((note) => ({ content: 'Psst', ...note }))));
+  orderedItems.push({ type: 'Delete', object: { type: 'Tombstone', id: statusUrl('ada', 6) } });
+  expect((await check({ 'posts/outbox.json': JSON.stringify({ orderedItems }) })).texts).toEqual(['One']);
+});
+
+test('tweets that were deleted or in a Community are skipped, whichever file has them', async () => {
+  const author = parseImportArguments({ author: 'ada' });
+  const others = [tweet(2, 'Psst', { community_id_str: '9' }), tweet(3, 'Psst', { in_reply_to_status_id_str: '2' })];
+  const tweets = twitterFile(tweet(1, 'One'), ...others, tweet(4, 'Psst', { deleted_at: '2023' }));
+  expect((await check({ 'posts/tweets.js': tweets }, author)).texts).toEqual(['One']);
+  for (const kind of ['deleted_tweets', 'community_tweet', 'twitter_circle_tweet'])
+    expect((await check({ 'posts.js': twitterFile(tweet(1, 'Psst')).replace('records', kind) }, author)).texts, kind).toEqual([]);
+});
+
 test.for([
   ['isPrivate', 'FALSE', 'keep'],
   ['is_private', 'maybe', 'unclear'],
@@ -77,6 +150,16 @@ test.for([
   ['audience', 'friends', 'unclear'],
   ['hidden_from_feed', 'true', 'unclear'],
   ['state', 'CA', 'keep'],
+  ['state', 'Flagged', 'unclear'],
+  ['state', '2', 'unclear'],
+  ['status', 'Published', 'keep'],
+  ['status', '0', 'unclear'],
+  ['status', 'pending_review', 'unclear'],
+  ['post_status', 'auto-draft', 'skip'],
+  ['post_password', 'sesame', 'unclear'],
+  ['comment_approved', '0', 'skip'],
+  ['scope', 'private', 'skip'],
+  ['scope', 'team', 'unclear'],
   ['public_metrics.like_count', '3', undefined],
   ['quoted_status.user.protected', 'true', undefined],
 ] as const)('the column %s with the value "%s": %s', ([column, value, verdict]) => {

@@ -81,10 +81,11 @@ describe('formats', () => {
       { content: 'One', ...image('/media_attachments/a.jpg') },
       { content: 'Two', inReplyTo: statusUrl('old', 1), ...image('/media_attachments/broken.jpg') },
       { content: 'Direct', to: ['https://social.example/users/fan'] },
+      { content: 'For a circle', limitedScope: 'circle' },
     ];
     const file = await mastodon(notes, { 'media_attachments/a.jpg': sample('location.jpg'), 'media_attachments/broken.jpg': 'x' });
     const first = await ada.run(file);
-    expect(first).toMatchObject({ state: 'done', imported: { posts: 2, images: 1 }, skipped: { private: 1, media: 1 } });
+    expect(first).toMatchObject({ state: 'done', imported: { posts: 2, images: 1 }, skipped: { private: 2, media: 1 } });
     expect([await ada.elsewhere.latest(), await fan.latest()]).toEqual([first, null]);
     const posts = await postsOn(fan, 'ada', 'id text createdAt media { description } inReplyTo { text }');
     expect(posts).toMatchObject([{ createdAt: minute(1), media: [{ description: 'A view' }] }, { inReplyTo: { text: 'One' } }]);
