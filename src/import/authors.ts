@@ -76,6 +76,8 @@ export function createCommandIds(namespace: string): (...content: string[]) => C
   return (...content) => `import:${salt}:${content.join(':')}` as CommandId;
 }
 
+export const isImportCommandId = (id: CommandId): boolean => id.startsWith('import:');
+
 function hash(...parts: string[]): Buffer {
   let content = '';
   // Length prefixes make the encoding unambiguous.

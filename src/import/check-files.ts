@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { limits } from '../config/limits.ts';
 import { isPublicOrUnlisted } from '../network/content/posts/details.ts';
 import { createReadContext, type ReadContext } from './archive/reading.ts';
@@ -60,8 +61,8 @@ export interface CheckedFiles {
   /** Authors and other users who are not in the follows file. */
   readonly newcomers: readonly FileUser[];
   readonly messages: readonly ArchivedMessage[];
-  /** Authors of followers-only posts, and owners of private accounts. */
-  readonly privateAuthors: ReadonlySet<FileUser>;
+  /** Authors of followers-only posts, and owners of private accounts, each with a hash of those posts. */
+  readonly privateAuthors: ReadonlyMap<FileUser, string>;
   readonly leftOut: readonly Skipped[];
   readonly ignored: readonly Ignored[];
   /** Posts for all members of a members-only site, which become followers-only. */
@@ -97,7 +98,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     ...context,
     userIndex,
     newcomers: new Set(),
-    privateAuthors: new Set(),
+    privateAuthors: new Map(),
     ids: new Set(),
     media,
     onSkipped: skippedRows.add,
@@ -118,7 +119,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     if (!userIndex.has(owner)) state.newcomers.add(owner);
     // A public account could be followed by anyone on its old server too, so its followers-only posts reach no wider audience here.
     if (locked === false) state.privateAuthors.delete(owner);
-    if (locked) state.privateAuthors.add(owner);
+    if (locked) state.privateAuthors.set(owner, state.privateAuthors.get(owner) ?? '');
     reading.ignored.add(folder.path, 'files', findIgnoredFiles(network, folder));
     if (network === 'activitypub' || network === 'starling')
       unsupported.push(...(await countUnimported(folder, files.messages !== undefined, context)));
@@ -173,7 +174,7 @@ async function withMarks<File extends FollowsFile | ReactionsFile>(
 interface CheckState extends CheckContext {
   readonly userIndex: UserIndex;
   readonly newcomers: Set<FileUser>;
-  readonly privateAuthors: Set<FileUser>;
+  readonly privateAuthors: Map<FileUser, string>;
   /** Post ids. */
   readonly ids: Set<string>;
   readonly media: { images: number; others: number };
@@ -201,7 +202,11 @@ async function checkPosts(
       media.images += post.images?.length ?? 0;
       media.others += post.otherMedia ?? 0;
       if (!areAuthored) continue;
-      if (!isPublicOrUnlisted(post.details)) privateAuthors.add(post.author!);
+      if (!isPublicOrUnlisted(post.details))
+        privateAuthors.set(
+          post.author!,
+          hash('sha256', `${privateAuthors.get(post.author!) ?? ''} ${post.time} ${post.key ?? post.text}`, 'base64url').slice(0, 22),
+        );
       if (userIndex.has(post.author!)) hasKnownAuthor = true;
       else newcomers.add(post.author!);
     }

@@ -98,7 +98,7 @@ export async function importCheckedFiles(
   request: ImportRequest,
   context: ImportContext,
 ): Promise<Omit<ImportSummary, 'elapsedMs'>> {
-  const { clock, namespace } = context;
+  const { namespace } = context;
   const { follows, userIndex, postCount, reactions, reactionCount, newcomers, privateAuthors, leftOut } = files;
   const readLinked = (file: PostsFile, ids: ImportedPosts) => withLinks(withAuthors(readPosts(file), userIndex, request.seed), ids);
   const earlier = files.posts?.format === 'archive' ? await findEarlierImports(files.posts, context) : undefined;
@@ -144,14 +144,17 @@ export async function importCheckedFiles(
   if (files.following) await importFollowing(files.following, importer, context);
   // Blocks are imported first, so that blocked users never see the imported posts.
   for (const account of accounts) await importBlocksAndMutes(account, importer, context);
-  // Otherwise anyone could follow these users and read their followers-only posts.
+  // Otherwise anyone could follow these users and read their followers-only posts. If a user has made their account public since,
+  // only a file with other such posts makes it private again.
+  let locked = emptyResult;
   if (privateAuthors.size > 0)
-    await send({
+    locked = await send({
       name: 'private accounts',
       total: privateAuthors.size,
-      items: inBatches([...privateAuthors]),
+      items: inBatches([...privateAuthors.keys()]),
       userOf: (user) => user,
-      toCommand: (user) => commandRequest(commandIdOf('lock', handleOf(user), String(clock.now())), { type: 'ChangeLock', locked: true }),
+      toCommand: (user) =>
+        commandRequest(commandIdOf('lock', handleOf(user), privateAuthors.get(user)!), { type: 'ChangeLock', locked: true }),
     });
   const imported: ImportedPosts = new Map();
   let posted = emptyResult;
@@ -191,7 +194,7 @@ export async function importCheckedFiles(
     follows: followed.done + personalFollows,
     posts: posted.done,
     ...(images && { pictures: images.stored }),
-    ...(privateAuthors.size > 0 && { locked: privateAuthors.size }),
+    ...(locked.done > locked.repeated && { locked: locked.done - locked.repeated }),
     ...(Object.keys(added).length > 0 && { added }),
     reactions: reacted.done,
     knownUsers: registered.repeated - inactiveCount,

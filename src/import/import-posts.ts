@@ -15,7 +15,7 @@ interface PostsContext {
   readonly commandIdOf: ReturnType<typeof createCommandIds>;
   readonly inactiveUsers: InactiveUsers;
   /** The import makes these accounts private, which must not change the visibility that the file gives their posts. */
-  readonly privateAuthors: ReadonlySet<FileUser>;
+  readonly privateAuthors: ReadonlyMap<FileUser, unknown>;
   /** Posts with images that an earlier import already created. */
   readonly written: ReadonlySet<PostId> | undefined;
 }

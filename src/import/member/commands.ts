@@ -5,6 +5,7 @@ import { type Command, definitionOf } from '../../actors/decider.ts';
 import type { CommandReply } from '../../actors/messages.ts';
 import { createNetworkContext } from '../../api/context.ts';
 import { limits } from '../../config/limits.ts';
+import type { EventLog } from '../../events/event-log.ts';
 import type { UserId } from '../../events/ids.ts';
 import { type CommandResult, viewerOf } from '../../gateway/context.ts';
 import { hasCode } from '../../gateway/errors.ts';
@@ -15,6 +16,7 @@ import type { PostId } from '../../network/model/post-id.ts';
 import { addCount, type ImportedKind, ImportStopped, type ImportTask, type SkipReason } from '../../network/reporting/import/importer.ts';
 import { isBlocked, isInactive } from '../../network/visibility/accounts-sql.ts';
 import type { Throttle } from '../../platform/throttle.ts';
+import { applyOnce } from '../sending/apply-once.ts';
 import { throttledCommands } from '../sending/throttled-commands.ts';
 import { draftOfNewPost, findDefaultAudience } from '../../network/content/posts/rule.ts';
 
@@ -45,13 +47,16 @@ const skippedReply: CommandReply = { outcome: 'rejected', rejection: 'post-rejec
 /** Every command of a member's import passes through here. It applies the rules that the use cases apply, and counts the outcomes. */
 export class MemberCommands {
   readonly #task: ImportTask;
-  readonly #commands: CommandClient;
+  readonly #commands: Pick<CommandClient, 'sendAll'>;
   readonly #skippedPosts = new Set<PostId>();
 
-  constructor(task: ImportTask, throttle: Throttle) {
+  constructor(task: ImportTask, throttle: Throttle, log: EventLog) {
     const { services } = task.context;
     this.#task = task;
-    this.#commands = throttledCommands({ commands: services.commands, clock: services.clock, readSide: services, throttle });
+    this.#commands = applyOnce(
+      throttledCommands({ commands: services.commands, clock: services.clock, readSide: services, throttle }),
+      log,
+    );
   }
 
   /** @throws {ImportStopped} */

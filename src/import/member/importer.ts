@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { limits } from '../../config/limits.ts';
 import type { Config } from '../../config/config.ts';
+import type { EventLog } from '../../events/event-log.ts';
 import { viewerOf } from '../../gateway/context.ts';
 import { MediaError } from '../../media/image.ts';
 import { watchThrottle } from '../../meters/watch-throttle.ts';
@@ -11,11 +12,13 @@ import { type ImageUploader, openUploader } from '../images/intake.ts';
 import { MemberCommands, requireActive } from './commands.ts';
 import type { GatewayCalls, ImageResult } from './protocol.ts';
 import { runReader } from './reader.ts';
+import { findUndoneAccounts } from './undone-accounts.ts';
+import { normalizeAddress } from '../../text/addresses.ts';
 import { importAccountList } from '../../network/federation/list-import/service.ts';
 import { isSiteFederating } from '../../network/model/fediverse.ts';
 import { isClosedSite } from '../../network/instance/members-only/setting.ts';
 
-type Ports = Parameters<typeof watchThrottle>[0] & Parameters<typeof openUploader>[0];
+type Ports = Parameters<typeof watchThrottle>[0] & Parameters<typeof openUploader>[0] & { readonly log: EventLog };
 
 /** How many seconds an import waits for a read model that is behind. */
 const readModelWaitsMax = 120;
@@ -43,7 +46,7 @@ export async function importAsMember(
     uploader = await openUploader(ports, config, task.signal, config.storageQuotaMb);
     const { skipped, ...notices } = await runReader(
       { path, followersOnly, server, ...member, ...site },
-      createCalls(task, throttle, uploader),
+      createCalls(task, ports.log, throttle, uploader),
       task,
     );
     Object.assign(report, notices);
@@ -54,10 +57,11 @@ export async function importAsMember(
   }
 }
 
-function createCalls(task: ImportTask, throttle: Throttle, uploader: ImageUploader | undefined): GatewayCalls {
+function createCalls(task: ImportTask, log: EventLog, throttle: Throttle, uploader: ImageUploader | undefined): GatewayCalls {
   const { context, signal } = task;
   const { database, clock } = context.services;
-  const commands = new MemberCommands(task, throttle);
+  const commands = new MemberCommands(task, throttle, log);
+  let undone: ReadonlySet<string> | undefined;
 
   async function decode<Value>(work: () => Promise<Value>): Promise<ImageResult<Value>> {
     await requireActive(context);
@@ -78,7 +82,12 @@ function createCalls(task: ImportTask, throttle: Throttle, uploader: ImageUpload
     query: (statement) => database.transaction({ readOnly: true }, (db) => db.query(statement)),
     waitForReadModels: () => waitForReadModels(task),
     findExistingPosts: (ids) => uploader!.findExistingPosts(ids),
-    importAccountList: async (list) => (await importAccountList(context, list)).ok,
+    async importAccountList({ kind, accounts }) {
+      undone ??= await findUndoneAccounts(log, database, viewerOf(context));
+      const wanted = accounts.filter(({ address }) => !undone!.has(`${kind} ${normalizeAddress(address)}`));
+      addCount(task.report.skipped, 'existing', accounts.length - wanted.length);
+      return wanted.length === 0 || (await importAccountList(context, { kind, accounts: wanted })).ok;
+    },
     checkImage: (path) => decode(() => uploader!.check(path)),
     async uploadImage(path, caption, purpose) {
       // A video counts as the number of the largest images that it would take to match its size.

@@ -21,6 +21,7 @@ import { ImportFailed } from '../../import/import-failed.ts';
 import { importNetwork } from '../../import/import-network.ts';
 import { type ImageUploader, openUploader } from '../../import/images/intake.ts';
 import { postsFormats } from '../../import/posts-format.ts';
+import { applyOnce } from '../../import/sending/apply-once.ts';
 import { throttledCommands } from '../../import/sending/throttled-commands.ts';
 import { withReport } from './report-file.ts';
 import { parseUrl } from '../../text/parse-url.ts';
@@ -88,7 +89,7 @@ export const importJob = defineJob('import', parameters, async (node, { password
   try {
     const request = { ...args, passwordHash: password === undefined ? noPassword : await hashPassword(password) };
     const ports = {
-      commands: throttledCommands(node),
+      commands: applyOnce(throttledCommands(node), node.log),
       throttle: node.throttle,
       namespace: node.log.namespace,
       clock: node.clock,

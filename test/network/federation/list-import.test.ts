@@ -91,6 +91,11 @@ test("an archive's follows and blocks reach the accounts on their own servers, a
     { viewerBlocks: true },
     { viewerBlocks: false },
   ]);
+
+  await mover.act('unblock', `handle: "${rival.handle}"`);
+  await importClient(system.origin, mover.token).run(archive);
+  await runUntil(mover);
+  expect(await relationTo(rival.handle), 'a second import').toMatchObject({ viewerBlocks: false });
 });
 
 test('follows wait for the rate limit, while blocks and mutes continue', async () => {

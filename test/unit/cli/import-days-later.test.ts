@@ -7,6 +7,9 @@ import { commandMessage, type CommandReply } from '../../../src/actors/messages.
 import { importNetwork } from '../../../src/import/import-network.ts';
 import { newPostId } from '../../../src/network/model/post-id.ts';
 import { limits } from '../../../src/config/limits.ts';
+import { applyOnce } from '../../../src/import/sending/apply-once.ts';
+import { quiet, writeFolder } from '../../support/archives.ts';
+import { readAll } from '../../support/whole-log.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startNode } from '../actors/actor-node.ts';
 import { deadlineIn } from '../../support/given.ts';
@@ -15,6 +18,55 @@ import { decider } from '../../../src/network/commands.ts';
 const users = limits.rememberedCommandsMin + 50;
 const posts = 3 * limits.rememberedCommandsMin;
 const day = 24 * 3_600_000;
+
+function clientOf(node: Awaited<ReturnType<typeof startNode>>, onSend?: (count: number) => unknown) {
+  const sendAll: CommandClient['sendAll'] = async (userId, [first, ...rest]) => {
+    onSend?.(1 + rest.length);
+    const envelopeOf = (request: CommandRequest) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...request });
+    const reply = await node.ask(userId, commandMessage([envelopeOf(first), ...rest.map(envelopeOf)], decider));
+    return reply.body as readonly CommandReply[];
+  };
+  return applyOnce({ sendAll }, node.realLog);
+}
+
+test('an import days later repeats nothing that a user has undone', async () => {
+  const folder = await writeFolder({
+    'first.csv': 'follower,followee\nann,ben\ncyd,ben\n',
+    'follows.csv': 'follower,followee\nann,ben\nann,cyd\n',
+    'posts.csv': 'id,author,text,visibility\n1,ben,Hello,public\n2,ann,Psst,followers\n',
+    'more.csv': 'id,author,text,visibility\n1,ann,Another,followers\n',
+    'reactions.csv': 'user,post,type\nann,1,like\nann,1,repost\n',
+  });
+  const node = await startNode({ limits: { passivateAfterMs: day } });
+  const { realLog: log, clock } = node;
+  const run = (files: Record<string, string>) =>
+    importNetwork(
+      {
+        ...Object.fromEntries(Object.entries(files).map(([key, name]) => [key, join(folder, name)])),
+        passwordHash: '!',
+        seed: 1,
+        inFlight: 8,
+      },
+      { ...quiet, commands: clientOf(node), namespace: log.namespace, clock },
+    );
+  const [ann, ben, cyd] = [node.userOf('ann'), node.userOf('ben'), node.userOf('cyd')];
+  await run({ follows: 'first.csv' });
+  await node.send(ann, { type: 'FollowUser', followeeId: cyd });
+  const files = { follows: 'follows.csv', posts: 'posts.csv', reactions: 'reactions.csv' };
+  expect(await run(files)).toMatchObject({ locked: 1 });
+
+  const { postId } = (await readAll(log)).flatMap(({ events }) => events).find((event) => event.type === 'PostLiked')!;
+  for (const followeeId of [ben, cyd]) await node.send(ann, { type: 'UnfollowUser', followeeId });
+  for (const type of ['UnlikePost', 'UndoRepost'] as const) await node.send(ann, { type, postId, authorId: ben });
+  await node.send(ann, { type: 'ChangeLock', locked: false });
+  await clock.advance(3 * day);
+  for (let count = 0; count <= limits.rememberedCommandsMin; count++) await node.send(ann, { type: 'BookmarkPost', postId, authorId: ben });
+
+  const before = await log.tail();
+  expect(await run(files)).toMatchObject({ repeated: 6 });
+  expect(await log.tail()).toEqual(before);
+  expect(await run({ posts: 'more.csv' })).toMatchObject({ locked: 1 });
+});
 
 test('an interrupted import resumes without duplicates days later, after actors have evicted its command ids', async () => {
   const folder = await tempDir('import');
@@ -30,16 +82,7 @@ test('an interrupted import resumes without duplicates days later, after actors 
   const run = async (stopAfter: number) => {
     const interrupted = new AbortController();
     let sent = 0;
-    const commands: CommandClient = {
-      send: () => Promise.reject(new Error('an import should only use sendAll')),
-      async sendAll(userId, [first, ...rest]) {
-        sent += 1 + rest.length;
-        if (sent >= stopAfter) interrupted.abort(new Error('interrupted'));
-        const envelopeOf = (request: CommandRequest) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...request });
-        const reply = await node.ask(userId, commandMessage([envelopeOf(first), ...rest.map(envelopeOf)], decider));
-        return reply.body as readonly CommandReply[];
-      },
-    };
+    const commands = clientOf(node, (count) => (sent += count) >= stopAfter && interrupted.abort(new Error('interrupted')));
     return importNetwork(
       { follows, posts: texts, passwordHash: '!', seed: 1, inFlight: 8 },
       { commands, namespace: node.realLog.namespace, clock: node.clock, signal: interrupted.signal, report: () => undefined },
