@@ -78,7 +78,7 @@ function judgeGeneral(cell: string): Verdict {
 }
 
 /** A "state" may be part of an address, such as CA or New York. */
-const looksLikePlace = (cell: string): boolean => /^(?:[A-Z]{2}$|\p{Lu}\p{Ll})/u.test(cell.trim()) && !/ed$/.test(cell.trim());
+const looksLikePlace = (cell: string): boolean => /^(?:[A-Z]{2}$|\p{Lu}\p{Ll})/u.test(cell.trim()) && !cell.trim().endsWith('ed');
 
 function judgeAudience(cell: string): Verdict {
   if (/^(?:public|everyone|everybody|global|world)$/i.test(cell.trim())) return 'keep';
