@@ -6,19 +6,26 @@ import { conversationIdOf, successorIdOf, type ConversationId, type MessageId } 
 import { isVoid } from './tables.ts';
 import { isRemoval } from './group-sql.ts';
 
-/** The conversation of exactly these users. Once their group has been named, or someone has joined or left, it keeps its id and they get a new one. */
-export async function resolveConversationId(database: Queryable, members: readonly UserId[]): Promise<ConversationId> {
+const hasOtherMembers = (group: string): string => `exists (select from ${live}.group_members where conversation = ${group}.id offset 0)`;
+
+/**
+ * The conversation that a message to exactly these members belongs to. That is the latest group that they founded, until someone joins or
+ * leaves it. A name gives a group a subject, so a named one is continued only if it is their only group, and `newGroup` is not set.
+ */
+export async function resolveConversationId(database: Queryable, members: readonly UserId[], newGroup = false): Promise<ConversationId> {
   const origin = conversationIdOf(members);
   if (members.length <= 2) return origin;
-  const [latest] = await database.query<{ id: ConversationId; hasChanged: boolean }>({
+  const [latest] = await database.query<{ id: ConversationId; isContinued: boolean }>({
     name: 'latest group of founders',
-    text: `select id, exists (select from ${live}.group_members where conversation = founding.id offset 0)
-        or exists (select from ${live}.group_changes where conversation = founding.id and kind = 'rename' offset 0) as "hasChanged"
+    text: `select id, not ${hasOtherMembers('founding')}
+        and (not exists (select from ${live}.group_changes where conversation = founding.id and kind = 'rename' offset 0)
+          or not ($2 or exists (select from ${live}.conversation_groups earlier
+            where earlier.origin = $1 and earlier.id <> founding.id and not ${hasOtherMembers('earlier')} offset 0))) as "isContinued"
       from ${live}.conversation_groups founding where origin = $1 order by place desc limit 1`,
-    values: [origin],
+    values: [origin, newGroup],
   });
   if (latest === undefined) return origin;
-  return latest.hasChanged ? successorIdOf(latest.id) : latest.id;
+  return latest.isContinued ? latest.id : successorIdOf(latest.id);
 }
 
 const newestGroupsMax = 10;

@@ -620,6 +620,7 @@ export interface RevokeQuoteInput {
 
 export interface SendMessageInput {
   readonly to?: ReadonlyArray<string> | null;
+  readonly newGroup?: boolean | null;
   readonly conversationId?: string | null;
   readonly shownMembers?: ReadonlyArray<string> | null;
   readonly text: string;
@@ -2968,6 +2969,7 @@ export interface FieldArguments {
   'Query.conversation': {
     readonly id?: string | null;
     readonly with?: ReadonlyArray<string> | null;
+    readonly newGroup?: boolean | null;
     readonly atLeast?: Position | null;
   };
   'Query.conversations': {

@@ -10,9 +10,9 @@ import { readZip } from '../../../support/zip.ts';
 export const handlesOf = (users: readonly Pick<UserClient, 'handle'>[]): string[] => users.map(({ handle }) => handle).toSorted();
 
 /** Returns the id of the conversation. */
-export async function sendTo(sender: UserClient, to: readonly UserClient[], text: string): Promise<string> {
+export async function sendTo(sender: UserClient, to: readonly UserClient[], text: string, more: object = {}): Promise<string> {
   const document = 'mutation ($input: SendMessageInput!) { sendMessage(input: $input) { message { conversation { id } } } }';
-  return (await sender.ask(document, { input: { to: handlesOf(to), text } })).sendMessage.message.conversation.id;
+  return (await sender.ask(document, { input: { to: handlesOf(to), text, ...more } })).sendMessage.message.conversation.id;
 }
 
 /** Each mutation returns its error code, if any. `more` is further input. */

@@ -96,14 +96,17 @@ test('recipients and mentions reach only the people they name', async () => {
   await expect(reply(`@${ann.handle} bye`, line.number)).rejects.toThrow('no longer in this group');
 });
 
-test('a name leaves the group read, and a second group with the same people does not land in it', async () => {
+test('a name leaves the group read, and a message to its members continues it unless it asks for a new group', async () => {
   const { ann, ben, cem, group } = await startGroup();
   await group.send(ben, 'read');
   await group.rename(ann, 'Committee');
   expect(await view(ben, group, 'unread group { name }')).toEqual({ unread: 0, group: { name: 'Committee' } });
   expect(await query(ben, 'unreadConversations')).toBe(0);
   expect(JSON.stringify(await app(ben).get('notifications'))).not.toContain('Committee');
-  const second = await sendTo(ann, [ben, cem], 'another subject');
+  expect(await sendTo(ann, [ben, cem], 'from a bot')).toBe(group.id);
+  const { conversation } = await ann.ask(`{ conversation(with: ["${ben.handle}", "${cem.handle}"], newGroup: true) { id } }`);
+  const second = await sendTo(ann, [ben, cem], 'another subject', { newGroup: true });
+  expect(second).toBe(conversation.id);
   expect(second).not.toBe(group.id);
   expect(await sendTo(ben, [ann, cem], 'still unnamed')).toBe(second);
   const { url } = await app(ben).post('statuses', {
@@ -111,6 +114,19 @@ test('a name leaves the group read, and a second group with the same people does
     in_reply_to_id: (await lastMessage(ben, group)).number,
   });
   expect(url).toContain(group.id);
+  await groupClient(second).rename(ann, 'Outing');
+  expect([group.id, second], 'neither is their only group').not.toContain(await sendTo(ben, [ann, cem], 'which one?'));
+});
+
+test('someone who has left cannot like earlier messages, and does not see later likes', async () => {
+  const { ann, ben, cem, group } = await startGroup();
+  await group.send(ann, 'Hello');
+  const { id } = await lastMessage(ann, group);
+  await ann.act('likeMessage', `id: "${id}"`);
+  await group.leave(cem);
+  expect([await cem.act('likeMessage', `id: "${id}"`), await ben.act('likeMessage', `id: "${id}"`)]).toEqual(['group-left', undefined]);
+  const likesFor = async (user: UserClient) => (await query(user, `message(id: "${id}") { likeCount }`)).likeCount;
+  expect([await likesFor(cem), await likesFor(ann)]).toEqual([1, 2]);
 });
 
 test('a removed member keeps the earlier messages, sees who removed them, and can neither read nor write new ones', async () => {

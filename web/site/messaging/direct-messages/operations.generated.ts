@@ -24,6 +24,7 @@ export type SendMessageInput = {
   readonly contentWarning?: string | null;
   readonly conversationId?: string | null;
   readonly media?: ReadonlyArray<MediaInput> | null;
+  readonly newGroup?: boolean | null;
   readonly sensitive?: boolean | null;
   readonly shownMembers?: ReadonlyArray<string> | null;
   readonly text: string;
@@ -125,7 +126,7 @@ export type ConversationQuery = {
   } | null;
 };
 export const conversationQuery = (
-  "query($id:ID$with:[String!]$after:String){conversation(id:$id with:$with){...Conversation deletedAccountMessages messages(first:40 after:$after){edges{cursor node{...Message}}pageInfo{...PageInfo}}}}" + conversationFragment + messageFragment + pageInfoFragment + userFragment + groupChangeFragment + mediaFragment + remoteOriginFragment
+  "query($id:ID$with:[String!]$after:String){conversation(id:$id with:$with newGroup:true){...Conversation deletedAccountMessages messages(first:40 after:$after){edges{cursor node{...Message}}pageInfo{...PageInfo}}}}" + conversationFragment + messageFragment + pageInfoFragment + userFragment + groupChangeFragment + mediaFragment + remoteOriginFragment
 ) as Operation<ConversationQuery, {
   readonly id?: string | null;
   readonly with?: ReadonlyArray<string> | null;

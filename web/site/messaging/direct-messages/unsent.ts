@@ -90,7 +90,7 @@ async function deliver(pending: Unsent): Promise<void> {
     return sent.state === 'done' ? { id: sent.id, description } : [];
   });
   if (media.length < pictures.length) return;
-  const input = { ...(to ? { to } : { conversationId, shownMembers }), text: text.trim(), media, commandId };
+  const input = { ...(to ? { to, newGroup: true } : { conversationId, shownMembers }), text: text.trim(), media, commandId };
   const { message } = await mutateOnce(sendMessageMutation, { input });
   batch(() => {
     if (message) lastSent.value = { conversationId, message };

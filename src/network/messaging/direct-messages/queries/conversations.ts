@@ -91,12 +91,17 @@ export async function findConversation(database: Queryable, viewer: UserId, id: 
 }
 
 /** Also works before the first message has been sent. */
-export async function findConversationWith(database: Queryable, viewer: UserId, others: readonly UserId[]): Promise<ConversationRow> {
+export async function findConversationWith(
+  database: Queryable,
+  viewer: UserId,
+  others: readonly UserId[],
+  newGroup = false,
+): Promise<ConversationRow> {
   const members = [viewer, ...others];
   const [found] = await database.query<ConversationRow>({
     name: 'conversation with',
     text: `select ${columns} from (${selectStates('(select $1::uuid as user_id, $2::uuid as id, $3::text[] as people)')}) mine`,
-    values: [viewer, await resolveConversationId(database, members), plainArray(members)],
+    values: [viewer, await resolveConversationId(database, members, newGroup), plainArray(members)],
   });
   return found!;
 }

@@ -31,6 +31,8 @@ export interface InboxInput extends AtLeast {
 export interface ConversationSelector {
   readonly id?: string | null | undefined;
   readonly with?: readonly string[] | null | undefined;
+  /** If the group of these members has a name, selects another group instead. */
+  readonly newGroup?: boolean | null | undefined;
 }
 
 export interface ListedConversation extends ConversationRow {
@@ -83,7 +85,7 @@ export async function getConversation(context: Context, input: ConversationSelec
   viewerOf(context);
   await waitForAtLeast(context, ['network'], input.atLeast);
   if (id != null && handles == null) return findById(context, id);
-  if (handles != null && id == null) return findByHandles(context, handles);
+  if (handles != null && id == null) return findByHandles(context, handles, input.newGroup ?? false);
   throw badUserInput('Specify either the id of a conversation or the handles of the other participants.');
 }
 
@@ -122,7 +124,7 @@ async function findById(context: Context, text: string): Promise<ConversationRow
   return (await load()) ?? waitForLogTail(context.services).then(load);
 }
 
-async function findByHandles(context: Context, handles: readonly string[]): Promise<ConversationRow | undefined> {
+async function findByHandles(context: Context, handles: readonly string[], newGroup: boolean): Promise<ConversationRow | undefined> {
   const viewerId = viewerOf(context);
   const found =
     handles.length > limits.conversationPeopleMax ? [] : await Promise.all(handles.map((handle) => findOrFetchUserId(handle, context)));
@@ -130,5 +132,5 @@ async function findByHandles(context: Context, handles: readonly string[]): Prom
   const others = [...new Set(found)].filter((other) => other !== viewerId);
   if (others.length === 0 || others.length >= limits.conversationPeopleMax)
     throw badUserInput(serverMessage('error.recipientsInvalid', { max: limits.conversationPeopleMax - 1 }));
-  return findConversationWith(context.services.database, viewerId, others);
+  return findConversationWith(context.services.database, viewerId, others, newGroup);
 }

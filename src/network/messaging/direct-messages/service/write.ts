@@ -17,7 +17,7 @@ import { conversationIdOf, parseMessageId, type MessageDetails, type MessageId, 
 import { canWrite, contactStatusOf } from '../policy.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
 import { findMessage, type MessageRow } from '../queries/messages.ts';
-import { getConversation } from './conversations.ts';
+import { getConversation, loadMessageConversation } from './conversations.ts';
 import { claimAttachments, type MediaInput } from '../../../instance/media/service/claim.ts';
 import { all } from '../../../../platform/maybe-promise.ts';
 import { checkReach } from '../../../identity/privacy/reach.ts';
@@ -27,6 +27,8 @@ import { lengthMessage } from '../../../model/length-message.ts';
 /** Needs either `to` or `conversationId`. */
 export interface SendMessageInput extends IdempotentInput {
   readonly to?: readonly string[] | null;
+  /** See `ConversationSelector`. */
+  readonly newGroup?: boolean | null | undefined;
   readonly conversationId?: string | null;
   /** The handles of the members whom the sender saw. The message is refused if it would reach anyone else. */
   readonly shownMembers?: readonly string[] | null;
@@ -126,14 +128,16 @@ async function changeLike(
   const messageId = parseMessageId(id);
   const message = messageId && (await findMessage(context.services, viewerId, messageId));
   if (!message) return fail('message-not-found', 'id');
-  return toResult(await sendCommand(context, commandFor(message), commandId), 'id', { messageId });
+  const command = commandFor(message);
+  if (command.type === 'LikeMessage' && (await loadMessageConversation(context, message))?.group?.hasLeft) return fail('group-left', 'id');
+  return toResult(await sendCommand(context, command, commandId), 'id', { messageId });
 }
 
 async function findDestination(
   context: Context,
-  { conversationId, to }: Pick<SendMessageInput, 'conversationId' | 'to'>,
+  { conversationId, to, newGroup }: Pick<SendMessageInput, 'conversationId' | 'to' | 'newGroup'>,
 ): Promise<ConversationRow | undefined> {
-  const find = () => getConversation(context, { id: conversationId, with: to });
+  const find = () => getConversation(context, { id: conversationId, with: to, newGroup });
   const conversation = await find();
   // The block may have ended a moment ago.
   return conversation && !canWrite(conversation) ? waitForLogTail(context.services).then(find) : conversation;
