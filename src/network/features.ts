@@ -47,6 +47,7 @@ export { interactionPoliciesFeature } from './content/interaction-policies/featu
 export { quotesFeature } from './content/quotes/feature.ts';
 export { reactionsFeature } from './content/reactions/feature.ts';
 export { recordsFeature } from './content/records/feature.ts';
+export { redraftsFeature } from './content/redrafts/feature.ts';
 export { scheduledPostsFeature } from './content/scheduled-posts/feature.ts';
 export { threadsFeature } from './content/threads/feature.ts';
 

@@ -38,6 +38,10 @@ export const contentLimits = {
   topicsMax: 10,
   /** Size of a topic in UTF-8. */
   topicBytesMax,
+  /** How long after a Mastodon app has deleted a channel's post a new post with the same visibility may be its redraft. */
+  redraftExpectedMs: 24 * 3_600_000,
+  /** How long such posts are still refused after the first refusal has told their author why. */
+  redraftRefusedMs: 15 * 60_000,
   /** Managers of a channel. */
   channelManagersMax: 100,
   /** Invitations to a channel that have not been accepted or declined. */

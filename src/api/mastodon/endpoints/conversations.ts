@@ -21,6 +21,7 @@ import { numericIdToHex } from '../../../network/model/numeric-ids.ts';
 import { findMessageByNumericId } from '../messages.ts';
 import { respondWithPage } from '../pagination.ts';
 import { fromPages, mergeReaders } from '../readers.ts';
+import { beforeMessageRedraft } from '../redrafts.ts';
 import { route, type Call, type Route } from '../route.ts';
 import { hasScope } from '../transport/access.ts';
 import { orNotFound, unsupported, notFound } from '../transport/errors.ts';
@@ -145,6 +146,7 @@ async function mute(muted: boolean, message: MessageRow, context: Context) {
 async function remove(message: MessageRow, context: Context) {
   if (message.sender.id !== context.viewerId) throw notFound();
   const status = await toDirectStatus(message, context);
+  await beforeMessageRedraft(message, [status.account, ...status.mentions], context);
   await completeWrite(context, deleteMessage(context, { id: message.id }));
   return { ...status, text: message.text, media_attachments: await attachmentsForRedraft(message.media, context) };
 }

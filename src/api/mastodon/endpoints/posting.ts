@@ -20,6 +20,9 @@ import { rowAfterPolicyChange } from '../../../network/content/quotes/events.ts'
 import { quotePolicyOf } from '../../../network/content/quotes/policy.ts';
 import { getDefaultQuotePolicy, setQuotePolicy } from '../../../network/content/quotes/policy-service.ts';
 import { parseQuotePolicy } from '../quote-policy.ts';
+import { refusePossibleRedraft, takeChannelLine } from '../redrafts.ts';
+import { settleRedraft } from '../../../network/content/redrafts/service.ts';
+import { isSiteFederating } from '../../../network/model/fediverse.ts';
 import { redactStatus } from '../redaction.ts';
 import type { QuotePolicy } from '../../../network/model/quote-policy.ts';
 
@@ -41,12 +44,16 @@ async function create(call: Call) {
   const parent = repliedTo
     ? orNotFound((await findPostByNumericId(repliedTo, context)) ?? (await findMessageByNumericId(repliedTo, context)))
     : undefined;
+  refuseOtherAudiences(call);
+  const { channelId, ...content } = parseContent(params);
+  if (!parent && !channelId) await refusePossibleRedraft(params.text('visibility'), context);
   if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) {
     if (params.has('scheduled_at')) throw unsupported('scheduling direct messages');
-    return sendDirect(call, parseContent(params).text, parent);
+    return sendDirect(call, content.text, parent);
   }
   const input: CreatePostInput = {
-    ...parseContent(params),
+    ...content,
+    channel: channelId ?? null,
     inReplyTo: parent?.id ?? null,
     visibility: await resolveVisibility(params.text('visibility'), parent, context),
     media: await resolveMedia(call),
@@ -55,7 +62,20 @@ async function create(call: Call) {
     poll: parsePoll(params),
     commandId: deriveCommandId(call),
   };
-  if (params.has('scheduled_at')) return scheduleStatus(call, input);
+  const created = await (params.has('scheduled_at') ? scheduleStatus(call, input) : publish(input, context));
+  if (channelId) await settleRedraft(context, channelId);
+  return created;
+}
+
+/** Apps for other servers narrow a post's audience with these parameters, so ignoring one would publish the post. */
+function refuseOtherAudiences({ params, context }: Call): void {
+  const named = ['to', 'circle_id', 'group_id', 'channel', 'channel_id'].find((name) => params.has(name));
+  if (named) throw unsupported(`choosing a post's audience with "${named}"`);
+  if ((params.flag('local_only') || params.flag('federated') === false) && isSiteFederating(context.services))
+    throw unsupported('local-only posts');
+}
+
+async function publish(input: CreatePostInput, context: Context) {
   const { postId, position, isLate } = await completeWrite(context, createPost(context, input));
   const post = await (isLate && position ? getOwnPostFromLog(context, position) : context.loaders.posts.load(postId));
   return toPostStatus(orNotFound(post), context);
@@ -72,7 +92,7 @@ async function edit(call: Call) {
   const poll = parsePoll(params);
   if (Boolean(poll) !== Boolean(post.poll) || Boolean(poll?.multiple) !== Boolean(post.poll?.multiple))
     throw unsupported('adding or removing a poll, or changing its type. Delete and redraft the post instead');
-  const { language, ...content } = parseContent(params);
+  const { language, channelId: _channelId, ...content } = parseContent(params);
   const input: EditPostInput = {
     ...content,
     // Apps receive the language without its region, which an edit must not drop.
@@ -84,6 +104,7 @@ async function edit(call: Call) {
   };
   const policy = parseQuotePolicy(params);
   const { isLate } = await completeWrite(context, editPost(context, input));
+  if (post.channel) await settleRedraft(context, post.id);
   if (policy && policy !== quotePolicyOf(post)) await changeQuotePolicy(post, policy, context);
   const { text, contentWarning } = content;
   return toPostStatus(isLate ? { ...post, text, contentWarning } : orNotFound(await context.loaders.posts.load(post.id)), context);
@@ -105,7 +126,7 @@ async function changeQuotePolicy({ id, followersOnly }: PostRow, policy: QuotePo
 
 function parseContent(params: Params) {
   return {
-    text: params.raw('status') ?? '',
+    ...takeChannelLine(params.raw('status') ?? ''),
     contentWarning: params.text('spoiler_text')?.trim() || null,
     sensitive: params.flag('sensitive') ?? null,
     language: fromMastodonLanguage(params.text('language')),

@@ -11,6 +11,7 @@ import { parseIsoTime } from '../../../platform/iso-time.ts';
 import { completeWrite } from '../complete-write.ts';
 import { scheduledStatusId, toScheduledStatus } from '../entities/scheduled-status.ts';
 import { linkToId, parseLimit } from '../pagination.ts';
+import { beforeRedraft } from '../redrafts.ts';
 import { route, type Call } from '../route.ts';
 import { invalid, MastodonError, orNotFound } from '../transport/errors.ts';
 import { hasScope } from '../transport/access.ts';
@@ -38,7 +39,8 @@ async function reschedule(call: Call): Promise<object> {
 }
 
 async function cancel(call: Call): Promise<object> {
-  const { id } = await requireScheduled(call);
+  const { id, details } = await requireScheduled(call);
+  await beforeRedraft({ id, channel: details.channel }, call.context);
   await completeWrite(call.context, cancelScheduledPost(call.context, { id }));
   return {};
 }

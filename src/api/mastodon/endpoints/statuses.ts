@@ -11,6 +11,8 @@ import { toPostStatus, toStatus, statusTextOf } from '../entities/status.ts';
 import { findEntryByNumericId, requirePost } from '../ids.ts';
 import { fromConnection } from '../readers.ts';
 import { awaitNonNull } from '../pagination.ts';
+import { beforeRedraft, withChannelLine } from '../redrafts.ts';
+import { getOwnPostFromLog } from '../../../network/content/posts/service/positions.ts';
 import { redactStatus } from '../redaction.ts';
 import { publicRoute, route, type Call } from '../route.ts';
 import { orNotFound, notFound } from '../transport/errors.ts';
@@ -71,9 +73,14 @@ async function toThreadStatus(post: PostRow, context: Context) {
   return { ...status, sensitive: true, spoiler_text: `${t('threads.hiddenReply')}${status.spoiler_text && `: ${status.spoiler_text}`}` };
 }
 
+/** Some apps redraft from this, and delete the post only after they have sent the new one. */
 async function source(call: Call) {
-  const { position, text, contentWarning } = await requirePost(call);
-  return { id: call.context.services.numericIds.format(position), text, spoiler_text: contentWarning ?? '' };
+  const { context } = call;
+  const post = await requirePost(call);
+  const isOwn = post.author.id === context.viewerId;
+  if (isOwn) await beforeRedraft(post, context);
+  const text = isOwn ? withChannelLine(post, context) : post.text;
+  return { id: context.services.numericIds.format(post.position), text, spoiler_text: post.contentWarning ?? '' };
 }
 
 /** Oldest version first. */
@@ -99,7 +106,7 @@ async function history(call: Call) {
 
 /** The response includes `text`, for "delete and redraft". */
 async function remove({ params, context }: Call) {
-  const post = orNotFound(await findEntryByNumericId(params.required('id'), context));
+  const post = (await findEntryByNumericId(params.required('id'), context)) ?? (await refuseDeleted(params.required('id'), context));
   if ((post.entry?.repostedBy ?? post.author.id) !== context.viewerId) throw notFound();
   const deletesMedia = params.flag('delete_media');
   const status = await toStatus(post, context);
@@ -107,9 +114,18 @@ async function remove({ params, context }: Call) {
     await completeWrite(context, undoRepost(context, { id: post.id }));
     return { ...status, text: '' };
   }
+  await beforeRedraft(post, context);
   await completeWrite(context, deletePost(context, { id: post.id }));
-  const { text, media = [] } = post;
+  const { media = [] } = post;
   // The public URLs stop working either way, and the sweeper deletes the files unless they are posted again.
   const redraft = !deletesMedia && { media_attachments: await attachmentsForRedraft(media, context) };
-  return redactStatus({ ...status, text, ...redraft }, post, context);
+  return redactStatus({ ...status, text: withChannelLine(post, context), ...redraft }, post, context);
+}
+
+/** A manager may have removed the post while the app still showed it. An app that ignores the error then redrafts its own copy. */
+async function refuseDeleted(numericId: string, context: Context): Promise<never> {
+  const position = context.services.numericIds.parse(numericId);
+  const deleted = position && (await getOwnPostFromLog(context, position));
+  if (deleted) await beforeRedraft(deleted, context);
+  throw notFound();
 }

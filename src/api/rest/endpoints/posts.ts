@@ -51,6 +51,7 @@ export const postEndpoints: readonly Endpoint[] = [
         description: 'public, unlisted or followers. Defaults to followers for private accounts and for replies to followers-only posts.',
         example: 'public',
       },
+      channel: { description: 'The id of the channel to post in. Its readers are then the audience.', example: '5f0c9d…' },
     },
     example: tweetExample,
     async run(context, { path, input, commandId }) {
@@ -62,6 +63,7 @@ export const postEndpoints: readonly Endpoint[] = [
           inReplyTo: input.in_reply_to,
           replyRule: input.who_may_answer === undefined ? null : readReplyRule(input.who_may_answer),
           visibility: input.visibility === undefined ? null : readVisibility(input.visibility),
+          channel: input.channel ?? null,
           commandId,
         }),
       );

@@ -1,0 +1,55 @@
+import type { UserId } from '../../events/ids.ts';
+import { expectRedraft, holdBackRedraft } from '../../network/content/redrafts/service.ts';
+import type { MessageRow } from '../../network/messaging/direct-messages/queries/messages.ts';
+import { channelUrl, parseChannelId, type PostChannel } from '../../network/model/channel.ts';
+import type { Context } from '../../network/model/context.ts';
+import { handlesIn } from '../../text/addresses.ts';
+import { invalid } from './transport/errors.ts';
+
+// Apps know nothing of channels. The text that they get for editing or redrafting therefore ends with a line that names the channel, and a
+// post that still has the line returns there. A post without it is refused while it may be a redraft.
+
+interface Editable {
+  readonly id: string;
+  readonly text: string;
+  readonly channel?: PostChannel | undefined;
+}
+
+const lineStart = '→ http';
+const lineEnd = /\/channels\/([\da-f-]{36})#post-here/;
+
+export function withChannelLine({ text, channel }: Omit<Editable, 'id'>, { clientInfo }: Context): string {
+  return channel ? `${text}\n\n→ ${channelUrl(clientInfo.publicUrl, channel.id)}#post-here` : text;
+}
+
+/** The author may have written more after the line. */
+export function takeChannelLine(text: string): { readonly text: string; readonly channelId?: UserId } {
+  const end = lineEnd.exec(text);
+  const start = end ? text.lastIndexOf(lineStart, end.index) : -1;
+  const channelId = end && start >= 0 && !/\s/.test(text.slice(start + lineStart.length, end.index)) && parseChannelId(end[1]!);
+  return channelId ? { text: text.slice(0, start).trimEnd() + text.slice(end.index + end[0].length), channelId } : { text };
+}
+
+/** Call this before an app gets the text of the viewer's post, or deletes it. */
+export async function beforeRedraft({ id, channel }: Omit<Editable, 'text'>, context: Context): Promise<void> {
+  if (channel) await expectRedraft(context, { id, channelId: channel.id, visibility: channel.open ? 'unlisted' : 'private' });
+}
+
+/** A message that was written elsewhere can mention outsiders, whom an app would make the recipients of its redraft. */
+export async function beforeMessageRedraft({ id, text }: MessageRow, recipients: readonly { readonly acct: string }[], context: Context) {
+  const mentionsOutsider = handlesIn(text).some((handle) => !recipients.some(({ acct }) => acct.toLowerCase() === handle));
+  if (mentionsOutsider) await expectRedraft(context, { id, channelId: null, visibility: 'direct' });
+}
+
+/** @throws {MastodonError} if a new thread or conversation with this visibility may be a redraft that has lost its audience. */
+export async function refusePossibleRedraft(visibility: string | undefined, context: Context): Promise<void> {
+  // No channel's post is shown as public, so the author has chosen that.
+  const waitMs = visibility === 'public' ? undefined : await holdBackRedraft(context, visibility);
+  if (waitMs === undefined) return;
+  const [original, readers] =
+    visibility === 'direct' ? ['a direct message', 'its conversation'] : ['your post in a channel', 'the channel'];
+  throw invalid(
+    `This may be a redraft of ${original}, and it would reach people outside ${readers}. If it is, send it on the website. ` +
+      `If it is meant for them, send it again in ${Math.ceil(waitMs / 60_000)} min.`,
+  );
+}

@@ -1,0 +1,22 @@
+import { limits } from '../../../config/limits.ts';
+import type { Feature } from '../../model/feature.ts';
+import { redraftsTable } from './table.ts';
+
+export const redraftsFeature: Feature = {
+  state: {
+    migrations: [redraftsTable],
+    tables: [
+      {
+        name: 'starling.redrafts',
+        description: 'posts and messages that a Mastodon app may be redrafting',
+        notInLogBecause: 'the data is short-lived',
+        backup: 'none',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: { timestamp: 'expires_at' },
+        timers: { expires_at: { lifetimeMsMax: limits.redraftExpectedMs } },
+        onErasure: { skipBecause: 'it contains only ids' },
+      },
+    ],
+  },
+  export: { noneBecause: 'it stores nothing that the user wrote' },
+};

@@ -1,0 +1,117 @@
+import { expect, test } from 'vitest';
+import { takeChannelLine } from '../../../../src/api/mastodon/redrafts.ts';
+import { limits } from '../../../../src/config/limits.ts';
+import type { Member } from '../../../support/moderated-site.ts';
+import { homeOf, useClubSite } from '../channels/club-site.ts';
+
+const { site, join, openClub } = useClubSite();
+const refused = expect.stringMatching(/^422 .*may be a redraft.*send it on the website/);
+const inAnHour = () => new Date(Date.now() + 3_600_000).toISOString();
+
+/** Ann has a typo in the channel, and a follower outside it. */
+async function makeTypo(access: 'INVITATION' | 'OPEN' = 'INVITATION') {
+  const club = await openClub(access);
+  await club.outsider.act('follow', `handle: "${club.ann.handle}"`);
+  const { id: postId } = await club.post(club.ann, 'Teh minutes');
+  await site.system.caughtUp();
+  const [status] = await club.ann.app.get('timelines/home');
+  return { ...club, postId, status, app: club.ann.app };
+}
+
+async function passTime({ ask }: Member, ms: number): Promise<void> {
+  const text = `update starling.redrafts set expires_at = expires_at - $2 * interval '1 millisecond' where user_id = $1`;
+  await site.system.services.database.query({ text, values: [(await ask('{ viewer { id } }')).viewer.id, ms] });
+}
+
+test.for(['INVITATION', 'OPEN'] as const)('a corrected redraft returns to its channel (%s)', { tags: 'journey' }, async (access) => {
+  const { app, status, ben, outsider, page } = await makeTypo(access);
+  const { text, visibility } = await app.delete(`statuses/${status.id}`);
+  await app.post('statuses', { status: `${text.replace('Teh', 'The')}\nSee you`, visibility });
+  expect([await page(ben), await homeOf(outsider)]).toEqual([['The minutes\nSee you'], []]);
+  await app.post('statuses', { status: 'Something else', visibility });
+  expect(await homeOf(outsider)).toEqual(['Something else']);
+});
+
+test.for(['INVITATION', 'OPEN'] as const)('a redraft without the line is refused, whatever its text (%s)', async (access) => {
+  const { app, status, outsider } = await makeTypo(access);
+  await app.delete(`statuses/${status.id}`);
+  for (const more of [{ visibility: status.visibility }, {}, { visibility: status.visibility, scheduled_at: inAnHour() }])
+    expect(await app.refusal('POST', 'statuses', { status: 'Rewritten entirely', ...more })).toEqual(refused);
+  await app.post('statuses', { status: 'For everyone', visibility: 'public' });
+  expect(await homeOf(outsider)).toEqual(['For everyone']);
+});
+
+test('the refusals end soon after the first one, however late that comes', async () => {
+  const { app, status, ann } = await makeTypo();
+  await app.delete(`statuses/${status.id}`);
+  const post = { status: 'For my followers', visibility: 'private' };
+  await passTime(ann, limits.redraftExpectedMs / 2);
+  expect(await app.refusal('POST', 'statuses', post)).toMatch(/again in 15 min/);
+  await passTime(ann, limits.redraftRefusedMs);
+  expect(await app.post('statuses', post)).toMatchObject({ visibility: 'private' });
+});
+
+test('a redraft is refused if a manager removed the post first, or its author has left', async () => {
+  const { app, status, postId, manager, ann, setRole } = await makeTypo();
+  const { text } = await app.get(`statuses/${status.id}/source`);
+  await passTime(ann, limits.redraftExpectedMs);
+  await manager.act('removeChannelPost', `id: "${postId}"`);
+  expect(await app.refusal('DELETE', `statuses/${status.id}`)).toMatch(/^404/);
+  expect(await app.refusal('POST', 'statuses', { status: 'The minutes', visibility: 'private' })).toEqual(refused);
+  await setRole(ann, 'NONE');
+  expect(await app.refusal('POST', 'statuses', { status: text, visibility: 'private' })).toMatch(/^404/);
+});
+
+test('an app that reads the source can edit the post, or redraft it before deleting it', async () => {
+  const { app, status, ben, outsider, page } = await makeTypo();
+  const readSource = async () => (await app.get(`statuses/${status.id}/source`)).text;
+  await app.put(`statuses/${status.id}`, { status: (await readSource()).replace('Teh', 'The') });
+  await app.post('statuses', { status: 'After the edit', visibility: 'private' });
+  const text = await readSource();
+  expect(await app.refusal('POST', 'statuses', { status: 'The minutes', visibility: 'private' })).toEqual(refused);
+  await app.post('statuses', { status: text.replace('minutes', 'agenda'), visibility: 'public' });
+  expect([await page(ben), await homeOf(outsider)]).toEqual([['The agenda', 'The minutes'], ['After the edit']]);
+  expect(await ben.app.get(`statuses/${status.id}/source`)).toMatchObject({ text: 'The minutes' });
+});
+
+test('a scheduled post that an app deletes and schedules again stays in its channel', async () => {
+  const { id, ann } = await openClub('APPROVAL');
+  await ann.ask(`mutation { schedulePost(input: { text: "Later", channel: "${id}" }, scheduledAt: "${inAnHour()}") { position } }`);
+  await site.system.caughtUp();
+  const [{ id: scheduledId, params }] = await ann.app.get('scheduled_statuses');
+  await ann.app.delete(`scheduled_statuses/${scheduledId}`);
+  const again = { visibility: params.visibility, scheduled_at: inAnHour() };
+  expect(await ann.app.refusal('POST', 'statuses', { status: 'Later', ...again })).toEqual(refused);
+  await ann.app.post('statuses', { status: params.text, ...again });
+  expect(await ann.ask('{ scheduledPosts { text channel { id } } }')).toEqual({ scheduledPosts: [{ text: 'Later', channel: { id } }] });
+});
+
+test('the redraft of a direct message does not go to someone whom it only talks about', async () => {
+  const [ann, ben, carl] = [await join(), await join(), await join()];
+  const redraft = async (text: string) => {
+    await ann.act('sendMessage', `to: ["${ben.handle}"] text: "${text}"`);
+    const [message] = await ann.app.get('timelines/direct');
+    const deleted = await ann.app.delete(`statuses/${message.id}`);
+    return ann.app.refusal('POST', 'statuses', { status: deleted.text, visibility: deleted.visibility });
+  };
+  expect(await redraft(`Hello @${ben.handle}`)).toMatch(/^200/);
+  expect(await redraft(`Do not tell @${carl.handle}`)).toEqual(refused);
+  expect(await carl.app.get('conversations')).toEqual([]);
+});
+
+test("a parameter that narrows the audience on another server is refused, and REST's channel is used", async () => {
+  const { id, ann, ben, page } = await openClub('APPROVAL');
+  for (const audience of [{ to: [ben.handle] }, { circle_id: '1' }, { group_id: '1' }, { channel: id }])
+    expect(await ann.app.refusal('POST', 'statuses', { status: 'Secret', ...audience })).toMatch(/^422 .*audience/);
+  await ann.app.post('statuses', { status: 'Hello', group_id: null, to: [], local_only: false });
+  const headers = { authorization: `Bearer ${ann.token}`, 'content-type': 'application/json' };
+  const body = JSON.stringify({ tweet: 'By REST', channel: id });
+  expect((await fetch(`${site.system.urls[0]}/rest/tweet/${ann.handle}`, { method: 'POST', headers, body })).ok).toBe(true);
+  expect(await page(ben)).toEqual(['By REST']);
+});
+
+test('an ordinary link to a channel is left alone', () => {
+  const url = 'https://example.org/channels/0c0c0c0c-0000-8000-8000-000000000003';
+  for (const text of [`Join us\n→ ${url}`, `${url}#post-here`, `→ https://example.org and ${url}#post-here`])
+    expect(takeChannelLine(text)).toEqual({ text });
+});
