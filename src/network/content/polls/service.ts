@@ -13,7 +13,7 @@ import type { PostResult } from '../posts/result.ts';
 import { parseChoices } from './input.ts';
 import { findTallies, type Tally } from './queries.ts';
 import { toPollResults, isChosen, type PollResults } from './results.ts';
-import { checkReach } from '../../identity/privacy/reach.ts';
+import { checkReaction } from '../posts/targets.ts';
 import { withReportedTotals } from './reported-totals.ts';
 
 export interface VoteInput extends PostActionInput {
@@ -25,8 +25,8 @@ export async function voteInPoll(context: Context, input: VoteInput, options: { 
   viewerOf(context);
   const post = await findPost(input.id, context);
   if (!post?.poll) return fail(post ? 'no-poll' : 'post-not-found', 'id');
-  const unreachable = await checkReach(context, post.author, 'id');
-  if (unreachable) return unreachable;
+  const refusal = await checkReaction(context, post, 'id');
+  if (refusal) return refusal;
   const choices = parseChoices(input.choices, post.poll);
   const isLate = context.services.clock.now() >= post.poll.endsAt;
   const outcome = await sendCommand(context, { type: 'Vote', postId: post.id, choices, isLate, ...options }, input.commandId);

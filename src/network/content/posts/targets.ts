@@ -11,7 +11,7 @@ import type { PostDetails } from './details.ts';
 import { canQuote } from '../quotes/policy.ts';
 import { checkReach } from '../../identity/privacy/reach.ts';
 import { type PostChannel, parseChannelId } from '../../model/channel.ts';
-import { checkMembership, findChannelToPostIn } from '../channels/service/access.ts';
+import { checkMembership, checkReader, findChannelToPostIn } from '../channels/service/access.ts';
 import type { PostOptions } from './input.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
@@ -85,6 +85,11 @@ export async function resolveChannelTarget(
   // Any other visibility is at least as wide as the channel's. Apps send one with every reply.
   if (found.channel.open && visibility === 'FOLLOWERS') return fail('channel-audience-differs', 'visibility');
   return { ok: true, reference: found.channel };
+}
+
+/** Checks that the viewer may like, repost or vote in a post that they can see. */
+export async function checkReaction(context: Context, post: PostRow, field: string): Promise<Failure | undefined> {
+  return (await checkReach(context, post.author, field)) ?? checkReader(context, post, field);
 }
 
 /** The reason why a post that is `followersOnly` cannot be reposted or quoted. */

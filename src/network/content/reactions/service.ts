@@ -19,9 +19,8 @@ import type { ReactionType } from './commands.ts';
 import { readReactedPosts, findRepostPosition, findRepostTimes } from './queries.ts';
 import { positionParameter, type Position } from '../../../events/position.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { checkReach } from '../../identity/privacy/reach.ts';
 import { listForbiddenInteractions } from '../interaction-policies/service.ts';
-import { failToShare } from '../posts/targets.ts';
+import { checkReaction, failToShare } from '../posts/targets.ts';
 
 export function likePost(context: Context, input: PostActionInput): Promise<PostResult> {
   return react(context, 'LikePost', input);
@@ -86,9 +85,9 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   const post = await findPost(id, context);
   if (post === undefined) return fail('post-not-found', 'id');
   if (type === 'Repost' && post.followersOnly) return failToShare(post, 'id');
-  const unreachable = (type === 'Repost' || type === 'LikePost') && (await checkReach(context, post.author, 'id'));
-  if (unreachable) return unreachable;
   const interaction = type === 'Repost' ? 'repost' : type === 'LikePost' && 'like';
+  const refusal = interaction && (await checkReaction(context, post, 'id'));
+  if (refusal) return refusal;
   if (interaction && (await listForbiddenInteractions(context, post)).includes(interaction))
     return fail(`${interaction}-not-allowed`, 'id');
   return toResult(await sendCommand(context, { type, postId: post.id, authorId: post.author.id }, commandId), 'id', { postId: post.id });

@@ -9,6 +9,7 @@ import { findPost, parseUserInput, findRegistered } from '../../model/lookups.ts
 import { parsePostId } from '../../model/post-id.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toResult, type IdempotentInput, type Result } from '../../model/result.ts';
+import { checkReader } from '../channels/service/access.ts';
 import type { CreateRecord } from './commands.ts';
 import { isCollectionName, isRecordKey, type RecordId, type RecordKey } from './keys.ts';
 import { findRecordId } from './queries.ts';
@@ -38,7 +39,8 @@ export async function createRecord(context: Context, input: CreateRecordInput): 
   const recipient = notify === null ? undefined : await findRecipient(context, notify);
   if (notify !== null && recipient === undefined) return fail('user-not-found', 'notify');
   // The command is sent even if the post is unavailable, because only the actor can recognize a retry.
-  const isPostUnavailable = postId !== undefined && (await findPost(postId, context)) === undefined;
+  const post = postId && (await findPost(postId, context));
+  const isPostUnavailable = postId !== undefined && (!post || (await checkReader(context, post, 'postId')) !== undefined);
   const command: CreateRecord = {
     type: 'CreateRecord',
     recordId: newTimedId(context.services.clock, context.services.random) as RecordId,

@@ -4,7 +4,7 @@ import { isHidden } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isInAudience } from '../../visibility/sql.ts';
-import { isHiddenReply, canHide, starterOf } from './rules.ts';
+import { isHiddenReply, canHide, canTakePart, starterOf } from './rules.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
 
 /** One row of a thread view, from the viewer's perspective. A deleted or unknown post also has a line, which serves as a placeholder. */
@@ -23,7 +23,7 @@ export const loadLine = createPostLoader<ThreadLine>(
   'thread-lines',
   `select wanted.id, (select parent_id from ${live}.thread_links where post_id = wanted.id and not detached) as "parentId", posts.id is null as deleted,
     ${isHidden('$2::uuid', 'posts.author_id')} or ${isInAudience('$2::uuid', 'posts')} is false as unwanted, state.hidden, state.may as "viewerMayHide",
-    state.hidden and coalesce(
+    state.hidden and ${canTakePart('$2::uuid')} and coalesce(
       (select bool_or(user_id = $2) from ${live}.hidden_answers where post_id = wanted.id and hides),
       ${starterOf('wanted.id')} = $2, false) as "viewerMayUnhide"
   from unnest($1::uuid[]) with ordinality as wanted (id, number) left join ${live}.posts on posts.id = wanted.id

@@ -1,6 +1,6 @@
-import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { doesFollow, type UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
-import { isInAudience } from '../../visibility/sql.ts';
+import { canReadChannel, isInAudience } from '../../visibility/sql.ts';
 import { replyAwaitsApproval } from '../interaction-policies/rules.ts';
 
 // Thread rules as SQL fragments. Each argument is a query parameter or a table-qualified column.
@@ -39,10 +39,16 @@ export const isHiddenReply = (post: string): string =>
   `coalesce((select bool_or(mark.hides) from ${live}.hidden_answers mark where mark.post_id = ${post}), 
     ${violatesReplyRule(post)} is true or ${replyAwaitsApproval(post)})`;
 
+/** A condition on a row of `posts`. Only members can reply in a channel or control its threads, even if it is open. */
+export const canTakePart = (user: UserSql): string =>
+  `(not posts.in_channel or (${canReadChannel(user, 'posts')} and ${doesFollow(user, 'posts.channel_id')}))`;
+
 /**
  * A condition on a row of `posts`. The thread's starter and the parent's author can hide a reply, unless it is their own or the starter's.
  */
-export const canHide = (user: UserSql): string => `coalesce(posts.author_id <> ${user} and ${isInAudience(user, 'posts')}
+export const canHide = (
+  user: UserSql,
+): string => `coalesce(posts.author_id <> ${user} and ${isInAudience(user, 'posts')} and ${canTakePart(user)}
   and ${user} in (posts.parent_author_id, ${starterOf('posts.id')}) and posts.author_id is distinct from ${starterOf('posts.id')}, false)`;
 
 /** Whether the user left the post's thread before the log position `place`. */

@@ -1,11 +1,9 @@
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { ReplyRule } from './events.ts';
-import { ruleAllows, starterOf, threadOf } from './rules.ts';
+import { canTakePart, ruleAllows, starterOf, threadOf } from './rules.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
 import { forbiddenInteractions } from '../interaction-policies/rules.ts';
-import { doesFollow } from '../../visibility/accounts-sql.ts';
-import { canReadChannel } from '../../visibility/sql.ts';
 
 /** The thread of a post, from the viewer's perspective. */
 export interface ThreadState {
@@ -16,9 +14,7 @@ export interface ThreadState {
   readonly left: boolean;
 }
 
-/** Only members can reply in a channel, even if it is open. */
-const isOutsideChannel = `exists (select from ${live}.posts where posts.id = wanted.id and in_channel
-  and not (${canReadChannel('$2::uuid', 'posts')} and ${doesFollow('$2::uuid', 'posts.channel_id')}) offset 0)`;
+const isOutsideChannel = `exists (select from ${live}.posts where posts.id = wanted.id and not ${canTakePart('$2::uuid')} offset 0)`;
 
 export const loadThreadState = createPostLoader<ThreadState>(
   'thread-standing',

@@ -108,6 +108,26 @@ test('an expelled member can only see, export and delete their own posts', async
   expect([await listOwn(), await ann.act('deletePost', `id: "${own.id}"`), await listOwn()]).toEqual([['My idea'], 'ok', []]);
 });
 
+test.for([
+  { access: 'INVITATION', role: 'BANNED', refusal: 'channel-not-found', reacts: false },
+  { access: 'APPROVAL', role: 'NONE', refusal: 'not-a-channel-member', reacts: false },
+  { access: 'OPEN', role: 'BANNED', refusal: 'not-a-channel-member', reacts: false },
+  { access: 'OPEN', role: 'NONE', refusal: 'not-a-channel-member', reacts: true },
+] as const)('a former member no longer controls their threads ($access, $role)', async ({ access, role, refusal, reacts }) => {
+  const { ann, ben, post, setRole } = await openClub(access);
+  const { id } = await post(ann, 'Which day?', { poll: { options: ['Mon', 'Tue'], seconds: 3_600 } });
+  const [hidden, shown] = [await ben.post('Neither', { inReplyTo: id }), await ben.post('Both', { inReplyTo: id })];
+  expect([await ann.act('hideAnswer', `id: "${hidden.id}"`), await setRole(ann, role)]).toEqual(['ok', 'ok']);
+
+  expect(await ann.act('setWhoMayAnswer', `id: "${id}" whoMayAnswer: NOBODY`)).toBe(refusal);
+  expect([await ann.act('hideAnswer', `id: "${shown.id}"`), await ann.act('unhideAnswer', `id: "${hidden.id}"`)]).not.toContain('ok');
+  const { hideAnswersOf } = await ann.ask(`mutation { hideAnswersOf(handle: "${ben.handle}") { count } }`);
+  expect(hideAnswersOf.count).toBe(0);
+  const expected = reacts ? 'ok' : refusal;
+  expect([await ann.act('like', `id: "${id}"`), await ann.act('vote', `id: "${id}" choices: [0]`)]).toEqual([expected, expected]);
+  expect([await ann.act('unlike', `id: "${id}"`), await ben.act('createPost', `text: "Open" inReplyTo: "${id}"`)]).toEqual(['ok', 'ok']);
+});
+
 test('managers pin and remove posts, and a removal shows nothing to staff', async () => {
   const { id, manager, ann, ben, outsider, post, page, read } = await openClub('APPROVAL');
   const since = (await ben.ask('{ homeTimeline { pageInfo { position } } }')).homeTimeline.pageInfo.position;

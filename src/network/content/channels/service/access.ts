@@ -1,5 +1,6 @@
 import { type ChannelRow, parseChannelId, type PostChannel } from '../../../model/channel.ts';
 import type { Context } from '../../../model/context.ts';
+import type { PostRow } from '../../../model/post-row.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { findChannels } from '../queries.ts';
@@ -56,7 +57,14 @@ export async function findCurrentView(context: Context, input: string): Promise<
   return findView(context, input);
 }
 
-/** Returns the reason why the viewer cannot reply or edit in a channel, if there is one. */
+/** Returns the reason why the viewer cannot react to a post that they can see. Authors still see theirs after they have lost the channel. */
+export async function checkReader(context: Context, { channel, author }: PostRow, field: string): Promise<Failure | undefined> {
+  if (channel === undefined || author.id !== context.viewerId) return undefined;
+  const view = await findView(context, channel.id);
+  return view && canRead(view.channel, view.role) ? undefined : checkMembership(context, channel.id, field);
+}
+
+/** Returns the reason why the viewer cannot reply, edit or control a thread in a channel, if there is one. */
 export async function checkMembership(context: Context, id: UserId, field: string): Promise<Failure | undefined> {
   const found = await findAllowed(context, id, field, () => true);
   return found.ok ? undefined : found;

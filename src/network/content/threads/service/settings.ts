@@ -6,6 +6,7 @@ import type { Context } from '../../../model/context.ts';
 import { findPost } from '../../../model/lookups.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { fail, toResult } from '../../../model/result.ts';
+import { checkMembership } from '../../channels/service/access.ts';
 import type { PostActionInput } from '../../posts/input.ts';
 import type { PostResult } from '../../posts/result.ts';
 import type { ReplyRule } from '../events.ts';
@@ -19,6 +20,10 @@ export interface ReplyRuleInput extends PostActionInput {
 
 /** Changes who can reply in a thread that the viewer started. */
 export async function setReplyRule(context: Context, input: ReplyRuleInput): Promise<PostResult> {
+  viewerOf(context);
+  const channel = (await findPost(input.id, context))?.channel;
+  const excluded = channel && (await checkMembership(context, channel.id, 'id'));
+  if (excluded) return excluded;
   const result = await changeThread(context, input, (postId) => ({ type: 'ChangeAnswerRule', postId, rule: input.rule }));
   // Gateways enforce the rule as soon as the read model has it.
   if (result.ok && result.position) await context.services.caughtUp.waitFor(['network'], result.position, limits.caughtUpTimeoutMs);
