@@ -169,6 +169,14 @@ export const moderationErrorTexts = {
     ja: '招待は{max}件までです。先にどれかを取り消してください。',
     ar: 'الحد الأقصى لدعواتك هو {max}. ألغِ إحداها أولًا.',
   },
+  'error.invitationWhileLimited': {
+    en: 'You cannot invite people while the moderators have limited your account.',
+    de: 'Du kannst niemanden einladen, solange die Moderation dein Konto eingeschränkt hat.',
+    es: 'No puedes invitar a nadie mientras la moderación tenga limitada tu cuenta.',
+    fr: 'Tu ne peux inviter personne tant que la modération limite ton compte.',
+    ja: 'モデレーターによってアカウントが制限されている間は、招待できません。',
+    ar: 'لا يمكنك دعوة أحد ما دام المشرفون قد قيّدوا حسابك.',
+  },
   'error.tooManyRules': {
     en: 'A site can have at most {max} rules.',
     de: 'Eine Website kann höchstens {max} Regeln haben.',

@@ -118,16 +118,21 @@ test('members see and revoke only their own invitations, within smaller limits',
 
   for (const input of [`uses: ${limits.memberInvitationUsesMax + 1}`, `days: ${limits.memberInvitationDaysMax + 1}`])
     expect(await invite(ann, input)).toBe('BAD_USER_INPUT');
-  for (let count = 0; count < limits.memberInvitationsMax; count++) await invite(ann);
-  expect([await invite(ann), (await codesOf(ann)).length]).toEqual(['BAD_USER_INPUT', limits.memberInvitationsMax]);
+  const burst = await Promise.all(Array.from({ length: limits.memberInvitationsMax + 15 }, () => invite(ann)));
+  expect([burst.filter((each) => each === 'BAD_USER_INPUT').length, (await codesOf(ann)).length]).toEqual([
+    15,
+    limits.memberInvitationsMax,
+  ]);
 });
 
-test("a member's invitation ends for good with the mode or a suspension, and a limited member cannot invite", async () => {
+test("a member's invitation ends for good with the mode or a suspension, and a limited member admits nobody", async () => {
   const [ann, ben, limited] = [await join(), await join(), await join()];
-  const [ofAnn, ofBen, ofStaff] = [await invite(ann), await invite(ben), await invite(site.mod)];
+  const [ofAnn, ofBen, ofLimited, ofStaff] = [await invite(ann), await invite(ben), await invite(limited), await invite(site.mod)];
   const validOf = (...codes: string[]) => Promise.all(codes.map(async (code) => (await preview(code)).invitationValid));
   expect([await decide(site.mod, ben, 'SUSPEND'), await decide(site.mod, limited, 'LIMIT')]).toEqual(['ok', 'ok']);
-  expect([await validOf(ofAnn, ofBen), await invite(limited)]).toEqual([[true, false], 'FORBIDDEN']);
+  expect([await validOf(ofAnn, ofBen, ofLimited), await invite(limited)]).toEqual([[true, false, false], 'FORBIDDEN']);
+  await expect(limited.ask('mutation { createInvitation(input: {}) { invitation { code } } }')).rejects.toThrow('limited your account');
+  expect([await decide(site.mod, limited, 'UNLIMIT'), await validOf(ofLimited)]).toEqual(['ok', [true]]);
   await setMode(false);
   await setMode(true);
   expect(await validOf(ofAnn, ofStaff, await invite(ann))).toEqual([false, true, true]);

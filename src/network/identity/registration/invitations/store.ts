@@ -5,7 +5,7 @@ import type { NetworkServices } from '../../../model/context.ts';
 import { recordOrDefer, type OutboxPorts } from '../../../model/outbox-relay.ts';
 import type { Handle } from '../../../../platform/handle.ts';
 import { live } from '../../../model/live-schema.ts';
-import { isDeleted } from '../../../visibility/accounts-sql.ts';
+import { isDeleted, isLimited } from '../../../visibility/accounts-sql.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { hasValidIssuer, type Issuer } from '../../accounts/issuers.ts';
 import { invitationIdSql, newCode, normalizeCode } from './codes.ts';
@@ -31,8 +31,10 @@ export interface InvitationOptions {
 const columns = 'code, note, uses_max as uses, cardinality(used_by) as used, expires_at::float8 as "expiresAt", issuer_id as "issuerId"';
 /** The outbox is indexed by the code, and the read model by the id. */
 const hasCode = `code = $1 and id = ${invitationIdSql('$1')}`;
+/** Unlike a suspension, a limit does not end a member's invitations, so they work again after it. */
+const isOnHold = `(issuer_role = 'MEMBER' and ${isLimited('invitations.issuer_id')}) is true`;
 const selectUsable = `select from ${currentInvitations} where ${hasCode} and expires_at > $2
-  and (cardinality(used_by) < uses_max or $3::uuid = any(used_by)) and ${hasValidIssuer('invitations', '$4')}`;
+  and (cardinality(used_by) < uses_max or $3::uuid = any(used_by)) and ${hasValidIssuer('invitations', '$4')} and not (${isOnHold})`;
 
 export async function createInvitation(
   ports: OutboxPorts & Pick<GatewayServices, 'random'>,

@@ -5,6 +5,7 @@ import { badUserInput, apiError } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { parseLine } from '../../../instance/about/text-input.ts';
 import { authorizeIssuer, readIssuer } from '../../accounts/issuers.ts';
+import { withLease } from '../../accounts/lease.ts';
 import { findUsersById } from '../../accounts/queries.ts';
 import { authorizeModerator, catchUp, isCommandLine, type Caller, type CommandLine } from '../../roles/caller.ts';
 import { recordAdmission, tryRecordAdmission } from './applications.ts';
@@ -46,14 +47,17 @@ async function inviteAsMember(context: Context, input: InvitationOptions): Promi
   const { services } = context;
   const issuer = await readIssuer(context, 'MEMBER');
   const { value: isOn } = await services.settings.refresh(smallCommunity).catch(rethrowAsApiError);
-  if (!isOn || (await isLimitedAccount(services, viewerOf(context)))) throw apiError('FORBIDDEN', serverMessage('error.moderatorRequired'));
+  if (!isOn) throw apiError('FORBIDDEN', serverMessage('error.moderatorRequired'));
+  if (await isLimitedAccount(services, viewerOf(context))) throw apiError('FORBIDDEN', serverMessage('error.invitationWhileLimited'));
   const until = checkOptions(context, input, limits.memberInvitationUsesMax, limits.memberInvitationDaysMax);
   const options = parseNote(input);
-  if ((await listInvitations(services, issuer.id)).length >= limits.memberInvitationsMax)
-    throw badUserInput(serverMessage('error.tooManyInvitations', { max: limits.memberInvitationsMax }));
-  const recorded = await sendCommand(context, { type: 'RecordMemberInvitation', count: input.uses, until }, null);
-  if (!recorded.accepted) throw apiError('FORBIDDEN');
-  return createInvitation(services, options, issuer, until);
+  return withLease(services, `invitations of ${issuer.id}`, async () => {
+    if ((await listInvitations(services, issuer.id)).length >= limits.memberInvitationsMax)
+      throw badUserInput(serverMessage('error.tooManyInvitations', { max: limits.memberInvitationsMax }));
+    const recorded = await sendCommand(context, { type: 'RecordMemberInvitation', count: input.uses, until }, null);
+    if (!recorded.accepted) throw apiError('FORBIDDEN');
+    return createInvitation(services, options, issuer, until);
+  });
 }
 
 async function isInvitingMember(context: Context): Promise<boolean> {
