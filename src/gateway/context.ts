@@ -86,6 +86,8 @@ export interface GatewayContext extends Credentials {
   recorder?: MutationRecorder;
   /** Set if a subscription has `extensions.resumeToken`. */
   resumeToken?: string | null;
+  /** Set by `asOneAction`. */
+  readonly action?: { hasBegun: boolean };
 }
 
 export interface ClientInfo {
@@ -111,6 +113,14 @@ export function createContext(
     clientInfo,
     loaders: services.Loaders && new services.Loaders(services as never, viewerId),
   };
+}
+
+/**
+ * The context for a fixed number of commands that belong together. Once a rate limit has admitted one that took effect, the others are
+ * counted but not refused, so that a limit never leaves the action half done.
+ */
+export function asOneAction<Context extends GatewayContext>(context: Context): Context {
+  return { ...context, action: { hasBegun: false } };
 }
 
 /** A command is accepted or rejected. Any other outcome is thrown. */

@@ -224,6 +224,7 @@ async function runChannel({ node }: WholeSystem, handle: (typeof handles)[number
   await execute('CreatePost', { postId: removedId, text: 'said_out_of_turn', channel: { id } }, other);
   await execute('RemoveChannelPost', { postId: removedId, managerId: me, byOperator: true }, other);
   await execute('SetChannelRole', { by: me, userId: other, role: 'BANNED', absent: [] });
+  await execute('AdmitToChannel', { userId: other, role: 'MEMBER' });
   for (const suspended of [true, false]) await execute('SuspendChannel', { suspended, byOperator: true });
   if (handle !== handles[0]) await execute('DeleteChannel', { by: me });
 }

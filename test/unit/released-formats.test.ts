@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../src/actors/decider.ts';
 import { requiredFormat } from '../../src/actors/messages.ts';
 import { decider } from '../../src/network/commands.ts';
+import type { RecordId } from '../../src/network/content/records/keys.ts';
 import { findReusedNumbers } from '../released/formats/compare.ts';
 import { describeFormats, type Formats } from '../released/formats/describe.ts';
 import { readReleased, releasedSets } from '../released/sets.ts';
@@ -9,7 +10,9 @@ import { readReleased, releasedSets } from '../released/sets.ts';
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
-const newFields: Readonly<Record<string, Command>> = {};
+const newFields: Readonly<Record<string, Command>> = {
+  'CreateRecord.isSilent': { type: 'CreateRecord', recordId: '' as RecordId, collection: 'kudos', key: 'a', isSilent: true },
+};
 
 test('no event, command or table was added or changed under a released number', { timeout: 120_000 }, async () => {
   const released = JSON.parse(readReleased(`formats-${releasedSets.at(-1)!.name}.json`)) as Formats;

@@ -1,4 +1,5 @@
 import type { FastifyInstance, FastifyPluginAsync, FastifyReply, FastifyRequest } from 'fastify';
+import { asOneAction } from '../../gateway/context.ts';
 import { createNetworkContext } from '../context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
@@ -71,7 +72,8 @@ function addRoute(app: FastifyInstance, route: Route, services: NetworkServices,
     const context = createNetworkContext(services, session, clientInfoOf(request.raw));
     const body = readsBody ? [] : await readBody(request.raw, onFile && ((name, file) => onFile(name, file, context)));
     const params = new Params([...query, ...body, ...Object.entries(request.params as Record<string, string>)]);
-    return route.run({ context, params, request, reply });
+    // Apps expect a request to succeed or fail as a whole, although some need several commands.
+    return route.run({ context: method === 'GET' ? context : asOneAction(context), params, request, reply });
   }
 
   const hasCredentials = async (request: FastifyRequest) => (await findScopedSession(services.sessions, authorizationOf(request))) !== null;

@@ -33,6 +33,7 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
     absent: [],
     isWaiting: true,
   }),
+  AdmitToChannel: (turn) => ({ userId: applicant(turn), role: turn.pick(['MEMBER', 'MANAGER']) }),
   UseChannelInvitation: ({ own }) => own('ChannelInvitationSent'),
   LeaveChannel: (turn) => ({ userId: applicant(turn), absent: [], byOperator: true }),
   PinChannelPost: ({ all, pick, state, oneIn }) => ({

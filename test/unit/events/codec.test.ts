@@ -797,6 +797,7 @@ test.each<[json: string, event: DomainEvent]>([
       issuer: { id: otherId, role: 'MEMBER', term: 0 },
     },
   ],
+  [`["ChannelInvitationSent",2,"${otherId}","MANAGER"]`, { type: 'ChannelInvitationSent', userId: otherId, admitsAs: 'MANAGER' }],
   ['["TagUnfollowed",2,"book:7"]', { type: 'TagUnfollowed', tag: 'book:7' }],
   ['["ProfileChanged",4,null,null,{},{"data":"{}"}]', { type: 'ProfileChanged', data: '{}' }],
   [

@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { defaultReplyPolicy, parseReplyPolicy, replyPolicies, type ListId, type ReplyPolicy } from '../../../network/feeds/lists/events.ts';
 import type { ListRow } from '../../../network/feeds/lists/queries.ts';
 import {
-  addToList,
+  addAllToList,
   createList,
   deleteList,
   removeFromList,
@@ -46,8 +46,16 @@ export const listRoutes = [
     return {};
   }),
   route('GET lists/:id/accounts', 'read:lists', members),
-  route('POST lists/:id/accounts', 'write:lists', (call) => changeMembers(addToList, call)),
-  route('DELETE lists/:id/accounts', 'write:lists', (call) => changeMembers(removeFromList, call)),
+  route('POST lists/:id/accounts', 'write:lists', async (call) => {
+    const { id, handles } = await findMembers(call);
+    await completeWrite(call.context, addAllToList(call.context, id, handles));
+    return {};
+  }),
+  route('DELETE lists/:id/accounts', 'write:lists', async (call) => {
+    const { id, handles } = await findMembers(call);
+    for (const handle of handles) await completeWrite(call.context, removeFromList(call.context, { id, handle }));
+    return {};
+  }),
   route('GET timelines/list/:id', 'read:lists', async (call) => {
     const id = await requireListId(call.params.required('id'), call.context);
     const read = fromConnection('home', (args) => getListTimeline(call.context, { ...args, id }));
@@ -88,11 +96,10 @@ async function members(call: Call) {
   return respondWithPage(call, { read, size: 40, serialize: ({ user }) => toAccount(user, context) });
 }
 
-async function changeMembers(useCase: typeof addToList, call: Call) {
+async function findMembers(call: Call) {
   const { id } = await requireList(call);
   const users = await Promise.all(
     parseIds(call, limits.pageSizeMax, 'account_ids').map((numericId) => findUserByNumericId(numericId, call.context)),
   );
-  for (const { handle } of users.map(orNotFound)) await completeWrite(call.context, useCase(call.context, { id, handle }));
-  return {};
+  return { id, handles: users.map((user) => orNotFound(user).handle) };
 }

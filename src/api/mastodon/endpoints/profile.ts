@@ -86,7 +86,6 @@ async function update({ params, context }: Call) {
   const texts = { name: params.raw('display_name') ?? null, bio: params.raw('note')?.replaceAll('\r\n', '\n') ?? null };
   const details = parseChangedDetails(params, before.source.fields, before.bot);
   await completeWrite(context, updateProfile(context, { ...texts, ...details, ...(avatar && { avatar }), ...(header && { header }) }));
-  if (locked !== before.locked) await completeWrite(context, setAccountLocked(context, { locked }));
   const choices = { notSuggested: !discoverable };
   if (discoverable !== before.discoverable) await completeWrite(context, changePrivacySettings(context, choices));
   const indexable = params.flag('indexable') ?? before.indexable;
@@ -97,6 +96,8 @@ async function update({ params, context }: Call) {
   if (language !== undefined && language !== before.source.language) await choose({ name: 'language', value: language });
   if (policy && toMastodonQuotePolicy(policy) !== before.source.quote_policy)
     await completeWrite(context, setDefaultQuotePolicy(context, { policy }));
+  // This comes last, because it changes the default visibility. A retry would otherwise take the form's old value for a new choice.
+  if (locked !== before.locked) await completeWrite(context, setAccountLocked(context, { locked }));
   return loadCredentialAccount(context, { exact: true });
 }
 

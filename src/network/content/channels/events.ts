@@ -1,12 +1,17 @@
 import { field } from '../../../events/fields.ts';
 import { channelAccesses, channelPostings } from '../../model/channel.ts';
 import { defineEvent } from '../../../events/event-types.ts';
+import { withAddedField } from '../../../events/added-field.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { keepStricter } from '../../model/undo-rule.ts';
 import { keepChannelClosed } from '../../identity/accounts/recovery.ts';
 import { keepDemotions, keepStricterRules } from './recovery.ts';
 
 export const channelCreatorNames = ['EVERYONE', 'STAFF', 'NOBODY'] as const;
+
+export const admissionGeneration = 7;
+
+export const memberRoleField = field.oneOf(['MEMBER', 'MANAGER'] as const);
 
 const rules = { access: field.oneOf(channelAccesses), posting: field.oneOf(channelPostings) };
 const aboutUser = { generation: 6, fields: { userId: field.userId }, affects: [] } as const;
@@ -23,7 +28,20 @@ export const channelEvents = {
     ifUndone: keepStricterRules,
   }),
   /** The invitation lasts until the user is accepted, removed or banned. */
-  ChannelInvitationSent: defineEvent('ChannelInvitationSent', { ...aboutUser, ifUndone: 'harmless' }),
+  ChannelInvitationSent: withAddedField(
+    6,
+    defineEvent('ChannelInvitationSent', {
+      version: 2,
+      generation: admissionGeneration,
+      fields: {
+        userId: field.userId,
+        /** The product is adding the user with this role, and accepts the invitation for them in the same request. */
+        admitsAs: memberRoleField.optional(),
+      },
+      affects: [],
+      ifUndone: 'harmless',
+    }),
+  ),
   ChannelManagerAdded: defineEvent('ChannelManagerAdded', { ...aboutUser, affects: ['cache'], ifUndone: keepDemotions }),
   ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', { ...aboutUser, affects: ['cache'], ifUndone: keepDemotions }),
   /** Precedes `AccountSuspended` or `AccountRestored` in the same commit. `by` is absent for a server key. */

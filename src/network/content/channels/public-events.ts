@@ -65,6 +65,7 @@ export const channelPublicEvents = [
       type: `channel.${name}`,
       from,
       ofChannels,
+      when: (event) => !('admitsAs' in event && event.admitsAs),
       description,
       fields: memberFields,
       toData: (event) => ({ memberId: 'userId' in event ? event.userId : 'followerId' in event ? event.followerId : event.blockedId }),

@@ -1,6 +1,7 @@
 import { field } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
 import { type ChannelState, byField, checkChannelCommand } from './state.ts';
+import { memberRoleField } from './events.ts';
 import type { BlocksState } from '../../graph/blocks/commands.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
@@ -26,6 +27,13 @@ const demote = ({ managers }: ChannelState, userId: UserId): UserEvent[] =>
 
 const unban = ({ blocked }: State, userId: UserId): UserEvent[] =>
   blocked?.has(userId) ? [{ type: 'UserUnblocked', blockedId: userId }] : [];
+
+const promote = ({ managers }: ChannelState, userId: UserId): UserEvent[] =>
+  managers?.has(userId) ? [] : [{ type: 'ChannelManagerAdded', userId }];
+
+/** An invited manager's place is reserved, so that their admission cannot fail at its last step. */
+const hasRoomForManager = ({ managers, invitedManagers }: ChannelState, userId: UserId): boolean =>
+  managers?.has(userId) || invitedManagers?.has(userId) || (managers?.size ?? 0) + (invitedManagers?.size ?? 0) < limits.channelManagersMax;
 
 const setChannelRole = defineCommand('SetChannelRole', {
   rateLimit: 'own-counter',
@@ -60,10 +68,26 @@ const setChannelRole = defineCommand('SetChannelRole', {
       case 'MEMBER':
         return accept(...demote(state, userId), ...accepted);
       case 'MANAGER':
-        if (state.managers?.has(userId)) return accept(...accepted);
-        if ((state.managers?.size ?? 0) >= limits.channelManagersMax) return reject('too-many-channel-managers');
-        return accept(...accepted, { type: 'ChannelManagerAdded', userId });
+        // The ban overtook this command. It would otherwise give a manager's rights to someone who is not shown as one.
+        if (state.blocked?.has(userId)) return reject('user-not-in-channel');
+        return hasRoomForManager(state, userId) ? accept(...accepted, ...promote(state, userId)) : reject('too-many-channel-managers');
     }
+  },
+});
+
+/** The product adds a user. Everything that can be refused is decided here, before the user's actor follows the channel. */
+const admitToChannel = defineCommand('AdmitToChannel', {
+  rateLimit: 'unlimited',
+  format: 9,
+  fields: { userId: field.userId, role: memberRoleField },
+  fingerprint: ['userId', 'role'],
+  fingerprintType: 'SetChannelRole',
+  decide({ userId, role }, state: State) {
+    const isManager = role === 'MANAGER';
+    if (isManager && !hasRoomForManager(state, userId)) return reject('too-many-channel-managers');
+    const isInvited = state.invited?.has(userId) && isManager === (state.invitedManagers?.has(userId) ?? false);
+    const invited: UserEvent[] = isInvited ? [] : [{ type: 'ChannelInvitationSent', userId, admitsAs: role }];
+    return accept(...(isManager ? [] : demote(state, userId)), ...unban(state, userId), ...invited);
   },
 });
 
@@ -73,8 +97,10 @@ const useChannelInvitation = defineCommand('UseChannelInvitation', {
   format: 8,
   fields: { userId: field.userId },
   fingerprint: ['userId'],
-  decide: ({ userId }, { invited }: ChannelState) =>
-    invited?.has(userId) ? accept({ type: 'FollowerAccepted', followerId: userId }) : accept(),
+  decide({ userId }, state: ChannelState) {
+    if (!state.invited?.has(userId)) return accept();
+    return accept({ type: 'FollowerAccepted', followerId: userId }, ...(state.invitedManagers?.has(userId) ? promote(state, userId) : []));
+  },
 });
 
 /** `byOperator` lets it reach a suspended channel. */
@@ -91,8 +117,14 @@ const leaveChannel = defineCommand('LeaveChannel', {
 
 export const channelRoleCommands = {
   initial: {},
-  rejections: ['not-a-channel-manager', 'last-channel-manager', 'too-many-channel-managers', 'too-many-channel-invitations'],
-  commands: [setChannelRole, useChannelInvitation, leaveChannel],
+  rejections: [
+    'not-a-channel-manager',
+    'last-channel-manager',
+    'too-many-channel-managers',
+    'too-many-channel-invitations',
+    'user-not-in-channel',
+  ],
+  commands: [setChannelRole, admitToChannel, useChannelInvitation, leaveChannel],
   handlers: {},
   guard: checkChannelCommand,
 } as const;

@@ -1,5 +1,6 @@
 import type { FollowOptions } from '../../graph/follow-options/events.ts';
 import type { Handle } from '../../../platform/handle.ts';
+import { isChannel } from '../../model/channel.ts';
 import { live } from '../../model/live-schema.ts';
 import { doesFollow, isInactive } from '../../visibility/accounts-sql.ts';
 import { limits } from '../../../config/limits.ts';
@@ -13,6 +14,8 @@ export type ChannelRole = 'NONE' | 'INVITED' | 'REQUESTED' | 'MEMBER' | 'MANAGER
 /** One user's view of a channel. */
 export interface Membership extends FollowOptions {
   readonly role: ChannelRole;
+  /** Also true for a member whose invitation to an open channel was not completed. */
+  readonly isInvited: boolean;
   readonly memberCount: number;
   readonly hasManager: boolean;
   /** Only a manager may see it. */
@@ -21,7 +24,7 @@ export interface Membership extends FollowOptions {
   readonly moderatedBy: Handle | null;
 }
 
-export const isMember = (role: ChannelRole): boolean => role === 'MEMBER' || role === 'MANAGER';
+export const isMember = (role: ChannelRole): role is 'MEMBER' | 'MANAGER' => role === 'MEMBER' || role === 'MANAGER';
 
 const has = (table: string) => `exists (select from ${live}.${table} where (channel_id, user_id) = (channels.id, $2) offset 0)`;
 
@@ -42,6 +45,7 @@ export async function findMemberships(db: Queryable, user: UserId | null, ids: r
           when exists (select from ${live}.blocks where (blocker, blocked) = (channels.id, $2) offset 0) then 'BANNED'
           when ${has('channel_invitations')} then 'INVITED'
           when ${hasRequested('$2', 'channels.id')} then 'REQUESTED' else 'NONE' end as role,
+        ${has('channel_invitations')} as "isInvited",
         exists (select from ${live}.channel_managers manager where channel_id = channels.id and ${canAct} is true offset 0) as "hasManager",
         case when ${has('channel_managers')} then ${countUpToPage(selectRequests('channels.id'))} else 0 end as "requestCount",
         (select handle from ${live}.users where users.id = moderated_by) as "moderatedBy"
@@ -54,6 +58,16 @@ export async function findMemberships(db: Queryable, user: UserId | null, ids: r
 export async function findAbsentManagers(db: Queryable, channelId: UserId): Promise<UserId[]> {
   const text = `select user_id as id from ${live}.channel_managers manager where channel_id = $1 and ${canAct} is not true`;
   return (await db.query<{ id: UserId }>({ name: 'absent-managers', text, values: [channelId] })).map(({ id }) => id);
+}
+
+/** Those of `others` who are in a private channel with the user. Anyone can join an open one, so it says nothing about them. */
+export async function findFellowMembers(db: Queryable, user: UserId, others: readonly UserId[]): Promise<UserId[]> {
+  if (others.length === 0) return [];
+  const text = `select other.id from unnest($2::uuid[]) other (id) where exists (
+    select from ${live}.follows own join ${live}.channels on channels.id = own.followee
+    where own.follower = $1 and ${isChannel('own.followee')} and access <> 'OPEN' and not ${isInactive('own.followee')}
+      and ${doesFollow('other.id', 'own.followee')} offset 0)`;
+  return (await db.query<{ id: UserId }>({ name: 'fellow-members', text, values: [user, plainArray(others)] })).map(({ id }) => id);
 }
 
 /** The user's invitations, and the requests to the channels that they manage. */

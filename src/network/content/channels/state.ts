@@ -12,9 +12,11 @@ export interface ChannelState extends AccountState {
   channel: ChannelRules | null;
   managers: IdSet | undefined;
   invited: IdSet | undefined;
+  /** Those of `invited` who become managers when they join. */
+  invitedManagers: IdSet | undefined;
 }
 
-export const initialChannelState = { channel: null, managers: undefined, invited: undefined } as ChannelState;
+export const initialChannelState = { channel: null, managers: undefined, invited: undefined, invitedManagers: undefined } as ChannelState;
 
 export const channelHandlers: EventHandlers<ChannelState> = {
   ChannelCreated(state, { access, posting }) {
@@ -24,10 +26,19 @@ export const channelHandlers: EventHandlers<ChannelState> = {
   ChannelRulesChanged: (state, { access, posting }) => (state.channel = { access, posting }),
   ChannelManagerAdded: (state, { userId }) => (state.managers ??= new IdSet()).add(userId),
   ChannelManagerRemoved: (state, { userId }) => state.managers?.delete(userId),
-  ChannelInvitationSent: (state, { userId }) => (state.invited ??= new IdSet()).add(userId),
-  FollowerAccepted: (state, { followerId }) => state.invited?.delete(followerId),
-  FollowerRemoved: (state, { followerId }) => state.invited?.delete(followerId),
+  ChannelInvitationSent(state, { userId, admitsAs }) {
+    (state.invited ??= new IdSet()).add(userId);
+    if (admitsAs === 'MANAGER') (state.invitedManagers ??= new IdSet()).add(userId);
+    else state.invitedManagers?.delete(userId);
+  },
+  FollowerAccepted: endInvitation,
+  FollowerRemoved: endInvitation,
 };
+
+function endInvitation({ invited, invitedManagers }: ChannelState, { followerId }: { readonly followerId: UserId }): void {
+  invited?.delete(followerId);
+  invitedManagers?.delete(followerId);
+}
 
 /** The manager who sends a command. It is absent for a server key, and for staff. */
 export const byField = field.userId.optional();

@@ -18,9 +18,14 @@ const rejections = ['post-not-found', 'record-exists', 'too-many-records'] as co
 
 const createRecord = defineCommand('CreateRecord', {
   rateLimit: {
-    charges: ({ notify }, user) => [createCharge('commands', user), ...(notify && notify !== user ? [directCharge(user, notify)] : [])],
+    charges: ({ notify }, user) => [
+      createCharge('commands', user),
+      ...(notify && notify !== user ? [{ ...directCharge(user, notify), isOptional: true as const }] : []),
+    ],
+    without: (command) => ({ ...command, isSilent: true as const }),
   },
   format: 7,
+  requiredFormat: ({ isSilent }) => isSilent && 9,
   fields: {
     recordId: field.id(parseRecordId),
     collection: field.matching(isCollectionName),
@@ -30,18 +35,20 @@ const createRecord = defineCommand('CreateRecord', {
     notify: field.userId.optional(),
     /** The user cannot see the post, so only a retry is accepted. */
     isPostUnavailable: field.flag,
+    /** The sender has notified this user too often. `notify` stays, because a retry must have the same fingerprint. */
+    isSilent: field.flag,
   },
   fingerprint: ({ collection, key, postId = null, data = null, notify }) => [collection, key, postId, data, ...(notify ? [notify] : [])],
   // All of a user's records share one limit.
   conflictKey: () => 'records',
   decide(
-    { recordId, collection, key, postId, data, notify, isPostUnavailable },
+    { recordId, collection, key, postId, data, notify, isPostUnavailable, isSilent },
     { userId, recordIds, recordKeyHashes }: RecordsState & ActorState,
   ) {
     if (isPostUnavailable) return reject('post-not-found');
     if (recordKeyHashes?.has(hashKey({ collection, key }))) return reject('record-exists');
     if ((recordIds?.size ?? 0) >= limits.recordsMax) return reject('too-many-records');
-    const notifies = notify && notify !== userId && { userId: notify, subject: hashKey({ collection, key }) };
+    const notifies = notify && notify !== userId && !isSilent && { userId: notify, subject: hashKey({ collection, key }) };
     return accept({
       type: 'RecordCreated',
       recordId,

@@ -36,6 +36,12 @@ export function findLists(db: Queryable, owner: UserId, only: { readonly id?: Li
   });
 }
 
+/** Counts as the owner's actor does, and thus includes members who are no longer shown. */
+export async function countOtherMembers(db: Queryable, owner: UserId, list: ListId, except: readonly UserId[]): Promise<number> {
+  const text = `select count(*)::int from ${live}.list_members where owner_id = $1 and list_id = $2 and member_id <> all($3::uuid[])`;
+  return (await db.query<{ count: number }>({ text, values: [owner, list, plainArray(except)] }))[0]!.count;
+}
+
 export interface OwnedLists {
   readonly lists: readonly Pick<ListRow, 'id' | 'replyPolicy'>[];
   /** The read model's packed position when they were read. */

@@ -6,12 +6,12 @@ export interface Charge {
   readonly rate: RateName;
   readonly key: string;
   readonly amount: number;
-  /** The recipient. The limit does not apply if they follow the sender. */
+  /** The recipient. The limit does not apply if they follow the sender, or are in a private channel with them. */
   readonly to?: UserId;
   /** The limit does not apply either if one of these counters shows that the recipient has written back. */
   readonly waivedBy?: readonly string[];
-  /** The recipient is only a participant in the thread. If the limit is exceeded, the reply is posted without notifying them. */
-  readonly isBystander?: true;
+  /** If the limit is exceeded, the action takes place without notifying the recipient. */
+  readonly isOptional?: true;
 }
 
 export const createCharge = (rate: RateName, user: UserId, amount = 1): Charge => ({ rate, key: `${rate} ${user}`, amount });
@@ -34,6 +34,6 @@ export function bystanderCharge(from: UserId, to: UserId): Charge {
     amount: 1,
     to,
     waivedBy: [directKey(to, from), bystanderKey(to, from)],
-    isBystander: true,
+    isOptional: true,
   };
 }

@@ -4,6 +4,7 @@ import { viewerOf, type CommandGate, type CommandResult, type GatewayContext } f
 import { apiError, hasCode } from '../../../gateway/errors.ts';
 import { noSiblings, type Siblings } from '../../../gateway/siblings.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
+import { findFellowMembers } from '../../content/channels/role-queries.ts';
 import { createCharge, type Charge } from './charges.ts';
 import { isExempt } from './exemptions.ts';
 import { computeCharges, policyOf, withoutDropped } from './policy.ts';
@@ -35,8 +36,8 @@ interface RateLimiter {
 interface Allowances {
   readonly isNew: boolean;
   readonly exempt: boolean;
-  /** For each charge, whether its recipient follows the account. */
-  readonly followedBy: readonly boolean[];
+  /** For each charge, whether its recipient follows the account, or is in a private channel with it. */
+  readonly isFamiliar: readonly boolean[];
 }
 
 interface ChargeRequest {
@@ -112,20 +113,23 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
     const policy = policyOf(command, ports.decider);
     if (policy === 'unlimited') return send(command);
     const charges = computeCharges(policy, command, viewerOf(context), context.services.namespace);
-    if (context.hasServerKey) return sendExempt(charges, () => send(command));
+    if (context.hasServerKey) return sendExempt(charges.filter(hasRecipient), () => send(command));
+    if (context.action?.hasBegun) return sendExempt(charges, () => send(command));
     const { exceededLimit, dropped } = await admit(context, charges);
-    if (exceededLimit === undefined)
-      return settle(except(dropped, charges), () => send(withoutDropped(policy, command, dropped)), isNewlyAccepted);
+    if (exceededLimit === undefined) {
+      const result = await settle(except(dropped, charges), () => send(withoutDropped(policy, command, dropped)), isNewlyAccepted);
+      if (context.action && isNewlyAccepted(result)) context.action.hasBegun = true;
+      return result;
+    }
     const result = await send(Object.assign({ overRate: true }, command));
     if (result.accepted || result.rejection !== 'too-fast') return result;
     throw toRateLimitError(exceededLimit);
   }
 
-  /** A product's server uses up none of a user's hourly totals. Only whom it wrote to is counted, so that the recipient may write back. */
-  async function sendExempt(all: readonly Charge[], send: () => Promise<CommandResult>) {
-    const charges = all.filter(({ to }) => to !== undefined);
+  /** Counts the charges, but refuses nothing. */
+  async function sendExempt(charges: readonly Charge[], send: () => Promise<CommandResult>) {
     if (charges.length === 0) return send();
-    await tryCharge({ charges, allowances: { isNew: false, exempt: true, followedBy: [] } });
+    await tryCharge({ charges, allowances: { isNew: false, exempt: true, isFamiliar: [] } });
     return settle(charges, send, isNewlyAccepted);
   }
 
@@ -150,9 +154,9 @@ function applyCharges(counters: SlidingWindowCounters, perHour: RateSettings['pe
   const maxOf = ({ rate }: Charge) => perHour[rate][(allowances?.isNew ?? true) ? 1 : 0];
   const waitMs = (charge: Charge) => counters.waitMs(charge.key, charge.amount, maxOf(charge));
   const isWaived = ({ waivedBy = [] }: Charge, index: number) =>
-    allowances?.followedBy[index] === true || waivedBy.some((key) => counters.has(key));
+    allowances?.isFamiliar[index] === true || waivedBy.some((key) => counters.has(key));
   const exceeded = allowances?.exempt ? [] : charges.filter((charge, index) => waitMs(charge) > 0 && !isWaived(charge, index));
-  const dropped = allowances ? exceeded.filter(({ isBystander }) => isBystander) : [];
+  const dropped = allowances ? exceeded.filter(({ isOptional }) => isOptional) : [];
   const [longest] = except(dropped, exceeded).toSorted((a, b) => waitMs(b) - waitMs(a));
   if (longest) return { exceededLimit: { rate: longest.rate, max: maxOf(longest), retryAfterMs: waitMs(longest) }, dropped };
   for (const { key, amount } of except(dropped, charges)) counters.add(key, amount);
@@ -162,21 +166,26 @@ function applyCharges(counters: SlidingWindowCounters, perHour: RateSettings['pe
 export async function loadAllowances(context: Context, charges: readonly Charge[], newDays: number, now: number): Promise<Allowances> {
   const [user, { loaders, services }] = [viewerOf(context), context];
   const follows = async ({ to }: Charge) => to !== undefined && (await loaders.relations.load(to)).followedBy;
-  const [row, exempt, followedBy] = await Promise.all([
+  const recipients = charges.flatMap(({ to }) => to ?? []);
+  const [row, exempt, followedBy, fellows] = await Promise.all([
     loaders.users.load(user),
     isExempt(services.database, user),
     Promise.all(charges.map(follows)),
+    findFellowMembers(services.database, user, recipients),
   ]);
   return {
     isNew: newDays > 0 && (row === null || Math.abs(now - row.createdAt) < newDays * 86_400_000),
     exempt,
-    followedBy,
+    isFamiliar: charges.map(({ to }, index) => followedBy[index]! || fellows.includes(to!)),
   };
 }
 
 function except(dropped: readonly Charge[], charges: readonly Charge[]): Charge[] {
   return charges.filter(({ key }) => !dropped.some((other) => other.key === key));
 }
+
+/** A product's server uses up none of a user's hourly totals. Only whom it wrote to is counted, so that the recipient may write back. */
+const hasRecipient = ({ to }: Charge): boolean => to !== undefined;
 
 const isNewlyAccepted = (result: CommandResult): boolean => result.accepted && (!result.repeated || result.noted === true);
 

@@ -15,7 +15,7 @@ export type RateLimitPolicy<Limited> = RateName | 'own-counter' | 'unlimited' | 
 
 interface ComputedCharges<Limited> {
   charges(command: Limited, user: UserId, namespace: string): Charge[];
-  /** Returns the command to send if some bystander charges were over the limit. */
+  /** Returns the command to send if some optional charges were over the limit. */
   without?(command: Limited, dropped: readonly Charge[]): Limited;
 }
 

@@ -11,6 +11,9 @@ const demoted = (userId: UserId): UserEvent => ({ type: 'ChannelManagerRemoved',
 const invited = (userId: UserId): UserEvent => ({ type: 'ChannelInvitationSent', userId });
 const removed = (followerId: UserId): UserEvent => ({ type: 'FollowerRemoved', followerId });
 const suspended: UserEvent = { type: 'AccountSuspended' };
+const banned = (blockedId: UserId): UserEvent => ({ type: 'UserBlocked', blockedId });
+const invitedManager = (userId: UserId): UserEvent => ({ type: 'ChannelInvitationSent', userId, admitsAs: 'MANAGER' });
+const others = Array.from({ length: limits.channelManagersMax }, (_, at) => manager(`${bob.slice(0, -4)}${1000 + at}` as UserId));
 const bobsChannel = [created, manager(bob)];
 
 describe('CreateChannel', () => {
@@ -66,16 +69,35 @@ describe('SetChannelRole', () => {
       .isAcceptedWith(manager(cy));
   });
   test('rejects a manager beyond the limit', () => {
-    const others = Array.from({ length: limits.channelManagersMax }, (_, at) => manager(`${bob.slice(0, -4)}${1000 + at}` as UserId));
     given(created, ...others)
       .when({ ...set, role: 'MANAGER' })
       .isRejectedWith('too-many-channel-managers');
   });
+  test('does not promote someone who was banned a moment ago', () =>
+    given(...bobsChannel, banned(cy))
+      .when({ ...set, by: bob, role: 'MANAGER' })
+      .isRejectedWith('user-not-in-channel'));
+});
+
+describe('AdmitToChannel', () => {
+  const admit = { type: 'AdmitToChannel', userId: cy, role: 'MANAGER' } as const;
+  test('lifts a ban and invites in one commit', () =>
+    given(created, banned(cy)).when(admit).isAcceptedWith({ type: 'UserUnblocked', blockedId: cy }, invitedManager(cy)));
+  test('counts the managers who are still joining, and then keeps the ban', () =>
+    given(created, banned(cy), ...others.slice(1), invitedManager(bob))
+      .when(admit)
+      .isRejectedWith('too-many-channel-managers'));
+  test('changes the role of an unfinished admission', () =>
+    given(created, invitedManager(cy))
+      .when({ ...admit, role: 'MEMBER' })
+      .isAcceptedWith({ type: 'ChannelInvitationSent', userId: cy, admitsAs: 'MEMBER' }));
 });
 
 describe('UseChannelInvitation', () => {
   const use = { type: 'UseChannelInvitation', userId: cy } as const;
   test('accepts an invited user', () => given(created, invited(cy)).when(use).isAcceptedWith({ type: 'FollowerAccepted', followerId: cy }));
+  test('promotes an invited manager', () =>
+    given(created, invitedManager(cy)).when(use).isAcceptedWith({ type: 'FollowerAccepted', followerId: cy }, manager(cy)));
   test('ignores a withdrawn invitation', () => given(created, invited(cy), removed(cy)).when(use).isAcceptedWithNothingToRecord());
 });
 

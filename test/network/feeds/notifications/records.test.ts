@@ -92,12 +92,13 @@ test('a record does not notify through a mute, or about a post that the recipien
   expect(await create(ann, { key: 'nobody', notify: 'nobody' })).toBe('user-not-found');
 });
 
-test('notifying a stranger is rate limited for a user, and not for the server', async () => {
+test('a record beyond the limit for a stranger is stored without a notification, and the server has no such limit', async () => {
   const [ann, ben] = await pair();
-  for (const key of ['1', '2', '3']) await create(ann, { key, notify: ben.id });
-  await expect(create(ann, { key: '4', notify: ben.id })).rejects.toThrow('RATE_LIMITED');
+  for (const key of ['1', '2', '3', '3']) expect(await create(ann, { key, notify: ben.id, commandId: key })).toBeUndefined();
+  const overLimit = { key: '4', notify: ben.id };
+  expect([await create(ann, overLimit), await create(ann, overLimit)]).toEqual([undefined, 'record-exists']);
   await ann.viaServer.request('mutation ($input: JSON!) { extCreate(input: $input) { position } }', {
-    input: { collection: 'due', key: '4', notify: ben.id },
+    input: { collection: 'due', key: '5', notify: ben.id },
   });
   expect(await listed(ben)).toHaveLength(4);
 });

@@ -49,6 +49,7 @@ test.each([
   [
     'unlimited',
     [
+      'AdmitToChannel',
       'AnswerAppeal',
       'Appeal',
       'ApplyDomainMeasure',

@@ -33,6 +33,27 @@ test('group messages count for each recipient who has not written', async () => 
   expect(await countAccepted(4, send)).toBe(4);
 });
 
+test('members of a private channel are no strangers to each other, unlike those of an open one', async () => {
+  const [host, guest] = [await join(), await join()];
+  const { id: postId } = await host.post('Welcome');
+  const reply = () => guest.act('createPost', `text: "hey" inReplyTo: "${postId}"`);
+  async function meetIn(access: string): Promise<string> {
+    const created = await site.root.ask(`mutation { createChannel(input: { name: "Club", access: ${access} }) { channel { id } } }`);
+    const { id } = created.createChannel.channel;
+    for (const user of [host, guest]) {
+      await site.root.act('setChannelRole', `id: "${id}" user: "${user.handle}" role: INVITED`);
+      expect(await user.act('joinChannel', `id: "${id}"`)).toBe('ok');
+    }
+    return id;
+  }
+  await meetIn('OPEN');
+  expect(await countAccepted(4, reply)).toBe(2);
+  const id = await meetIn('INVITATION');
+  expect(await countAccepted(4, reply)).toBe(4);
+  await host.act('leaveChannel', `id: "${id}"`);
+  expect(await reply()).toBe('RATE_LIMITED');
+});
+
 test('all upload routes share one limit, which deleting an upload does not reset', async () => {
   const ada = await join();
   const avatar = new FormData();

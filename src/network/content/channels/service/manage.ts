@@ -8,7 +8,8 @@ import { serverMessage } from '../../../../i18n/server-message.ts';
 import { parseClientCommandId } from '../../../../gateway/send-command.ts';
 import { newCommandId, type UserId } from '../../../../events/ids.ts';
 import { findCurrentView, loadChannel, isProduct } from './access.ts';
-import { joinChannel } from './membership.ts';
+import { acceptInvitationFor } from './membership.ts';
+import { asOneAction } from '../../../../gateway/context.ts';
 import { findExternalChannelId } from './read.ts';
 import { findChannels } from '../queries.ts';
 import { requireModerator } from '../../../identity/roles/roles.ts';
@@ -44,10 +45,9 @@ export async function createChannel(context: Context, input: CreateInput): Promi
   if (!parsed.ok) return parsed;
   const command = { type: 'CreateChannel', profile: parsed.profile, access, posting: posting ?? 'MEMBERS' } as const;
   const owners = { ...(externalId !== null && { externalId }), ...(managerId && { managerId }) };
-  const created = await sendToChannel(context, channelId, { ...command, ...owners }, commandId);
-  if (!created.ok || (await findCurrentView(context, channelId))?.role !== 'INVITED') return created;
-  const joined = await joinChannel(context, { id: channelId });
-  return { ...joined, commandId };
+  const action = asOneAction(context);
+  const created = await sendToChannel(action, channelId, { ...command, ...owners }, commandId);
+  return managerId ? acceptInvitationFor(action, managerId, created) : created;
 }
 
 /** Concurrent requests arrive at the same id. A deleted channel keeps its own, so its successor takes the next one. */

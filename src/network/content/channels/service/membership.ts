@@ -5,7 +5,9 @@ import { findCurrentView } from './access.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import { sendFollow } from '../../../graph/follows/service.ts';
 import { parseChannelId } from '../../../model/channel.ts';
-import { findAbsentManagers, isMember } from '../role-queries.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { findAbsentManagers, findMemberships, isMember } from '../role-queries.ts';
 import { pickOptions } from '../../../graph/follow-options/commands.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 
@@ -18,8 +20,22 @@ export async function joinChannel(context: Context, { id, commandId }: ChannelIn
   if (view.channel.status === 'SUSPENDED') return fail('channel-suspended', 'id');
   const channelId = view.channel.id;
   const followed = toResult(await sendFollow(context, userId, channelId, commandId), 'id', { channelId });
-  if (!followed.ok || view.role !== 'INVITED') return followed;
+  if (!followed.ok || !view.isInvited) return followed;
   return { ...(await sendToChannel(context, channelId, { type: 'UseChannelInvitation', userId }, null)), commandId: followed.commandId! };
+}
+
+/**
+ * Completes a creation or an admission, which the channel has recorded as an invitation. If this step is lost, the user finds that
+ * invitation, and a retry accepts it. A retry after the user has joined or was removed finds none.
+ */
+export async function acceptInvitationFor(context: Context, userId: UserId, invited: ChannelResult): Promise<ChannelResult> {
+  if (!invited.ok) return invited;
+  const { channelId, commandId } = invited;
+  await waitForLogTail(context.services);
+  const [membership] = await findMemberships(context.services.database, userId, [channelId]);
+  if (!membership?.isInvited) return invited;
+  if (!(await sendFollow(context, userId, channelId, null)).accepted) return fail('user-not-found', 'user');
+  return { ...(await sendToChannel(context, channelId, { type: 'UseChannelInvitation', userId }, null)), commandId: commandId! };
 }
 
 /** It succeeds for someone who has already left, without revealing whether the channel exists. */

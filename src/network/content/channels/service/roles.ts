@@ -3,12 +3,14 @@ import { type ChannelRole, findMemberships, isMember, findAbsentManagers } from 
 import type { Context } from '../../../model/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { findCurrentView, isStaff, isProduct } from './access.ts';
-import { fail, type Failure } from '../../../model/result.ts';
+import { fail } from '../../../model/result.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { findUserId } from '../../../model/lookups.ts';
 import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts';
 import { findCredentials } from '../../../identity/accounts/queries.ts';
-import { sendFollow } from '../../../graph/follows/service.ts';
+import type { Command } from '../../../../actors/decider.ts';
+import { admissionGeneration } from '../events.ts';
+import { acceptInvitationFor } from './membership.ts';
 
 interface RoleInput extends ChannelInput {
   readonly user: string;
@@ -30,17 +32,16 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const channelId = view.channel.id;
   const userId = await findLocalUser(context, user, wanted);
   if (userId === undefined) return fail('user-not-found', 'user');
-  const current = (await findMemberships(database, userId, [channelId]))[0]!.role;
+  const { role: current, isInvited } = (await findMemberships(database, userId, [channelId]))[0]!;
+  if (isProduct(context) && isMember(wanted) && (isInvited || current === 'NONE' || current === 'BANNED'))
+    return admit(context, channelId, userId, wanted, commandId);
   if (wanted === current || (wanted === 'INVITED' && isMember(current))) return unchanged(context, channelId, commandId);
   const role = wanted === 'INVITED' && current === 'REQUESTED' ? 'MEMBER' : wanted;
   if (role === 'INVITED' && (await hasBlock(context, userId))) return fail('blocked', 'user');
 
   const isWaiting = isMember(role) && !isMember(current);
   // Staff cannot read a private channel, so they must not let anyone into one.
-  if (isWaiting && (isByStaff || current !== 'REQUESTED')) {
-    const failure = isProduct(context) ? await followFor(context, channelId, userId, current) : fail('user-not-in-channel', 'user');
-    if (failure) return failure;
-  }
+  if (isWaiting && (isByStaff || current !== 'REQUESTED')) return fail('user-not-in-channel', 'user');
   const command = { type: 'SetChannelRole', userId, role, absent: await findAbsentManagers(database, channelId) } as const;
   const sender = isByStaff ? ({ ifUnmanaged: true } as const) : manager;
   return sendToChannel(context, channelId, { ...command, ...sender, ...(isWaiting && { isWaiting }) }, commandId, 'user');
@@ -57,9 +58,21 @@ async function hasBlock({ viewerId, loaders }: Context, userId: UserId): Promise
   return relation !== null && (relation.blocks || relation.blockedBy);
 }
 
-/** The product needs no consent from its users. A follow during a ban would be ignored, so the ban is lifted first. */
-async function followFor(context: Context, channelId: UserId, userId: UserId, current: ChannelRole): Promise<Failure | undefined> {
-  if (current === 'BANNED') await sendToChannel(context, channelId, { type: 'SetChannelRole', userId, role: 'NONE', absent: [] }, null);
-  const reply = await sendFollow(context, userId, channelId, null);
-  return reply.accepted ? undefined : fail('user-not-found', 'user');
+/** The product needs no consent from its users, so it invites one and accepts for them. */
+async function admit(
+  context: Context,
+  channelId: UserId,
+  userId: UserId,
+  role: 'MEMBER' | 'MANAGER',
+  commandId: RoleInput['commandId'],
+): Promise<ChannelResult> {
+  // The actor of a suspended user would refuse to follow the channel.
+  if ((await findUserId(userId, context)) === undefined) return fail('user-not-found', 'user');
+  const send = (command: Command, id: typeof commandId) => sendToChannel(context, channelId, command, id, 'user');
+  if (context.services.cluster.understands(admissionGeneration))
+    return acceptInvitationFor(context, userId, await send({ type: 'AdmitToChannel', userId, role }, commandId));
+  // During a rolling upgrade, an ordinary invitation takes its place, and the promotion is a step of its own.
+  const change = { type: 'SetChannelRole', userId, absent: await findAbsentManagers(context.services.database, channelId) } as const;
+  const joined = await acceptInvitationFor(context, userId, await send({ ...change, role: 'INVITED' }, null));
+  return joined.ok ? send({ ...change, role }, commandId) : joined;
 }

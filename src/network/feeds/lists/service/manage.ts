@@ -1,4 +1,5 @@
 import type { Command } from '../../../../actors/decider.ts';
+import { limits } from '../../../../config/limits.ts';
 import { newTimedId, type UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
@@ -8,6 +9,7 @@ import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { parseListId, parseListTitle, type ListId, type ReplyPolicy } from '../events.ts';
+import { countOtherMembers } from '../queries.ts';
 
 interface ListInput extends IdempotentInput {
   readonly id: string;
@@ -47,11 +49,31 @@ export function deleteList(context: Context, input: ListInput): Promise<ListResu
 }
 
 export async function addToList(context: Context, input: MemberInput): Promise<ListResult> {
+  const found = await findNewMember(context, input.handle);
+  return found.ok ? send(context, input, 'handle', (listId) => ({ type: 'AddToList', listId, memberId: found.memberId })) : found;
+}
+
+/** Checks all the users first, so that one who cannot be added leaves the list unchanged. */
+export async function addAllToList(context: Context, listId: ListId, handles: readonly string[]): Promise<Result> {
+  const memberIds = new Set<UserId>();
+  for (const handle of handles) {
+    const found = await findNewMember(context, handle);
+    if (!found.ok) return found;
+    memberIds.add(found.memberId);
+  }
+  const others = await countOtherMembers(context.services.database, viewerOf(context), listId, [...memberIds]);
+  if (others + memberIds.size > limits.listMembersMax) return fail('too-many-list-members', 'handle');
+  let result: Result = { ok: true };
+  for (const memberId of memberIds)
+    if (result.ok) result = await send(context, { id: listId }, 'handle', () => ({ type: 'AddToList', listId, memberId }));
+  return result;
+}
+
+async function findNewMember(context: Context, handle: string): Promise<Result<{ readonly memberId: UserId }>> {
   const viewerId = viewerOf(context);
-  const memberId = await findUserId(input.handle, context);
+  const memberId = await findUserId(handle, context);
   if (memberId === undefined) return fail('user-not-found', 'handle');
-  if (memberId !== viewerId && !(await isFollowed(memberId, context))) return fail('member-not-followed', 'handle');
-  return send(context, input, 'handle', (listId) => ({ type: 'AddToList', listId, memberId }));
+  return memberId === viewerId || (await isFollowed(memberId, context)) ? { ok: true, memberId } : fail('member-not-followed', 'handle');
 }
 
 /** Also removes suspended members. */

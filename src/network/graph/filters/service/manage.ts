@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Command } from '../../../../actors/decider.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
-import { viewerOf } from '../../../../gateway/context.ts';
+import { asOneAction, viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail, waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
@@ -38,10 +38,11 @@ export async function updateFilter(context: Context, id: string, input: FilterIn
   const before = plainFilter(listed);
   const filter = applyInput(before, input, services);
   if ('error' in filter) return filter;
-  const update = () => save(context, updateCommand(before, filter, hashInput(input)), filter, input);
+  const action = asOneAction(context);
+  const update = () => save(action, updateCommand(before, filter, hashInput(input)), filter, input);
   if (listed.storedAs === 'filter') return update();
   await migrateKeyNow(services, wordGroupsMigration, viewerOf(context));
-  const converted = await convertMutedWord(context, listed, all);
+  const converted = await convertMutedWord(action, listed, all);
   return converted.ok ? update() : converted;
 }
 
@@ -51,9 +52,10 @@ export async function deleteFilter(context: Context, id: string, commandId?: str
   // Only the actor recognizes a retry of a deletion that has succeeded.
   if (!listed && !(commandId && isFilterId(id))) return fail('filter-not-found', 'id');
   await migrateKeyNow(context.services, wordGroupsMigration, viewerOf(context));
+  const action = asOneAction(context);
   // Converting a muted word first makes the deletion safe to retry. That fails if the user has too many filters.
-  if (listed && !(await convertMutedWord(context, listed, all)).ok) return unmuteWords(context, exclusiveWordsOf(listed, all));
-  return toResult(await sendCommand(context, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
+  if (listed && !(await convertMutedWord(action, listed, all)).ok) return unmuteWords(action, exclusiveWordsOf(listed, all));
+  return toResult(await sendCommand(action, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
 }
 
 async function unmuteWords(context: Context, words: readonly string[]): Promise<Result> {

@@ -1,5 +1,5 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
-import { viewerOf, type CommandResult } from '../../../../gateway/context.ts';
+import { asOneAction, viewerOf, type CommandResult } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
@@ -42,8 +42,9 @@ async function changeMutedWord(context: Context, type: 'MuteWord' | 'UnmuteWord'
   const command = { type, word: valid.word, ...parseDuration(input.seconds, context.services.clock) };
   // Otherwise, a concurrent migration could copy the word into a filter after this change.
   await migrateKeyNow(context.services, wordGroupsMigration, viewerId);
-  const rejected = type === 'UnmuteWord' ? await removeFromFilters(context, valid.word) : undefined;
-  return toResult(rejected ?? (await sendCommand(context, command, input.commandId)), 'word');
+  const action = asOneAction(context);
+  const rejected = type === 'UnmuteWord' ? await removeFromFilters(action, valid.word) : undefined;
+  return toResult(rejected ?? (await sendCommand(action, command, input.commandId)), 'word');
 }
 
 /** Removes the keywords that `effectiveMutedWords` presents as this word, which would otherwise stay muted. Returns a rejection, if there is one. */
