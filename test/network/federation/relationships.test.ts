@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { arrivesAtHome, relatedHandles } from '../../support/federation/reads.ts';
+import { arrivesAtHome, readPost, relatedHandles } from '../../support/federation/reads.ts';
 import { startScriptedPeer, type Json, type ScriptedPeer } from '../../support/federation/scripted-peer.ts';
 import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
@@ -52,7 +52,9 @@ function meet(local: UserClient, properties?: Json) {
 describe('remote followers', () => {
   // Letters are Follows, and the same letters in lower case are their Undos.
   test.each([
-    ['AaA', false],
+    ['AaA', true],
+    ['AaAa', false],
+    ['aAA', true],
     ['aA', false],
     ['AaBa', true],
     ['ABa', true],
@@ -77,7 +79,7 @@ describe('remote followers', () => {
     const on = (day: number) => ({ published: `2025-01-0${day}T00:00:00Z` });
     const follow = bob.activity('Follow', uriOf(ada), on(1));
     const undo = bob.activity('Undo', follow, on(3));
-    await bob.deliverAll(follow, bob.activity('Follow', uriOf(ada), on(2)), undo);
+    await bob.deliverAll(follow, bob.activity('Follow', uriOf(ada), on(2)), undo, follow);
     expect(await bob.isIn('followers')).toBe(false);
     await bob.deliverAll({ ...follow, ...on(4) }, undo);
     expect(await bob.isIn('followers')).toBe(true);
@@ -193,8 +195,22 @@ describe('blocks', () => {
     const block = await bob.send(system, 'Block', uriOf(ada));
     await system.caughtUp();
     expect(await ada.act('follow', `handle: "${bob.handle}"`)).toBe('blocked');
-    await bob.deliverAll(bob.activity('Undo', block['id']), bob.activity('Follow', uriOf(ada)), block);
+    await bob.deliverAll(bob.activity('Undo', block['id']), bob.activity('Follow', uriOf(ada)));
     expect([await bob.isIn('followers'), await bob.isIn('following')]).toEqual([true, false]);
+  });
+
+  test('a Block, a Follow and a Like without a date may reuse the id of an undone one', async () => {
+    const [bob, post] = [meet(ada), await ada.post('Likable')];
+    const [follow, block] = [bob.activity('Follow', uriOf(ada)), bob.activity('Block', uriOf(ada))];
+    const again = (activity: Json) => bob.deliverAll(activity, bob.activity('Undo', activity), activity);
+    await again(follow);
+    expect((await bob.received()).at(-1)).toMatchObject({ type: 'Accept', object: follow });
+    await again(bob.activity('Like', `${system.origin}/objects/${post.id}`));
+    await system.caughtUp();
+    expect(await readPost(ada, post.id, 'likeCount')).toEqual({ likeCount: 1 });
+    await again(block);
+    await system.caughtUp();
+    expect(await ada.act('follow', `handle: "${bob.handle}"`)).toBe('blocked');
   });
 
   test('a Block and a Reject that arrive during a suspension hold after it', async () => {

@@ -27,9 +27,12 @@ const retractionExpiry = "now() + interval '14 days'";
 const keyOf = ({ actorUri, uri }: ActivityRef): string[] => [shortHash(actorUri), shortHash(uri)];
 const valuesOf = ({ userId, kind, target }: Subject): string[] => [userId, kind, target];
 
-/** Returns false if the activity has been applied before. A later `published` makes it a new activity, because snac2 reuses ids. */
+/**
+ * Returns false if the activity has been applied before. snac2 and Hollo reuse ids, so a later `published` makes it a new activity. Without dates
+ * to compare, it is new if its first copy has arrived and was undone: a late duplicate does less harm than a lost block.
+ */
 export async function recordActivity(db: Queryable, activity: ActivityRef, subject: Subject, published?: number): Promise<boolean> {
-  const isNewer = 'coalesce(excluded.published > old.published, false)';
+  const isNewer = 'coalesce(excluded.published > old.published, old.is_applied and old.undone_by is not null)';
   const [row] = await db.query<{ is_applied: boolean }>({
     name: 'record-activity',
     text: `insert into ${ledger} as old (user_id, kind, target, actor, activity, uri, published, expires_at)

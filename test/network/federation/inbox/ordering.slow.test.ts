@@ -34,7 +34,11 @@ test.for(seedsToRun(6))('duplicates, reordering and concurrency give the same re
   const kept = await ada.post('Kept', { poll: { options: ['A', 'B', 'C'], seconds: 3_600, multiple: true } });
   const dropped = await ada.post('Dropped');
   const direct = { to: [uriOf(ada)], cc: [] };
-  const undone = (done: Json): Json[] => [done, activity('Undo', seed % 3 === 0 ? done['id'] : done)];
+  // Only its date tells a late duplicate from a new activity with the id of an undone one.
+  function undone(undated: Json): Json[] {
+    const done: Json = { ...undated, published: at(0) };
+    return [done, activity('Undo', seed % 3 === 0 ? done['id'] : done)];
+  }
   const versions = (note: Json): Json[] => [
     activity('Create', note),
     ...[2, 3].map((version) => activity('Update', { ...note, content: `Version ${version}`, updated: at(version) })),
