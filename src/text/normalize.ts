@@ -1,7 +1,8 @@
 type Form = 'NFC' | 'NFD' | 'NFKC' | 'NFKD';
 
 /** The half-width voicing marks of Japanese are letters, but decompose to combining marks. */
-const longRunOfMarks = /[\p{M}\uff9e\uff9f]{64,}/gu;
+export const combiningMark = String.raw`[\p{M}\uff9e\uff9f]`;
+const longRunOfMarks = new RegExp(`${combiningMark}{64,}`, 'gu');
 
 /**
  * Returns the same as `text.normalize(form)`, which must not be called on users' text: it orders combining marks with an insertion sort, and

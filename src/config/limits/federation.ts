@@ -36,6 +36,8 @@ export const federationLimits = {
   remoteAccountsPerMinuteMax: 300,
   /** Length of a remote user's display name. Longer remote text is always shortened, never refused. */
   remoteNameLengthMax: 200,
+  /** Combining marks in a row in remote text. No language needs more, and longer runs are slow to normalize. */
+  remoteCombiningMarksMax: 32,
   /** Length of a remote user's bio. */
   remoteBioLengthMax: 5_000,
   /** Fields in a remote profile. */

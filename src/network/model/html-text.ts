@@ -17,6 +17,8 @@ export function htmlToText(html: string, options: HtmlOptions = {}): string {
   /** The next number of each open list, or undefined for bullets. */
   const lists: { next: number | undefined }[] = [];
   let link: { readonly from: number; readonly attributes: Record<string, string> } | undefined;
+  /** The outermost open row of a table. It becomes one line, whatever its cells contain. */
+  let row: { readonly from: number; readonly depth: number; cells: number } | undefined;
   /** Where each open element of `markedTags` starts in `parts`. */
   const marked: number[] = [];
   let [quoteDepth, hiddenDepth, preDepth, pendingBreaks] = [0, 0, 0, 0];
@@ -28,7 +30,8 @@ export function htmlToText(html: string, options: HtmlOptions = {}): string {
     if (parts.length > 0) parts.push(parts.pop()!.trimEnd());
     // A newline after `<br>` only formats the source.
     const indentation = pendingSpace.includes('\n') ? '' : pendingSpace;
-    parts.push('\n'.repeat(pendingBreaks) + '> '.repeat(Math.min(quoteDepth, indentMax)) + pendingMarker + indentation);
+    const start = row ? ' ' : '\n'.repeat(pendingBreaks) + '> '.repeat(Math.min(quoteDepth, indentMax));
+    parts.push(start + pendingMarker + indentation);
     [pendingBreaks, pendingMarker, pendingSpace] = [0, '', ''];
   }
   function write(text: string): void {
@@ -56,8 +59,12 @@ export function htmlToText(html: string, options: HtmlOptions = {}): string {
       else if (tag === 'img') write(imageToText(attributes, link !== undefined, options));
       else if (hiddenTags.test(tag)) hiddenDepth++;
       else if (tag === 'ul' || tag === 'ol') lists.push({ next: tag === 'ol' ? Number(attributes['start']) || 1 : undefined });
-      else if ((tag === 'td' || tag === 'th') && pendingBreaks === 0) parts.push(' | ');
-      else if (tag === 'li') {
+      else if (tag === 'tr' && !row) {
+        startLine();
+        row = { from: parts.length, depth, cells: 0 };
+      } else if (tag === 'td' || tag === 'th') {
+        if (row ? row.cells++ > 0 : pendingBreaks === 0) write(' | ');
+      } else if (tag === 'li') {
         const list = lists.at(-1);
         pendingMarker = '  '.repeat(Math.min(lists.length, indentMax)).slice(2) + (list?.next === undefined ? '- ' : `${list.next++}. `);
       } else if (tag === 'a') {
@@ -70,6 +77,10 @@ export function htmlToText(html: string, options: HtmlOptions = {}): string {
     },
     ontext: write,
     onclosetag(tag) {
+      if (row?.depth === depth) {
+        parts.push(parts.splice(row.from).join('').replaceAll(/\s+/g, ' ').trim());
+        [row, pendingBreaks, pendingMarker] = [undefined, 0, ''];
+      }
       depth--;
       if (tag === 'blockquote') quoteDepth--;
       else if (tag === 'pre') preDepth--;

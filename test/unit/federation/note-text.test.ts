@@ -95,3 +95,9 @@ test("GoToSocial's poll options are unescaped, and a vote names them as it expec
   expect(votes).toEqual(['Tea & milk', 'Coffee &lt;3', 'Water', 'R&amp;D']);
   expect(writeOptionName('Coffee <3', id)).toBe('Coffee <3');
 });
+
+test('a long run of combining marks is cut, even if control characters interrupt it', () => {
+  const [marks, kept] = ['\u0301\u0323\u0001'.repeat(40), '\u0301\u0323'.repeat(16)];
+  const note = read({ content: `a${marks} việt`, summary: `b${marks}` });
+  expect([note.text, note.details.contentWarning]).toEqual([`a${kept} việt`, `b${kept}`]);
+});

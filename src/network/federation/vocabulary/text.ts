@@ -1,13 +1,17 @@
+import { limits } from '../../../config/limits.ts';
 import { isRecord } from '../../../platform/json.ts';
+import { combiningMark } from '../../../text/normalize.ts';
 import type { HtmlOptions } from '../../model/html-inline.ts';
 import { htmlToText } from '../../model/html-text.ts';
 import { listOf, stringOf, uriOf, type Document } from '../protocol/document.ts';
+
+const longRunOfMarks = new RegExp(`(${combiningMark}{${limits.remoteCombiningMarksMax}})${combiningMark}+`, 'gu');
 
 /** Makes another server's text storable, and shortens it to `lengthMax` UTF-16 code units. */
 export function cleanText(value: unknown, lengthMax: number): string {
   const text = (stringOf(value) ?? '').trim();
   const short = text.length > lengthMax ? `${text.slice(0, lengthMax - 1)}…` : text;
-  return short.replaceAll(/[^\P{Cc}\n\t]|\p{Cs}/gu, '');
+  return short.replaceAll(/[^\P{Cc}\n\t]|\p{Cs}/gu, '').replaceAll(longRunOfMarks, '$1');
 }
 
 /** Like `cleanText`, for text that must not affect its surroundings, such as a name. */

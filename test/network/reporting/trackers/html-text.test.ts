@@ -19,6 +19,11 @@ test.each([
   ['<a href="gemini://a.example/">My capsule</a>', 'My capsule (gemini://a.example/)'],
   ['#<a rel="tag" href="https://a.example/search?tag=tea">tea</a>', '#tea'],
   ['<p>a </p> <ul> <li>b</li> <li>c<br>\nd<br>  e</li> </ul> <p>&nbsp;</p> <p>f</p>', 'a\n\n- b\n- c\nd\n  e\n\nf'],
+  [
+    '<table>\n<thead>\n<tr>\n<th>Day</th>\n<th>Hour</th>\n</tr>\n</thead>\n<tbody>\n<tr>\n<td>Mon</td>\n<td>9</td>\n</tr>\n</tbody>\n</table>\nEnd',
+    'Day | Hour\nMon | 9\n\nEnd',
+  ],
+  ['<blockquote><table><tr><td></td><td><p>a</p><p>b<br>c</p></td><td><p>d</p></td><tr><td>e</table></blockquote>', '> | a b c | d\n> e'],
 ])('%s becomes plain text', (html, text) => {
   expect(htmlToText(html)).toBe(text);
 });
