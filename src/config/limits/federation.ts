@@ -120,6 +120,10 @@ export const federationLimits = {
   backfillRequestsMax: 2_000,
   /** Posts that one backfill requests at the same time. */
   backfillRequestsAtOnceMax: 4,
+  /** The longest time for which fetches wait after another server has responded with status 429. */
+  fetchRetryAfterMsMax: 3_600_000,
+  /** Times that one backfill gets status 429 and waits, before it continues without the servers that limit it. */
+  backfillThrottlesMax: 8,
   /** Time before a remote thread or profile is fetched again when a member opens it. */
   backfillIntervalMs: 300_000,
   /** What each request for a thread adds to that time. */

@@ -1,3 +1,4 @@
+import { limits } from '../../../config/limits.ts';
 import type { Feature } from '../../model/feature.ts';
 import { leaseWait } from '../../model/state-table.ts';
 
@@ -27,6 +28,11 @@ create table if not exists starling.federation_backfills (
   primary key (kind, subject));
 create index if not exists federation_backfills_running on starling.federation_backfills (running_until) where running_until is not null;`,
       },
+      {
+        name: 'throttles of backfills',
+        schema: 'starling',
+        sql: 'create table if not exists starling.federation_throttles (host text collate "C" primary key, expires_at timestamptz not null)',
+      },
     ],
     tables: [
       {
@@ -36,8 +42,21 @@ create index if not exists federation_backfills_running on starling.federation_b
         backup: 'none',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
-        timers: { running_until: leaseWait, fresh_until: { waitMsMax: 2 * 24 * 3_600_000 } },
+        timers: {
+          running_until: { waitMsMax: limits.fetchRetryAfterMsMax + leaseWait.waitMsMax },
+          fresh_until: { waitMsMax: 2 * 24 * 3_600_000 },
+        },
         onErasure: 'rewrite',
+      },
+      {
+        name: 'starling.federation_throttles',
+        description: 'the servers whose rate limit backfills are waiting for',
+        notInLogBecause: 'the data is short-lived',
+        backup: 'none',
+        onAccountDeletion: 'keep',
+        expiry: { timestamp: 'expires_at' },
+        timers: { expires_at: { waitMsMax: limits.fetchRetryAfterMsMax } },
+        onErasure: { skipBecause: 'it stores only the names of servers' },
       },
     ],
   },

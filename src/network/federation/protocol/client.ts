@@ -13,8 +13,9 @@ import {
 import { InternetDisabled } from '../../../platform/http/internet.ts';
 import { NonPublicAddress } from '../../../platform/http/public-agents.ts';
 import { readVersion } from '../../../platform/version.ts';
+import { parseRetryAfter } from '../../instance/delivery/retry-after.ts';
 import { activityMediaType, activityStreams, parseDocument, uriOf, withoutFragment, type Document } from './document.ts';
-import { FetchFailed, type FetchFailure } from './fetch-failed.ts';
+import { FetchFailed, Throttled, type FetchFailure } from './fetch-failed.ts';
 import { keyUri, serverActorUri } from './local-uris.ts';
 import { signatureHeaders, type SignatureScheme } from './signatures/sign.ts';
 import { findKeyReference } from './keys.ts';
@@ -53,6 +54,8 @@ const acceptedTypes = `${activityMediaType}, application/ld+json; profile="${act
 const documentType = /^application\/(?:activity\+json\s*(?:;|$)|ld\+json\s*;.*https:\/\/www\.w3\.org\/ns\/activitystreams)/i;
 /** Enough for an error message. */
 const deliveryResponseBytesMax = 4_096;
+/** After status 429 without a usable time. */
+const defaultWaitMs = 60_000;
 
 /** Makes every request to another server. It adds signatures, HTTPS and the operator's domain rules to the guarded client. */
 export class FederationClient {
@@ -156,6 +159,7 @@ export class FederationClient {
         }),
       );
     const response = await (this.#options.meter?.(fetch) ?? fetch());
+    if (response.status === 429) throw new Throttled(waitAfter(response, this.#options.clock.now()));
     if (response.status !== 200) throw new FetchFailed(failureOf(response.status), `status ${response.status}`);
     if (response.isComplete) return response;
     const isTooLarge = response.body.length >= (options.bytesMax ?? limits.federationDocumentBytesMax);
@@ -217,9 +221,15 @@ function toDocument({ body }: GuardedResponse): Document {
   return document;
 }
 
+/** Mastodon sends no `Retry-After`. */
+function waitAfter({ headers }: GuardedResponse, now: number): number {
+  const ms = parseRetryAfter(headers['retry-after'] ?? headers['x-ratelimit-reset']?.toString(), now);
+  return Math.min(ms || defaultWaitMs, limits.fetchRetryAfterMsMax);
+}
+
 function failureOf(status: number): FetchFailure {
   if (status === 410) return 'gone';
   if (status === 404) return 'missing';
   // A server that requires signatures responds with 401 while it cannot fetch our key.
-  return status >= 500 || [401, 408, 429].includes(status) ? 'unavailable' : 'refused';
+  return status >= 500 || [401, 408].includes(status) ? 'unavailable' : 'refused';
 }

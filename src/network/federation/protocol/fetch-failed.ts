@@ -15,3 +15,13 @@ export class FetchFailed extends Error {
     this.kind = kind;
   }
 }
+
+/** Status 429. */
+export class Throttled extends FetchFailed {
+  readonly retryAfterMs: number;
+
+  constructor(retryAfterMs: number) {
+    super('unavailable', 'status 429');
+    this.retryAfterMs = retryAfterMs;
+  }
+}

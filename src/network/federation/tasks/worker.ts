@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { hasCode } from '../../../gateway/errors.ts';
 import { createDeliveryQueue, type AttemptResult, type Lease, type QueueDefinition } from '../../instance/delivery/queue.ts';
 import { startDeliveryWorker, type DeliveryWorker } from '../../instance/delivery/worker.ts';
-import { FetchFailed } from '../protocol/fetch-failed.ts';
+import { FetchFailed, Throttled } from '../protocol/fetch-failed.ts';
 import type { FederatingJobServices } from '../server/services.ts';
 import { isTemporary, type Task } from './task.ts';
 import { chargedTo } from '../budgets/content.ts';
@@ -36,6 +36,7 @@ export function startTaskWorker(services: FederatingJobServices, tasks: readonly
       await task.run(payer === null ? services : chargedTo(services, payer), input, attempts);
       return { type: 'done' };
     } catch (error) {
+      if (error instanceof Throttled && attempts < attemptsMax) return { type: 'retry', retryAfterMs: error.retryAfterMs };
       if (hasCode(error, 'RATE_LIMITED') || (isTemporary(error) && attempts < attemptsMax)) return { type: 'retry' };
       if (error instanceof FetchFailed || hasCode(error, 'UNAUTHENTICATED')) return { type: 'discard' };
       throw error;

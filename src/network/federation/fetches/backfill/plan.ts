@@ -9,6 +9,8 @@ export interface Plan {
   /** The servers that did not respond, and are not asked again. */
   readonly failedHosts: string[];
   requests: number;
+  /** The rounds in which a server responded with status 429. */
+  throttles?: number;
   /** Where the outbox continues. */
   older?: OutboxStep | undefined;
 }

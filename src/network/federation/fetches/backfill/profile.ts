@@ -16,7 +16,7 @@ import { readPage, type Round } from './round.ts';
  * @throws {FetchFailed} so that the task is retried if the server does not respond.
  */
 export async function refreshAccount(round: Round, actor: RemoteActor, withPosts: boolean): Promise<void> {
-  const document = await refreshActor(round.services, actor);
+  const document = await round.ask(actor.uri, () => refreshActor(round.services, actor));
   if (document === undefined) return;
   const load = async (value: unknown): Promise<Document | undefined> => {
     const uri = uriOf(value);

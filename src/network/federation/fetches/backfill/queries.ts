@@ -21,6 +21,13 @@ export interface RoundKey {
   readonly round: number;
 }
 
+interface RoundResult {
+  readonly found: number;
+  readonly requests: number;
+  /** The time until the next round. */
+  readonly waitMs: number;
+}
+
 export interface BackfillState extends Backfill, RoundKey {
   readonly isFresh: boolean;
   readonly older: OutboxStep | null;
@@ -29,7 +36,7 @@ export interface BackfillState extends Backfill, RoundKey {
 const table = 'starling.federation_backfills';
 const isRunning = 'coalesce(running_until > now(), false)';
 const shown = `id, ${isRunning} as running, found`;
-/** A backfill whose task was lost, or waits for a server, counts as finished after this time. */
+/** A backfill whose task was lost, or whose server does not respond, counts as finished after this time. */
 const runningUntil = "now() + interval '2 minutes'";
 const uuidPattern = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/;
 
@@ -78,10 +85,15 @@ export async function loadRound(db: Queryable, { id, round }: RoundKey): Promise
 }
 
 /** Returns false if the round is no longer the current one. Each request postpones the next backfill, so a long thread is fetched less often. */
-export async function saveRound(db: Queryable, { id, round }: RoundKey, plan: Plan, found: number, requests: number): Promise<boolean> {
-  const text = `update ${table} set round = round + 1, plan = $3, found = found + $4, running_until = case when $5 then ${runningUntil} end,
+export async function saveRound(
+  db: Queryable,
+  { id, round }: RoundKey,
+  plan: Plan,
+  { found, requests, waitMs }: RoundResult,
+): Promise<boolean> {
+  const text = `update ${table} set round = round + 1, plan = $3, found = found + $4, running_until = case when $5 then ${runningUntil} + $7::float8 * interval '1 ms' end,
       fresh_until = fresh_until + case when kind = 'thread' then $6 * interval '1 ms' else '0' end
     where id = $1 and round = $2 returning 1`;
-  const values = [id, round, JSON.stringify(plan), found, plan.steps.length > 0, requests * limits.backfillIntervalPerRequestMs];
+  const values = [id, round, JSON.stringify(plan), found, plan.steps.length > 0, requests * limits.backfillIntervalPerRequestMs, waitMs];
   return (await db.query({ text, values })).length > 0;
 }

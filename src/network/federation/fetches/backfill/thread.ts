@@ -5,6 +5,7 @@ import { shortHash } from '../../actors/commands.ts';
 import { findRemoteObjects } from '../../objects/queries.ts';
 import { documentOf, urisOf } from '../../protocol/document.ts';
 import { readTotal, saveReplyCount } from '../../remote-content/save-counts.ts';
+import { ignoreFetchFailure } from '../../tasks/task.ts';
 import { readTime } from '../../vocabulary/text.ts';
 import { syncPosts } from '../tasks.ts';
 import type { RepliesStep, Step } from './plan.ts';
@@ -56,10 +57,12 @@ export async function listReplies(round: Round, step: RepliesStep): Promise<void
 /** Replies are shown in the order of their arrival, but GoToSocial lists the newest first. The start of Mastodon's list has another order. */
 async function oldestFirst(round: Round, uris: string[]): Promise<string[]> {
   if (uris.length < 2) return uris;
-  const [secondLast, last] = await Promise.all(uris.slice(-2).map(async (uri) => readTime((await round.fetch(uri))?.['published'])));
+  // The replies on other servers need not wait for one that limits its rate.
+  const dateOf = async (uri: string) => readTime((await round.fetch(uri).catch(ignoreFetchFailure))?.['published']);
+  const [secondLast, last] = await Promise.all(uris.slice(-2).map(dateOf));
   if (secondLast !== undefined && last !== undefined && secondLast !== last) return secondLast > last ? uris.toReversed() : uris;
   // Dates often have whole seconds.
-  const first = readTime((await round.fetch(uris[0]!))?.['published']) ?? 0;
+  const first = (await dateOf(uris[0]!)) ?? 0;
   return first > (last ?? secondLast ?? Infinity) ? uris.toReversed() : uris;
 }
 
