@@ -92,6 +92,7 @@ export { blockedFollowsFeature } from './federation/blocked-follows/feature.ts';
 export { purgesFeature } from './federation/purges/feature.ts';
 export { remoteContentFeature } from './federation/remote-content/feature.ts';
 export { listImportFeature } from './federation/list-import/feature.ts';
+export { federatedSuspensionsFeature } from './federation/suspensions/feature.ts';
 export { federationTasksFeature } from './federation/tasks/feature.ts';
 export { federatedQuotesFeature } from './federation/quotes/feature.ts';
 export { serverIdentityFeature } from './federation/server/feature.ts';

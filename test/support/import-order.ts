@@ -22,6 +22,7 @@ const federationFolders = [
   [
     'moves',
     'documents',
+    'suspensions',
     'messages',
     'posts',
     'fetches',

@@ -6,8 +6,8 @@ import { wrap } from '../../network/federation/documents/content.ts';
 import { withContext } from '../../network/federation/vocabulary/context.ts';
 import {
   collectionNames,
-  getActor,
   getCollection,
+  getFetchedActor,
   getObject,
   getPostByNumber,
   type Served,
@@ -17,7 +17,7 @@ import { activityMediaType, hostOf } from '../../network/federation/protocol/doc
 import { serverActorUri } from '../../network/federation/protocol/local-uris.ts';
 import type { FederatingServices } from '../../network/federation/server/services.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
-import { sendRefusal, toPeerRequest, toRefusal, type Refusal } from './peer-request.ts';
+import { sendRefusal, toPeerRequest, toRefusal, wantsDocument, type Refusal } from './peer-request.ts';
 import { getQuoteAuthorization } from '../../network/federation/documents/quote.ts';
 import { getReplies } from '../../network/federation/documents/replies.ts';
 import type { PeerRequest } from '../../network/federation/inbox/authenticator.ts';
@@ -28,15 +28,15 @@ import { getReplyApproval } from '../../network/federation/documents/reply-polic
 type Params = Readonly<Record<string, string>>;
 type Serve = (services: FederatingServices, params: Params, reader: UserId | null, request: PeerRequest) => MaybePromise<Served>;
 
-const serveActor: Serve = (services, { handle }) => getActor(services, handle!);
+const serveActor: Serve = (services, { handle }, _, { headers }) => getFetchedActor(services, handle!, headers['user-agent']?.toString());
 
 const serveFollowers: Serve = async (services, { handle, page = '1' }, _, request) => {
   const inbox = await services.federation.authenticator.identifyServer(services, request);
   return getFollowersOn(services, handle!, hostOf(inbox), Number(page));
 };
 
-const refusals: Readonly<Record<'suspended' | 'held', Refusal>> = {
-  suspended: { status: 403, message: 'The account is suspended.' },
+const refusals: Readonly<Record<'hidden' | 'held', Refusal>> = {
+  hidden: { status: 403, message: 'This is not available at the moment, but has not been deleted.' },
   held: { status: 503, message: 'This post is available once your server has accepted the end of a follow of its author.' },
 };
 
@@ -74,8 +74,6 @@ const ownRoutes: Readonly<Record<string, Serve>> = {
   ),
 };
 
-const wantsDocument = ({ headers }: FastifyRequest): boolean => /application\/(?:activity|ld)\+json/i.test(headers.accept ?? '');
-
 /** Call this before the shared routes are added. */
 export function addDocumentRoutes(
   app: FastifyInstance,
@@ -89,7 +87,7 @@ export function addDocumentRoutes(
       const reader = await services.federation.authenticator.identifyReader(services, peerRequest);
       const served = await serve(services, request.params as Params, reader, peerRequest);
       if (served === undefined) return await sendRefusal(reply, { status: 404, message: 'Not found.' });
-      if (served === 'suspended' || served === 'held') return await sendRefusal(reply, refusals[served]);
+      if (served === 'hidden' || served === 'held') return await sendRefusal(reply, refusals[served]);
       if (served !== 'gone') await noteFetchedPosts(services, peerRequest, served);
       const document = served === 'gone' ? { id: services.federation.origin + request.url, type: 'Tombstone' } : served;
       return await reply

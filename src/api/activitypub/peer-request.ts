@@ -15,6 +15,8 @@ export function toPeerRequest(
   return { method, origin: federation.origin, target: url, headers, subnet: clientSubnet(address) };
 }
 
+export const wantsDocument = ({ headers }: FastifyRequest): boolean => /application\/(?:activity|ld)\+json/i.test(headers.accept ?? '');
+
 export interface Refusal {
   readonly status: number;
   readonly message: string;

@@ -134,6 +134,9 @@ const exempt: CommandModule = {
   },
 };
 
+const mastodonWarning =
+  "This suspension has no end, so Mastodon servers permanently delete their copy of a member's account after 30 days, with its posts and follows. To prevent that, restore the account before then, or use the website to suspend it for a limited time.";
+
 const suspend: CommandModule = {
   spec: {
     ...systemSettings,
@@ -143,9 +146,14 @@ const suspend: CommandModule = {
     options: jsonOption,
     notes: [
       'If the site federates, other servers are told, but some go on showing the posts that they have. An account of another server stops following your members, also after you restore it.',
+      mastodonWarning,
     ],
   },
-  run: (args, context) => changeAccountStatus(args, context, suspendJob, 'is suspended.'),
+  async run(args, context) {
+    const user = await context.doJob(suspendJob, { handle: args.positionals[0] }, await adminJobTarget(args));
+    if (user.announced) context.terminal.notice(mastodonWarning);
+    return printResult(args, context, user, `${user.handle} is suspended.`);
+  },
 };
 
 const restore: CommandModule = {
@@ -191,7 +199,7 @@ export const group: CommandGroup = {
 };
 
 /** `description` completes the sentence that is printed after the handle. */
-async function changeAccountStatus(args: Arguments, context: CommandContext, job: typeof suspendJob, description: string): Promise<number> {
+async function changeAccountStatus(args: Arguments, context: CommandContext, job: typeof restoreJob, description: string): Promise<number> {
   const user = await context.doJob(job, { handle: args.positionals[0] }, await adminJobTarget(args));
   return printResult(args, context, user, `${user.handle} ${description}`);
 }

@@ -8,6 +8,7 @@ import { federationJobs, type FederatingJobServices } from './server/services.ts
 import { startTaskWorker } from './tasks/worker.ts';
 import { recordProgress } from './outbox/progress.ts';
 import { scheduleRechecks } from './agreement/recheck.ts';
+import { withdrawLongSuspensions } from './suspensions/withdraw.ts';
 
 export const steps: CreateSteps<Collected> = async (services) => {
   await noteFederationOn(services);
@@ -31,6 +32,15 @@ export const jobs = federationJobs((services) => [
     firstMs: 10_000,
     failure: 'could not schedule the comparison with other servers; retrying',
     run: () => scheduleRechecks(services),
+  },
+  {
+    name: 'withdrawal of long suspensions',
+    // Its activities wait in the outbox, which has the gate.
+    sends: false,
+    intervalMs: 600_000,
+    firstMs: 10_000,
+    failure: 'could not withdraw long suspensions from other servers; retrying',
+    run: () => withdrawLongSuspensions(services),
   },
   {
     name: 'federation tasks',

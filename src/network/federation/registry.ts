@@ -38,9 +38,11 @@ import { approvedPublisher, heldUntilApproved } from './interactions/approvals.t
 import { restrictionPublisher } from './interactions/restrictions.ts';
 import { recheckQuoteTask, verifyQuoteTask } from './posts/quote-approvals.ts';
 import { replyAnswerPublisher, verifyReplyTask } from './posts/reply-approvals.ts';
+import { suspensionPublisher } from './suspensions/publisher.ts';
 
 export const publishers: readonly Publisher<unknown>[] = [
   profilePublisher,
+  suspensionPublisher,
   movePublisher,
   heldUntilApproved(postPublisher),
   groupReplyPublisher,

@@ -17,6 +17,8 @@ import { handleArg, integerArg, booleanArg, textArg, defineJob, optional, accoun
 import { JobFailed } from '../jobs/job-failed.ts';
 import type { JobName } from '../control/protocol.ts';
 import { hint } from '../../text/spelling-hint.ts';
+import { isRemoteHandle } from '../../text/addresses.ts';
+import { serverKeySetting } from '../../network/federation/server/setting.ts';
 
 export const defaultPageSize = 100;
 export const pageSizeMax = 10_000;
@@ -55,7 +57,12 @@ export const exemptJob = defineJob('exempt-user', { handle: accountArg, remove: 
   return { ...user, exempt: !input.remove };
 });
 
-export const suspendJob = defineAccountJob('suspend-user', suspendAccount, 'is already suspended');
+/** The result has `announced` if the account is a member's, and the site federates or has done so. */
+export const suspendJob = defineJob('suspend-user', { handle: accountArg }, async (node, { handle }, context) => {
+  const caller = asOperator(node, context);
+  const announced = !isRemoteHandle(handle) && Boolean((await serverKeySetting.read(node.log)).value);
+  return { ...(await changeAccount(caller, handle, suspendAccount, 'is already suspended')), ...(announced && { announced }) };
+});
 
 export const restoreJob = defineAccountJob('restore-user', restoreAccount, 'is not suspended');
 

@@ -115,6 +115,9 @@ test.for([
   expect(peer.received).toEqual([]);
   // Mastodon would never repeat its activity after a status of 4xx.
   expect(await bob.deliver(system, bob.activity('Block', `${origin}/users/ada`))).toBe(503);
+  // After status 404, a server would delete its copy.
+  for (const path of ['objects', 'quote-authorizations'])
+    expect([401, 403], path).toContain((await bob.get(`${origin}/${path}/${id}`)).status);
   await resume();
   expect(await takeDeliveries()).toEqual(['Delete']);
 });

@@ -37,13 +37,17 @@ export async function startFedify(origin: string, { peer, port = Number(new URL(
   const [keys, uri] = [await createKeyPair(), new URL('/users/fay', origin)];
   const [received, notes] = [[] as FedifyObject[], new Map<string, FedifyObject>()];
 
+  const fetched: unknown[] = [];
+  let userAgent: string = runtime.getUserAgent();
+
   async function load(url: string) {
     if (url in preloadedContexts) return { contextUrl: null, documentUrl: url, document: preloadedContexts[url] };
     if (![peer, origin].includes(new URL(url).origin)) throw new Error(`the test does not fetch ${url}`);
-    const request = new Request(url, { headers: { accept: 'application/activity+json' } });
+    const request = new Request(url, { headers: { accept: 'application/activity+json', 'user-agent': userAgent } });
     const response = await fetch(await signRequest(request, keys.privateKey, new URL('#main-key', uri)));
     if (!response.ok) throw new Error(`${url} responded with ${response.status}`);
-    return { contextUrl: null, documentUrl: url, document: await response.json() };
+    fetched.push(await response.json());
+    return { contextUrl: null, documentUrl: url, document: fetched.at(-1) };
   }
 
   const federation = createFederation({
@@ -100,8 +104,12 @@ export async function startFedify(origin: string, { peer, port = Number(new URL(
 
   return {
     uri,
+    /** Applications can replace Fedify's own `User-Agent`. */
+    setUserAgent: (name: string): void => void (userAgent = name),
     handle: `fay@${uri.host}`,
     context,
+    /** The documents that it has received from other servers. */
+    fetched,
     /** The id and the actor of a new activity. */
     own,
     lookUp,

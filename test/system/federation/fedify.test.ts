@@ -4,6 +4,7 @@ import { startFedify, type Fedify } from '../../support/federation/fedify.ts';
 import { relatedHandles, messageTexts, readPost, repliesTo, arrivesAtHome } from '../../support/federation/reads.ts';
 import { freeOrigins, startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { upload, download } from '../../support/images.ts';
+import { quietJob } from '../../support/moderated-site.ts';
 import { signUp, type UserClient, type CreatedPost } from '../../support/user-client.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 
@@ -192,4 +193,26 @@ test('a report is forwarded only on request, and in the name of the server', asy
   await ada.act('report', `handle: "${fedify.handle}", reason: "For both", forward: true`);
   const flag = await fedify.take(vocab.Flag, fedify.uri.href);
   expect([flag.actorId?.href, flag.content]).toEqual([`${system.origin}/actor`, 'For both']);
+});
+
+test.for([
+  { handle: 'gone', leave: 'delete', status: 410 },
+  { handle: 'local', leave: 'local', status: 404 },
+  { handle: 'late', leave: 'delete', status: 410, userAgent: 'Custom' },
+])('Fedify can verify the last activity of $handle, whose actor then has status $status', async ({ handle, leave, status, userAgent }) => {
+  const [member] = await signUp(system.origin, handle);
+  const uri = `${system.origin}/users/${handle}`;
+  await member.act('updateProfile', 'name: "Secret name", bio: "Secret bio"');
+  const follow = await fedify.send(uri, new vocab.Follow({ ...fedify.own(), object: new URL(uri) }));
+  await fedify.take(vocab.Accept, follow.id.href);
+  await system.settled();
+  if (userAgent) fedify.setUserAgent(userAgent);
+  fedify.fetched.length = 0;
+
+  if (leave === 'local') await member.act('changePrivacy', 'localOnly: true');
+  else await system.runJob({ job: 'delete-user', arguments: { handle } }, quietJob);
+  await (leave === 'local' ? fedify.take(vocab.Reject, follow.id.href) : fedify.take(vocab.Delete, uri));
+  await system.settled();
+  expect(JSON.stringify(fedify.fetched)).not.toContain('Secret');
+  await expect(fedify.lookUp(uri)).rejects.toThrow(`responded with ${status}`);
 });

@@ -12,8 +12,8 @@ import type { Document } from '../protocol/document.ts';
 import { objectUri, parseObjectUri } from '../protocol/local-uris.ts';
 import { uriOfUser } from '../server/local-users.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
-import { findPost } from '../../model/lookups.ts';
 import { findAuthor } from '../../moderation/administration/queries.ts';
+import { hiddenWith } from './missing.ts';
 
 // FEP-044f: Mastodon shows a quote only with an authorization from the quoted author's server. Ours exist for as long as the quote does.
 
@@ -66,18 +66,24 @@ async function writeWithoutAuthorization(services: FederatingServices, quotedId:
 }
 
 /** A direct message keeps its quote only as a link, so the row of its approval names the local post that it quotes. */
-async function findQuotedByMessage(services: FederatingServices, id: PostId): Promise<PostRow | undefined> {
+async function findQuoteByMessage(
+  { database, federation }: FederatingServices,
+  id: PostId,
+): Promise<Pick<QuoteRow, 'authorId' | 'quotedId'> | undefined> {
   const text = `select uri, sender from starling.federation_quote_approvals join ${live}.messages on messages.id = post_id where post_id = $1`;
-  const [row] = await services.database.query<{ uri: string; sender: UserId }>({ text, values: [id] });
-  const post = row && (await findPost(parseObjectUri(services.federation.origin, row.uri) ?? '', contextFor(services, row.sender)));
-  return post && !(await isLocalOnly(services, post.author.id)) ? post : undefined;
+  const [row] = await database.query<{ uri: string; sender: UserId }>({ text, values: [id] });
+  const quotedId = row && parsePostId(parseObjectUri(federation.origin, row.uri) ?? '');
+  return quotedId && { authorId: row.sender, quotedId };
 }
 
-export async function getQuoteAuthorization(services: FederatingServices, id: string): Promise<Document | undefined> {
+export async function getQuoteAuthorization(services: FederatingServices, id: string): Promise<Document | 'hidden' | undefined> {
   const { origin } = services.federation;
   const postId = parsePostId(id);
-  const quoted = postId && ((await findQuoted(services, postId))?.post ?? (await findQuotedByMessage(services, postId)));
-  if (!quoted || quoted.remote) return undefined;
+  const quote = postId && ((await findQuoteRow(services.database, postId)) ?? (await findQuoteByMessage(services, postId)));
+  if (!quote) return undefined;
+  const quoted = await contextFor(services, quote.authorId).loaders.posts.load(quote.quotedId);
+  if (quoted === null) return hiddenWith(services.database, quote.quotedId);
+  if (quoted.remote || (await isLocalOnly(services, quoted.author.id))) return undefined;
   return {
     id: authorizationUri(origin, postId),
     type: 'QuoteAuthorization',

@@ -5,9 +5,11 @@ import { getLine } from '../../content/threads/service/read.ts';
 import { findLocalOnly } from '../../identity/privacy/queries.ts';
 import { isLocalOnly } from '../../identity/privacy/reach.ts';
 import { findPost } from '../../model/lookups.ts';
+import { parsePostId } from '../../model/post-id.ts';
 import type { Document } from '../protocol/document.ts';
 import { objectUri, repliesUri } from '../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
+import { hiddenWith } from './missing.ts';
 
 const firstPage = 'first';
 
@@ -26,7 +28,7 @@ export async function getReplies(
   id: string,
   reader: UserId | null,
   page?: string,
-): Promise<Document | undefined> {
+): Promise<Document | 'hidden' | undefined> {
   const {
     database,
     logId,
@@ -34,7 +36,8 @@ export async function getReplies(
     federation: { origin },
   } = services;
   const [post, visitor] = [await findPost(id, contextFor(services, reader)), contextFor(services, null)];
-  if (post === undefined || post.remote || post.followersOnly || (await isLocalOnly(services, post.author.id))) return undefined;
+  if (post === undefined) return hiddenWith(database, parsePostId(id));
+  if (post.remote || post.followersOnly || (await isLocalOnly(services, post.author.id))) return undefined;
   const before = page === undefined ? undefined : numericIds.parse(page);
   if (!before && (page ?? firstPage) !== firstPage) return undefined;
 

@@ -12,6 +12,7 @@ import { objectUri } from '../protocol/local-uris.ts';
 import { uriOfUser } from '../server/local-users.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
 import type { StatedRule } from '../vocabulary/interaction-policy.ts';
+import { hiddenWith } from './missing.ts';
 
 interface ThreadRule {
   readonly rule: ReplyRule;
@@ -46,7 +47,7 @@ export async function writeReplyRule(services: FederatingServices, post: PostRow
 }
 
 /** The Accept of a remote reply to a local post. GoToSocial fetches it before it shows a reply that needed approval. */
-export async function getReplyApproval(services: FederatingServices, id: string): Promise<Document | undefined> {
+export async function getReplyApproval(services: FederatingServices, id: string): Promise<Document | 'hidden' | undefined> {
   const { origin } = services.federation;
   const text = `select uri, in_reply_to as "parentId", parent_author_id as "approverId"
     from ${live}.posts join ${live}.remote_objects using (id) where id = $1 and in_reply_to is not null`;
@@ -55,7 +56,8 @@ export async function getReplyApproval(services: FederatingServices, id: string)
     values: [parsePostId(id) ?? null],
   });
   const parent = reply && (await contextFor(services, reply.approverId).loaders.posts.load(reply.parentId));
-  if (!parent || parent.remote || (await isLocalOnly(services, parent.author.id))) return undefined;
+  if (!parent) return hiddenWith(services.database, reply?.parentId);
+  if (parent.remote || (await isLocalOnly(services, parent.author.id))) return undefined;
   if ((await findThreadRule(services.database, parent.id)) === undefined) return undefined;
   return {
     id: `${origin}/reply-approvals/${id}`,

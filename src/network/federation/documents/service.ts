@@ -1,14 +1,11 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
 import { listPinnedPosts } from '../../content/pins/service.ts';
 import { getUserTimeline } from '../../feeds/timelines/service.ts';
 import { isLocalOnly } from '../../identity/privacy/reach.ts';
-import { live } from '../../model/live-schema.ts';
 import { findPost } from '../../model/lookups.ts';
-import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
-import { keptLocal } from '../objects/kept-local.ts';
 import { actorUri } from '../protocol/local-uris.ts';
 import { findFederatedUser, findSuspendedUser, wasDeletedUser } from '../server/local-users.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
@@ -18,13 +15,14 @@ import { writePost } from './post.ts';
 import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import { writeMessage } from './message.ts';
 import { findPostIdAt } from '../../content/posts/position-queries.ts';
-import { writeSuspendedActor } from './suspended-actor.ts';
+import { writeDepartingActor, writeSuspendedActor } from './empty-actor.ts';
+import { explainMissingPost } from './missing.ts';
 import { findActorById } from '../actors/queries.ts';
 import { watchFormerFollowers } from '../outbox/audience.ts';
 import { hostOf, type Document } from '../protocol/document.ts';
 
-/** What other servers can fetch. `gone` means status 410, `suspended` 403, `held` 503 and undefined 404. */
-export type Served = Document | 'gone' | 'suspended' | 'held' | undefined;
+/** What other servers can fetch. `gone` means status 410, `hidden` 403, `held` 503 and undefined 404. */
+export type Served = Document | 'gone' | 'hidden' | 'held' | undefined;
 
 const outboxSize = 20;
 
@@ -32,6 +30,12 @@ export async function getActor(services: FederatingServices, name: string): Prom
   const user = await findFederatedUser(services, name);
   if (user) return writeActor(services, user);
   return (await wasDeletedUser(services, name)) ? 'gone' : writeSuspendedActor(services, name);
+}
+
+/** Like `getActor`, for a server that may be verifying an activity. */
+export async function getFetchedActor(services: FederatingServices, name: string, userAgent: string | undefined): Promise<Served> {
+  const actor = await getActor(services, name);
+  return typeof actor === 'object' ? actor : ((await writeDepartingActor(services, name, userAgent)) ?? actor);
 }
 
 export const collectionNames = ['outbox', 'featured', 'followers', 'following'] as const;
@@ -44,7 +48,7 @@ export async function getCollection(
   reader: UserId | null,
 ): Promise<Served> {
   const user = await findFederatedUser(services, name);
-  if (user === undefined) return (await findSuspendedUser(services, name)) && 'suspended';
+  if (user === undefined) return (await findSuspendedUser(services, name)) && 'hidden';
   const head = { id: `${actorUri(services.federation.origin, user.handle)}/${collection}`, type: 'OrderedCollection' };
   if (collection === 'followers') return { ...head, totalItems: user.followerCount };
   if (collection === 'following') return { ...head, totalItems: user.followingCount };
@@ -86,11 +90,4 @@ export async function getPostByNumber(services: FederatingServices, number: stri
   const served = id ? await getObject(services, id, reader) : undefined;
   // Numbers can be guessed, so they must not reveal that there was a post.
   return typeof served === 'string' ? undefined : served;
-}
-
-/** Mastodon deletes its copy of a post after status 404, so a suspension must look different. */
-async function explainMissingPost(db: Queryable, id: PostId): Promise<Served> {
-  const text = `select case when ended is not null or state <> 'suspended' then 'gone' when state is not null then 'suspended' end as served
-    from ${live}.entries left join ${live}.absences on user_id = owner_id where post_id = $1 and not reposted and not ${keptLocal('$1::uuid')}`;
-  return (await db.query<{ served: 'gone' | 'suspended' | null }>({ text, values: [id] }))[0]?.served ?? undefined;
 }

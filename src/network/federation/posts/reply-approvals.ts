@@ -26,7 +26,7 @@ export const replyAnswerPublisher: Publisher<Answer> = {
   async write({ to, ...answer }, { services }) {
     if (answer.type === 'Accept') await waitForLogTail(services);
     const activity = answer.type === 'Accept' ? await getReplyApproval(services, answer.postId) : answer;
-    return activity && { activity: { ...activity, to: [to] } };
+    return typeof activity === 'object' ? { activity: { ...activity, to: [to] } } : undefined;
   },
 };
 

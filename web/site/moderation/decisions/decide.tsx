@@ -86,6 +86,7 @@ export function DecisionForm({
         {measures.includes('SUSPEND') && (isRemote || site.federates) && (
           <p class="mod-meta">{isRemote ? t('fediverse.suspendRemoteHint') : t('fediverse.suspendLocalHint')}</p>
         )}
+        {measures.includes('SUSPEND') && !isRemote && site.federates && <p class="mod-meta">{t('fediverse.suspendDeletionHint')}</p>}
         {measures.length > 0 && isRemote && <MessageField label={t('fediverse.moderationReason')} />}
         {measures.length > 0 && !isRemote && <MessageField label={t('decisions.message')} hint={t('decisions.messageHint')} />}
         {person.lastDecision !== initialDecisionId && latestDecision && <RecordEntry entry={latestDecision} where="case" />}
