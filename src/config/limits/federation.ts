@@ -76,7 +76,7 @@ export const federationLimits = {
   remotePollOptionsMax: 30,
   /** Time for which a delivery is retried. A server that fails for this long gets no more posts until it contacts this one. */
   federationRetryMs: 7 * 24 * 3_600_000,
-  /** Time for which a deletion or another retraction waits for a server. The end of a follow waits without a limit. */
+  /** Time for which a deletion, an edit or another change of state waits for a server. The end of a follow waits without a limit. */
   federationRetractionMs: 365 * 24 * 3_600_000,
   /** Servers that are remembered for one user only because they fetched a post. */
   federationReachMax: 10_000,

@@ -31,6 +31,7 @@ import { recheckActorTask } from './updates/actors.ts';
 import { fetchPinTask, recheckPinsTask } from './updates/pins.ts';
 import { deletedFollowerPublisher } from './relationships/deleted-followers.ts';
 import { recheckWhenRestored, recheckAccountTask, checkFollowersTask } from './agreement/recheck.ts';
+import { restatedFollowPublisher } from './agreement/restated-follows.ts';
 import { endFollowsWhenSuspended, endFollowsTask } from './outbox/suspended-followers.ts';
 import { endBlockedFollowsTask, endFollowsWhenDomainBlocked } from './blocked-follows/enforce.ts';
 import { recheckPostTask } from './fetches/recheck.ts';
@@ -54,6 +55,7 @@ export const publishers: readonly Publisher<unknown>[] = [
   answerPublisher,
   deletedFollowerPublisher,
   relationPublisher,
+  restatedFollowPublisher,
   messagePublisher,
   votePublisher,
   quotePublisher,

@@ -10,6 +10,7 @@ import { relatedHandles, homePosts } from '../../support/federation/reads.ts';
 import { findObject } from '../../../src/network/federation/objects/queries.ts';
 import { followerSyncUri, followerSyncHeader, writeFollowerDigest } from '../../../src/network/federation/protocol/follower-sync.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
+import { trackAvailability } from '../../support/federation/unavailable-mark.ts';
 import { runRechecks } from '../../support/federation/rechecks.ts';
 
 const { system, peer, other, ada, ben, follow, requestFollow, uriOf } = await useScriptedSite();
@@ -74,19 +75,42 @@ test('a Reject is never given up, and lifting a suspension does not bring the fo
   expect(await take()).toEqual(['Reject', 'Create Private']);
 });
 
-test('retractions wait out a domain suspension, come before anything new, and the accounts are checked afterward', async () => {
+test('a new follow request does not cancel the Reject that is waiting, and ends with it', async () => {
+  const [[jo], mal] = [await signUp(system.origin, 'jo'), peer.user('asks_again')];
+  for (const each of [reader, mal]) await each.send(system, 'Follow', uriOf(jo));
+  await jo.ask('mutation { lockAccount { position } }');
+  await take();
+  peer.refuse = ({ type }) => (type === 'Reject' ? 500 : undefined);
+  for (const mutation of ['block', 'unblock']) expect(await jo.act(mutation, `handle: "${mal.handle}"`)).toBeUndefined();
+  await system.settled();
+  const request = await mal.send(system, 'Follow', uriOf(jo));
+  await jo.post('Private', followersOnly);
+  expect(await take()).not.toContain('Create Private');
+
+  peer.refuse = undefined;
+  await makeDue(services.database, peer.host);
+  await expect.poll(() => peer.received.map(summarize).at(-1), { timeout: 45_000 }).toBe('Create Private');
+  expect(peer.received[0]).toMatchObject({ type: 'Reject', object: { id: request['id'] } });
+  expect((await jo.ask('{ followRequests(first: 5) { edges { cursor } } }')).followRequests.edges).toEqual([]);
+});
+
+test('retractions and changes wait out a domain suspension, come before anything new, and the accounts are checked afterward', async () => {
   const [dan, writer] = [await newFollower('dan'), peer.user('writer')];
   await follow(ben, writer);
   const note = writer.note('Deleted meanwhile');
   await writer.send(system, 'Create', note);
-  const { id } = await ada.post('Regretted');
+  const [{ id }, edited] = [await ada.post('Regretted'), await ada.post('First', followersOnly)];
   await take();
 
   await runJob('set-domain-rule', { domain: peer.host, severity: 'suspend', rejectMedia: false, rejectReports: false, dryRun: false });
   await expect.poll(() => relatedHandles(ada, 'followers'), { timeout: 45_000 }).toEqual([]);
   await ada.act('block', `handle: "${dan.handle}"`);
   await ada.act('deletePost', `id: "${id}"`);
-  await ada.post('Never sent');
+  await ada.act('editPost', `id: "${(await ada.post('Never sent')).id}", text: "Not even now"`);
+  for (const text of ['Second', 'Third']) {
+    await ada.act('editPost', `id: "${edited.id}", text: "${text}"`);
+    await system.settled();
+  }
   peer.documents.set(note['id'], 410);
   expect(await take()).toEqual([]);
 
@@ -94,7 +118,9 @@ test('retractions wait out a domain suspension, come before anything new, and th
   await expect.poll(() => relatedHandles(ada, 'followers'), { timeout: 45_000 }).toContain(reader.handle);
   await expect.poll(() => findObject(services, note['id']), { timeout: 45_000 }).toBeUndefined();
   await ada.post('Private', followersOnly);
-  await expect.poll(() => peer.received.map(summarize), { timeout: 45_000 }).toEqual(['Reject', 'Block', 'Delete', 'Create Private']);
+  await expect
+    .poll(() => peer.received.map(summarize), { timeout: 45_000 })
+    .toEqual(['Reject', 'Block', 'Delete', 'Update Third', 'Create Private']);
 });
 
 describe('followers synchronization', () => {
@@ -184,6 +210,30 @@ describe('followers synchronization', () => {
     expect(await relatedHandles(ada, 'following')).not.toContain(fay.handle);
     expect(await Promise.all(notes.slice(0, 2).map((note) => findObject(services, note['id'])))).toEqual([undefined, expect.anything()]);
   });
+});
+
+test('after a long pause, a server that has given up on this site delivers again, and the missed posts are fetched', async () => {
+  const outbox = `${peer.origin}/kim/outbox`;
+  const kim = peer.user('kim', { outbox });
+  await follow(ben, kim);
+  await take();
+  const knownActors = ['ada', 'ben', 'cy', 'jo'].map((name) => `${system.origin}/users/${name}`);
+  const deliverOn = trackAvailability(peer, knownActors);
+  const create = kim.activity('Create', kim.note('Missed'));
+  peer.documents.set(outbox, { id: outbox, type: 'OrderedCollection', orderedItems: [create] });
+
+  await runJob('members-only', { enabled: true });
+  for (let day = 1; day <= 7; day += 1) expect(await deliverOn(day, () => kim.deliver(system, create))).toBe(503);
+  await runJob('members-only', { enabled: false });
+  const post = (day: number) => deliverOn(day, () => kim.deliver(system, kim.activity('Create', kim.note('Back'))));
+  expect(await post(8)).toBeUndefined();
+
+  await services.database.query({ text: "update starling.federation_checkpoints set active_at = now() - interval '8 days'" });
+  await services.database.query({ text: "update starling.federation_peers set delivered_at = now() - interval '8 days'" });
+  await runRechecks(system);
+  expect(await post(9)).toBe(202);
+  expect(await take()).toEqual(['Update']);
+  expect(JSON.stringify(await homePosts(ben))).toContain('Missed');
 });
 
 test('a suspension here is announced at both ends, and does not look like a deletion', async () => {

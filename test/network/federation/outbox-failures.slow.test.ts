@@ -59,8 +59,36 @@ test('after an outage, a server gets everything in order, except the content tha
   // More than one turn of the sender takes.
   const texts = Array.from({ length: 70 }, (_, index) => `Post ${index}`);
   for (const text of texts) await ada.post(text);
+  await system.settled();
+  // If the outage ended during a turn, the activity that is tried next would overtake the others.
+  const hold = "update starling.federation_peers set due_at = now() + interval '1 hour' where host = $1 and lease is null returning 1";
+  await eventually(async () => (await sql(hold)).length, 'no turn is running');
   flaky.intercept = undefined;
+  await makeDue(system.services.database, flaky.host);
   await deliveredTo(flaky).toEqual(['Delete', ...texts.map((text) => `Create ${text}`)]);
+});
+
+test.for([
+  { count: 1, failure: 'a dropped connection' },
+  { count: 4, failure: 'a dropped connection' },
+  { count: 4, failure: 'status 503' },
+])('$count reposts that always get $failure hold up nothing else', async ({ count, failure }) => {
+  const posts = await Promise.all(Array.from({ length: count }, () => ben.post('Reposted')));
+  const regretted = await ada.post('Regretted');
+  await forgetDeliveries();
+  flaky.refuse = ({ type }, request) => {
+    if (type === 'Announce' && failure !== 'status 503') request.socket.destroy();
+    return type === 'Announce' ? 503 : undefined;
+  };
+  for (const { id } of posts) expect(await ada.act('repost', `id: "${id}"`)).toBeUndefined();
+  await system.settled();
+  await ada.act('deletePost', `id: "${regretted.id}"`);
+  await ben.post('Unrelated');
+  await expect.poll(() => flaky.received.map(summarize).toSorted(), { timeout: 45_000 }).toEqual(['Create Unrelated', 'Delete']);
+  await system.settled();
+  flaky.refuse = undefined;
+  await makeDue(system.services.database, flaky.host);
+  await expect.poll(() => flaky.received.length, { timeout: 45_000 }).toBe(2 + count);
 });
 
 test('a server that never responds delays no other', async () => {

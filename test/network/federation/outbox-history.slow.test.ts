@@ -13,6 +13,7 @@ import { gql } from '../../support/graphql-client.ts';
 import { createTempDir } from '../../support/temp-dir.ts';
 import { signUp, userClient, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
+import { runRechecks } from '../../support/federation/rechecks.ts';
 import { progressSetting, recordProgress, readProgress } from '../../../src/network/federation/outbox/progress.ts';
 
 // One site goes through everything that rereads or rewrites its history. The tests share it and must run in order.
@@ -62,12 +63,21 @@ async function takeDeliveries(): Promise<string[]> {
   return peer.received.splice(0).slice(0, -1).map(summarize);
 }
 
+/** Runs the comparison that follows the loss of the queue, so that it cannot come in the middle of a later test. */
+async function compare(): Promise<void> {
+  await system.settled();
+  await runRechecks(system);
+  // Whether the peer gets a profile as a sign of life depends on whether another activity was faster.
+  peer.received = peer.received.filter(({ object }) => object.type !== 'Person');
+}
+
 const readOutbox = async (): Promise<string> => (await bob.get(`${origin}/users/ada/outbox`)).text();
 
 test('turning federation on sends and lists nothing from the past', async () => {
   await ada.post('Before federation');
   expect(await bob.deliver(system, bob.activity('Follow', `${origin}/users/ada`))).toBe(404);
   await restart();
+  await compare();
   await ada.post('Before the follow');
   await bob.send(system, 'Follow', `${origin}/users/ada`);
   expect(await takeDeliveries()).toEqual(['Accept']);
@@ -106,11 +116,15 @@ async function setMembersOnly(enabled: boolean): Promise<void> {
 test.for([
   { state: 'federation was off', pause: () => restart('false'), resume: () => restart() },
   { state: 'the site was members-only', pause: () => setMembersOnly(true), resume: () => setMembersOnly(false) },
-])('of what happened while $state, only deletions are sent afterward', async ({ pause, resume }) => {
-  const { id } = await ada.post('Regretted');
+])('of what happened while $state, only deletions and the latest versions are sent afterward', async ({ pause, resume }) => {
+  const [{ id }, edited] = [await ada.post('Regretted'), await ada.post('First')];
   await takeDeliveries();
   await pause();
-  await ada.post('Among ourselves');
+  await ada.act('editPost', `id: "${(await ada.post('Among ourselves')).id}", text: "Still among ourselves"`);
+  for (const text of ['Second', 'Third']) {
+    await ada.act('editPost', `id: "${edited.id}", text: "${text}"`);
+    await ada.act('updateProfile', `bio: "${text} ${id}"`);
+  }
   await ada.act('deletePost', `id: "${id}"`);
   expect(peer.received).toEqual([]);
   // Mastodon would never repeat its activity after a status of 4xx.
@@ -119,7 +133,7 @@ test.for([
   for (const path of ['objects', 'quote-authorizations'])
     expect([401, 403], path).toContain((await bob.get(`${origin}/${path}/${id}`)).status);
   await resume();
-  expect(await takeDeliveries()).toEqual(['Delete']);
+  expect(await takeDeliveries()).toEqual(['Update Third', 'Update', 'Delete']);
 });
 
 test('a follow request that was accepted while federation was off is answered afterward', async () => {
@@ -155,6 +169,7 @@ test('after an older log is restored, new posts are sent, and the deletions that
   // This commit comes before any gateway could notice the loss.
   expect(await runCommand(['post', 'delete', removed.id, '--data', data, '--log-level', 'warn'])).toBe(0);
   await start();
+  await compare();
   expect(await takeDeliveries()).toEqual(['Delete', 'Delete']);
 });
 
@@ -167,7 +182,7 @@ async function recordSummary(): Promise<void> {
   await system.settled();
 }
 
-test('a site that has lost its database sends the retractions that were waiting, and nothing else', async () => {
+test('a site that has lost its database sends the retractions that were waiting, and no post', async () => {
   const [[eve], dan, fay] = [await signUp(origin, 'eve'), peer.user('dan'), peer.user('fay')];
   await dan.send(system, 'Follow', `${origin}/users/eve`);
   await dan.send(system, 'Follow', `${origin}/users/ada`);
@@ -192,8 +207,9 @@ test('a site that has lost its database sends the retractions that were waiting,
   await system.stop();
   [peer.intercept, peer.received.length] = [undefined, 0];
   await startWithEmptyDatabase();
-  await system.settled();
-  expect(peer.received.map(({ type, object }) => `${type} ${object.type ?? object}`).toSorted()).toEqual([
+  await compare();
+  const sent = peer.received.filter(({ type }) => type !== 'Follow');
+  expect(sent.map(({ type, object }) => `${type} ${object.type ?? object}`).toSorted()).toEqual([
     `Block ${dan.uri}`,
     `Delete Tombstone`,
     `Delete ${origin}/users/eve`,
@@ -210,7 +226,12 @@ test('a site that has lost its database sends the retractions that were waiting,
   expect(peer.received).toMatchObject([{ type: 'Undo', object: { id: follow['id'] } }]);
 });
 
-test('a restored backup keeps its key, and repeats only the retractions that were waiting, however old', async () => {
+test('a restored backup keeps its key, and repeats its follows and the retractions that were waiting, however old', async () => {
+  const hal = peer.user('hal');
+  await ada.act('follow', `handle: "${hal.handle}"`);
+  await system.settled();
+  const follow = peer.received.findLast(({ type }) => type === 'Follow')!;
+  await hal.send(system, 'Accept', follow);
   const [file, { publicKeyPem }] = [join(folder.path, 'backup'), system.services.federation];
   const { id } = await ada.post('Regretted');
   await takeDeliveries();
@@ -228,7 +249,9 @@ test('a restored backup keeps its key, and repeats only the retractions that wer
   data = join(folder.path, 'restored');
   expect(await runCommand(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
   await startWithEmptyDatabase();
-  await system.settled();
+  await compare();
   expect(system.services.federation.publicKeyPem).toBe(publicKeyPem);
-  expect(await takeDeliveries()).toEqual(['Delete']);
+  // The peer cannot be asked whom it counts as followers.
+  expect(peer.received).toContainEqual(follow);
+  expect((await takeDeliveries()).filter((type) => type !== 'Follow')).toEqual(['Delete']);
 });

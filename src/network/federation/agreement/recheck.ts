@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib';
 import type { UserId } from '../../../events/ids.ts';
 import { findActorById } from '../actors/queries.ts';
 import { refreshActor } from '../actors/resolve.ts';
@@ -5,6 +6,11 @@ import { syncPostTask } from '../fetches/tasks.ts';
 import { enqueueTasks, isTemporary, ignoreFetchFailure, type Task } from '../tasks/task.ts';
 import { hostOf } from '../protocol/document.ts';
 import { syncFollowers } from './followers.ts';
+import { restateFollows } from './restated-follows.ts';
+import { sendSignsOfLife } from './sign-of-life.ts';
+import { fetchProfile } from '../fetches/backfill.ts';
+import { hasLocalFollower } from '../posts/relevance.ts';
+import { rewinds } from '../../instance/rewinds/setting.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { limits } from '../../../config/limits.ts';
@@ -17,6 +23,8 @@ import { isInactive } from '../../visibility/accounts-sql.ts';
 
 interface Recheck {
   readonly userId: UserId;
+  /** What the whole site has been through, if that is the reason. */
+  readonly after?: 'gap' | 'rewind';
   /** The posts that are left. It is absent in the first step. */
   readonly uris?: readonly string[];
 }
@@ -25,6 +33,7 @@ const postsPerStep = 5;
 const stepDelayMs = 5_000;
 /** Across all servers, so that other tasks keep their share. */
 const accountDelayMs = 1_000;
+const hourMs = 3_600_000;
 const hoursPerWeek = 7 * 24;
 /** Servers retry for longer than this, so a shorter interruption loses nothing. */
 const toleratedGap = "interval '1 day'";
@@ -35,12 +44,17 @@ const laneOf = (server: string): string => `recheck of ${server}`;
 /** Checks an account's profile, followers and latest posts, in small steps. */
 export const recheckAccountTask: Task<Recheck> = {
   name: 'recheck account',
-  async run(services, { userId, uris }, attempt) {
+  async run(services, { userId, after, uris }, attempt) {
     const actor = await findActorById(services.database, userId);
     if (actor === undefined) return;
     if (uris === undefined) {
       if (!(await refreshActor(services, actor))) return;
-      await checkFollowersTask.run(services, userId, attempt).catch(skipUnlessTemporary);
+      await checkFollowersTask.run(services, userId, attempt).catch(async (error: unknown) => {
+        skipUnlessTemporary(error);
+        // Without a rewind, a Follow could overtake the removal of its follower, and undo it.
+        if (after === 'rewind') await restateFollows(services, userId);
+      });
+      if (after && (await hasLocalFollower(services.database, userId))) await fetchProfile(services, actor);
     }
     const remaining = uris ?? (await listLatestPosts(services.database, userId));
     for (const uri of remaining.slice(0, postsPerStep)) await syncPostTask.run(services, uri, attempt).catch(skipUnlessTemporary);
@@ -78,29 +92,35 @@ export const recheckWhenRestored: Reaction = ({ event, user: userId }, services)
 
 const isFollowed = `exists (select from ${live}.follows where followee = user_id union all select from ${live}.follow_requests where followee = user_id)`;
 
-/** After a gap, it checks all accounts. Otherwise it checks the followers of each followed account once a week. */
+/** After a gap, it contacts all servers and checks all accounts. Otherwise each server and each followed account has its turn once a week. */
 export async function scheduleRechecks(services: FederatingServices): Promise<void> {
   const { database, logId, clock } = services;
   if (services.membersOnly.isOn) return;
-  const [due] = await database.query<{ hadGap: boolean }>({
+  const [due] = await database.query<{ hadGap: boolean; hasForgotten: boolean }>({
     name: 'rechecks-due',
-    text: `select (active_at > now() - ${toleratedGap}) is not true as "hadGap" from starling.federation_checkpoints
+    text: `select (active_at > now() - ${toleratedGap}) is not true as "hadGap", active_at is null as "hasForgotten"
+      from starling.federation_checkpoints
       where log_id = $1 and (date_trunc('hour', active_at) = date_trunc('hour', now())) is not true`,
     values: [logId],
   });
   if (due === undefined) return;
   await waitForLogTail(services);
-  const hour = Math.floor(clock.now() / 3_600_000) % hoursPerWeek;
+  const hour = Math.floor(clock.now() / hourMs) % hoursPerWeek;
   if (due.hadGap) {
+    await sendSignsOfLife(services, () => true, hourMs);
+    const after = due.hasForgotten && services.settings.current(rewinds).length > 0 ? 'rewind' : 'gap';
     const isKept = `${isFollowed} or exists (select from ${live}.remote_objects where author_id = user_id)`;
-    await enqueueForAccounts(services, isKept, recheckAccountTask, (userId) => ({ userId }));
-  } else
+    await enqueueForAccounts(services, isKept, recheckAccountTask, (userId): Recheck => ({ userId, after }));
+  } else {
+    // A site that only others could not reach has seen no gap.
+    await sendSignsOfLife(services, (server) => crc32(server) % hoursPerWeek === hour, hoursPerWeek * hourMs);
     await enqueueForAccounts(
       services,
       `get_byte(uuid_send(user_id), 15) % ${hoursPerWeek} = ${hour} and ${isFollowed}`,
       checkFollowersTask,
       (id) => id,
     );
+  }
   await database.query({ text: 'update starling.federation_checkpoints set active_at = now() where log_id = $1', values: [logId] });
 }
 

@@ -25,7 +25,7 @@ export const profilePublisher: Publisher<'Update' | 'Delete'> = {
     const common = { sender: user, topic: profileTopic, broadcast: 'everyone' } as const;
     if (event.type === 'AccountDeleted') return { ...common, job: 'Delete', isRetraction: true };
     if (isRestricting(event)) return { ...common, job: 'Update', isRetraction: true };
-    return profileEvents.has(event.type) ? { ...common, job: 'Update' } : undefined;
+    return profileEvents.has(event.type) ? { ...common, job: 'Update', isState: true } : undefined;
   },
   async write(type, { services, actor }) {
     const object = type === 'Delete' ? actor : await getActor(services, parseActorUri(services.federation.origin, actor)!);

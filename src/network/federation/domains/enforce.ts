@@ -19,6 +19,13 @@ export async function applyMeasure(services: FederatingServices, userId: UserId,
   await sendCommand(contextFor(services, null), { type: 'ApplyDomainMeasure', measure, byOperator: true }, null, userId);
 }
 
+/** Whether a server has accounts that are still suspended by a rule that has ended. */
+export async function isBeingRestored({ database, federation }: FederatingServices, server: string): Promise<boolean> {
+  const text = `select distinct host from ${accounts} where server = $1 and measure = 'suspend' and not is_suspended_at_home`;
+  const domains = await database.query<{ host: string }>({ text, values: [server] });
+  return domains.some(({ host }) => federation.domains.measureFor(server, host) !== 'suspend');
+}
+
 export const jobs = federationJobs((services) => {
   let enforced = { rules: domainRulesSetting.empty.value, at: services.clock.monotonicMs() };
   async function run(signal: AbortSignal): Promise<void> {

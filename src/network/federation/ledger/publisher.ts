@@ -6,7 +6,7 @@ import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { findActorById } from '../actors/queries.ts';
 import { findObjectUri } from '../objects/queries.ts';
-import { expireAll, findActivityUri, replaceActivity } from './queries.ts';
+import { expireAll, findActivityUri, isRetracted, replaceActivity } from './queries.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
 import { uriOfUser } from '../server/local-users.ts';
 import { activityUri } from '../protocol/local-uris.ts';
@@ -23,7 +23,8 @@ interface RelationJob {
 }
 
 export function relationChange(sender: UserId, recipient: UserId, job: RelationJob): Outgoing<RelationJob> {
-  return { sender, job, topic: `${job.type} ${job.target}`, to: [recipient], isRetraction: !job.isOn || job.type === 'Block' };
+  const isRetraction = !job.isOn || job.type === 'Block';
+  return { sender, job, topic: `${job.type} ${job.target}`, to: [recipient], isRetraction, isState: job.type === 'Follow' };
 }
 
 /** Sends follows, blocks and likes, and their Undo, to the one user whom they concern. The ledger keeps the id that an Undo must name. */
@@ -74,6 +75,8 @@ export const relationPublisher: Publisher<RelationJob> = {
       return { activity: { ...common, type: 'Undo', object: { id: earlier ?? `${id}/object`, type, actor, object } } };
     }
     if (isPrivateBlock || !isWanted) return undefined;
+    // It was collected again, and a later Follow has taken its place.
+    if (type === 'Follow' && (await isRetracted(database, { actorUri: actor, uri: id }))) return undefined;
     await replaceActivity(database, { actorUri: actor, uri: id }, subject);
     // A server may refuse everything that is addressed to someone who blocks the sender.
     const isMutual = type === 'Block' && (await context.loaders.relations.load(target as UserId)).blockedBy;

@@ -8,7 +8,9 @@ import { profileTopic, type Publisher, type Reaction } from '../outbox/publisher
 export const movePublisher: Publisher<UserId> = {
   name: 'move',
   collect: ({ event, user }) =>
-    event.type === 'AccountMoved' ? { sender: user, job: event.targetId, topic: profileTopic, broadcast: 'everyone' } : undefined,
+    event.type === 'AccountMoved'
+      ? { sender: user, job: event.targetId, topic: profileTopic, broadcast: 'everyone', isState: true }
+      : undefined,
   async write(targetId, { context, actor }) {
     const [user, target] = await Promise.all([viewerOf(context), targetId].map((id) => context.loaders.users.load(id)));
     if (user?.movedTo !== targetId || !target?.remote) return undefined;

@@ -5,7 +5,7 @@ import { FetchFailed } from '../protocol/fetch-failed.ts';
 import type { SignatureScheme } from '../protocol/signatures/sign.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { cleanLine } from '../vocabulary/text.ts';
-import type { Pending, LeasedHost, Turn } from './queue.ts';
+import type { Pending, LeasedHost, Pause } from './queue.ts';
 import type { Prepared } from './writer.ts';
 import type { Delivery } from '../protocol/client.ts';
 
@@ -13,7 +13,7 @@ export type Outcome =
   | { readonly type: 'delivered' | 'skipped' }
   /** A followers-only post waits for the end of a follow. */
   | { readonly type: 'held'; readonly status?: undefined; readonly retryAfterMs?: undefined }
-  /** `rejected` is final, `retry` concerns this activity, and `unavailable` the whole host. */
+  /** `rejected` is final, `retry` concerns this activity, and `unavailable` may concern the whole host. */
   | {
       readonly type: 'rejected' | 'retry' | 'unavailable';
       readonly reason: string;
@@ -24,17 +24,31 @@ export type Outcome =
 const [second, minute, hour] = [1_000, 60_000, 3_600_000];
 const day = 24 * hour;
 const delaysMs = [2 * second, 5 * second, 15 * second, minute, 5 * minute, 30 * minute, 2 * hour, 6 * hour, 12 * hour];
-/** After this many attempts, status 503 from a working server counts as a refusal. */
+/** After this many attempts, news that keeps failing on a working server counts as refused. */
 const attemptsMax = 8;
-/** Only retractions live to be refused this often, usually by a server that blocks this one. They are then tried once a week. */
+/** Only retractions and state live to be refused this often, usually by a server that blocks this one. They are then tried once a week. */
 const dailyAttemptsMax = 16;
 
-export function retryDelayMs(failures: number, retryAfterMs = 0): number {
+function retryDelayMs(failures: number, retryAfterMs = 0): number {
   return Math.min(Math.max(delaysMs[failures] ?? day, retryAfterMs), day);
 }
 
 export function activityDelayMs({ attempts, endsFollow }: Pending, retryAfterMs?: number): number {
   return attempts < dailyAttemptsMax || endsFollow ? retryDelayMs(attempts, retryAfterMs) : 7 * day;
+}
+
+/**
+ * A new activity ends the pause early, because it may succeed where the others have failed. Such attempts must not hasten the backoff, so the
+ * pause also depends on how long the host has been failing.
+ */
+export function pauseAfter(
+  { failures, failingMs }: Pick<LeasedHost, 'failures' | 'failingMs'>,
+  failedActivities: number,
+  retryAfterMs = 0,
+): Pause {
+  const askedMs = Math.min(retryAfterMs, day);
+  const ms = Math.max(Math.min(retryDelayMs(failures), 5 * (failingMs ?? Infinity)), retryDelayMs(0), askedMs);
+  return failedActivities > 1 || askedMs > 0 ? { ms, forAllMs: Math.max(ms / 16, askedMs) } : { ms };
 }
 
 export async function attemptDelivery(
@@ -54,22 +68,21 @@ export async function attemptDelivery(
   } catch (error) {
     if (!(error instanceof FetchFailed)) throw error;
     // The rules that forbid a request can change.
-    const ifForbidden = pending.isRetraction ? 'retry' : 'rejected';
+    const ifForbidden = pending.isLasting ? 'retry' : 'rejected';
     return { type: error.kind === 'refused' ? ifForbidden : 'unavailable', reason: error.message };
   }
 }
 
 /**
- * Status 503 can also concern a single activity. That is likely if the host has just accepted another, or was up when this one last failed. Such
- * an activity is given up only while the host accepts others, so that an outage loses nothing, and never if it is a retraction.
+ * An activity that has been postponed before is taken for the cause of its failure. It is given up only while the host accepts others, so that an
+ * outage loses nothing, and only if it is news.
  */
-export function narrowFailure(outcome: Outcome, { attempts, isRetraction }: Pending, host: LeasedHost, turn: Turn): Outcome {
-  if (outcome.type !== 'unavailable' || outcome.status === undefined) return outcome;
-  if (attempts >= attemptsMax && host.isWorking && !isRetraction) return { ...outcome, type: 'rejected' };
-  return attempts > 0 || (host.failures > 0 && turn.hasDelivered) ? { ...outcome, type: 'retry' } : outcome;
+export function narrowFailure(outcome: Outcome, { attempts, isLasting }: Pending, host: LeasedHost): Outcome {
+  if (outcome.type !== 'unavailable' || attempts === 0) return outcome;
+  return { ...outcome, type: attempts >= attemptsMax && host.isWorking && !isLasting ? 'rejected' : 'retry' };
 }
 
-function classify(status: number, { attempts, isRetraction }: Pending, { ifRefused }: Prepared): 'rejected' | 'retry' | 'unavailable' {
+function classify(status: number, { attempts, isLasting }: Pending, { ifRefused }: Prepared): 'rejected' | 'retry' | 'unavailable' {
   if (status > 501 || status === 408) return 'unavailable';
   if (status === 429) return 'retry';
   if (ifRefused === 'drop') return 'rejected';
@@ -77,8 +90,8 @@ function classify(status: number, { attempts, isRetraction }: Pending, { ifRefus
   if (status === 401 || status === 500) return 'retry';
   if (status === 410 || ifRefused === 'give-up') return 'rejected';
   // Status 403 lasts while the server blocks this one, and 404 while it does not federate, or while it restarts behind some proxies.
-  const mayChange = isRetraction ? status === 403 || status === 404 : status === 404 && attempts < 4;
-  return mayChange || ifRefused === 'insist' ? 'retry' : 'rejected';
+  if (status === 404 && (!isLasting || ifRefused === 'insist-if-found')) return attempts < 4 ? 'retry' : 'rejected';
+  return ifRefused !== undefined || (isLasting && (status === 403 || status === 404)) ? 'retry' : 'rejected';
 }
 
 function describe({ status, headers, body }: GuardedResponse): string {

@@ -1,14 +1,18 @@
-import { unpackCommitNumber, positionParameter, type Position } from '../../../events/position.ts';
+import { packEventPosition, unpackCommitNumber, positionParameter, type Position } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { membersOnlySetting } from '../../instance/members-only/setting.ts';
 
-// The collector's checkpoint also records up to which commit only retractions are sent.
+// The collector's checkpoint also records up to which commit no news is sent.
+
+const collected = `place / ${packEventPosition(1, 0)}`;
 
 /** Ends a period without federation. Call this before the gateway accepts requests. */
 export async function noteFederationOn({ database, logId, logTail }: NetworkServices): Promise<void> {
   await database.query({
-    text: 'update starling.federation_checkpoints set was_off = false, quiet_until = $2 where log_id = $1 and was_off',
+    text: `update starling.federation_checkpoints set was_off = false, quiet_until = $2,
+        quiet_from = case when ${collected} < quiet_until then quiet_from else ${collected} + 1 end
+      where log_id = $1 and was_off`,
     values: [logId, (await logTail())!.commit],
   });
 }
@@ -31,7 +35,7 @@ export async function readQuietUntil({ database, logId, systemStreams }: Network
   return Math.max(Number(row?.quiet_until ?? 0), membersOnly.commit);
 }
 
-/** The collector starts at the beginning, and sends only retractions until it has passed `end`. */
+/** The collector starts at the beginning, and sends no news until it has passed `end`. */
 export async function noteLostQueue(db: Queryable, end: Position): Promise<void> {
   await db.query({
     text: `update starling.federation_checkpoints

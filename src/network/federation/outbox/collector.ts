@@ -5,6 +5,7 @@ import { membersOnlySetting } from '../../instance/members-only/setting.ts';
 import type { FederatingJobServices } from '../server/services.ts';
 import { noteCollected, readQuietUntil, readResending, type Resending } from './checkpoint.ts';
 import { insertDeliveries, type Queued } from './enqueue.ts';
+import { limitToCopies } from './interruptions.ts';
 import type { Logged, Publisher, Reaction } from './publisher.ts';
 import type { ConsumerSteps } from '../../model/jobs/log-consumer.ts';
 import { readProgress, type Progress } from './progress.ts';
@@ -18,7 +19,7 @@ export interface Collected {
   readonly progress?: Progress;
 }
 
-/** Queues the deliveries that follow from each event. After the queue was lost, it reads the log again, and repeats only retractions. */
+/** Queues the deliveries that follow from each event. After the queue was lost, it reads the log again, and repeats no news. */
 export function collectorSteps(
   services: FederatingJobServices,
   publishers: readonly Publisher<unknown>[],
@@ -40,10 +41,12 @@ export function collectorSteps(
       outgoing.push(...(await findOutgoing(logged)));
     }
     const firstSent = outgoing.length > 0 ? packEventPosition((await readQuietUntil(services)) + 1, 0) : 0;
-    return outgoing.flatMap((each) => {
-      if (outlastsInterruptions(each) || each.place >= firstSent) return each;
-      return each.messageId ? { ...each, isExpired: true } : [];
-    });
+    const late = outgoing.filter(({ place }) => place < firstSent);
+    return [
+      ...(await limitToCopies(services, late.filter(outlastsInterruptions))),
+      ...late.filter((each) => each.messageId).map((each) => ({ ...each, isExpired: true })),
+      ...outgoing.filter(({ place }) => place >= firstSent),
+    ];
   }
 
   async function collectAgain(events: readonly Logged[], { lacksLedger }: Resending): Promise<Omit<Collected, 'deletedAccounts'>> {
@@ -55,7 +58,7 @@ export function collectorSteps(
       if (logged.time >= progress.until) for (const react of reactions) await react(logged, services);
       if (logged.time >= earliest) outgoing.push(...(await findOutgoing(logged)));
     }
-    const queued = outgoing.filter(outlastsInterruptions).map((each) => ({ ...each, isRepeated: true }));
+    const queued = (await limitToCopies(services, outgoing.filter(outlastsInterruptions))).map((each) => ({ ...each, isRepeated: true }));
     return { queued, progress, contacts: events.flatMap((logged) => contactsOf(logged, services.namespace)) };
   }
 
@@ -87,7 +90,7 @@ export function collectorSteps(
   };
 }
 
-const outlastsInterruptions = ({ isRetraction, isAwaited }: Queued): boolean => Boolean(isRetraction || isAwaited);
+const outlastsInterruptions = ({ isRetraction, isState }: Queued): boolean => Boolean(isRetraction || isState);
 
 /** Leaves out imports, which other servers would show as new. */
 function toLogged({ stream, commit, time, events, metadata }: RecordedCommit): Logged[] {

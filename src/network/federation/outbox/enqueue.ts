@@ -27,9 +27,9 @@ const text = `
   with outgoing as materialized (
     select * from rows from (json_to_recordset($1) as (sender uuid, publisher text, job text, topic text, "to" uuid[], host text, inbox text,
         broadcast text, "isRetraction" boolean, "endsFollow" boolean, "objectCreatedAt" float8, "messageId" uuid, "isRepeated" boolean,
-        "isExpired" boolean, place bigint, time float8))
+        "isExpired" boolean, "isState" boolean, "postId" uuid, place bigint, time float8))
       with ordinality as outgoing (sender, publisher, job, topic, addressees, given_host, given_inbox, broadcast, is_retraction, ends_follow,
-        object_created_at, message_id, is_repeated, is_expired, place, time, number)
+        object_created_at, message_id, is_repeated, is_expired, is_state, post_id, place, time, number)
     where sender is null or exists (select from ${live}.users
       where id = sender and host is null and (is_retraction or not ${hasChosen('users.id', 'localOnly')}) offset 0)),
   recipients as materialized (
@@ -39,34 +39,48 @@ const text = `
       select unnest(addressees) as id, false as is_follower
       union all select follower, true from ${live}.follows where broadcast is not null and followee = sender and follows.place < outgoing.place) wanted,
       lateral (select * from ${live}.remote_actors where user_id = wanted.id offset 0) actor
-    where is_retraction or not ${isInactive('wanted.id')} group by 1, 2, 3),
+    where is_retraction or (is_state and is_follower) or not ${isInactive('wanted.id')} group by 1, 2, 3),
   everyone as (
     select number, host, inbox, is_addressed from recipients
     union all select number, given_host, given_inbox, true from outgoing where given_inbox is not null
     union all select number, host, inbox, false from outgoing join starling.federation_reach reach on user_id = sender
       where broadcast = 'everyone' and (number, host) not in (select number, host from recipients)),
-  deliveries as materialized (
-    select gen_random_uuid() as id, host, inbox, outgoing.*, case when is_expired then now() when ends_follow then 'infinity'
-      when is_retraction then now() + ${ms(limits.federationRetractionMs)} else now() + ${ms(limits.federationRetryMs)} end as expires_at
+  wanted as (
+    select host, inbox, outgoing.*, case when is_state then max(number) over (partition by host, sender, publisher, job, is_state) end as latest
     from everyone join outgoing using (number) left join starling.federation_peers peer using (host),
       lateral (select failing_since + ${ms(limits.federationRetryMs)} as dead_at) state
-    where case when is_retraction then to_timestamp(object_created_at / 1000) > least(dead_at, suspended_at) else dead_at < now() and not is_addressed end
-        is not true
+    where case when is_retraction then to_timestamp(object_created_at / 1000) > least(dead_at, suspended_at) when is_addressed then false
+        when is_state then (select to_timestamp(created_at / 1000.0) from ${live}.posts where id = post_id) > least(dead_at, suspended_at)
+        else dead_at < now() end is not true
       and (is_repeated is not true or time >= coalesce(($2::jsonb ->> host)::float8, $3))),
+  deliveries as materialized (
+    select gen_random_uuid() as id, *, case when is_expired then now() when ends_follow then 'infinity'
+      when is_retraction or is_state then now() + ${ms(limits.federationRetractionMs)} else now() + ${ms(limits.federationRetryMs)} end as expires_at
+    from wanted where (number < latest) is not true),
   queued as (
-    insert into starling.federation_deliveries (id, host, place, number, inbox, sender, publisher, job, topic, is_retraction, ends_follow, created_at, expires_at)
-    select id, host, place, number, inbox, sender, publisher, job, topic, is_retraction is true, ends_follow is true, to_timestamp(time / 1000), expires_at
+    insert into starling.federation_deliveries
+      (id, host, place, number, inbox, sender, publisher, job, topic, is_retraction, ends_follow, is_state, post_id, created_at, expires_at)
+    select id, host, place, number, inbox, sender, publisher, job, topic, is_retraction is true, ends_follow is true, is_state is true, post_id,
+      to_timestamp(time / 1000), expires_at
     from deliveries),
+  -- State is written when it is sent, so one delivery covers any number of changes.
+  replaced as (
+    delete from starling.federation_deliveries where id in (select id from starling.federation_deliveries
+      where is_state and (host, sender, topic, publisher, job) in (select host, sender, topic, publisher, job from deliveries where is_state)
+      for update skip locked) returning id),
   tracked as (insert into starling.federation_undelivered select id, message_id, sender, host from deliveries where message_id is not null),
   -- What a new activity waits for may have become obsolete, so it is tried again at once.
   woken as (
     update starling.federation_deliveries set retry_at = null where id in (select id from starling.federation_deliveries
-      where retry_at is not null and (host, sender, topic) in (select host, sender, topic from deliveries) for update skip locked)),
+      where retry_at is not null and (host, sender, topic) in (select host, sender, topic from deliveries)
+        and id not in (select id from replaced) for update skip locked)),
   reached as (
     insert into starling.federation_reach select distinct on (sender, host) sender, host, coalesce(shared_inbox, inbox)
-    from recipients join outgoing using (number) where sender is not null and is_retraction is not true on conflict do nothing)
+    from recipients join outgoing using (number) where sender is not null and is_retraction is not true on conflict do nothing returning 1)
   insert into starling.federation_peers as peer (host, due_at, expires_at)
-  select host, now(), greatest(now() + ${ms(peerKeptMs)}, max(expires_at)) from deliveries group by host order by host
+  select host, now(), greatest(now() + ${ms(peerKeptMs)}, max(expires_at)) from deliveries
+  -- The reach is written before the hosts are locked, as in the collector's transaction, so that the two cannot deadlock.
+  where (select count(*) from reached) >= 0 group by host order by host
   on conflict (host) do update
   set due_at = greatest(least(peer.due_at, now()), peer.paused_until), expires_at = greatest(peer.expires_at, excluded.expires_at)`;
 
@@ -75,7 +89,9 @@ export async function insertDeliveries(db: Queryable, queued: readonly Queued[],
   if (queued.length === 0) return;
   const rows = queued.map((each) => {
     const job = JSON.stringify(each.job);
-    return { topic: shortHash(each.publisher + job), ...each, job, host: each.inbox && hostOf(each.inbox) };
+    // Nothing replaces a retraction.
+    const isState = each.isState && !each.isRetraction;
+    return { topic: shortHash(each.publisher + job), ...each, job, isState, host: each.inbox && hostOf(each.inbox) };
   });
   const behind = JSON.stringify(Object.fromEntries(progress?.behind ?? []));
   await db.query({ name: 'insert-deliveries', text, values: [JSON.stringify(rows), behind, progress?.until ?? 0] });

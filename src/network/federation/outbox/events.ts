@@ -10,8 +10,8 @@ const isBacklog = (value: unknown): value is Backlog => Array.isArray(value) && 
 
 export const outboxEvents = {
   /**
-   * Every retraction that was committed before `until` has left the queue, except for the servers in `behind`. These are times rather than
-   * positions, because a copy of the log can have other positions.
+   * Every retraction and change of state that was committed before `until` has left the queue, except for the servers in `behind`. These are
+   * times rather than positions, because a copy of the log can have other positions.
    */
   RetractionsDelivered: defineEvent('RetractionsDelivered', {
     generation: 6,

@@ -1,5 +1,5 @@
 import type { Feature } from '../../model/feature.ts';
-import { outboxTables, retractionColumns } from './tables.ts';
+import { outboxTables, retractionColumns, stateColumns } from './tables.ts';
 import { keepRows } from '../../model/recovery.ts';
 import { retryWait, leaseWait } from '../../model/state-table.ts';
 import { outboxEvents } from './events.ts';
@@ -8,7 +8,7 @@ import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/live-schema.ts';
 
 const queue = {
-  notInLogBecause: 'a restored system must send only retractions again, which it finds in the log',
+  notInLogBecause: 'a restored system must send only retractions and changes of state again, which it finds in the log',
   backup: 'none',
   onAccountDeletion: 'keep',
   onErasure: 'rewrite',
@@ -18,7 +18,7 @@ export const federationOutboxFeature: Feature<'federationOutbox'> = {
   events: outboxEvents,
   settings: [progressSetting],
   state: {
-    migrations: [outboxTables, retractionColumns],
+    migrations: [outboxTables, retractionColumns, stateColumns],
     tables: [
       {
         ...queue,

@@ -3,7 +3,7 @@ import { deliveryProgressStream, type RetractionsDelivered } from './events.ts';
 import type { FederatingJobServices } from '../server/services.ts';
 import { packEventPosition, unpackPosition } from '../../../events/position.ts';
 
-// The queue is in no backup, and is lost with the database. A summary of it in the log says which retractions must then be sent again.
+// The queue is in no backup, and is lost with the database. A summary of it in the log says which retractions and state must then be sent again.
 
 /** Times are in milliseconds since the epoch. */
 export type Progress = Pick<RetractionsDelivered, 'until' | 'behind'>;
@@ -32,7 +32,7 @@ export async function recordProgress({ database, log, clock, systemStreams }: Fe
     const [queue] = await database.query<{ place: string; behind: Progress['behind'] }>({
       text: `select place, (select coalesce(json_agg(json_build_array(host, since) order by since), '[]') from (
           select host, floor(extract(epoch from min(created_at)) * 1000) as since from starling.federation_deliveries
-          where is_retraction and expires_at > now() group by host order by since limit ${hostsMax + 1}) oldest) as behind
+          where (is_retraction or is_state) and expires_at > now() group by host order by since limit ${hostsMax + 1}) oldest) as behind
         from starling.federation_checkpoints where log_id = $1 and place / ${packEventPosition(1, 0)} > greatest(resend_until, $2)`,
       values: [log.id, commit],
     });

@@ -16,8 +16,8 @@ export interface Publisher<Job> {
   /** Runs after the read model has applied the event. It sees the events of local and remote users, and may see one twice. */
   collect(logged: Logged, services: FederatingServices): MaybePromise<Outgoing<Job> | readonly Outgoing<Job>[] | undefined>;
   /**
-   * Returns undefined if there is no longer anything to send. A retraction is collected again after the queue was lost, so it must not undo what
-   * has happened since.
+   * Returns undefined if there is no longer anything to send. Retractions and state are collected again after the queue was lost, so they must
+   * not undo what has happened since.
    */
   write(job: Job, writing: Writing): Promise<Written | undefined>;
   /** Fills a lost ledger. It sees each past event before `collect` does. */
@@ -51,8 +51,13 @@ export interface Outgoing<Job> {
   readonly objectCreatedAt?: number;
   /** The direct message whose sender is shown that this activity was not delivered. */
   readonly messageId?: MessageId;
-  /** Another server is waiting for it, so it is sent even if its event happened while federation was off. */
-  readonly isAwaited?: boolean;
+  /**
+   * It brings the server up to date on a follow, a profile or a post. It outlasts every interruption, and replaces a waiting delivery of the same
+   * job. An activity that is neither this nor a retraction is news, which an interruption can drop.
+   */
+  readonly isState?: boolean;
+  /** For state: the post that it concerns. A server does not get it if one interruption has hidden the post from it all along. */
+  readonly postId?: PostId;
 }
 
 export interface Writing {
@@ -74,10 +79,10 @@ export interface Written {
   /** The activity contains this post, so it goes only to servers on which someone may see it, and that count no former follower. */
   readonly reveals?: PostId;
   /**
-   * Overrides the rule by which the response's status decides whether a refused activity is sent again. `give-up` still retries after status 401
-   * or 500, and `drop` does not.
+   * Overrides the rule by which the response's status decides whether a refused activity is sent again. `insist-if-found` gives up after status
+   * 404, `give-up` retries only after status 401 or 500, and `drop` not even then.
    */
-  readonly ifRefused?: 'insist' | 'give-up' | 'drop';
+  readonly ifRefused?: 'insist' | 'insist-if-found' | 'give-up' | 'drop';
   /** A server that does not need the activity. */
   readonly exceptHost?: string;
 }

@@ -1,7 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
+import { packEventPosition } from '../../../events/position.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { printableReason } from '../../instance/health/describe.ts';
+import { live } from '../../model/live-schema.ts';
 import { isPeerFailing } from '../peers/queries.ts';
 
 // The outbox differs from the delivery queue of email and Web Push in that order matters. A node therefore leases a whole host, and sends each
@@ -16,6 +18,8 @@ export interface Pending {
   readonly job: string;
   readonly topic: string;
   readonly isRetraction: boolean;
+  /** It is a retraction or state. */
+  readonly isLasting: boolean;
   readonly endsFollow: boolean;
   readonly attempts: number;
   readonly place: number;
@@ -29,14 +33,23 @@ export interface LeasedHost {
   readonly isWorking: boolean;
   /** Its last response was an error. */
   readonly hasRefused: boolean;
+  /** For how long it is known to have been unavailable. */
+  readonly failingMs: number | null;
+  readonly wasSuspended: boolean;
+}
+
+/** The wait after a host has failed. */
+export interface Pause {
+  readonly ms: number;
+  /** The part of it that also applies to new activities. It is absent while a single activity could be the cause. */
+  readonly forAllMs?: number;
 }
 
 /** The outcome of one turn with a host. */
 export interface Turn {
   hasDelivered: boolean;
   error?: string;
-  /** Set if the whole host is unavailable. */
-  pauseMs?: number;
+  pause?: Pause | undefined;
   /** A domain rule excludes the host. */
   isSuspended?: boolean;
 }
@@ -45,11 +58,15 @@ export const leaseMs = 15_000;
 /** How long the health of a host is kept once nothing waits for it. */
 export const peerKeptMs = 30 * 24 * 3_600_000;
 const turnSize = 64;
+const probeCandidates = 8;
 const [peers, deliveries] = ['starling.federation_peers', 'starling.federation_deliveries'];
 const leaseEnd = `now() + interval '${leaseMs} ms'`;
 /** While an activity waits for its retry, so do its sender's later ones on the same topic. */
 const isReady = `host = $1 and expires_at > now()
   and concat(sender, topic) not in (select concat(sender, topic) from ${deliveries} where host = $1 and retry_at > now())`;
+
+const pendingColumns = `id, host, inbox, sender, publisher, job, topic, is_retraction as "isRetraction", is_retraction or is_state as "isLasting",
+  ends_follow as "endsFollow", attempts, place::float8, round(extract(epoch from created_at) * 1000)::float8 as time`;
 
 export class OutboxQueue {
   readonly #database: Queryable;
@@ -68,7 +85,8 @@ export class OutboxQueue {
       order by coalesce(leased_until, due_at) limit ${max} for update skip locked)`;
     const text = `update ${peers} set lease = $1, leased_until = ${leaseEnd}, due_at = null
       where host = any(${due('failures = 0', '$2')} || ${due('failures > 0', '$3')})
-      returning host, failures, (failures = 0 and delivered_at > now() - interval '2 hours') is true as "isWorking", ${isPeerFailing} as "hasRefused"`;
+      returning host, failures, (failures = 0 and delivered_at > now() - interval '2 hours') is true as "isWorking", ${isPeerFailing} as "hasRefused",
+        (extract(epoch from now() - failing_since) * 1000)::float8 as "failingMs", suspended_at is not null as "wasSuspended"`;
     return this.#database.query({ name: 'lease-hosts', text, values: [this.#lease, healthyMax, failingMax, textArray(busy)] });
   }
 
@@ -79,10 +97,16 @@ export class OutboxQueue {
   }
 
   next(host: string): Promise<readonly Pending[]> {
-    const text = `select id, host, inbox, sender, publisher, job, topic, is_retraction as "isRetraction", ends_follow as "endsFollow", attempts,
-        place::float8, round(extract(epoch from created_at) * 1000)::float8 as time
-      from ${deliveries} delivery where ${isReady} order by delivery.place, number limit ${turnSize}`;
+    const text = `select ${pendingColumns} from ${deliveries} delivery where ${isReady} order by delivery.place, number limit ${turnSize}`;
     return this.#query('next-deliveries', text, host);
+  }
+
+  /** Activities that a host may accept although others have failed: the newest one first, and then those of other kinds. */
+  findProbes(host: string, failed: readonly Pending[]): Promise<readonly Pending[]> {
+    const text = `select ${pendingColumns}
+      from (select distinct on (sender, topic) * from ${deliveries} where ${isReady} order by sender, topic, place, number) head
+      where id <> all($2::uuid[]) order by head.place = max(head.place) over () desc, publisher = $3, random() limit ${probeCandidates}`;
+    return this.#query('find-probes', text, host, textArray(failed.map(({ id }) => id)), failed[0]!.publisher);
   }
 
   /** Returns false if another node has taken over the host. */
@@ -117,23 +141,31 @@ export class OutboxQueue {
     await this.#query('throttle-deliveries', text, host, sender, ms);
   }
 
-  /** Ends the waits of the retractions that the host has refused: those that end a follow of `followee`, or all. */
-  async retryRetractions(host: string, followee: UserId | null): Promise<void> {
+  /** Ends the waits of what the host has refused: the ends of follows of `followee`, or all retractions and state. */
+  async retryLasting(host: string, followee: UserId | null): Promise<void> {
     const text = `update ${deliveries} set retry_at = null
-      where host = $1 and retry_at is not null and is_retraction and ($2::uuid is null or (sender = $2 and ends_follow))`;
-    await this.#query('retry-retractions', text, host, followee);
+      where host = $1 and retry_at is not null and (is_retraction or is_state) and ($2::uuid is null or (sender = $2 and ends_follow))`;
+    await this.#query('retry-lasting', text, host, followee);
   }
 
-  /** Only retractions wait for the end of a suspension. */
-  async dropNewActivities(host: string): Promise<void> {
-    await this.#query('drop-new-activities', `delete from ${deliveries} where host = $1 and not is_retraction`, host);
+  /** Keeps only what waits for the end of a suspension. If its first commit is given, that excludes the posts that were written since. */
+  async dropNews(host: string, suspendedSince: number | undefined): Promise<void> {
+    const text = `delete from ${deliveries} delivery where host = $1
+      and (not (is_retraction or is_state) or (select posts.place from ${live}.posts where posts.id = delivery.post_id) >= $2)`;
+    await this.#query('drop-news', text, host, suspendedSince === undefined ? null : packEventPosition(suspendedSince, 0));
+  }
+
+  /** Lets the lease run out at once, so that the turn is repeated. */
+  async repeatTurn(host: string): Promise<void> {
+    const text = `update ${peers} set leased_until = now() + interval '500 ms' where host = $1 and lease = $2`;
+    await this.#query('repeat-turn', text, host, this.#lease);
   }
 
   async resumeUnsuspended(isAllowed: (host: string) => boolean): Promise<void> {
     const suspended = await this.#query<{ host: string }>('suspended-hosts', `select host from ${peers} where suspended_at is not null`);
     for (const { host } of suspended.filter((each) => isAllowed(each.host))) {
-      await this.retryRetractions(host, null);
-      await this.#query('resume-suspended-host', `update ${peers} set suspended_at = null, due_at = now() where host = $1`, host);
+      await this.retryLasting(host, null);
+      await this.#query('resume-suspended-host', `update ${peers} set due_at = now() where host = $1`, host);
     }
   }
 
@@ -141,16 +173,17 @@ export class OutboxQueue {
   readonly database: Queryable = { query: (statement) => this.#connections.run(() => this.#database.query(statement)) };
 
   /** A `due_at` that the collector has set during the turn is kept, so that no new delivery is overlooked. */
-  async release(host: string, { hasDelivered, error, pauseMs, isSuspended = false }: Turn): Promise<void> {
-    const pause = "now() + $5::float8 * interval '1 ms'";
-    const text = `update ${peers} set lease = null, leased_until = null, paused_until = ${pause},
-        due_at = case when $6 then due_at else greatest(${pause}, least(due_at, (select now() from ${deliveries} where ${isReady} limit 1),
-          (select min(retry_at) from ${deliveries} where host = $1 and retry_at > now()))) end,
+  async release(host: string, { hasDelivered, error, pause, isSuspended = false }: Turn): Promise<void> {
+    const after = (ms: string): string => `now() + ${ms}::float8 * interval '1 ms'`;
+    const nextChange = `least(due_at, (select min(retry_at) from ${deliveries} where host = $1 and retry_at > now()))`;
+    const text = `update ${peers} set lease = null, leased_until = null, paused_until = ${after('$7')},
+        due_at = case when $6 then due_at else least(coalesce(${after('$5')}, (select now() from ${deliveries} where ${isReady} limit 1)),
+          (select greatest(at, ${after('$7')}) from (select ${nextChange} as at) change where at is not null)) end,
         suspended_at = case when $6 then coalesce(suspended_at, now()) end,
         expires_at = case when due_at is not null or exists (select from ${deliveries} where host = $1) then expires_at
           else now() + interval '${peerKeptMs} ms' end,
         failures = case when $3 then 0 else failures end + ($5 is not null)::int,
-        failing_since = case when $3 then null when $5 is null then failing_since else coalesce(failing_since, now()) end,
+        failing_since = case when $3 then null when $7 is null then failing_since else coalesce(failing_since, now()) end,
         delivered_at = case when $3 then now() else delivered_at end,
         last_error = coalesce($4, last_error), last_error_at = case when $4 is null then last_error_at else now() end
       where host = $1 and lease = $2`;
@@ -161,8 +194,9 @@ export class OutboxQueue {
       this.#lease,
       hasDelivered,
       error ? printableReason(error) : null,
-      pauseMs ?? null,
+      pause?.ms ?? null,
       isSuspended,
+      pause?.forAllMs ?? null,
     );
   }
 

@@ -82,3 +82,16 @@ create table if not exists starling.federation_undelivered (
   host text collate "C" not null);
 create index if not exists federation_undelivered_by_message on starling.federation_undelivered (message_id);`,
 };
+
+export const stateColumns: StateTableSql = {
+  name: 'lasting state',
+  schema: 'starling',
+  sql: `
+-- The first commit of the period without federation that ends with quiet_until.
+alter table starling.federation_checkpoints add column if not exists quiet_from bigint not null default 0;
+
+alter table starling.federation_deliveries
+  add column if not exists is_state boolean not null default false,
+  add column if not exists post_id uuid;
+create index if not exists federation_deliveries_of_state on starling.federation_deliveries (host, sender, topic) where is_state;`,
+};

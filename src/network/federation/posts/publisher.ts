@@ -23,6 +23,7 @@ export const postPublisher: Publisher<PostJob> = {
   name: 'post',
   collect({ event, user: sender, time }, { namespace }) {
     const about = (type: PostJob['type'], postId: PostId) => ({ sender, job: { type, postId }, topic: postId });
+    const stateOf = (type: PostJob['type'], postId: PostId) => ({ ...about(type, postId), isState: true, postId });
     switch (event.type) {
       case 'PostCreated':
         if (event.details?.channel || isSilent(event) || !isWrittenHere(event.postId, time)) return undefined;
@@ -30,7 +31,7 @@ export const postPublisher: Publisher<PostJob> = {
       case 'PostEdited':
         return event.history || event.details?.channel
           ? undefined
-          : { ...about('Update', event.postId), broadcast: 'everyone', to: newlyMentioned(event, namespace) };
+          : { ...stateOf('Update', event.postId), broadcast: 'everyone', to: newlyMentioned(event, namespace) };
       case 'PollEnded':
         return postRefresh(sender, event.postId);
       case 'PostDeleted':
@@ -43,7 +44,7 @@ export const postPublisher: Publisher<PostJob> = {
       case 'PostPinned':
       case 'PostUnpinned':
         return {
-          ...about(event.type === 'PostPinned' ? 'Add' : 'Remove', event.postId),
+          ...stateOf(event.type === 'PostPinned' ? 'Add' : 'Remove', event.postId),
           topic: `pin ${event.postId}`,
           broadcast: 'followers',
         };
@@ -71,7 +72,7 @@ export const postPublisher: Publisher<PostJob> = {
 
 /** An Update that is no edit, such as new totals of a poll. */
 export function postRefresh(sender: UserId, postId: PostId): Outgoing<PostJob> {
-  return { sender, job: { type: 'Refresh', postId }, topic: postId, broadcast: 'everyone' };
+  return { sender, job: { type: 'Refresh', postId }, topic: postId, broadcast: 'everyone', isState: true, postId };
 }
 
 /** Only its author's own edit sends such a post. A retraction must also reach the copies from before a pause or a restore. */

@@ -13,7 +13,7 @@ export const deletedFollowerPublisher: Publisher<string> = {
   async write(followerUri, { actor }) {
     const object = { id: unknownFollowUri(followerUri), type: 'Follow', actor: followerUri, object: actor };
     // The account may be gone on its own server too.
-    return { activity: { type: 'Reject', to: [followerUri], object }, ifRefused: 'give-up' };
+    return { activity: { type: 'Reject', to: [followerUri], object }, ifRefused: 'insist-if-found' };
   },
 };
 

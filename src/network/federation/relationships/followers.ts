@@ -1,7 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import { followUser, unfollowUser } from '../../graph/follows/service.ts';
 import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
+import { endFollows } from '../actors/end-follows.ts';
 import { findActorById } from '../actors/queries.ts';
 import type { ActivityHandler } from '../actors/incoming.ts';
 import { findActivityUri, isRetracted, rememberRelation } from '../ledger/queries.ts';
@@ -41,12 +43,15 @@ interface AnswerJob {
 }
 
 function answer(followee: UserId, followerId: UserId, followUri?: string): Outgoing<AnswerJob> {
-  return { sender: followee, job: { followerId, followUri }, topic: `follower ${followerId}`, to: [followerId], isAwaited: true };
+  return { sender: followee, job: { followerId, followUri }, topic: `follower ${followerId}`, to: [followerId], isState: true };
 }
 
 const endingFollow = { isRetraction: true, endsFollow: true };
 
-/** Sends Accept or Reject, according to the state of the follow at that moment. A pending request gets neither. */
+/**
+ * Sends Accept or Reject, according to the state of the follow at that moment. A pending request gets neither. The end of a follow is left out only
+ * if its follower has undone it, is deleted, or has been accepted again.
+ */
 export const answerPublisher: Publisher<AnswerJob> = {
   name: 'follow answer',
   collect({ event, user, place }, { database }) {
@@ -60,17 +65,20 @@ export const answerPublisher: Publisher<AnswerJob> = {
       .query<{ follower: UserId }>({ text, values: [user, place] })
       .then((rows) => rows.map(({ follower }) => answer(user, follower)));
   },
-  async write({ followerId, followUri }, { services: { database, federation }, context, actor, isRetraction }) {
+  async write({ followerId, followUri }, { services, context, actor, isRetraction }) {
+    const { database, federation } = services;
     const [follower, { followedBy, requestedBy, blocks, blockedBy }] = await Promise.all([
       findActorById(database, followerId),
       context.loaders.relations.load(followerId),
     ]);
     const target = parseActorUri(federation.origin, actor)!;
     const id = followUri ?? (await findActivityUri(database, { userId: followerId, kind: follow.kind, target }));
-    if (follower === undefined || requestedBy || (blocks && id === undefined)) return undefined;
+    if (follower === undefined || (requestedBy && !isRetraction) || (blocks && id === undefined)) return undefined;
     // Servers match a Reject by who and whom, so the answer to a withdrawn Follow could end a newer one.
     if (followUri && (await isRetracted(database, { actorUri: follower.uri, uri: followUri }))) return undefined;
     if (isRetraction && followedBy) return undefined;
+    // The server may still count the follow that has ended. It drops the newer request along with it, so this site does too.
+    if (requestedBy) await endFollows(services, 'pair.member = $1 and pair.other = $2 and is_followed', [viewerOf(context), followerId]);
     const object = { id: id ?? unknownFollowUri(follower.uri), type: 'Follow', actor: follower.uri, object: actor };
     const activity = { type: followedBy && !follower.isSuspended ? 'Accept' : 'Reject', to: [follower.uri], object };
     // Someone who has undone their Follow or blocked the sender no longer follows, whatever their server responds.
