@@ -3,7 +3,7 @@ import { sized } from '../../support/soak.ts';
 import { createTempDir } from '../../support/temp-dir.ts';
 import { World } from '../../support/federation/simulation/world.ts';
 import { seed } from '../../support/seeds.ts';
-import { actions, postToFollowers, retractions, deleteOwnPost, dropFollower, follow } from '../../support/federation/simulation/actions.ts';
+import { actions, postToFollowers, changes, deleteOwnPost, dropFollower, follow } from '../../support/federation/simulation/actions.ts';
 import {
   liftSuspensions,
   interruptions,
@@ -12,6 +12,15 @@ import {
   compareSites,
   type Fault,
 } from '../../support/federation/simulation/faults.ts';
+import {
+  checkAgreement,
+  findDisagreements,
+  follows,
+  blocks,
+  profiles,
+  edits,
+  deletions,
+} from '../../support/federation/simulation/agreement.ts';
 import { unblockUser } from '../../../src/network/graph/blocks/service.ts';
 import { setAccountLocked } from '../../../src/network/graph/follow-requests/service.ts';
 
@@ -64,7 +73,7 @@ async function goThrough(name: string, fault: Fault): Promise<void> {
   const other = world.pick(world.sites.filter((each) => each !== site));
   world.note(`-- ${name} begins at the site of ${site.users[0]}, toward that of ${other.users[0]}`);
   const end = await fault(world, site, other);
-  for (const retraction of retractions) await step(retraction, world.pick(site.users));
+  for (const change of changes) await step(change, world.pick(site.users));
   for (let count = 0; count < stepsPerFault; count += 1) await step(world.pick(actions), world.pick(everyone()));
   await end();
   world.note(`-- ${name} ends`);
@@ -78,13 +87,14 @@ function allowFollowerSync(isAllowed: boolean): void {
   for (const { link } of world.sites) link.allowsFollowerSync = isAllowed;
 }
 
-test.for(Object.entries(interruptions))(`after %s, retractions alone keep the sites in agreement (seed ${seed})`, async ([name, fault]) => {
-  allowFollowerSync(false);
-  await goThrough(name, fault);
-  // An Accept can expire, and then only a repeated Follow brings another.
-  if ((await world.findDisagreements()).some((each) => each.includes(' following '))) await repeatFollows(world);
-  await world.checkAgreement();
-});
+test.for(Object.entries(interruptions))(
+  `after %s, deliveries alone bring the sites into agreement (seed ${seed})`,
+  async ([name, fault]) => {
+    allowFollowerSync(false);
+    await goThrough(name, fault);
+    await checkAgreement(world, [follows, blocks, profiles, edits, deletions]);
+  },
+);
 
 test(`after an older backup is restored, comparing brings the sites into agreement (seed ${seed})`, async () => {
   allowFollowerSync(true);
@@ -92,7 +102,8 @@ test(`after an older backup is restored, comparing brings the sites into agreeme
   await compareSites(world);
   await repeatFollows(world);
   await world.checkDelivery();
-  await world.checkAgreement();
+  // Other servers keep the blocks and the versions of the lost period.
+  await checkAgreement(world, [follows, deletions]);
   expect(world.remoteReads).toBeGreaterThan(100);
 });
 
@@ -103,5 +114,5 @@ test('the simulation notices a retraction that is lost', async () => {
   for (const user of everyone()) for (const action of [deleteOwnPost, deleteOwnPost, dropFollower]) await action(world, user);
   await world.settle();
   await expect(world.checkDelivery()).rejects.toThrow(/^\S+ can read "followers post \d+" without following/);
-  expect((await world.findDisagreements()).join()).toMatch(/(?=.* still has ")(?=.*only \S+ has \S+ following)/);
+  expect((await findDisagreements(world, [follows, deletions])).join()).toMatch(/(?=.* still has ")(?=.*only \S+ has \S+ following)/);
 });

@@ -6,6 +6,9 @@ import { followUser, unfollowUser } from '../../../../src/network/graph/follows/
 import { removeFollower, acceptFollower, setAccountLocked } from '../../../../src/network/graph/follow-requests/service.ts';
 import { deletePost } from '../../../../src/network/content/posts/service/delete.ts';
 import { blockUser, unblockUser } from '../../../../src/network/graph/blocks/service.ts';
+import { editPost } from '../../../../src/network/content/edits/service/edit.ts';
+import { updateProfile } from '../../../../src/network/identity/accounts/service/profile.ts';
+import { restateFollows } from '../../../../src/network/federation/agreement/restated-follows.ts';
 import { expect } from 'vitest';
 
 type Action = (world: World, user: string) => Promise<unknown>;
@@ -41,12 +44,38 @@ export const follow = toward('follows', followUser, strangersOf);
 export const dropFollower = toward('removes', removeFollower, remoteFollowersOf);
 export const postToFollowers: Action = (world, user) => world.post(user, 'followers');
 
+async function pickOwnPost(world: World, user: string): Promise<{ id: string; text: string } | undefined> {
+  return world.pick((await world.siteOf(user).readPosts()).filter(({ author }) => author === user));
+}
+
 export const deleteOwnPost: Action = async (world, user) => {
-  const site = world.siteOf(user);
-  const post = world.pick((await site.readPosts()).filter(({ author }) => author === user)) as { id: string; text: string } | undefined;
+  const post = await pickOwnPost(world, user);
   if (post === undefined) return;
   world.note(`${user} deletes "${post.text}"`);
-  await deletePost(site.as(user), { id: post.id });
+  await deletePost(world.siteOf(user).as(user), { id: post.id });
+};
+
+export async function edit(world: World, user: string, { id, text }: { id: string; text: string }): Promise<void> {
+  const site = world.siteOf(user);
+  world.note(`${user} edits "${text}"`);
+  world.followersAtEdit.set(text, await site.readFollowers(user));
+  await editPost(site.as(user), { id, contentWarning: `version ${world.history.length}` });
+}
+
+const editOwnPost: Action = async (world, user) => {
+  const post = await pickOwnPost(world, user);
+  if (post) await edit(world, user, post);
+};
+
+export const changeProfile: Action = (world, user) => {
+  world.note(`${user} changes their profile`);
+  return updateProfile(world.siteOf(user).as(user), { bio: `bio ${world.history.length}` });
+};
+
+const repeatFollow: Action = async (world, user) => {
+  const [site, followee] = [world.siteOf(user), world.pick(strangersOf(world, user))];
+  world.note(`the site of ${user} repeats its follows of ${followee}`);
+  if (site.isFederating) await restateFollows(site.system.services, site.as(followee).viewerId!);
 };
 
 const block = toward('blocks', blockUser, remoteFollowersOf);
@@ -62,7 +91,9 @@ const suspendFollower: Action = async (world, user) => {
 };
 
 /** What a site cannot send during a fault. */
-export const retractions: readonly Action[] = [
+export const changes: readonly Action[] = [
+  editOwnPost,
+  changeProfile,
   dropFollower,
   block,
   suspendFollower,
@@ -72,7 +103,8 @@ export const retractions: readonly Action[] = [
 
 /** An action that is listed twice is twice as likely. */
 export const actions: readonly Action[] = [
-  ...retractions,
+  ...changes,
+  repeatFollow,
   deleteOwnPost,
   ...Array.from({ length: 5 }, () => follow),
   ...Array.from({ length: 4 }, () => postToFollowers),

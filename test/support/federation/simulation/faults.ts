@@ -4,6 +4,12 @@ import { eventually } from '../../wait-for.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { runRechecks } from '../rechecks.ts';
 import type { UserId } from '../../../../src/events/ids.ts';
+import { seededRandom } from '../../../../src/platform/random.ts';
+import { removeFollower, setAccountLocked } from '../../../../src/network/graph/follow-requests/service.ts';
+import { relationChange, relationPublisher } from '../../../../src/network/federation/ledger/publisher.ts';
+import { enqueueActivities } from '../../../../src/network/federation/outbox/enqueue.ts';
+import { changeProfile, edit } from './actions.ts';
+import { findDisagreements, profiles } from './agreement.ts';
 import { checkFollowersTask } from '../../../../src/network/federation/agreement/recheck.ts';
 
 /** Begins a fault that keeps `site` from reaching `other`, and returns a function that ends it. */
@@ -22,19 +28,80 @@ async function letWeekPass(site: SimulatedSite): Promise<void> {
   );
 }
 
+/** While such a fault lasts, `site` must send nothing to `other`. Catching up must not send the posts of that time, even if they were edited. */
+function silencing(fault: Fault): Fault {
+  return async (world, site, other) => {
+    const end = await fault(world, site, other);
+    const sent = () => other.link.requests.filter(({ from }) => from === site.host).map(({ body }) => body);
+    const [author, before] = [world.pick(site.users), sent().length];
+    const text = await world.post(author, 'public');
+    await edit(
+      world,
+      author,
+      (await site.readPosts()).find((post) => post.text === text)!,
+    );
+    return async () => {
+      await world.settle();
+      if (sent().length > before) world.fail(`${site.host} has sent ${sent()[before] || 'a fetch'}`);
+      await end();
+      await world.retry();
+      if (sent().some((body) => body.includes(`>${text}<`))) world.fail(`${other.host} was sent "${text}"`);
+    };
+  };
+}
+
 /** These lose nothing that is in a log. */
 export const interruptions: Readonly<Record<string, Fault>> = {
-  async 'a pause'(_, site) {
+  'a members-only period': silencing(async (_, site) => {
     await site.runJob('members-only', { enabled: true });
     return () => site.runJob('members-only', { enabled: false });
-  },
+  }),
 
-  async 'a domain suspension'(_, site, { host }) {
+  'a pause': silencing(async (_, site) => {
+    await site.restart({ federation: false });
+    return () => site.restart({ federation: true });
+  }),
+
+  'a domain suspension': silencing(async (_, site, { host }) => {
+    const countSuspended = async () => (await site.query(`select from ${live}.domain_measures`)).length;
     await site.runJob('set-domain-rule', { domain: host, severity: 'suspend', rejectMedia: false, rejectReports: false, dryRun: false });
+    await eventually(countSuspended, 'the suspension has begun', 45_000);
     return async () => {
       await site.runJob('remove-domain-rule', { domain: host, dryRun: false });
-      await eventually(async () => (await site.query(`select from ${live}.domain_measures`)).length === 0, 'the suspension has ended');
+      await eventually(async () => (await countSuspended()) === 0, 'the suspension has ended', 45_000);
     };
+  }),
+
+  async 'dropped connections'(world, site, other) {
+    const random = seededRandom(world.history.length);
+    for (const { link } of [site, other]) link.drop = () => (['request', 'response'] as const)[Math.floor(random.float() * 4)];
+    return async () => [site, other].forEach(({ link }) => (link.drop = undefined));
+  },
+
+  async 'a dropped connection for each deletion'(world, site, other) {
+    other.link.drop = (type) => (type === 'Delete' ? 'request' : undefined);
+    return async () => {
+      for (const user of site.users) await changeProfile(world, user);
+      await liftSuspensions(world);
+      const isHeldUp = async () =>
+        (await findDisagreements(world, [profiles])).some((each) => site.users.some((user) => each.endsWith(user)));
+      await eventually(async () => !(await isHeldUp()), 'the later activities have arrived', 45_000, 200);
+      other.link.drop = undefined;
+    };
+  },
+
+  async 'an outage in which removed followers ask again'(world, site, other) {
+    const [reconnect, followee] = [await cutOff(other), world.pick(site.users)];
+    await setAccountLocked(site.as(followee), { locked: true });
+    const target = other.as(followee).viewerId!;
+    for (const handle of other.users) {
+      world.note(`${followee} removes ${handle}, whose site sends a new Follow`);
+      await removeFollower(site.as(followee), { handle });
+      const follow = relationChange(other.as(handle).viewerId!, target, { type: 'Follow', target, isOn: true });
+      await enqueueActivities(other.system.services, relationPublisher, follow);
+    }
+    await world.settle();
+    return reconnect;
   },
 
   async "a week's outage"(world, _, other) {
@@ -46,9 +113,13 @@ export const interruptions: Readonly<Record<string, Fault>> = {
     };
   },
 
-  async 'a lost database during an outage'(_, site, other) {
+  async 'a lost database during an outage'(world, site, other) {
     const reconnect = await cutOff(other);
-    return () => site.loseDatabase().then(reconnect);
+    return async () => {
+      for (const handle of await listSuspended(site)) world.lostBlockers.add(handle);
+      await site.loseDatabase();
+      await reconnect();
+    };
   },
 
   async 'a backup and its restore during an outage'(world, site, other) {
@@ -76,11 +147,16 @@ export const olderBackup: Fault = async (world, site) => {
   };
 };
 
+async function listSuspended(site: SimulatedSite): Promise<string[]> {
+  await site.system.caughtUp();
+  return (await site.query<{ handle: string }>(`select handle from ${live}.absences join ${live}.users on id = user_id`)).map(
+    ({ handle }) => handle,
+  );
+}
+
 export async function liftSuspensions(world: World): Promise<void> {
   for (const site of world.sites)
-    for (const { handle } of await site.query<{ handle: string }>(
-      `select handle from ${live}.absences join ${live}.users on id = user_id`,
-    )) {
+    for (const handle of await listSuspended(site)) {
       world.note(`${site.host} restores ${handle}`);
       await site.runJob('restore-user', { handle });
     }

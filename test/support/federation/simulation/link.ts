@@ -14,6 +14,10 @@ export async function startLink() {
     /** Undefined while the site is stopped. */
     target: undefined as string | undefined,
     isCut: false,
+    /** Decides whether a delivery loses its connection before the site has got it, or before its sender has got the response. */
+    drop: undefined as ((type: string) => 'request' | 'response' | undefined) | undefined,
+    /** The signed requests that were sent to the site, whether or not they arrived. */
+    requests: [] as { readonly from: string; readonly body: string }[],
     /** Without it, other sites must rely on retractions alone, as servers without FEP-8fcf do. */
     allowsFollowerSync: true,
     /** The types of the activities that are acknowledged, but never arrive. */
@@ -24,11 +28,16 @@ export async function startLink() {
   async function pass(request: IncomingMessage, response: ServerResponse): Promise<unknown> {
     const { method, url = '', headers } = request;
     const body = await buffer(request);
-    if (link.isCut || link.target === undefined) return response.destroy();
+    const [, from] = /keyid="http:\/\/([^/]+)/i.exec(String(headers['signature-input'] ?? headers['signature'])) ?? [];
+    if (from) link.requests.push({ from, body: body.toString() });
+    const type: string | undefined = method === 'POST' ? JSON.parse(body.toString()).type : undefined;
+    const dropped = type && link.drop?.(type);
+    if (link.isCut || link.target === undefined || dropped === 'request') return response.destroy();
     if (!link.allowsFollowerSync && url.includes('followers_synchronization')) return response.writeHead(404).end();
-    if (method === 'POST' && link.swallowed.includes(JSON.parse(body.toString()).type)) return response.writeHead(202).end();
+    if (type && link.swallowed.includes(type)) return response.writeHead(202).end();
     const [answer] = (await once(forward(link.target + url, { method, headers, agent: false }).end(body), 'response')) as [IncomingMessage];
-    return response.writeHead(answer.statusCode!, answer.headers).end(await buffer(answer));
+    const answerBody = await buffer(answer);
+    return dropped ? response.destroy() : response.writeHead(answer.statusCode!, answer.headers).end(answerBody);
   }
 
   return link;

@@ -8,7 +8,7 @@ import { startFederatedSystem, type FederatedSystem } from '../system.ts';
 import { runCommand } from '../../command-line.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import type { Context } from '../../../../src/network/model/context.ts';
-import { contextFor } from '../../../../src/network/federation/server/services.ts';
+import { isFederating } from '../../../../src/network/federation/server/services.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import type { JobName } from '../../../../src/operations/control/protocol.ts';
@@ -42,11 +42,12 @@ export class SimulatedSite {
     await signUp(this.system.urls[0], ...this.users.map((user) => this.handleOf(user)));
   }
 
-  async #start(): Promise<void> {
+  async #start(federation = true): Promise<void> {
     this.system = await startFederatedSystem(this.#peers, {
       data: this.#data,
       publicUrl: this.link.origin,
       port: '0',
+      federation: String(federation),
       secondGateway: true,
     });
     await this.system.caughtUp();
@@ -56,6 +57,15 @@ export class SimulatedSite {
   async stop(): Promise<void> {
     this.link.target = undefined;
     await this.system?.stop();
+  }
+
+  async restart({ federation }: { readonly federation: boolean }): Promise<void> {
+    await this.stop();
+    await this.#start(federation);
+  }
+
+  get isFederating(): boolean {
+    return isFederating(this.system.services);
   }
 
   async loseDatabase(): Promise<void> {
@@ -88,7 +98,9 @@ export class SimulatedSite {
 
   as(user: string): Context {
     const { services } = this.system;
-    return contextFor(services, userIdOf(this.handleOf(user) as Handle, services.namespace));
+    const viewerId = userIdOf(this.handleOf(user) as Handle, services.namespace);
+    const clientInfo = { address: '', publicUrl: this.link.origin };
+    return { services, session: null, hasServerKey: false, viewerId, clientInfo, loaders: new services.Loaders(services, viewerId) };
   }
 
   runJob(job: JobName, args: Record<string, unknown>): Promise<unknown> {
@@ -118,10 +130,31 @@ export class SimulatedSite {
     return this.query(`select ${this.#address('follower')} as follower, ${this.#address('followee')} as followee from ${live}.follows`);
   }
 
-  /** Every stored post, and the local users who can read it. */
-  async readPosts(): Promise<{ id: string; text: string; author: string; readers: string[] }[]> {
+  /** The follows of a local user. A follow that ends and begins again gets another `place`. */
+  async readFollowers(user: string): Promise<{ follower: string; place: string }[]> {
     await waitForLogTail(this.system.services);
-    return this.query(`select id, text, ${this.#address('author_id')} as author,
+    return this.query(
+      `select ${this.#address('follower')} as follower, place from ${live}.follows where followee = $1`,
+      this.as(user).viewerId,
+    );
+  }
+
+  async readBlocks(): Promise<{ blocker: string; blocked: string }[]> {
+    await waitForLogTail(this.system.services);
+    return this.query(`select ${this.#address('blocker')} as blocker, ${this.#address('blocked')} as blocked from ${live}.blocks`);
+  }
+
+  /** The profiles of the users who share a follow with a user of this site. */
+  async readProfiles(): Promise<{ user: string; bio: string }[]> {
+    await waitForLogTail(this.system.services);
+    return this.query(`select ${this.#address('profile.id')} as user, bio from ${live}.users profile
+      where host is null or exists (select from ${live}.follows where profile.id in (follower, followee))`);
+  }
+
+  /** Every stored post, and the local users who can read it. */
+  async readPosts(): Promise<{ id: string; text: string; warning: string | null; author: string; readers: string[] }[]> {
+    await waitForLogTail(this.system.services);
+    return this.query(`select id, text, content_warning as warning, ${this.#address('author_id')} as author,
         array(select reader.handle || '@${this.host}' from ${live}.users reader where reader.host is null and ${canViewPost('reader.id')}) as readers
       from ${live}.posts order by place`);
   }

@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { SimulatedSite } from './site.ts';
 import { seededRandom, type Random } from '../../../../src/platform/random.ts';
 import { startLink, type Link } from './link.ts';
@@ -18,6 +17,10 @@ export class World {
   readonly #audiences = new Map<string, { readonly author: string; readonly users: Set<string> }>();
   /** Posts that a restore has lost. Their site can no longer name them, so their copies remain. */
   readonly lostPosts = new Set<string>();
+  /** Users who were suspended on a site when it lost its database, which alone had their blocks of that time. */
+  readonly lostBlockers = new Set<string>();
+  /** For each edited post, its author's followers at the latest edit. */
+  readonly followersAtEdit = new Map<string, Awaited<ReturnType<SimulatedSite['readFollowers']>>>();
   /** The times at which a followers-only post was found readable on another site. */
   remoteReads = 0;
 
@@ -63,7 +66,7 @@ export class World {
       text,
       visibility: visibility === 'public' ? 'PUBLIC' : 'FOLLOWERS',
     });
-    if (!created.ok) this.#fail(`the post was refused: ${created.error.code}`);
+    if (!created.ok) this.fail(`the post was refused: ${created.error.code}`);
     await this.checkAudiences();
     return text;
   }
@@ -71,8 +74,8 @@ export class World {
   /** Waits until no site has anything to do before its next retry. */
   async settle(): Promise<void> {
     const state = async () => String(await Promise.all(this.sites.map((site) => site.lastCommit())));
-    const open = this.sites.filter(({ system }) => !system.services.membersOnly.isOn);
-    const duringOutage = open.length < this.sites.length || this.sites.some(({ link }) => link.isCut);
+    const open = this.sites.filter((site) => site.isFederating);
+    const duringOutage = open.length < this.sites.length || this.sites.some(({ link }) => link.isCut || link.drop);
     if (!duringOutage) for (const site of open) await site.retryTasks();
     for (let before = ''; before !== (await state());) {
       before = await state();
@@ -99,35 +102,9 @@ export class World {
     for (const { text, author, readers } of posts) {
       const audience = this.#audiences.get(text)?.users;
       const outsider = audience && readers.find((reader) => !audience.has(reader));
-      if (outsider) this.#fail(`${outsider} can read "${text}" without following`);
+      if (outsider) this.fail(`${outsider} can read "${text}" without following`);
       if (audience && readers.some((reader) => this.siteOf(reader) !== this.siteOf(author))) this.remoteReads += 1;
     }
-  }
-
-  /** Returns what the sites disagree about. */
-  async findDisagreements(): Promise<string[]> {
-    const views = await Promise.all(
-      this.sites.map(async (site) => ({ site, follows: await site.readFollows(), posts: await site.readPosts() })),
-    );
-    const viewOf = (user: string) => views.find(({ site }) => site.users.includes(user))!;
-    return views.flatMap(({ site, follows, posts }) => [
-      ...follows
-        .filter(
-          (follow) =>
-            ![follow.follower, follow.followee].every((user) => viewOf(user).follows.some((each) => isDeepStrictEqual(each, follow))),
-        )
-        .map(({ follower, followee }) => `only ${site.host} has ${follower} following ${followee}`),
-      ...posts
-        .filter(({ text, author }) => !this.lostPosts.has(text) && !viewOf(author).posts.some((each) => each.text === text))
-        .map(({ text }) => `${site.host} still has "${text}"`),
-    ]);
-  }
-
-  async checkAgreement(): Promise<void> {
-    // An answer can depend on an activity that is itself waiting for a retry.
-    for (let round = 0; round < 5 && (await this.findDisagreements()).length > 0; round += 1) await this.retry();
-    const disagreements = await this.findDisagreements();
-    if (disagreements.length > 0) this.#fail(disagreements.join('\n'));
   }
 
   /** Nothing may be held back any longer. */
@@ -141,11 +118,11 @@ export class World {
       const posts = await site.readPosts();
       for (const { follower, followee } of await site.readFollows())
         if (site.users.includes(follower) && !posts.some(({ text, readers }) => text === texts.get(followee) && readers.includes(follower)))
-          this.#fail(`${follower} has not received "${texts.get(followee)}"`);
+          this.fail(`${follower} has not received "${texts.get(followee)}"`);
     }
   }
 
-  #fail(reason: string): never {
+  fail(reason: string): never {
     throw new Error(`${reason}\nafter:\n${this.history.slice(-historyShown).join('\n')}`);
   }
 }
