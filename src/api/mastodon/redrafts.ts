@@ -13,6 +13,9 @@ interface Editable {
   readonly id: string;
   readonly text: string;
   readonly channel?: PostChannel | undefined;
+  readonly followersOnly?: boolean | undefined;
+  /** They replace the mentions in the text. */
+  readonly mentions?: readonly string[] | undefined;
 }
 
 const lineStart = '→ http';
@@ -31,14 +34,18 @@ export function takeChannelLine(text: string): { readonly text: string; readonly
 }
 
 /** Call this before an app gets the text of the viewer's post, or deletes it. */
-export async function beforeRedraft({ id, channel }: Omit<Editable, 'text'>, context: Context): Promise<void> {
-  if (channel) await expectRedraft(context, { id, channelId: channel.id, visibility: channel.open ? 'unlisted' : 'private' });
+export async function beforeRedraft({ id, text, channel, followersOnly, mentions }: Editable, context: Context): Promise<void> {
+  if (channel || (followersOnly && mentions && namesOthers(text, mentions)))
+    await expectRedraft(context, { id, channelId: channel?.id ?? null, visibility: channel?.open ? 'unlisted' : 'private' });
 }
 
-/** A message that was written elsewhere can mention outsiders, whom an app would make the recipients of its redraft. */
+/** A text that was written elsewhere can name outsiders, whom an app would add to the audience of its redraft. */
+const namesOthers = (text: string, audience: readonly string[]): boolean => handlesIn(text).some((handle) => !audience.includes(handle));
+
+/** Call this before an app deletes the viewer's message. */
 export async function beforeMessageRedraft({ id, text }: MessageRow, recipients: readonly { readonly acct: string }[], context: Context) {
-  const mentionsOutsider = handlesIn(text).some((handle) => !recipients.some(({ acct }) => acct.toLowerCase() === handle));
-  if (mentionsOutsider) await expectRedraft(context, { id, channelId: null, visibility: 'direct' });
+  const handles = recipients.map(({ acct }) => acct.toLowerCase());
+  if (namesOthers(text, handles)) await expectRedraft(context, { id, channelId: null, visibility: 'direct' });
 }
 
 /** @throws {MastodonError} if a new thread or conversation with this visibility may be a redraft that has lost its audience. */
@@ -46,10 +53,9 @@ export async function refusePossibleRedraft(visibility: string | undefined, cont
   // No channel's post is shown as public, so the author has chosen that.
   const waitMs = visibility === 'public' ? undefined : await holdBackRedraft(context, visibility);
   if (waitMs === undefined) return;
-  const [original, readers] =
-    visibility === 'direct' ? ['a direct message', 'its conversation'] : ['your post in a channel', 'the channel'];
+  const original = visibility === 'direct' ? 'a direct message' : 'a post in a channel or for chosen readers';
   throw invalid(
-    `This may be a redraft of ${original}, and it would reach people outside ${readers}. If it is, send it on the website. ` +
+    `This may be a redraft of ${original}, and it would reach other people. If it is, send it on the website. ` +
       `If it is meant for them, send it again in ${Math.ceil(waitMs / 60_000)} min.`,
   );
 }

@@ -19,13 +19,24 @@ export interface RestRoute {
 /** @throws {RestError} if a field is missing or malformed. */
 export function parseCall(endpoint: Endpoint, { params, query, headers, body }: FastifyRequest<RestRoute>, random: Random): Call {
   const key = headers['idempotency-key'];
+  const fields = isRecord(body) ? body : {};
+  refuseIgnored(endpoint, fields, query);
   return {
     path: params,
-    input: readInput(endpoint, isRecord(body) ? body : {}, endpoint.method === 'POST' ? {} : query),
+    input: readInput(endpoint, fields, endpoint.method === 'POST' ? {} : query),
     page: readPage(endpoint, query),
     // A timeout reports the generated key, so that the client can retry without writing twice.
     commandId: endpoint.method === 'GET' ? null : typeof key === 'string' ? key : newCommandId(random),
   };
+}
+
+function refuseIgnored({ neverIgnores = [], input = {} }: Endpoint, body: Fields, query: Fields): void {
+  const isSet = (value: unknown) => Boolean(value) && value !== 'false';
+  for (const name of neverIgnores) {
+    if (!Object.hasOwn(input, name) && isSet(body[name] ?? query[name]))
+      throw malformed(`"${name}" is not supported. The fields are ${Object.keys(input).join(', ')}.`);
+    if (isSet(query[name]) && query[name] !== body[name]) throw malformed(`"${name}" must be in the body.`);
+  }
 }
 
 function readInput(endpoint: Endpoint, body: Fields, query: Fields): Fields {

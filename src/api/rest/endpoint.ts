@@ -15,6 +15,8 @@ export interface Endpoint {
   /** Clients may still send their old token when they log in or register. */
   readonly createsSession?: true;
   readonly input?: Inputs;
+  /** Fields that must not be ignored. They are refused unless they are part of `input`, and in the body. */
+  readonly neverIgnores?: readonly string[];
   /** An example of the response, or of one entry in a list. It also determines the OpenAPI schema. */
   readonly example: Example;
   /** A list accepts `limit` and `after`, and links to its next page. */

@@ -13,7 +13,7 @@ import { getPostingDefaults } from '../../../network/identity/posting-defaults/s
 import { scheduleStatus } from './scheduled-statuses.ts';
 import { sendDirect } from './send-direct.ts';
 import { editPost, type EditPostInput } from '../../../network/content/edits/service/edit.ts';
-import type { PostVisibility } from '../../../network/content/posts/input.ts';
+import { foreignAudienceFields, type PostVisibility } from '../../../network/content/posts/input.ts';
 import { createPost, type CreatePostInput } from '../../../network/content/posts/service/create.ts';
 import { getOwnPostFromLog } from '../../../network/content/posts/service/positions.ts';
 import { rowAfterPolicyChange } from '../../../network/content/quotes/events.ts';
@@ -69,7 +69,7 @@ async function create(call: Call) {
 
 /** Apps for other servers narrow a post's audience with these parameters, so ignoring one would publish the post. */
 function refuseOtherAudiences({ params, context }: Call): void {
-  const named = ['to', 'circle_id', 'group_id', 'channel', 'channel_id'].find((name) => params.has(name));
+  const named = foreignAudienceFields.find((name) => params.has(name));
   if (named) throw unsupported(`choosing a post's audience with "${named}"`);
   if ((params.flag('local_only') || params.flag('federated') === false) && isSiteFederating(context.services))
     throw unsupported('local-only posts');
@@ -104,7 +104,7 @@ async function edit(call: Call) {
   };
   const policy = parseQuotePolicy(params);
   const { isLate } = await completeWrite(context, editPost(context, input));
-  if (post.channel) await settleRedraft(context, post.id);
+  if (post.followersOnly) await settleRedraft(context, post.id);
   if (policy && policy !== quotePolicyOf(post)) await changeQuotePolicy(post, policy, context);
   const { text, contentWarning } = content;
   return toPostStatus(isLate ? { ...post, text, contentWarning } : orNotFound(await context.loaders.posts.load(post.id)), context);

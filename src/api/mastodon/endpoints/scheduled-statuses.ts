@@ -1,4 +1,5 @@
 import type { CreatePostInput } from '../../../network/content/posts/service/create.ts';
+import { isPublicOrUnlisted } from '../../../network/content/posts/details.ts';
 import type { ScheduledPost } from '../../../network/content/scheduled-posts/queries.ts';
 import {
   cancelScheduledPost,
@@ -39,8 +40,8 @@ async function reschedule(call: Call): Promise<object> {
 }
 
 async function cancel(call: Call): Promise<object> {
-  const { id, details } = await requireScheduled(call);
-  await beforeRedraft({ id, channel: details.channel }, call.context);
+  const { id, text, details } = await requireScheduled(call);
+  await beforeRedraft({ ...details, id, text, followersOnly: !isPublicOrUnlisted(details) }, call.context);
   await completeWrite(call.context, cancelScheduledPost(call.context, { id }));
   return {};
 }

@@ -1,5 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import type { PostVisibility } from '../../../network/content/posts/input.ts';
+import { foreignAudienceFields } from '../../../network/content/posts/input.ts';
 import { createPost } from '../../../network/content/posts/service/create.ts';
 import { deletePost } from '../../../network/content/posts/service/delete.ts';
 import { getPost } from '../../../network/content/posts/service/read.ts';
@@ -53,6 +54,7 @@ export const postEndpoints: readonly Endpoint[] = [
       },
       channel: { description: 'The id of the channel to post in. Its readers are then the audience.', example: '5f0c9d…' },
     },
+    neverIgnores: ['visibility', 'in_reply_to', ...foreignAudienceFields],
     example: tweetExample,
     async run(context, { path, input, commandId }) {
       await requireSelf(context, path.user_id);

@@ -64,3 +64,16 @@ export function normalizeText(input: string, { clientInfo }: Pick<Context, 'clie
 export interface PostActionInput extends IdempotentInput {
   readonly id: string;
 }
+
+/** Names with which other APIs narrow a post's audience. An API that ignores unknown fields must refuse these instead. */
+export const foreignAudienceFields = [
+  'to',
+  'circle_id',
+  'group_id',
+  'channel',
+  'channel_id',
+  'channelId',
+  'private',
+  'privacy',
+  'audience',
+];

@@ -1,5 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import type { Feature } from '../../model/feature.ts';
+import { keepRows } from '../../model/recovery.ts';
 import { redraftsTable } from './table.ts';
 
 export const redraftsFeature: Feature = {
@@ -10,7 +11,8 @@ export const redraftsFeature: Feature = {
         name: 'starling.redrafts',
         description: 'posts and messages that a Mastodon app may be redrafting',
         notInLogBecause: 'the data is short-lived',
-        backup: 'none',
+        backup: 'all',
+        onRecovery: keepRows,
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
         timers: { expires_at: { lifetimeMsMax: limits.redraftExpectedMs } },

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { takeChannelLine } from '../../../../src/api/mastodon/redrafts.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import type { Member } from '../../../support/moderated-site.ts';
+import { statusOf } from '../../../support/product.ts';
 import { homeOf, useClubSite } from '../channels/club-site.ts';
 
 const { site, join, openClub } = useClubSite();
@@ -99,14 +100,24 @@ test('the redraft of a direct message does not go to someone whom it only talks 
   expect(await carl.app.get('conversations')).toEqual([]);
 });
 
+test('the redraft of a followers-only post does not reach someone whom its list of mentions left out', async () => {
+  const [ann, carl] = [await join(), await join()];
+  await ann.post(`About @${carl.handle}`, { visibility: 'FOLLOWERS', mentions: [] });
+  await site.system.caughtUp();
+  const [status] = await ann.app.get('timelines/home');
+  const { text, visibility } = await ann.app.delete(`statuses/${status.id}`);
+  expect(await ann.app.refusal('POST', 'statuses', { status: text, visibility })).toEqual(refused);
+});
+
 test("a parameter that narrows the audience on another server is refused, and REST's channel is used", async () => {
   const { id, ann, ben, page } = await openClub('APPROVAL');
   for (const audience of [{ to: [ben.handle] }, { circle_id: '1' }, { group_id: '1' }, { channel: id }])
     expect(await ann.app.refusal('POST', 'statuses', { status: 'Secret', ...audience })).toMatch(/^422 .*audience/);
   await ann.app.post('statuses', { status: 'Hello', group_id: null, to: [], local_only: false });
-  const headers = { authorization: `Bearer ${ann.token}`, 'content-type': 'application/json' };
-  const body = JSON.stringify({ tweet: 'By REST', channel: id });
-  expect((await fetch(`${site.system.urls[0]}/rest/tweet/${ann.handle}`, { method: 'POST', headers, body })).ok).toBe(true);
+  const tweet = (more: object, query = '') =>
+    statusOf(site.system.urls[0], `POST /rest/tweet/${ann.handle}${query}`, ann.token, { tweet: 'By REST', ...more });
+  const ignored = [await tweet({ channel_id: id }), await tweet({ private: true }), await tweet({}, '?visibility=followers')];
+  expect([ignored, await tweet({ channel: id, private: false })]).toEqual([[400, 400, 400], 200]);
   expect(await page(ben)).toEqual(['By REST']);
 });
 
