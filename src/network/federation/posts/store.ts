@@ -21,6 +21,7 @@ import { findLocalAddressees, findMentions } from '../actors/mentions.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { hasExpired } from '../expiry/queries.ts';
 import { forwardDeletion } from './forwarding.ts';
+import { endFormerPost, endIfNarrowed, hasBecomeMessage } from './narrowing.ts';
 import { updateRemotePoll } from './poll.ts';
 import { linkQuote, textWithQuote } from './quote.ts';
 import type { PostRow } from '../../model/post-row.ts';
@@ -46,7 +47,10 @@ export async function storeNote(
   if (author.isSuspended) return undefined;
   if (!(await isRetracted(services.database, object))) {
     const named = withAddressDomain(note, author.handle);
-    if (note.audience === 'direct') await storeMessage(services, author, named);
+    if (note.audience === 'direct') {
+      await storeMessage(services, author, named);
+      await endFormerPost(remoteContext(services, author), named);
+    }
     const outcome = note.audience === 'direct' ? undefined : await storePost(services, author, named, arrival);
     // A concurrent Delete may have found nothing to delete yet.
     if (!(await isRetracted(services.database, object))) return outcome;
@@ -112,13 +116,16 @@ async function storePost(
     ...(holdsQuote && { holdsQuote }),
   });
   const isNew = result.ok && result.isNew;
-  if (!isNew && (await hasExpired(services.database, postId))) return storePost(services, author, note, 'fetched', postId);
+  const storeAgain = async () =>
+    (await hasBecomeMessage(context, note)) ? undefined : storePost(services, author, note, 'fetched', postId);
+  if (!isNew && (await hasExpired(services.database, postId))) return storeAgain();
   const known = isNew ? null : await waitForLogTail(services).then(() => context.loaders.posts.clear(postId).load(postId));
   if (!isNew && known === null) {
     const isRefused = !result.ok && result.error.code === 'answers-closed' && arrival === 'delivered';
     if (isRefused && parent?.isLocal) await answerReply(services, author, note, parent, undefined);
     return undefined;
   }
+  if (known && (await endIfNarrowed(context, known, note))) return storeAgain();
 
   const outcome = known ? await updatePost(services, author, known, note, details) : undefined;
   if (note.groupUri) await savePostGroup(services.database, postId, author.userId, note.groupUri);

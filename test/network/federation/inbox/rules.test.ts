@@ -79,6 +79,21 @@ describe('local rules', () => {
     expect(await readPost(ada, post!['id'])).toBeNull();
   });
 
+  test.for(['followers', 'direct'])('an edit that narrows the audience (%s) is not shown to the earlier one', async (audience) => {
+    const remote = peer.user(`narrows_${audience}`);
+    const first = remote.note('For everyone');
+    const narrowed = { to: [audience === 'direct' ? uriOf(ada) : remote.followers, uriOf(ada)], cc: [], tag: mentioning(uriOf(ada)).tag };
+    await remote.send(system, 'Create', first);
+    await remote.send(system, 'Update', { ...first, ...narrowed, content: 'For Ada', updated: new Date().toISOString() });
+    await remote.send(system, 'Create', first);
+    await system.settled();
+    const postsFor = async (user: UserClient) =>
+      (await user.ask(`{ user(handle: "${remote.handle}") { posts { edges { node { text } } } } }`)).user.posts.edges;
+    expect(await postsFor(ben)).toEqual([]);
+    if (audience === 'direct') expect(await messageTexts(ada, remote.handle)).toEqual(['For Ada']);
+    else expect(await postsFor(ada)).toEqual([{ node: { text: 'For Ada' } }]);
+  });
+
   test('a message to two users is not copied if it is repeated after a block', async () => {
     const remote = peer.user('writer');
     const sent = await remote.send(system, 'Create', remote.note('Both', { to: [uriOf(ada), uriOf(ben)], cc: [] }));
