@@ -20,7 +20,7 @@ import {
   withPoll,
 } from './archived-post.ts';
 import { type ReadContext, readObject, readAllRecords } from './reading.ts';
-import { checkFields } from '../columns/marks.ts';
+import { checkFields } from './check-fields.ts';
 
 // The `outbox.json` of Mastodon, Starling and others is an ActivityPub OrderedCollection, with a `Create` for each post and an `Announce`
 // for each repost.

@@ -17,7 +17,7 @@ import {
   withPoll,
 } from './archived-post.ts';
 import { type ReadContext, readAllRecords } from './reading.ts';
-import { checkFields } from '../columns/marks.ts';
+import { checkFields } from './check-fields.ts';
 
 // Statuses saved from Mastodon's API, and notes from Misskey's export or API. These files contain no media, and may have several authors.
 

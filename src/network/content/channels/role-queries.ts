@@ -1,6 +1,5 @@
 import type { FollowOptions } from '../../graph/follow-options/events.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import { isChannel } from '../../model/channel.ts';
 import { live } from '../../model/live-schema.ts';
 import { doesFollow, isInactive } from '../../visibility/accounts-sql.ts';
 import { limits } from '../../../config/limits.ts';
@@ -58,16 +57,6 @@ export async function findMemberships(db: Queryable, user: UserId | null, ids: r
 export async function findAbsentManagers(db: Queryable, channelId: UserId): Promise<UserId[]> {
   const text = `select user_id as id from ${live}.channel_managers manager where channel_id = $1 and ${canAct} is not true`;
   return (await db.query<{ id: UserId }>({ name: 'absent-managers', text, values: [channelId] })).map(({ id }) => id);
-}
-
-/** Those of `others` who are in a private channel with the user. Anyone can join an open one, so it says nothing about them. */
-export async function findFellowMembers(db: Queryable, user: UserId, others: readonly UserId[]): Promise<UserId[]> {
-  if (others.length === 0) return [];
-  const text = `select other.id from unnest($2::uuid[]) other (id) where exists (
-    select from ${live}.follows own join ${live}.channels on channels.id = own.followee
-    where own.follower = $1 and ${isChannel('own.followee')} and access <> 'OPEN' and not ${isInactive('own.followee')}
-      and ${doesFollow('other.id', 'own.followee')} offset 0)`;
-  return (await db.query<{ id: UserId }>({ name: 'fellow-members', text, values: [user, plainArray(others)] })).map(({ id }) => id);
 }
 
 /** The user's invitations, and the requests to the channels that they manage. */

@@ -4,9 +4,9 @@ import { viewerOf, type CommandGate, type CommandResult, type GatewayContext } f
 import { apiError, hasCode } from '../../../gateway/errors.ts';
 import { noSiblings, type Siblings } from '../../../gateway/siblings.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import { findFellowMembers } from '../../content/channels/role-queries.ts';
 import { createCharge, type Charge } from './charges.ts';
 import { isExempt } from './exemptions.ts';
+import { findFellowMembers } from './fellow-members.ts';
 import { computeCharges, policyOf, withoutDropped } from './policy.ts';
 import { startReplication, type ReplicationPorts } from './replication.ts';
 import { SlidingWindowCounters } from './sliding-window.ts';
