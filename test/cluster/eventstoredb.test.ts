@@ -379,6 +379,15 @@ describe('a read from EventStoreDB', () => {
     await expect(log.subscribe(inside, controller.signal)[Symbol.asyncIterator]().next()).rejects.toThrow(LogCorrupt);
   });
 
+  it('finds no commit inside a record on a server before 24.2, which reports only an error', async () => {
+    const log = await open();
+    const { position } = await log.append(stream, 'no-stream', commitOf(1));
+    double.namesInvalidPositions = false;
+    expect(
+      await log.commitAt({ ...position, commit: position.commit - 1 }).finally(() => (double.namesInvalidPositions = true)),
+    ).toBeUndefined();
+  });
+
   it('goes to the leader', async () => {
     const log = await open();
     double.refusesLeaderCalls = refusals.notReady();

@@ -12,6 +12,9 @@ import type { StreamName } from '../ids.ts';
 /** No record starts at the position, so this log never issued it. */
 export class InvalidPosition extends LogCorrupt {}
 
+/** Servers before 24.2 give this response both to an invalid position and to a failure of their own. */
+export class UnexplainedReadFailure extends LogUnavailable {}
+
 /** The first text is the server's response to a read, and the second its response to a subscription. */
 const invalidPosition = /ReadAllResult: InvalidPosition|read from an invalid position/;
 
@@ -33,6 +36,8 @@ export function toReadError(error: unknown): Error {
     return new InvalidPosition('EventStoreDB has no event at a position that was read earlier: was it restored from a backup?', {
       cause: error,
     });
+  if (/ReadAllResult: Error/.test(messageOf(error)))
+    return new UnexplainedReadFailure(`EventStoreDB could not read the log: ${messageOf(error)}`, { cause: error });
   return toDefiniteError(error) ?? new LogUnavailable(`the connection to EventStoreDB failed: ${messageOf(error)}`, { cause: error });
 }
 

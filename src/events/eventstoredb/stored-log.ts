@@ -21,7 +21,7 @@ import { createStreamHeads } from './heads.ts';
 import type { EventStoreDbLogOptions } from './options.ts';
 import { subscribeToCommits } from './subscription.ts';
 import { createLogEndFinder } from './tail.ts';
-import { InvalidPosition } from './failures.ts';
+import { InvalidPosition, UnexplainedReadFailure } from './failures.ts';
 
 /** Implements `EventLog` on EventStoreDB. */
 export function createStoredLog(
@@ -76,6 +76,18 @@ export function createStoredLog(
     return events;
   }
 
+  /** An unexplained failure means an invalid position only if it repeats while the server can read elsewhere. */
+  async function eventAt(from: number, isRepeated = false): Promise<EsdbEvent | undefined> {
+    try {
+      return await readLast(client.readAll({ from, count: 1 }));
+    } catch (error) {
+      if (error instanceof InvalidPosition || (error instanceof UnexplainedReadFailure && isRepeated)) return undefined;
+      if (!(error instanceof UnexplainedReadFailure)) throw error;
+      await readLast(client.readAll({ backwards: true, count: 1 }));
+      return eventAt(from, true);
+    }
+  }
+
   return {
     id,
     namespace,
@@ -94,10 +106,7 @@ export function createStoredLog(
 
     async commitAt(position) {
       assertSameLog(id, position);
-      const last = await readLast(client.readAll({ from: position.commit, count: 1 })).catch((error: unknown) => {
-        if (error instanceof InvalidPosition) return undefined;
-        throw error;
-      });
+      const last = await eventAt(position.commit);
       if (last?.position !== position.commit || !last.stream.startsWith(prefix)) return undefined;
       const { index, count } = indexInCommit(last);
       if (index !== count - 1) return undefined;

@@ -84,6 +84,7 @@ export const refusals = {
     }),
   // Services/Storage/StorageReaderWorker.All.cs answers InvalidPosition. Only the enumerators of subscriptions have a case for that result.
   invalidReadPosition: () => refusal(grpc.status.UNKNOWN, 'Unexpected ReadAllResult: InvalidPosition >> no record starts here'),
+  failedRead: () => refusal(grpc.status.UNKNOWN, 'Unexpected ReadAllResult: Error'),
   invalidSubscriptionPosition: () => refusal(grpc.status.INVALID_ARGUMENT, 'Trying to read from an invalid position.'),
   noLeader: () => refusal(grpc.status.UNKNOWN, 'No leader info available in response'),
   notReady: () => refusal(grpc.status.UNAVAILABLE, 'Server Is Not Ready'),

@@ -9,6 +9,8 @@ type ReadCall = ServerWritableStream<ReadReq, ReadResp>;
 export interface ReadingOptions {
   /** Servers before 22.6 omit positions from stream reads. */
   readonly positionsInStreams: boolean;
+  /** Servers before 24.2 report an invalid position like any other failure. */
+  readonly namesInvalidPositions: boolean;
   /** Returns true while subscriptions should stall without losing their connection. */
   silent(): boolean;
 }
@@ -21,8 +23,10 @@ export async function handleRead(call: ReadCall, store: Store, options: ReadingO
   const request = call.request.getOptions();
   if (request === undefined) throw new Error('a read must have options');
   const position = request.getAll()?.getPosition();
-  if (position && store.isInsideRecord(Number(position.getCommitPosition())))
+  if (position && store.isInsideRecord(Number(position.getCommitPosition()))) {
+    if (!options.namesInvalidPositions) return void call.emit('error', refusals.failedRead());
     return void call.emit('error', request.hasSubscription() ? refusals.invalidSubscriptionPosition() : refusals.invalidReadPosition());
+  }
   if (request.hasSubscription()) return subscribeToAll(call, request, store, options);
   const backwards = request.getReadDirection() === streams.ReadReq.Options.ReadDirection.BACKWARDS;
   const stream = request.getStream();

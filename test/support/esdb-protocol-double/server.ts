@@ -34,6 +34,7 @@ export interface EsdbDouble {
   silentSubscriptions: boolean;
   offersBatchAppend: boolean;
   positionsInStreams: boolean;
+  namesInvalidPositions: boolean;
   /** An error for every call that requires the leader, which includes all of our adapter's calls. */
   refusesLeaderCalls: Refusal | undefined;
   /** The leader that gossip reports. Defaults to this server. */
@@ -78,6 +79,7 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
     silentSubscriptions: false,
     offersBatchAppend: true,
     positionsInStreams: true,
+    namesInvalidPositions: true,
     refusesLeaderCalls: undefined,
     leader: undefined,
     silentGossip: false,
@@ -179,7 +181,7 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
     call.on('cancelled', () => openReads.delete(call));
     call.on('finish', () => openReads.delete(call));
     if (refused === 'unanswered') return;
-    await handleRead(call, store, { positionsInStreams: double.positionsInStreams, silent: () => double.silentSubscriptions });
+    await handleRead(call, store, { ...double, silent: () => double.silentSubscriptions });
   }
 
   // Services/VNode/ClusterVNodeController.cs, HandleAsNonLeader: a call that requires the leader is redirected, and nothing is written.
