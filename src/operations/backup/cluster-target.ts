@@ -11,6 +11,9 @@ import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
 import { findNodes } from '../move/require-stopped.ts';
 import type { Manifest } from './manifest.ts';
 
+/** STARLING_LOG chooses the cluster even if STARLING_DATA is set, which may not be what the operator meant. */
+const orDirectory = 'To restore into a data directory instead, add --data DIRECTORY';
+
 /**
  * Accepts a cluster that is empty, or contains an interrupted restore.
  * @throws {JobFailed}
@@ -20,11 +23,14 @@ export async function requireEmptyCluster(config: Config, database: Database, po
   const { natsUrl: servers, natsFiles: files, space = 'starling' } = config;
   // A node that has outlived its NATS servers reconnects to the new ones, and would append to the restored log.
   const nodes = servers ? await findNodes({ servers, files, space }, { ports, job }) : [];
-  if (nodes.length > 0) refuse(`Starling is running on ${formatLogAddress(address)} (${nodes.join(', ')}): stop every node first`);
+  if (nodes.length > 0)
+    refuse(`Starling is running on ${formatLogAddress(address)} (${nodes.join(', ')}): stop every node first. ${orDirectory}`);
   const unfinishedId = await requireNoLog(address, ports);
   const databaseLogId = await readDatabaseLogId(database);
   if (databaseLogId !== undefined && databaseLogId !== unfinishedId)
-    refuse('Starling has already run on this database, and a restore never overwrites data: set DATABASE_URL to an empty database');
+    refuse(
+      `Starling has already run on this database, and a restore never overwrites data: set DATABASE_URL to an empty database. ${orDirectory}`,
+    );
 }
 
 /** Returns the id of an unfinished copy. */
@@ -43,7 +49,7 @@ async function requireNoLog(address: LogAddress, ports: LogPorts): Promise<LogId
 export function refuseOtherLog(address: LogAddress): never {
   refuse(
     `${formatLogAddress(address)} already contains an event log, and a restore never overwrites data. A node creates one when it first starts. ` +
-      'Set STARLING_SPACE to a new name, for this command and for the nodes, or use empty servers',
+      `Set STARLING_SPACE to a new name, for this command and for the nodes, or use empty servers. ${orDirectory}`,
   );
 }
 

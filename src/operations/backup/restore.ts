@@ -1,10 +1,11 @@
-import { mkdir, rename, rm } from 'node:fs/promises';
+import { mkdir, rename, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { logFolder, openDataDirectory, unfinishedRestore, type DataDirectory } from '../../platform/disk/data-directory.ts';
+import { listMedia, logFolder, openDataDirectory, unfinishedRestore, type DataDirectory } from '../../platform/disk/data-directory.ts';
 import { logFileName, openLmdbLog, renewLogId } from '../../events/lmdb/log.ts';
 import { createLogger, type Logger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
 import { readSiteKey, siteKeyFile, writeSiteKey } from '../../platform/disk/site-key-file.ts';
+import { exists } from '../../platform/disk/exists.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { snapshotFolder } from '../../projections/snapshot/format.ts';
 import { unpackBackup, type UnpackedBackup } from './unpack-backup.ts';
@@ -78,8 +79,12 @@ export async function restoreBackup(
 /** Removes what an interrupted restore or recovery has written. The marker goes last, so that no node can start on the remains. */
 export async function clearRestore(directory: DataDirectory): Promise<void> {
   const files = [siteKeyFile, copiedTablesName].flatMap((name) => [name, `${name}.new`]);
-  for (const name of [logFolder, 'media', snapshotFolder, savedSessionsName, ...files, recoveredMarker, unfinishedRestore])
-    await rm(directory.inside(name), { recursive: true, force: true, maxRetries: 5 });
+  const names = [logFolder, snapshotFolder, savedSessionsName, ...files, recoveredMarker, unfinishedRestore];
+  // The media folder itself may be a mount point or a link.
+  const media = (await exists(directory.inside('media'))) ? await listMedia(directory.path) : [];
+  for (const path of [...media, ...names.map((name) => directory.inside(name))])
+    await rm(path, { recursive: true, force: true, maxRetries: 5 });
+  await rmdir(directory.inside('media')).catch(() => undefined);
 }
 
 async function markRewound(folder: string, clock: Clock, logger: Logger): Promise<void> {

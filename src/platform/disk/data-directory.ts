@@ -11,6 +11,9 @@ export const logFolder = 'log';
 /** Folder of the embedded PostgreSQL. */
 export const postgresFolder = 'postgres';
 
+/** Folder of the media files, unless they are stored elsewhere. It may be a volume of its own. */
+const mediaFolder = 'media';
+
 /** A marker file that exists in the data directory until a restore has finished. */
 export const unfinishedRestore = 'restore.unfinished';
 
@@ -51,7 +54,7 @@ export async function openDataDirectory(path: string, { forRestore = false } = {
       inside: (name) => join(directory, name),
       release: () => lock.release(),
       async discard() {
-        if (!isEmpty(await readdir(directory))) return lock.release();
+        if (!isEmpty(await listEntries(directory))) return lock.release();
         await rm(join(directory, versionFile), { force: true });
         await lock.withdraw();
         // `rmdir` fails, as intended, if another process has added files in the meantime.
@@ -105,13 +108,13 @@ async function createDirectory(path: string, attempts = 2): Promise<readonly str
  * another process may be initializing the directory.
  */
 async function rejectForeignDirectory(directory: string): Promise<void> {
-  const names = await readdir(directory);
+  const names = await listEntries(directory);
   const isOurs = (name: string) => name === versionFile || name === unfinishedRestore || name.startsWith('lock.');
   if (!names.some(isOurs) && !names.every(isLeftover)) throw foreignDirectoryError(directory);
 }
 
 async function checkRestore(directory: string, forRestore: boolean): Promise<void> {
-  const names = await readdir(directory);
+  const names = await listEntries(directory);
   const unfinished = names.includes(unfinishedRestore);
   if (!forRestore && unfinished) {
     throw new DataDirectoryError(`a restore to ${directory} was interrupted: run it again`);
@@ -126,7 +129,7 @@ async function checkRestore(directory: string, forRestore: boolean): Promise<voi
 /** Returns whether the directory is new. */
 async function ensureFormat(directory: string): Promise<boolean> {
   const found = await readFormat(directory);
-  if (found === undefined && !(await readdir(directory)).every(isLeftover)) throw foreignDirectoryError(directory);
+  if (found === undefined && !(await listEntries(directory)).every(isLeftover)) throw foreignDirectoryError(directory);
   // Upgrade the version file before writing anything that an older Starling cannot read.
   if (found !== dataFormat) await writeFormat(directory);
   return found === undefined;
@@ -136,6 +139,22 @@ function foreignDirectoryError(directory: string): DataDirectoryError {
   return new DataDirectoryError(
     `${directory} is neither empty nor a Starling data directory (it has no "${versionFile}" file): choose another directory with --data`,
   );
+}
+
+/** Omits a media folder that has no files. */
+async function listEntries(directory: string): Promise<string[]> {
+  const names = await readdir(directory);
+  const hasMedia = await listMedia(directory).then(
+    (media) => media.length > 0,
+    () => true,
+  );
+  return hasMedia ? names : names.filter((name) => name !== mediaFolder);
+}
+
+/** The paths in the media folder, except what its file system keeps there. */
+export async function listMedia(directory: string): Promise<string[]> {
+  const folder = join(directory, mediaFolder);
+  return (await readdir(folder)).filter((name) => name !== 'lost+found').map((name) => join(folder, name));
 }
 
 /** Returns whether the directory contains no data. The version file does not count. */

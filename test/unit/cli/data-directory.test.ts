@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { controlSocketOf, openDataDirectory, requireDataDirectory } from '../../../src/platform/disk/data-directory.ts';
 import { DirectoryInUse, findLockHolder, lockDirectory } from '../../../src/platform/disk/directory-lock.ts';
+import { clearRestore } from '../../../src/operations/backup/restore.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { openLivenessSocket } from '../../../src/platform/disk/liveness-socket.ts';
 import { readProcessIdentity } from '../../../src/platform/disk/process-identity.ts';
@@ -205,4 +206,18 @@ describe('the directory lock', () => {
     await (await lockDirectory(path)).release();
     expect(await readdir(path)).toEqual(['lock.5']);
   });
+});
+
+it('a restore accepts an empty media volume, and leaves its mount point in place', async () => {
+  const [path, volume] = [await tempDir(), await tempDir()];
+  await mkdir(join(volume, 'lost+found'));
+  await symlink(volume, join(path, 'media'));
+  const directory = await openDataDirectory(path, { forRestore: true });
+  await writeFile(join(volume, 'image'), '');
+  await clearRestore(directory);
+  await directory.discard();
+  expect(await readdir(join(path, 'media'))).toEqual(['lost+found']);
+
+  await writeFile(join(volume, 'image'), '');
+  await expect(openDataDirectory(path, { forRestore: true })).rejects.toThrow('neither empty');
 });
