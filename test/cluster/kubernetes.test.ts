@@ -78,7 +78,7 @@ async function deploy(name: string, secret: Record<string, string>) {
   );
   const configMaps = Object.fromEntries(ofKind('ConfigMap').map(({ metadata, data }) => [metadata.name, data]));
   const host: PodHost = { folder: join(folder.path, name), configMaps, secrets: { starling: secret } };
-  for (const { spec } of templates.values()) checkPod(spec, host);
+  for (const { spec } of templates.values()) if (spec.containers[0].command?.[0] !== 'kubectl') checkPod(spec, host);
 
   const specOf = (workload: string) => templates.get(workload)!.spec;
   async function run(workload: string, command?: readonly string[]): Promise<string> {
@@ -92,6 +92,7 @@ async function deploy(name: string, secret: Record<string, string>) {
     kubectl,
     host,
     ofKind,
+    specOf,
     run,
     selectedBy: ({ spec: { selector: by } }: StoredObject) => selectedBy(by.matchLabels ?? by).map(([workload]) => workload),
     start: (workload: string) => startNode(workload, specOf(workload), host),
@@ -133,9 +134,21 @@ describe('the Kubernetes manifests', () => {
     await expect(applyWith('runAsNonRoot: true', 'runAsNonRoot: false')).rejects.toThrow('restricted');
   });
 
+  test('give the pods of the NATS chart security contexts that a restricted namespace accepts', async ({ skip }) => {
+    if (kubernetesMissing) return skip(kubernetesMissing);
+    const kubectl = await createNamespace('nats');
+    await kubectl('create', 'serviceaccount', 'default');
+    const values = parse(readFileSync(manifests('cluster/nats-values.yaml'), 'utf8'));
+    const containers = ['container', 'reloader'].map((name) => ({ name, image: 'nats', ...values[name].merge }));
+    const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'nats' }, spec: { ...values.podTemplate.merge.spec, containers } };
+    await writeFile(join(folder.path, 'nats.json'), JSON.stringify(pod));
+    await kubectl('apply', '--validate=strict', '--dry-run=server', '--filename', join(folder.path, 'nats.json'));
+    expect(values.natsBox).toEqual({ enabled: false });
+  });
+
   test('run, back up and restore a single server', async ({ skip }) => {
     if (kubernetesMissing) return skip(kubernetesMissing);
-    const { host, ofKind, selectedBy, start, run } = await deploy('single', {});
+    const { kubectl, host, ofKind, specOf, selectedBy, start, run } = await deploy('single', {});
     expect(ofKind('Deployment')[0]).toMatchObject({
       metadata: { name: 'starling' },
       spec: { replicas: 1, strategy: { type: 'Recreate' } },
@@ -145,11 +158,21 @@ describe('the Kubernetes manifests', () => {
     const backups = join(host.folder, 'starling-backups');
     for (const path of [backups, join(host.folder, 'starling-data')]) await mkdir(path, { recursive: true });
     await createFreshData(join(host.folder, 'starling-data', 'starling'));
+    const job = specOf('starling-backup');
+    expect(job.volumes.filter((volume) => volume.persistentVolumeClaim)).toEqual([]);
+    for (const right of ['get deployment/starling', 'list pods', 'create pods --subresource=exec'])
+      await kubectl('auth', 'can-i', ...right.split(' '), '--as', 'system:serviceaccount:single:starling-backup');
+    const { args = [] } = job.containers[0];
+    expect(args).toContain('deployment/starling');
+    const script = args.slice(args.indexOf('--') + 1);
+    await expect(run('starling', script)).rejects.toThrow('no running Starling was found');
+
     const server = await start('starling');
     await register(server.urlOf('http'), 'ada');
     const earlier = Array.from({ length: 7 }, (_, day) => `2001-01-0${day + 1}.tar.gz`);
-    for (const name of [...earlier, '2001-01-08.tar.gz.partial-7']) await writeFile(join(backups, name), '');
-    expect(await run('starling-backup')).toContain('1 session');
+    await mkdir(join(backups, '2001-01-08.tar.gz.partial-99999999'));
+    for (const name of [...earlier, '2001-01-08.tar.gz.partial-99999999/sessions.ndjson']) await writeFile(join(backups, name), '');
+    expect(await run('starling', script)).toContain('1 session');
     const kept = await readdir(backups);
     expect(kept).toEqual([...earlier.slice(1), expect.stringMatching(/^2[\d-]+\.tar\.gz$/)]);
     expect(await server.terminate(), server.output()).toBe(0);

@@ -74,6 +74,7 @@ export async function startKubernetesApi(folder: string): Promise<KubernetesApi>
     // The reconciler rejects a loopback address.
     'endpoint-reconciler-type': 'none',
     'cert-dir': at('certificates'),
+    'authorization-mode': 'RBAC',
     'token-auth-file': at('tokens.csv'),
     'service-account-issuer': `https://${api}`,
     'service-account-key-file': at('accounts.key'),

@@ -1,7 +1,7 @@
 # The nodes of a cluster. NATS, PostgreSQL and the media store are not included. See docs/running/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [gateway.yaml, actors.yaml, projections.yaml]
+resources: [gateway.yaml, actors.yaml, projections.yaml, backup.yaml]
 components: [../common]
 
 # Set this to the image that you have built from docker/Dockerfile and pushed to your registry.

@@ -39,10 +39,28 @@ container:
   resources:
     requests: { cpu: 500m, memory: 1Gi }
     limits: { memory: 1Gi }
+  merge:
+    securityContext: &restricted
+      allowPrivilegeEscalation: false
+      capabilities: { drop: [ALL] }
+
+# The chart sets no security context, and a namespace with the restricted Pod Security Standard would refuse its pods.
+reloader:
+  merge: { securityContext: *restricted }
+natsBox: { enabled: false }
 
 # The URLs above depend on this name.
 fullnameOverride: nats
 
 podTemplate:
+  merge:
+    spec:
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        runAsGroup: 1000
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
   topologySpreadConstraints:
     kubernetes.io/hostname: { maxSkew: 1, whenUnsatisfiable: DoNotSchedule }

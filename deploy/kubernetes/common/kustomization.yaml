@@ -1,7 +1,7 @@
 # What a single server and a cluster have in common. See docs/running/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-resources: [service.yaml, backup.yaml, tools.yaml]
+resources: [service.yaml, backup-volume.yaml, tools.yaml]
 labels:
   - pairs: { app.kubernetes.io/name: starling }
     includeSelectors: true

@@ -1,11 +1,14 @@
 # A single server with the embedded log and PostgreSQL. See docs/running/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [server.yaml]
+resources: [server.yaml, backup.yaml]
 components: [../common]
 
 # Set this to the image that you have built from docker/Dockerfile and pushed to your registry.
-images: [{ name: starling, newName: starling, newTag: local }]
+images:
+  - { name: starling, newName: starling, newTag: local }
+  # The backup job uses this. Choose the version of your Kubernetes cluster.
+  - { name: registry.k8s.io/kubectl, newTag: v1.34.0 }
 
 # Add your settings here. Those that contain a password belong in the Secret "starling".
 configMapGenerator:
@@ -17,24 +20,7 @@ configMapGenerator:
       # - STARLING_TRUST_PROXY=10.0.0.0/8
 
 patches:
-  # The backup command reaches the server through a socket in the data directory, so both pods must be on the same machine.
-  - patch: |
-      apiVersion: batch/v1
-      kind: CronJob
-      metadata: { name: starling-backup }
-      spec:
-        jobTemplate:
-          spec:
-            template:
-              spec:
-                affinity:
-                  podAffinity:
-                    requiredDuringSchedulingIgnoredDuringExecution:
-                      - topologyKey: kubernetes.io/hostname
-                        labelSelector:
-                          matchLabels: { app.kubernetes.io/name: starling, app.kubernetes.io/component: gateway }
-                containers: [{ name: starling, volumeMounts: [{ name: data, mountPath: /data }] }]
-                volumes: [{ name: data, persistentVolumeClaim: { claimName: starling-data } }]
+  # Start this pod only while the server is stopped, because they must not share the volume.
   - patch: |
       apiVersion: apps/v1
       kind: Deployment

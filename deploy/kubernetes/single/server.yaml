@@ -35,7 +35,7 @@ spec:
             limits: { memory: 512Mi }
           volumeMounts:
             - { name: data, mountPath: /data }
-            # The server writes the file when the nightly job asks it for a backup.
+            # The nightly job runs the backup in this container.
             - { name: backups, mountPath: /backups }
       volumes:
         - { name: data, persistentVolumeClaim: { claimName: starling-data } }

@@ -3,6 +3,7 @@ import { existingSystem, type CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { counted } from '../../text/counted.ts';
 import { backupJob } from '../../operations/backup/job.ts';
+import { JobFailed } from '../../operations/jobs/job-failed.ts';
 import { requireDatabase } from '../../operations/backup/require-database.ts';
 import type { CreatedBackup } from '../../operations/backup/create-backup.ts';
 import { ConfigError, type Config } from '../../config/config.ts';
@@ -19,6 +20,9 @@ export const spec: CommandSpec = {
   positionals: [{ name: 'FILE', description: 'the .tar.gz file to write; only its owner will be able to read it' }],
   options: {
     force: { description: 'overwrite FILE if it exists' },
+    'require-running': {
+      description: 'fail if the server is not running, instead of starting a temporary one; use it for scheduled backups',
+    },
     'without-media': { description: 'leave out the image files' },
     'without-read-models': { description: 'leave out the read models, for a smaller file that takes longer to restore' },
   },
@@ -68,6 +72,7 @@ async function backUp(file: string, args: Arguments, { doJob, terminal, clock, i
   if (config.logEngine === 'lmdb' || databaseUrl === undefined) {
     // These arguments are omitted unless they are set, because a running node of an older version would reject them.
     const omitted = { ...(withoutMedia && { withoutMedia }), ...(withoutReadModels && { withoutReadModels }) };
+    const beforeTemporaryNode = args.switches.has('require-running') ? refuseTemporaryNode : checkTemporaryNode;
     return doJob(backupJob, { file, force, ...omitted }, { config, beforeTemporaryNode });
   }
   const { backUpCluster } = await import('../../operations/backup/back-up-cluster.ts');
@@ -77,7 +82,15 @@ async function backUp(file: string, args: Arguments, { doJob, terminal, clock, i
   return backUpCluster({ ...config, databaseUrl }, { file, force, withoutMedia, withoutReadModels }, ports, job).finally(display.finish);
 }
 
-async function beforeTemporaryNode(config: Config): Promise<void> {
+/** A server that a sandbox hides would share its files with the temporary one, and a server that is about to start would find them locked. */
+async function refuseTemporaryNode({ dataDirectory }: Config): Promise<void> {
+  throw new JobFailed(
+    'NOT_RUNNING',
+    `no running Starling was found on ${dataDirectory}: start it, or back up a stopped site without --require-running`,
+  );
+}
+
+async function checkTemporaryNode(config: Config): Promise<void> {
   if (config.logEngine !== 'lmdb')
     throw new ConfigError(
       "DATABASE_URL: set it to the cluster's database or, if Starling uses the embedded PostgreSQL, start Starling first",

@@ -1,10 +1,22 @@
-import { mkdir, readdir, rm } from 'node:fs/promises';
+import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { systemClock } from '../../platform/clock.ts';
+import { exists } from '../../platform/disk/exists.ts';
+import { isListening, openLivenessSocket } from '../../platform/disk/liveness-socket.ts';
+import { detectNetworkFileSystem } from '../../platform/disk/network-file-system.ts';
 import { readProcessIdentity } from '../../platform/disk/process-identity.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
+import { tempArchivePath } from './archive.ts';
+import { savedSessionsName } from './saved-sessions.ts';
 
 // A backup collects its files in `FILE.partial-PID`, packs them into `FILE.partial-PID.tar.gz`, and renames that to FILE. A killed backup
-// leaves both behind. The next backup to the same file removes them if their process has exited.
+// leaves both behind. The next backup to the same folder removes them.
+
+/** Shows that the backup is running. A pid cannot do that after a restart of the machine, or in another container. */
+const socketName = 'running.sock';
+
+/** No backup runs this long without adding a file to its folder. */
+const abandonedAfterMs = 20 * 3_600_000;
 
 /** Folders in use by this process. The pid is not enough to identify them, because a container gets the same pid at every start. */
 const activeFolders = new Set<string>();
@@ -19,28 +31,49 @@ export async function withStagingFolder<T>(file: string, work: (folder: string) 
   activeFolders.add(folder);
   try {
     // If the folder cannot be listed, the next step also fails and reports the cause.
-    await removeLeftovers(file).catch(() => undefined);
+    await removeLeftovers(file, folder).catch(() => undefined);
     await mkdir(folder, { mode: 0o700 }).catch((cause: unknown) => throwWriteError(file, cause));
+    // Some file systems have no sockets.
+    const socket = await openLivenessSocket(join(folder, socketName)).catch(() => undefined);
     try {
       return await work(folder);
     } catch (cause) {
       if (isDiskFull(cause)) throw cannotBeWritten(file, 'its disk is full: free some space or choose another disk', cause);
       throw cause;
     } finally {
-      await rm(folder, { recursive: true, force: true });
+      await rm(folder, { recursive: true, force: true }).finally(() => socket?.close());
     }
   } finally {
     activeFolders.delete(folder);
   }
 }
 
-async function removeLeftovers(file: string): Promise<void> {
-  const partial = `${basename(file)}.partial-`;
-  for (const name of await readdir(dirname(file))) {
-    const pid = name.startsWith(partial) ? /^(\d{1,10})(\.tar\.gz)?$/.exec(name.slice(partial.length))?.[1] : undefined;
-    if (pid === undefined || (Number(pid) !== process.pid && (await readProcessIdentity(Number(pid))) !== undefined)) continue;
-    await rm(join(dirname(file), name), { recursive: true, force: true });
+async function removeLeftovers(file: string, own: string): Promise<void> {
+  const parent = dirname(file);
+  for (const name of await readdir(parent)) {
+    const [, target, pid] = /^(.+)\.partial-(\d{1,10})$/.exec(name) ?? [];
+    if (target === undefined) continue;
+    const folder = join(parent, name);
+    if (folder !== own && activeFolders.has(folder)) continue;
+    // The leftovers of another user are not ours to read or remove.
+    await removeIfDead(folder, Number(pid), target === basename(file)).catch(() => undefined);
   }
+}
+
+async function removeIfDead(folder: string, pid: number, isSameFile: boolean): Promise<void> {
+  const hasSocket = await exists(join(folder, socketName));
+  if (!isSameFile) {
+    // Other programs may use such names too.
+    if (!hasSocket && !(await exists(join(folder, savedSessionsName)))) return;
+    // A backup on another machine looks dead from here.
+    if ((await detectNetworkFileSystem(folder)) && systemClock.now() - (await stat(folder)).mtimeMs < abandonedAfterMs) return;
+  }
+  const isRunning = hasSocket
+    ? await isListening(join(folder, socketName))
+    : pid !== process.pid && (await readProcessIdentity(pid)) !== undefined;
+  if (isRunning) return;
+  // The archive goes first, because only the folder identifies it.
+  for (const path of [tempArchivePath(folder), folder]) await rm(path, { recursive: true, force: true });
 }
 
 function throwWriteError(file: string, cause: unknown): never {

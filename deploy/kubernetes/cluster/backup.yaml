@@ -1,11 +1,3 @@
-# Every backup is a full copy, so the volume needs room for KEEP_BACKUPS + 2 times the size of the site.
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: { name: starling-backups }
-spec:
-  accessModes: [ReadWriteOnce]
-  resources: { requests: { storage: 100Gi } }
----
 apiVersion: batch/v1
 kind: CronJob
 metadata: { name: starling-backup }
@@ -40,8 +32,7 @@ spec:
                 - -ec
                 - |
                   cd /backups
-                  rm -rf ????-??-??.tar.gz.partial-*
-                  starling backup --force "`date +%F`.tar.gz"
+                  starling backup --require-running --force "`date +%F`.tar.gz"
                   ls ????-??-??.tar.gz | head -n "-$KEEP_BACKUPS" | xargs -r rm
               env: [{ name: KEEP_BACKUPS, value: '7' }]
               envFrom:
