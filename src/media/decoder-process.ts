@@ -1,25 +1,55 @@
 import { createHash } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { systemClock } from '../platform/clock.ts';
 import { lowerPriority } from '../platform/disk/process-priority.ts';
-import type { Drawing, Job, Outcome } from './decoder.ts';
-import { drawBlurhash, drawSvg, encode } from './encode.ts';
+import type { Drawing, Job, Outcome, Reply, Request } from './decoder.ts';
+import { drawBlurhash, drawSvg, encode, measure } from './encode.ts';
 import { MediaError } from './image.ts';
+import { needsTooMuchMemory } from './memory.ts';
 
 // The child process started by `decoder.ts`. It sends one result for each job.
+
+const watchIntervalMs = 10;
+/** Nothing is reserved for an idle process, so it ends if it has kept much more than this. */
+const retainedBytesMax = 40 * 2 ** 20;
 
 await deprioritize();
 // Ctrl-C signals the whole process group, but the node must be able to finish in-flight uploads.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => undefined);
 // An ordinary exit would wait for libvips.
 process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
-process.on('message', (job: Job | Drawing) => {
-  void ('svg' in job ? draw(job) : runJob(job))
-    .catch((error: unknown): Outcome =>
-      error instanceof MediaError ? { rejected: error.code, message: error.reason } : { failed: String(error) },
-    )
-    .then((outcome) => process.send!(outcome));
+const idleBytes = process.memoryUsage.rss();
+const grownBytes = () => process.memoryUsage.rss() - idleBytes;
+
+process.on('message', ({ task, bytesMax }: Request) => {
+  // The estimate may be wrong. libvips works in other threads, so this one can watch.
+  let stopWatching = systemClock.after(watchIntervalMs, watch);
+  function watch(): void {
+    if (grownBytes() <= bytesMax) stopWatching = systemClock.after(watchIntervalMs, watch);
+    else
+      process.send!({ outcome: toOutcome(needsTooMuchMemory()), isSpent: true } satisfies Reply, () =>
+        process.kill(process.pid, 'SIGKILL'),
+      );
+  }
+  void perform(task)
+    .catch(toOutcome)
+    .then((outcome) => {
+      stopWatching();
+      process.send!({ outcome, isSpent: grownBytes() > Math.max(retainedBytesMax, bytesMax / 16) } satisfies Reply);
+    });
 });
+
+async function perform(task: Request['task']): Promise<Outcome> {
+  if ('svg' in task) return draw(task);
+  if (!('measure' in task)) return runJob(task);
+  const { path, crop, pixelsPerByteMax } = task.measure;
+  return { encoded: await measure(path, crop, pixelsPerByteMax) };
+}
+
+function toOutcome(error: unknown): Outcome {
+  return error instanceof MediaError ? { rejected: error.code, message: error.reason } : { failed: String(error) };
+}
 
 async function runJob({ path, folder, crop, pixelsPerByteMax, placeholder }: Job): Promise<Outcome> {
   if (placeholder) await writeFile(path, await drawBlurhash(placeholder.blurhash, placeholder), { mode: 0o600 });

@@ -4,6 +4,7 @@ import { limits } from '../config/limits.ts';
 import { serverMessage, type ServerMessage } from '../i18n/server-message.ts';
 import { Semaphore } from '../platform/semaphore.ts';
 import { MediaError, type Crop, type Encoded, type MediaErrorCode, type Size } from './image.ts';
+import { createMediaMemory, type MediaMemory } from './memory.ts';
 
 /** The build output of `decoder-process.ts`. */
 const program = new URL('../../dist/bundle/decoder.js', import.meta.url);
@@ -21,12 +22,24 @@ export interface Job {
   readonly pixelsPerByteMax?: number;
   /** First draws this blurhash into `path`. */
   readonly placeholder?: Size & { readonly blurhash: string };
+  /** The caller has reserved enough memory. */
+  readonly hasMemory?: boolean;
 }
 export interface Drawing {
   readonly svg: string;
 }
-/** The result of a `Drawing` is a PNG in base64. */
-export type Outcome<Result = Encoded | string> =
+export interface Request {
+  readonly task: Job | Drawing | { readonly measure: Job };
+  /** The process gives up if it grows by more. */
+  readonly bytesMax: number;
+}
+export interface Reply<Result = unknown> {
+  readonly outcome: Outcome<Result>;
+  /** The process holds too much memory to be used again. */
+  readonly isSpent: boolean;
+}
+/** The result of a `Drawing` is a PNG in base64, and that of a measurement a number of bytes. */
+export type Outcome<Result = Encoded | string | number> =
   | { readonly encoded: Result }
   | { readonly rejected: MediaErrorCode; readonly message?: ServerMessage }
   | { readonly failed: string };
@@ -34,14 +47,16 @@ export type Outcome<Result = Encoded | string> =
 /** Decodes untrusted files one at a time in a child process, so that a crash fails only one upload. */
 export class Decoder {
   readonly #clock: Clock;
+  readonly #memory: MediaMemory;
   readonly #semaphore = new Semaphore(1);
   #child: ChildProcess | undefined;
   #cancelKill: (() => void) | undefined;
   #stderrTail = '';
-  #closed = false;
+  readonly #closing = new AbortController();
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, memory = createMediaMemory(clock)) {
     this.#clock = clock;
+    this.#memory = memory;
   }
 
   /** The number of queued and running jobs. */
@@ -54,7 +69,13 @@ export class Decoder {
    * @throws {MediaError}
    */
   encode(job: Job, isWanted = () => true): Promise<Encoded> {
-    return this.#enqueue(job, isWanted);
+    const wait = { deadlineMs: this.#clock.monotonicMs() + limits.mediaMemoryWaitMs, signal: this.#closing.signal };
+    return this.#enqueue(async () => {
+      const decode = () => this.#run<Encoded>(job, isWanted);
+      // A placeholder is small, and has no file yet.
+      if (job.hasMemory || job.placeholder) return decode();
+      return this.#memory.use(await this.#run<number>({ measure: job }, isWanted), wait, decode);
+    });
   }
 
   /**
@@ -62,40 +83,45 @@ export class Decoder {
    * @throws {MediaError}
    */
   async draw(svg: string): Promise<Buffer> {
-    return Buffer.from(await this.#enqueue<string>({ svg }, () => true), 'base64');
+    return Buffer.from(await this.#enqueue(() => this.#run<string>({ svg }, () => true)), 'base64');
   }
 
-  async #enqueue<Result>(job: Job | Drawing, isWanted: () => boolean): Promise<Result> {
+  async #enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
     if (this.waiting >= limits.mediaWaitingMax) throw new MediaError('media-unavailable', serverMessage('error.mediaOverloaded'));
-    const outcome = await this.#semaphore.run<Outcome<Result>>(async () =>
-      isWanted() && !this.#closed ? this.#runJob(job) : { rejected: 'media-unavailable' },
-    );
+    return this.#semaphore.run(work);
+  }
+
+  async #run<Result>(task: Request['task'], isWanted: () => boolean): Promise<Result> {
+    if (!isWanted() || this.#closing.signal.aborted) throw new MediaError('media-unavailable');
+    const outcome = await this.#send<Result>(task);
     if ('encoded' in outcome) return outcome.encoded;
     if ('rejected' in outcome) throw new MediaError(outcome.rejected, outcome.message);
     throw new MediaError('media-unavailable', serverMessage('error.imageProcessingFailed'), { cause: outcome.failed });
   }
 
   async close(): Promise<void> {
-    this.#closed = true;
+    this.#closing.abort(new MediaError('media-unavailable'));
     this.#kill();
     await this.#semaphore.run(async () => this.#cancelKill?.());
   }
 
-  #runJob<Result>(job: Job | Drawing): Promise<Outcome<Result>> {
+  #send<Result>(task: Request['task']): Promise<Outcome<Result>> {
     const child = (this.#child ??= this.#start());
     this.#killAfter(limits.mediaDecodeMs);
     return new Promise((resolve) => {
-      const finish = (outcome: Outcome<Result>) => {
+      const finish = ({ outcome, isSpent }: Reply<Result>) => {
         child.off('message', finish).off('close', fail).off('error', fail);
+        if (isSpent) this.#kill();
         this.#killAfter(idleMs);
         resolve(outcome);
       };
-      const fail = (cause: Error | number | null) => {
-        this.#kill();
-        finish({ failed: `the decoder exited (${String(cause ?? child.signalCode)}) ${this.#stderrTail}`.trim() });
-      };
+      const fail = (cause: Error | number | null) =>
+        finish({
+          outcome: { failed: `the decoder exited (${String(cause ?? child.signalCode)}) ${this.#stderrTail}`.trim() },
+          isSpent: true,
+        });
       child.on('message', finish).on('close', fail).on('error', fail);
-      if (child.connected) child.send(job);
+      if (child.connected) child.send({ task, bytesMax: this.#memory.bytesMax } satisfies Request);
     });
   }
 

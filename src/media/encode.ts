@@ -5,6 +5,7 @@ import { limits } from '../config/limits.ts';
 import { serverMessage } from '../i18n/server-message.ts';
 import { composeApng, parseApng, type Apng } from './apng.ts';
 import { MediaError, type Crop, type Encoded, type Size } from './image.ts';
+import { estimateImageBytes, type Plan } from './image-memory.ts';
 import { unreadableFileError } from './unreadable.ts';
 
 /** The maximum length of the longer side, in pixels. The first is for previews, and the second is WebP's limit. */
@@ -30,13 +31,21 @@ sharp.concurrency(1);
  * Re-encodes an image from its pixels: auto-rotated, in sRGB and without metadata. `crop` produces a still image.
  * @throws {MediaError}
  */
-export async function encode(
-  path: string,
-  crop: Crop | undefined,
-  pixelsPerByteMax: number = limits.mediaPixelsPerByteMax,
-): Promise<EncodedFiles> {
+export function encode(path: string, crop: Crop | undefined, pixelsPerByteMax?: number): Promise<EncodedFiles> {
+  return withFile(path, async (file) => reencode(file, crop, await planEncoding(file, crop, pixelsPerByteMax)));
+}
+
+/**
+ * Checks the header, and estimates how many bytes of memory `encode` needs. It decodes no pixels.
+ * @throws {MediaError}
+ */
+export function measure(path: string, crop: Crop | undefined, pixelsPerByteMax?: number): Promise<number> {
+  return withFile(path, async (file) => estimateImageBytes(await planEncoding(file, crop, pixelsPerByteMax)));
+}
+
+async function withFile<Result>(path: string, work: (file: Buffer) => Promise<Result>): Promise<Result> {
   const file = await readFile(path);
-  return reencode(file, crop, file.length * pixelsPerByteMax).catch((error: unknown) => {
+  return work(file).catch((error: unknown) => {
     throw error instanceof MediaError ? error : unreadableFileError(file);
   });
 }
@@ -60,20 +69,34 @@ export async function drawSvg(svg: string): Promise<Buffer> {
   }
 }
 
-async function reencode(file: Buffer, crop: Crop | undefined, extraPixelsMax: number): Promise<EncodedFiles> {
+type FullPlan = Plan & { readonly header: Metadata; readonly apng: Apng | undefined };
+
+async function planEncoding(
+  file: Buffer,
+  crop: Crop | undefined,
+  pixelsPerByteMax: number = limits.mediaPixelsPerByteMax,
+): Promise<FullPlan> {
   const header = await sharp(file, { limitInputPixels: false, failOn: 'error' }).metadata();
   const apng = crop === undefined && header.format === 'png' ? parseApng(file, limits.mediaFramesMax) : undefined;
   const frames = crop || header.format === 'heif' ? 1 : (apng?.frames.length ?? header.pages ?? 1);
-  const animated = frames > 1;
-  checkHeader(header, frames, extraPixelsMax);
-  const { width, height } = storedSizeOf(animated ? header : header.autoOrient, crop);
+  checkHeader(header, frames, file.length * pixelsPerByteMax);
+  const stored = storedSizeOf(frames > 1 ? header : header.autoOrient, crop);
+  const isGraphic = frames <= 1 && looksLikeGraphic(file, header);
+  return { header, fileBytes: file.length, frames, apng, isApng: apng !== undefined, isGraphic, stored };
+}
 
+async function reencode(
+  file: Buffer,
+  crop: Crop | undefined,
+  { header, frames, apng, isGraphic, stored }: FullPlan,
+): Promise<EncodedFiles> {
+  const { width, height } = stored;
+  const animated = frames > 1;
   // Warnings are ignored, because valid photos from some phones trigger them. Animations cannot be auto-rotated.
   const pixels = apng
     ? await decodeApng(apng)
     : sharp(file, { animated, autoOrient: !animated, failOn: 'error', limitInputPixels: limits.mediaPixelsMax });
   pixels.resize(width, height, { fit: crop ? 'cover' : 'fill' });
-  const isGraphic = !animated && looksLikeGraphic(file, header);
   if (animated || header.hasAlpha) pixels.webp({ quality: 85, effort: 2, smartSubsample: isGraphic, ...(apng && timingOf(apng)) });
   else pixels.jpeg({ quality: 82, chromaSubsampling: isGraphic ? '4:4:4' : '4:2:0' });
   const original = await compress(pixels, isGraphic);

@@ -248,6 +248,12 @@ export const contentLimits = {
   mediaPixelsPerByteMax: 4_000,
   /** Images queued for decoding per gateway. */
   mediaWaitingMax: 32,
+  /** Memory of the machine or container that decoding never uses. Images and videos together may use two thirds of the rest. */
+  mediaMemorySparedBytes: 192 * 1024 * 1024,
+  /** Memory for decoding on even the smallest machine. This is enough for a phone's photo. */
+  mediaMemoryBytesMin: 144 * 1024 * 1024,
+  /** How long an image waits for other files to release their memory. */
+  mediaMemoryWaitMs: 30_000,
   /** Timeout for decoding one image. */
   mediaDecodeMs: 90_000,
   /** Inactivity timeout for an S3 request. */

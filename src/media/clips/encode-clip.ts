@@ -30,7 +30,7 @@ const waveform = [
 ].join();
 
 /**
- * Produces the same two files as for an image: `original` is the MP4, and `small` is its poster.
+ * Produces the same two files as for an image: `original` is the MP4, and `small` is its poster. The caller reserves the memory.
  * @throws {MediaError}
  */
 export async function encodeClip(tools: ClipTools, decoder: Decoder, job: ClipJob): Promise<Encoded> {
@@ -41,7 +41,7 @@ export async function encodeClip(tools: ClipTools, decoder: Decoder, job: ClipJo
   async function render(input: string, options: Options, startSeconds = 0): Promise<Encoded> {
     const frame = join(folder, 'frame');
     await runFfmpeg(tools, { input, output: frame, startSeconds, options: { ...options, 'frames:v': 1, 'c:v': 'png', f: 'image2pipe' } });
-    return decoder.encode({ path: frame, folder });
+    return decoder.encode({ path: frame, folder, hasMemory: true });
   }
 
   /** Videos often begin in black. A render that fails leaves the files of the one before. */

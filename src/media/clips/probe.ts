@@ -20,6 +20,8 @@ export interface Probed {
 export interface VideoTrack extends Size {
   readonly index: number;
   readonly codec: string;
+  /** The size of a decoded pixel. */
+  readonly bytesPerPixel: number;
   /** The nominal frame rate. Frames can be further apart. */
   readonly frameRate: number;
   /** Whether the frames are known to have no long gaps. Only MP4 and QuickTime headers tell. */
@@ -64,6 +66,7 @@ export async function probe(tools: ClipTools, path: string): Promise<Probed> {
       codec: videoCodecs.find((codec) => codec === video.codec_name)!,
       width: Number(video.width),
       height: Number(video.height),
+      bytesPerPixel: bytesPerPixelOf(String(video.pix_fmt ?? '')),
       frameRate: chooseFrameRate(video),
       isSteady:
         (format.format_name ?? '').startsWith('mov') &&
@@ -75,6 +78,12 @@ export async function probe(tools: ClipTools, path: string): Promise<Probed> {
     audio: audio && { index: Number(audio.index), isMono: audio.channels === 1, sampleRate: Number(audio.sample_rate) },
     coverIndex: cover && Number(cover.index),
   };
+}
+
+/** Formats have names such as `yuv420p10le`. */
+function bytesPerPixelOf(format: string): number {
+  const samples = format === '' || format.includes('420') ? 1.5 : format.includes('422') ? 2 : 3;
+  return /[lb]e$/.test(format) ? 2 * samples : samples;
 }
 
 const isCover = ({ disposition }: Stream): boolean => disposition?.attached_pic === 1;

@@ -8,11 +8,14 @@ import type { Watchdog } from './watchdog.ts';
 /** Only the end of the output is kept, because a damaged file can cause any number of messages. */
 const outputLengthMax = 128 * 1024;
 
+/** The kernel's limit also counts memory that is never touched, such as most of each thread's stack. */
+const untouchedBytes = 160 * 2 ** 20;
+
 /** `ulimit` fails if a limit is already lower. Every step replaces the previous program, so the process id stays the same. */
-const applyLimits = (budget: Budget | undefined): string => `
+const applyLimits = ({ budget, memoryBytes = Infinity }: Confinement): string => `
   {
     ulimit -c 0
-    ulimit -d ${limits.transcodeMemoryBytesMax / 1024}
+    ulimit -d ${Math.ceil(Math.min(limits.transcodeMemoryBytesMax, memoryBytes + untouchedBytes) / 1024)}
     ulimit -f ${Math.ceil((budget?.outputBytes ?? limits.clipStoredBytesMax) / 512)}
     ulimit -t ${budget?.cpuSeconds ?? 'unlimited'}
     echo 1000 >/proc/self/oom_score_adj
@@ -27,6 +30,7 @@ export interface Budget {
 
 export interface Confinement extends FileAccess {
   readonly budget?: Budget;
+  readonly memoryBytes?: number;
   readonly sandbox: Sandbox;
   readonly clock: Clock;
   readonly timeoutMs: number;
@@ -44,10 +48,14 @@ export interface Exit {
 
 /** Runs a program with an empty environment, a low priority, and limits on time, memory and file size. Settles after it has exited. */
 export async function runConfined(command: readonly string[], confinement: Confinement): Promise<Exit> {
-  const { sandbox, budget, clock, timeoutMs, signal, watchdog, onOutput } = confinement;
+  const { sandbox, clock, timeoutMs, signal, watchdog, onOutput } = confinement;
   signal?.throwIfAborted();
   const words = [...sandboxPrefix(sandbox, confinement), ...command];
-  const child = spawn('/bin/sh', ['-c', applyLimits(budget), 'sh', ...words], { env: {}, cwd: '/', stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn('/bin/sh', ['-c', applyLimits(confinement), 'sh', ...words], {
+    env: {},
+    cwd: '/',
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   const closed = once(child, 'close');
   watchdog?.watch(child.pid);
   const output = { stdout: '', stderr: '' };

@@ -13,6 +13,8 @@ import type { Watchdog } from './watchdog.ts';
 export interface ClipTools {
   readonly installation: Ffmpeg;
   readonly clock: Clock;
+  /** ffmpeg fails if it needs more, which it can if a header lies. */
+  readonly memoryBytes: number;
   readonly signal?: AbortSignal;
   readonly watchdog?: Watchdog;
 }

@@ -73,6 +73,14 @@ export const mediaErrorTexts = {
     ja: 'この画像は非常に大きく、ほとんど空白です。切り抜くか縮小してください。',
     ar: 'هذه الصورة كبيرة جدًا وشبه فارغة. قصّها أو صغّر أبعادها.',
   },
+  'error.mediaNeedsMemory': {
+    en: 'This server does not have enough memory to process this file. Choose a lower resolution.',
+    de: 'Dieser Server hat nicht genug Arbeitsspeicher, um diese Datei zu verarbeiten. Wähle eine geringere Auflösung.',
+    es: 'Este servidor no tiene memoria suficiente para procesar este archivo. Elige una resolución menor.',
+    fr: 'Ce serveur n’a pas assez de mémoire pour traiter ce fichier. Choisis une résolution inférieure.',
+    ja: 'サーバーのメモリが足りないため、このファイルを処理できません。解像度を下げてください。',
+    ar: 'لا يملك هذا الخادم ذاكرة كافية لمعالجة هذا الملف. اختر دقة أقل.',
+  },
   'error.animationTooLong': {
     en: 'An animation can have at most {frames} frames and {max} megapixels in total. Shorten it or scale it down.',
     de: 'Eine Animation darf höchstens {frames} Einzelbilder und insgesamt {max} Megapixel haben. Kürze oder verkleinere sie.',

@@ -33,7 +33,7 @@ const measurementsKeptMs = 1_000;
  */
 export function createMediaProxy(services: NetworkServices, cache: RemoteMediaCache): RemoteMedia & { close(): Promise<void> } {
   // Uploads have another decoder, so they never wait for remote images.
-  const decoder = new Decoder(services.clock);
+  const decoder = new Decoder(services.clock, services.images.memory);
   const downloads = new Downloads(services.clock, limits.remoteMediaDownloadsMax);
   // Clips take much longer, and would hold up images.
   const clipDownloads = new Downloads(services.clock, limits.remoteClipDownloadsMax);
@@ -66,7 +66,7 @@ export function createMediaProxy(services: NetworkServices, cache: RemoteMediaCa
   const extractFrame: ExtractFrame = async (input, output) => {
     const ffmpeg = await services.images.findFfmpeg();
     if (ffmpeg?.sandbox !== 'landlock+seccomp') return false;
-    await frames.run(() => extractFirstFrame(ffmpeg, services.clock, input, output));
+    await frames.run(() => extractFirstFrame(ffmpeg, services.clock, services.images.memory, input, output));
     return true;
   };
 

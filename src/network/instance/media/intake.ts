@@ -5,6 +5,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { ClipJob } from '../../../media/clips/encode-clip.ts';
 import { clipInterrupted } from '../../../media/clips/errors.ts';
 import { Decoder } from '../../../media/decoder.ts';
+import { createMediaMemory } from '../../../media/memory.ts';
 import { MediaError, variants, type Encoded } from '../../../media/image.ts';
 import type { AdmitClip } from '../../../media/save-upload.ts';
 import type { Storage } from '../../../media/storage.ts';
@@ -65,11 +66,12 @@ export function createIntake(ports: IntakePorts, storage: () => Storage, setting
   const { database, clock, random, logger, metrics } = ports;
   const [uploads, transcodes] = [createUploads(database), createTranscodes(database)];
   const quota = createQuota(database, settings.storageQuotaMb);
-  const decoder = new Decoder(clock);
+  const memory = createMediaMemory(clock, ports.siblings);
+  const decoder = new Decoder(clock, memory);
   const stopping = new AbortController();
   const stop = () => stopping.abort();
   signal?.addEventListener('abort', stop, { signal: stopping.signal });
-  const transcoder = createTranscoder(ports, decoder, settings.ffmpeg ?? [], stopping.signal);
+  const transcoder = createTranscoder({ ...ports, memory }, decoder, settings.ffmpeg ?? [], stopping.signal);
   const stopMeasuring = metrics.beforeScrape(async () => metrics.mediaWaiting.set(decoder.waiting));
   const background = new Set<Promise<unknown>>();
 
@@ -140,6 +142,7 @@ export function createIntake(ports: IntakePorts, storage: () => Storage, setting
     uploads,
     transcodes,
     quota,
+    memory,
     acceptsClips: transcoder.isAvailable,
     findFfmpeg: transcoder.findInstallation,
     draw: (svg: string): Promise<Buffer> => decoder.draw(svg),

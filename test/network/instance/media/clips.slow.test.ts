@@ -1,4 +1,4 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import sharp from 'sharp';
@@ -11,6 +11,9 @@ import { download, formOf, postImages, upload } from '../../../support/images.ts
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
+import { Decoder } from '../../../../src/media/decoder.ts';
+import { createMediaMemory, mediaMemoryBytes } from '../../../../src/media/memory.ts';
+import { createTranscoder } from '../../../../src/network/instance/media/clips/transcoder.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
@@ -289,4 +292,22 @@ test('a video is exported and imported, kept as evidence, and swept after its de
   await mutate(`decide(input: { handle: "dora", postId: "${post.id}", measures: [], words: "" })`, token);
   await sweepTwoDays();
   expect(await system.services.images.storage!.store.get(`${id}.original`)).toBeUndefined();
+});
+
+test('a server with 512 MiB transcodes an HD video, and refuses a Full HD one before it decodes it', async () => {
+  const { clock, logger } = system.services;
+  const memory = createMediaMemory(clock, undefined, mediaMemoryBytes(512 * 2 ** 20));
+  const decoder = new Decoder(clock, memory);
+  onTestFinished(() => decoder.close());
+  const transcoder = createTranscoder({ clock, logger, memory }, decoder, [ffmpeg], quiet.signal);
+  async function inspect(size: string) {
+    const folder = await tempDir('clip');
+    await writeFile(join(folder, 'sent'), await generateClip('mp4', pattern(size, 1)));
+    const clip = await transcoder.admit('owner' as never, folder);
+    onTestFinished(() => clip.release());
+    return { clip, job: await clip.inspect(join(folder, 'sent')) };
+  }
+  await expect(inspect('1920x1080')).rejects.toThrow('not have enough memory');
+  const { clip, job } = await inspect('1280x720');
+  expect(await clip.encode(job)).toMatchObject({ width: 1_280 });
 });

@@ -2,11 +2,17 @@ import { createHash } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import sharp from 'sharp';
-import { expect, onTestFinished, test } from 'vitest';
-import { encode } from '../../../../src/media/encode.ts';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { limits } from '../../../../src/config/limits.ts';
+import { estimateClipBytes } from '../../../../src/media/clips/clip-memory.ts';
+import { Decoder } from '../../../../src/media/decoder.ts';
+import { encode, measure } from '../../../../src/media/encode.ts';
+import { createMediaMemory, mediaMemoryBytes } from '../../../../src/media/memory.ts';
+import { systemClock } from '../../../../src/platform/clock.ts';
 import type { Size } from '../../../../src/media/image.ts';
+import { createManualClock } from '../../../support/manual-clock.ts';
 import { sample } from '../../../support/images.ts';
-import { createTempDir } from '../../../support/temp-dir.ts';
+import { createTempDir, tempDir } from '../../../support/temp-dir.ts';
 
 async function encodeFile(file: Buffer, crop?: Size): ReturnType<typeof encode> {
   const folder = await createTempDir('encoding');
@@ -53,4 +59,62 @@ test.each([
   ['a video', Buffer.from('\0\0\0\x18ftypmp42\0\0\0\0mp42isom'), 'MP4 files are not supported'],
 ])('%s is rejected with a specific reason', async (_, file, cause) => {
   await expect(encodeFile(file)).rejects.toThrow(cause);
+});
+
+describe('the memory for media', () => {
+  const mebibyte = 2 ** 20;
+  const ofSmallServer = mediaMemoryBytes(512 * mebibyte);
+  const tooLarge = { code: 'media-too-large', message: expect.stringContaining('not have enough memory') };
+
+  async function jobFor(file: Promise<Buffer>) {
+    const folder = await tempDir('memory');
+    await writeFile(join(folder, 'sent'), await file);
+    return { path: join(folder, 'sent'), folder };
+  }
+
+  test("of a server with 512 MiB fits a phone's photo and screenshot", async () => {
+    for (const file of [
+      plain(8_064, 6_048).jpeg(),
+      plain(4_032, 3_024).jpeg({ progressive: true }),
+      plain(1_290, 2_796).ensureAlpha().png(),
+    ])
+      expect(await measure((await jobFor(file.toBuffer())).path, undefined)).toBeLessThan(ofSmallServer);
+  });
+
+  test('refuses an image by its header, and stops a decoder that outgrows it anyway', async () => {
+    const decoder = new Decoder(systemClock, createMediaMemory(systemClock, undefined, ofSmallServer));
+    onTestFinished(() => decoder.close());
+    // It has few pixels, but the decoder holds hundreds of rows.
+    const wide = await jobFor(plain(500_000, 16).ensureAlpha().png().toBuffer());
+    expect(await measure(wide.path, undefined)).toBeGreaterThan(ofSmallServer);
+    await expect(decoder.encode(wide)).rejects.toMatchObject(tooLarge);
+    await expect(decoder.encode({ ...wide, hasMemory: true })).rejects.toMatchObject(tooLarge);
+    expect(await decoder.encode(await jobFor(plain(64, 48).png().toBuffer()))).toMatchObject({ width: 64 });
+  });
+
+  test.for([
+    [512, 1_280, 720, 1.5, true],
+    [512, 1_920, 1_080, 1.5, false],
+    [700, 1_920, 1_080, 3, true],
+    [700, 3_840, 2_160, 1.5, false],
+    [1_024, 3_840, 2_160, 3, true],
+  ] as const)('of %i MiB and a video of %i by %i pixels of %d bytes: %s', ([machine, width, height, bytesPerPixel, fits]) => {
+    const bytes = estimateClipBytes({ video: { width, height, bytesPerPixel } as never });
+    expect(bytes <= mediaMemoryBytes(machine * mebibyte)).toBe(fits);
+  });
+
+  test('is shared: a file waits for others, lets smaller ones pass, and gives up in time', async () => {
+    const clock = createManualClock();
+    const [uploads, imports] = [createMediaMemory(clock, undefined, 100), createMediaMemory(clock, undefined, 100)];
+    const use = (bytes: number, waitMs: number) => imports.use(bytes, { deadlineMs: clock.monotonicMs() + waitMs }, async () => 'done');
+    const { patient } = await uploads.use(60, { deadlineMs: 0 }, async () => {
+      const [waiting, impatient] = [use(60, Infinity), use(60, limits.mediaMemoryWaitMs).catch((error: unknown) => error)];
+      expect(await use(40, 0)).toBe('done');
+      await clock.advance(limits.mediaMemoryWaitMs + 1_000);
+      expect(await impatient).toMatchObject({ code: 'media-unavailable' });
+      return { patient: waiting };
+    });
+    await clock.advance(1_000);
+    expect(await patient).toBe('done');
+  });
 });

@@ -52,9 +52,9 @@ test('even without a sandbox, a playlist cannot refer to another file', async ()
   const playlist = join(folder.path, 'playlist');
   await writeFile(playlist, 'ffconcat version 1.0\nfile canary.wav\n');
   expect((await run([installation.ffprobe, playlist], { sandbox: 'none' })).stderr).toContain('pcm_s16le');
-  await expect(probe({ installation: { ...installation, sandbox: 'none' }, clock: systemClock }, playlist)).rejects.toThrow(
-    'not supported',
-  );
+  await expect(
+    probe({ installation: { ...installation, sandbox: 'none' }, clock: systemClock, memoryBytes: Infinity }, playlist),
+  ).rejects.toThrow('not supported');
 });
 
 test('a confined program has no environment, a low priority, and limits on memory and file size', async () => {

@@ -4,6 +4,7 @@ import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { createSlots, type Siblings } from '../../../../gateway/siblings.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
+import { estimateClipBytes } from '../../../../media/clips/clip-memory.ts';
 import { encodeClip, type ClipJob } from '../../../../media/clips/encode-clip.ts';
 import { clipInterrupted } from '../../../../media/clips/errors.ts';
 import { findFfmpeg, type Ffmpeg } from '../../../../media/clips/find-ffmpeg.ts';
@@ -11,6 +12,7 @@ import { probe } from '../../../../media/clips/probe.ts';
 import { startWatchdog } from '../../../../media/clips/watchdog.ts';
 import type { Decoder } from '../../../../media/decoder.ts';
 import { MediaError, type Encoded } from '../../../../media/image.ts';
+import type { MediaMemory } from '../../../../media/memory.ts';
 import { thumbnailPathOf } from '../../../../media/receive.ts';
 import { requireSpace } from '../../../../media/save-upload.ts';
 import type { Clock } from '../../../../platform/clock.ts';
@@ -25,6 +27,7 @@ const touchIntervalMs = 60_000;
 interface TranscoderPorts {
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly memory: MediaMemory;
   readonly siblings?: Siblings;
 }
 
@@ -41,7 +44,7 @@ export interface AdmittedClip {
 
 /** Limits how many clips a node holds and transcodes at a time. Aborting `stopping` interrupts them all. */
 export function createTranscoder(ports: TranscoderPorts, decoder: Decoder, ffmpegPaths: readonly string[], stopping: AbortSignal) {
-  const { clock, logger, siblings } = ports;
+  const { clock, logger, memory, siblings } = ports;
   const places = createSlots('clips', { all: limits.clipsWaitingMax, each: limits.clipsWaitingPerUserMax }, siblings);
   // One for each user, so that nobody can occupy them all.
   const turns = createSlots('transcoding', { all: limits.transcodesAtOnceMax, each: 1 }, siblings);
@@ -86,7 +89,7 @@ export function createTranscoder(ports: TranscoderPorts, decoder: Decoder, ffmpe
     const cancel = () => canceling.abort(clipInterrupted());
     stopping.addEventListener('abort', cancel);
     if (stopping.aborted) cancel();
-    const tools = { installation, clock, signal: canceling.signal, watchdog: startWatchdog(folder) };
+    const tools = { installation, clock, memoryBytes: memory.bytesMax, signal: canceling.signal, watchdog: startWatchdog(folder) };
     // The sweeper deletes folders that have not changed for an hour.
     const stopTouching = repeat(ports, { intervalMs: touchIntervalMs, failure: 'could not mark an upload as in use' }, () =>
       utimes(folder, clock.now() / 1_000, clock.now() / 1_000),
@@ -94,6 +97,7 @@ export function createTranscoder(ports: TranscoderPorts, decoder: Decoder, ffmpe
     return {
       async inspect(path) {
         const source = await probes.run(() => probe(tools, path));
+        memory.check(estimateClipBytes(source));
         const thumbnail = thumbnailPathOf(path);
         return { path, folder, source, poster: (await exists(thumbnail)) ? await decoder.encode({ path: thumbnail, folder }) : undefined };
       },
@@ -101,7 +105,8 @@ export function createTranscoder(ports: TranscoderPorts, decoder: Decoder, ffmpe
         await takeTurn(owner, tools.signal);
         try {
           await requireSpace(folder, limits.transcodesAtOnceMax * limits.clipStoredBytesMax);
-          return await encodeClip(tools, decoder, job);
+          const wait = { deadlineMs: clock.monotonicMs() + limits.transcodeMs, signal: tools.signal };
+          return await memory.use(estimateClipBytes(job.source), wait, () => encodeClip(tools, decoder, job));
         } finally {
           await turns.free(owner);
         }
