@@ -94,6 +94,24 @@ export function channels(stage: () => Stage): void {
     await post(guest, 'I will tell').getByText('In Hide committee').waitFor();
   });
 
+  test('after a restore, Home asks a manager to check the members, until they dismiss that', async () => {
+    const [manager] = await signUp(stage().system.urls[0], 'dunlin');
+    const window = await open(manager, '/');
+    // A real rewind would disturb the other features on this stage.
+    const restoredChannels = { restoredAt: new Date().toISOString(), channels: [{ id: 'abc', name: 'Hide committee' }] };
+    await window.route('**/graphql*', async (route) => {
+      if (!route.request().postData()?.includes('restoredChannels')) return route.fallback();
+      const { data } = await (await route.fetch()).json();
+      await route.fulfill({ json: { data: { ...data, restoredChannels } } });
+    });
+    await window.reload();
+    const notice = window.locator('.restored-channels');
+    expect(await notice.getByRole('link', { name: 'Hide committee' }).getAttribute('href')).toContain('/channels/abc?people');
+    expect(await axeViolations(window, '.restored-channels')).toEqual([]);
+    await notice.getByRole('button', { name: 'Dismiss' }).click();
+    await notice.waitFor({ state: 'detached' });
+  });
+
   test('an expelled member sees no cached posts, keeps their draft private, and can delete their own post', async () => {
     await button(guest, 'Audience: Public').click();
     await guest.getByRole('radio', { name: 'Hide committee' }).check();

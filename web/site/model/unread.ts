@@ -9,6 +9,12 @@ export const unreadNotices = signal(0);
 /** The viewer's invitations to channels, and the requests to join those that the viewer manages. */
 export const pendingChannels = signal(0);
 
+/** The private channels whose members the viewer should check after a restore. */
+export const restoredChannels = signal<{
+  readonly restoredAt: string;
+  readonly channels: readonly { readonly id: string; readonly name: string }[];
+} | null>(null);
+
 export const noUnreadConversations: UnreadConversationsQuery = { conversations: 0, requests: 0, privacy: { strangersApart: false } };
 
 /** The value is replaced whenever any conversation changes. */

@@ -1,13 +1,20 @@
+import { storedSignal } from '../../../base/storage.ts';
 import { t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { fullTime } from '../../../ui/time.tsx';
-import { dismissRestore, restoredChannels } from '../../model/restored-channels.ts';
+import { restoredChannels } from '../../model/unread.ts';
+import { viewer } from '../../model/viewer.ts';
 import './restored.css';
+
+const dismissed = storedSignal('dismissed restore', '');
 
 /** Asks a manager to check the members of their private channels, because a restore may have undone removals. */
 export function RestoredChannelsNotice() {
   if (!restoredChannels.value) return null;
   const { restoredAt, channels } = restoredChannels.value;
+  // Several managers may share a browser.
+  const key = `${viewer.value?.id} ${restoredAt}`;
+  if (dismissed.value === key) return null;
   return (
     <section class="restored-channels">
       <p>{t('channels.restored', { time: fullTime(restoredAt) })}</p>
@@ -20,7 +27,7 @@ export function RestoredChannelsNotice() {
           </li>
         ))}
       </ul>
-      <button class="button small" type="button" onClick={dismissRestore}>
+      <button class="button small" type="button" onClick={() => (dismissed.value = key)}>
         {t('announcements.dismiss')}
       </button>
     </section>

@@ -4,7 +4,7 @@ import { lazy } from '../../../ui/lazy.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { outbox } from '../../model/outbox.ts';
 import { publicTimeline, getTimeline, type Timeline } from './timeline.ts';
-import { restoredChannels } from '../../model/restored-channels.ts';
+import { restoredChannels } from '../../model/unread.ts';
 import { viewer } from '../../model/viewer.ts';
 import { CommunityHeader } from '../../components/community-header.tsx';
 import { PageHeader } from '../../components/page-header.tsx';

@@ -1,8 +1,7 @@
 import { effect, signal, untracked } from '@preact/signals';
 import { execute, token } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
-import { pendingChannels, unreadNotices } from '../../model/unread.ts';
-import { latestRestore } from '../../model/restored-channels.ts';
+import { pendingChannels, restoredChannels, unreadNotices } from '../../model/unread.ts';
 import { suspensionPass } from '../../model/suspension-pass.ts';
 import { role } from '../../identity/roles/role.ts';
 import { roleAndNoticesQuery, queueLengthQuery, accountStatusChangesSubscription } from './live.generated.ts';
@@ -21,7 +20,7 @@ async function loadCounters(): Promise<void> {
     if (requestToken !== token.peek()) return;
     [role.value, unreadNotices.value, queueLength.value] = [status.viewerRole, status.unreadStanding, queue?.moderation.waiting ?? 0];
     pendingChannels.value = status.pendingChannelCount;
-    latestRestore.value = status.restoredChannels;
+    restoredChannels.value = status.restoredChannels;
   } catch {
     // The next poll tries again.
   }
@@ -29,7 +28,7 @@ async function loadCounters(): Promise<void> {
 
 effect(() => {
   [role.value, unreadNotices.value, queueLength.value, pendingChannels.value, suspensionPass.value] = [null, 0, 0, 0, null];
-  latestRestore.value = null;
+  restoredChannels.value = null;
   if (token.value === null) return undefined;
   void loadCounters();
   return untracked(() =>
