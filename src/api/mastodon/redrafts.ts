@@ -1,7 +1,6 @@
-import type { UserId } from '../../events/ids.ts';
 import { expectRedraft, holdBackRedraft } from '../../network/content/redrafts/service.ts';
 import type { MessageRow } from '../../network/messaging/direct-messages/queries/messages.ts';
-import { channelUrl, parseChannelId, type PostChannel } from '../../network/model/channel.ts';
+import { channelUrl, type PostChannel } from '../../network/model/channel.ts';
 import type { Context } from '../../network/model/context.ts';
 import { handlesIn } from '../../text/addresses.ts';
 import { invalid } from './transport/errors.ts';
@@ -19,17 +18,17 @@ interface Editable {
 }
 
 const lineStart = '→ http';
-const lineEnd = /\/channels\/([\da-f-]{36})#post-here/;
+const lineEnd = /\/channels\/([\w-]{1,72})#post-here/;
 
 export function withChannelLine({ text, channel }: Omit<Editable, 'id'>, { clientInfo }: Context): string {
   return channel ? `${text}\n\n→ ${channelUrl(clientInfo.publicUrl, channel.id)}#post-here` : text;
 }
 
-/** The author may have written more after the line. */
-export function takeChannelLine(text: string): { readonly text: string; readonly channelId?: UserId } {
+/** The author may have written more after the line. If they have damaged its id, that leads to a refusal. */
+export function takeChannelLine(text: string): { readonly text: string; readonly channelId?: string } {
   const end = lineEnd.exec(text);
   const start = end ? text.lastIndexOf(lineStart, end.index) : -1;
-  const channelId = end && start >= 0 && !/\s/.test(text.slice(start + lineStart.length, end.index)) && parseChannelId(end[1]!);
+  const channelId = end && start >= 0 && !/\s/.test(text.slice(start + lineStart.length, end.index)) && end[1];
   return channelId ? { text: text.slice(0, start).trimEnd() + text.slice(end.index + end[0].length), channelId } : { text };
 }
 

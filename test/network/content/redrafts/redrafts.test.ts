@@ -59,6 +59,7 @@ test('a redraft is refused if a manager removed the post first, or its author ha
   await manager.act('removeChannelPost', `id: "${postId}"`);
   expect(await app.refusal('DELETE', `statuses/${status.id}`)).toMatch(/^404/);
   expect(await app.refusal('POST', 'statuses', { status: 'The minutes', visibility: 'private' })).toEqual(refused);
+  expect(await app.refusal('POST', 'statuses', { status: text.replace(/.#post/, '#post'), visibility: 'public' })).toMatch(/^404/);
   await setRole(ann, 'NONE');
   expect(await app.refusal('POST', 'statuses', { status: text, visibility: 'private' })).toMatch(/^404/);
 });
