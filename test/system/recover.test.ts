@@ -152,7 +152,8 @@ test.for(['v2', 'v4'])('a released backup (%s) is recovered up to an event', slo
   const events = await readEventIds(`whole-${set}`);
   const kept = events.slice(0, Math.floor(events.length * 0.8));
   expect(await run(['recover', file, at(set), '--until', kept.at(-1)!])).toContain('since the backup of');
-  expect(await readEventIds(set)).toEqual(kept);
+  // The restrictions that the recovery keeps follow as new events.
+  expect((await readEventIds(set)).filter((id) => events.includes(id))).toEqual(kept);
   await start(set);
   await run(['verify', '--media', '--data', at(set)]);
   if (set === 'v2') return;
