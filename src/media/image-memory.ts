@@ -58,7 +58,8 @@ function heldPerPixel(
 }
 
 /** WebP, which is used for transparency, animations and graphics, takes more than JPEG. */
-function encodingPerPixel({ header, frames, isGraphic }: Plan): number {
-  if (header.hasAlpha || frames > 1) return isGraphic ? 25 : 30;
+function encodingPerPixel({ header, frames, isGraphic, stored }: Plan): number {
+  const isScaled = stored.width * stored.height < header.width * header.height;
+  if (header.hasAlpha || frames > 1) return isGraphic && !isScaled ? 25 : 30;
   return isGraphic ? 18 : 10;
 }
