@@ -104,9 +104,9 @@ test('retractions and changes wait out a domain suspension, come before anything
 
   await runJob('set-domain-rule', { domain: peer.host, severity: 'suspend', rejectMedia: false, rejectReports: false, dryRun: false });
   await expect.poll(() => relatedHandles(ada, 'followers'), { timeout: 45_000 }).toEqual([]);
+  await ada.act('editPost', `id: "${(await ada.post('Never sent')).id}", text: "Not even now"`);
   await ada.act('block', `handle: "${dan.handle}"`);
   await ada.act('deletePost', `id: "${id}"`);
-  await ada.act('editPost', `id: "${(await ada.post('Never sent')).id}", text: "Not even now"`);
   for (const text of ['Second', 'Third']) {
     await ada.act('editPost', `id: "${edited.id}", text: "${text}"`);
     await system.settled();

@@ -33,19 +33,22 @@ function silencing(fault: Fault): Fault {
   return async (world, site, other) => {
     const end = await fault(world, site, other);
     const sent = () => other.link.requests.filter(({ from }) => from === site.host).map(({ body }) => body);
-    const [author, before] = [world.pick(site.users), sent().length];
-    const text = await world.post(author, 'public');
-    await edit(
-      world,
-      author,
-      (await site.readPosts()).find((post) => post.text === text)!,
-    );
+    const [before, withheld] = [sent().length, new Array<string>()];
+    for (const author of site.users) {
+      const text = await world.post(author, 'public');
+      await edit(
+        world,
+        author,
+        (await site.readPosts()).find((post) => post.text === text)!,
+      );
+      withheld.push(text);
+    }
     return async () => {
       await world.settle();
       if (sent().length > before) world.fail(`${site.host} has sent ${sent()[before] || 'a fetch'}`);
       await end();
       await world.retry();
-      if (sent().some((body) => body.includes(`>${text}<`))) world.fail(`${other.host} was sent "${text}"`);
+      for (const text of withheld) if (sent().some((body) => body.includes(`>${text}<`))) world.fail(`${other.host} was sent "${text}"`);
     };
   };
 }

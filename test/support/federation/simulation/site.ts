@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import assert from 'node:assert/strict';
 import type { Link } from './link.ts';
 import { createFreshData, freshData } from '../../fresh-data.ts';
+import { runRechecks } from '../rechecks.ts';
 import { signUp } from '../../user-client.ts';
 import { startFederatedSystem, type FederatedSystem } from '../system.ts';
 import { runCommand } from '../../command-line.ts';
@@ -39,6 +40,9 @@ export class SimulatedSite {
   async create(): Promise<void> {
     await createFreshData(this.#data);
     await this.#start();
+    // Otherwise the comparison that follows a first start would repair what the first fault has left.
+    await this.system.settled();
+    await runRechecks(this.system);
     await signUp(this.system.urls[0], ...this.users.map((user) => this.handleOf(user)));
   }
 
