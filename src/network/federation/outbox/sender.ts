@@ -97,8 +97,7 @@ export class OutboxSender {
     const { host, wasSuspended } = leased;
     try {
       if (!this.#services.federation.domains.allows(host)) await this.#keepSuspended(leased);
-      // Activities are written from the current state, in which the host's accounts would still be hidden.
-      else if (wasSuspended && (await isBeingRestored(this.#services, host))) await this.#queue.repeatTurn(host);
+      else if (wasSuspended) await this.#endSuspension(host);
       else await this.#queue.release(host, await this.#sendLanes(leased));
     } catch (error) {
       this.#warn(error);
@@ -112,6 +111,12 @@ export class OutboxSender {
     await this.#queue.release(host, { hasDelivered: false, isSuspended: true });
     // The suspension may have ended during the turn.
     if (this.#services.federation.domains.allows(host)) this.#checkedRules = undefined;
+  }
+
+  /** Activities are written from the current state, so they wait until the host's accounts are no longer hidden. */
+  async #endSuspension(host: string): Promise<void> {
+    if (await isBeingRestored(this.#services, host)) await this.#queue.repeatTurn(host);
+    else await this.#queue.release(host, { hasDelivered: false });
   }
 
   async #findSuspensionStart(host: string): Promise<number | undefined> {
