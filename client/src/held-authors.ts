@@ -2,7 +2,7 @@ import type { MigrationRow } from './migrate.ts';
 
 /**
  * The users whose rows were invalid in one migration. Such a row may have said that the account is private. The server holds back their
- * posts too, but it cannot if the row was too large to send or had no id.
+ * posts too, but it cannot if the row had no valid id.
  */
 export class HeldAuthors {
   readonly #ids = new Set<string>();

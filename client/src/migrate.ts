@@ -60,6 +60,8 @@ interface Entry {
   readonly row: MigrationRow;
   readonly line: string;
   readonly bytes: number;
+  /** The line stands in for a row that has already been reported as rejected. */
+  readonly isStandIn?: true;
 }
 
 /** Sends one batch at a time, so that the rows need not fit in memory. A batch is safe to retry. */
@@ -76,8 +78,10 @@ export async function migrate(context: ClientContext, rows: Rows, options: Migra
     const batch: Entry[] = [];
     for (const entry of entries) {
       const reason = held.explain(entry.row);
-      if (entry.bytes > migrationBytesMax) await reject(entry.row, 'row-invalid', `A row can have at most ${migrationBytesMax} bytes.`);
-      else if (reason === undefined) batch.push(entry);
+      if (entry.bytes > migrationBytesMax) {
+        await reject(entry.row, 'row-invalid', `A row can have at most ${migrationBytesMax} bytes.`);
+        batch.push(...standInFor(entry));
+      } else if (reason === undefined) batch.push(entry);
       else await reject(entry.row, 'user-rejected', reason);
     }
     if (batch.length === 0) continue;
@@ -93,11 +97,19 @@ export async function migrate(context: ClientContext, rows: Rows, options: Migra
         ),
     );
     if (position) context.position.advanceTo(position);
-    for (const { line, code, message } of rejected) await reject(batch[line - 1]!.row, code, message);
+    for (const { line, code, message } of rejected) if (!batch[line - 1]!.isStandIn) await reject(batch[line - 1]!.row, code, message);
     totals = { ...totals, created: totals.created + created, unchanged: totals.unchanged + unchanged };
     options.onProgress?.(totals);
   }
   return totals;
+}
+
+/** The server must learn that a user's row was rejected, to hold back their posts in later migrations too. It rejects the unknown field. */
+function standInFor(entry: Entry): Entry[] {
+  if (entry.row.type !== 'user') return [];
+  const line = `${JSON.stringify({ type: 'user', id: String(entry.row.id), tooLarge: true })}\n`;
+  // A character takes up to three bytes.
+  return 3 * line.length > migrationBytesMax ? [] : [{ ...entry, line, isStandIn: true }];
 }
 
 /** A user's row decides who can read their posts, so it overtakes the other rows. Those stay in order. */

@@ -25,6 +25,7 @@ export const migrateJob = defineJob('migrate', { rows: pathArg, report: optional
     random,
     namespace: log.namespace,
     logId: log.id,
+    evidenceLog: log,
     logTail: async () => (await log.tail())?.position,
     commands: throttledCommands(node),
     siteKey: key === undefined ? undefined : createSiteKey(key, random),

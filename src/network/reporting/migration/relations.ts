@@ -1,4 +1,5 @@
 import { waitForLogTail } from '../../model/read-your-writes.ts';
+import { findEndedFollows } from './ended-follows.ts';
 import { notFound, type Outcome, type Rejected } from './outcome.ts';
 import { findMigratedPosts, findMigratedRequests, type KnownUser } from './queries.ts';
 import type { MigratedFollow, MigratedLike } from './rows.ts';
@@ -10,7 +11,13 @@ type Users = ReadonlyMap<string, KnownUser>;
 type Planned = Rejected | (Write & { readonly line: number; readonly user: string });
 
 /** The follows of a private account are accepted in a second step. If that is interrupted, repeating the rows completes it. */
-export async function migrateFollows(services: MigrationServices, rows: readonly MigratedFollow[], users: Users): Promise<Outcome[]> {
+export async function migrateFollows(services: MigrationServices, all: readonly MigratedFollow[], users: Users): Promise<Outcome[]> {
+  const followOf = ({ follower, followee }: MigratedFollow) => {
+    const [followerId, followeeId] = [users.get(follower)?.userId, users.get(followee)?.userId];
+    return followerId && followeeId ? [{ followerId, followeeId }] : [];
+  };
+  const isEnded = await findEndedFollows(services, all.flatMap(followOf));
+  const rows = all.filter((row) => !followOf(row).some(isEnded));
   const outcomes = await send(
     services,
     rows.map(({ line, follower, followee, createdAt }): Planned => {
@@ -19,6 +26,7 @@ export async function migrateFollows(services: MigrationServices, rows: readonly
       return { line, user: follower, userId, command: { type: 'MigrateFollow', followeeId, originalTime: timeOf(services, createdAt) } };
     }),
   );
+  outcomes.push(...Array.from({ length: all.length - rows.length }, () => 'unchanged' as const));
   const ofPrivate = rows.flatMap((row) => {
     const [follower, followee] = [users.get(row.follower), users.get(row.followee)];
     return follower && followee?.locked ? { followerId: follower.userId, followeeId: followee.userId } : [];

@@ -10,7 +10,7 @@ import type { Outcome } from './outcome.ts';
 /** What a migration needs, which both a gateway and `starling import` have. */
 export type MigrationServices = Pick<
   NetworkServices,
-  'database' | 'namespace' | 'logId' | 'logTail' | 'caughtUp' | 'commands' | 'clock' | 'random' | 'siteKey'
+  'database' | 'namespace' | 'logId' | 'logTail' | 'evidenceLog' | 'caughtUp' | 'commands' | 'clock' | 'random' | 'siteKey'
 > &
   Partial<Pick<NetworkServices, 'operators'>>;
 

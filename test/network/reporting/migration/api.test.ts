@@ -2,6 +2,8 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { MigrationRow } from '../../../../client/src/index.ts';
+import type { Command } from '../../../../src/actors/decider.ts';
+import { newCommandId, type UserId, userIdOf } from '../../../../src/events/ids.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { codeBlocksOf } from '../../../support/code-blocks.ts';
 import { gql } from '../../../support/graphql-client.ts';
@@ -214,6 +216,7 @@ test('the client sends users first, and holds back posts for the rows that the s
   const codes = await run(...posts, ...filler, user(late.externalId, { locked: true }), tooLarge);
   expect([codes.get('of late'), codes.get('of large')]).toEqual([undefined, 'user-rejected']);
   expect(await find('of late', 'id')).toBeNull();
+  expect((await run(posts[1]!)).get('of large'), 'in a later migration').toBe('user-rejected');
   const withoutId = { type: 'user', user_id: nameless.externalId, locked: true };
   expect((await run(withoutId, ...filler, post('of nameless', nameless.externalId, 1))).get('of nameless')).toBe('user-rejected');
 });
@@ -255,6 +258,26 @@ test('running it again revives nothing that was undone or deleted, also after an
   const changed = [post('goes', 'u1', 5), post('goes', 'u2', 2), post('of u3', 'u1', 3), user('u3', { handle: 'another' })];
   for (const row of changed) expect(await send([row])).toMatchObject({ created: 0 });
   expect(await logLength()).toBe(before);
+});
+
+test('a follow row does not undo a removal or a lifted block, even if the log lacks the follow, as after a recovery', async () => {
+  await send([user('star', { locked: true }), ...['removed', 'blocked', 'blocker', 'welcome'].map((id) => user(id))]);
+  const { commands, log, random } = product.system.node;
+  const [star, removed, blocked, blocker] = await Promise.all(
+    ['star', 'removed', 'blocked', 'blocker'].map(async (id) =>
+      userIdOf((await as(id, '{ viewer { handle } }')).viewer.handle, log.namespace),
+    ),
+  );
+  const act = (userId: UserId, command: Command) =>
+    commands.sendAll(userId, [{ commandId: newCommandId(random), clientChose: false, command }]);
+  await act(star!, { type: 'RemoveFollower', followerId: removed! });
+  for (const type of ['BlockUser', 'UnblockUser'] as const) {
+    await act(star!, { type, otherId: blocked! });
+    await act(blocker!, { type, otherId: star! });
+  }
+  const follows = ['removed', 'blocked', 'blocker', 'welcome'].map((follower) => ({ type: 'follow', follower, followee: 'star' }));
+  expect(await send(follows)).toMatchObject({ created: 1, unchanged: 3, rejected: [] });
+  expect(await as('star', '{ viewer { followerCount } }')).toEqual({ viewer: { followerCount: 1 } });
 });
 
 test('a deleted account that had logged in first does not return, and neither do its rows after a new sign-up', async () => {
