@@ -168,7 +168,8 @@ async function withMarks<File extends FollowsFile | ReactionsFile>(
   usedBy: (file: File) => number[],
   reading: ReadContext,
 ): Promise<File> {
-  return { ...file, ...(await surveyColumns(file.path, file.layout, usedBy(file), reading)) };
+  // Follows and reactions have no audience that a group could narrow.
+  return { ...file, ...(await surveyColumns(file.path, file.layout, usedBy(file), { ...reading, ifAddressed: 'keep' })) };
 }
 
 interface CheckState extends CheckContext {

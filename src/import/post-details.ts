@@ -60,11 +60,13 @@ export function parseDetailCells(row: Row, columns: DetailColumns): PostDetails 
   const cell = (name: keyof DetailColumns) => cells(name).find(isFilled);
   const isSet = (name: keyof DetailColumns) => cells(name).some((text) => isFilled(text) && parseBoolean(text) !== false);
   // Here, "None" can also mean that nobody may see the post.
-  const word = cells('visibility').find((text) => isFilled(text) || text === 'None') ?? 'public';
-  const audience = parseAudience(word);
-  if (audience === undefined)
+  const words = cells('visibility').filter((text) => isFilled(text) || text === 'None');
+  const word = words.find((text) => parseAudience(text) === undefined);
+  if (word !== undefined)
     return `the visibility ${quote(word)} is not supported: change it to public, unlisted or followers, or skip such posts with --skip-values COLUMN=VALUE`;
-  const details = toPostDetails(isSet('protected') ? 'followers' : audience, cell('warning'), isSet('sensitive'));
+  const stated = words.map(parseAudience);
+  const narrowest = (['followers', 'unlisted'] as const).find((audience) => stated.includes(audience)) ?? 'public';
+  const details = toPostDetails(isSet('protected') ? 'followers' : narrowest, cell('warning'), isSet('sensitive'));
   if (!hasValidWarning(details)) return 'the content warning is too long or damaged';
   return Object.keys(details).length > 0 ? details : undefined;
 }

@@ -15,7 +15,7 @@ import { unescapeHtml, paragraphsToText } from './text/markup.ts';
 import { isMissingText } from '../text/cells.ts';
 import { concernsAudience } from '../text/row-marks.ts';
 import { isBlank, oneColumn, type Row } from './text/rows.ts';
-import { type FileUser, type Naming, parseUser, invalidUserMessage } from './users.ts';
+import { type FileUser, type Naming, handleOf, parseUser, invalidUserMessage, quote } from './users.ts';
 import { parseDateCell } from './columns/dates.ts';
 import { checkMarks, excludedReason, type Excluded, type MarkColumn } from './columns/marks.ts';
 import type { SurveyedColumns } from './columns/survey.ts';
@@ -76,6 +76,8 @@ export interface PostsTable extends TextFile {
   readonly images?: ImageColumns | undefined;
   /** Its layout has all the columns that are read. */
   readonly surveyed?: SurveyedColumns;
+  /** The column in which a private author's rows must state their audience, unless the operator has said what an empty cell means. */
+  readonly unclearIfEmpty?: string | undefined;
   /** The column with the original dates, and the latest date that it may contain. The posts then become history. */
   readonly date?: { readonly at: number; readonly now: number } | undefined;
   /** The texts are HTML-escaped, with "&amp;" for "&". */
@@ -118,15 +120,20 @@ export function hasAuthors(file: PostsFile): boolean {
 export function readPosts(file: PostsFile, onSkipped?: OnSkipped): AsyncGenerator<readonly Post[]> {
   if (file.format === 'archive') return inBatches(file.posts);
   if (file.format === 'lines') return readPostLines(file);
-  return withoutExcluded(file.areNewestFirst ? readReversed(file) : readPostRows(file), onSkipped);
+  return withoutExcluded(file, file.areNewestFirst ? readReversed(file) : readPostRows(file), onSkipped);
 }
 
-/** `statesAudience` is set on a reply whose row says who can read it. `isPrivate` is set on a row that is excluded for its audience. */
-type TableRow = (Post & { readonly statesAudience?: true }) | (Excluded & Pick<Post, 'id' | 'line'> & { readonly isPrivate: boolean });
+/** `lacksAudience` is set on a row that does not say who can read it. `isPrivate` is set on a row that is excluded for its audience. */
+type TableRow = (Post & { readonly lacksAudience?: true }) | (Excluded & Pick<Post, 'id' | 'line'> & { readonly isPrivate: boolean });
 
 /** A repost goes with its original, because its row may repeat the text. A reply in a private thread is not public by default. */
-async function* withoutExcluded(batches: AsyncIterable<readonly TableRow[]>, onSkipped?: OnSkipped): AsyncGenerator<readonly Post[]> {
+async function* withoutExcluded(
+  file: PostsTable,
+  batches: AsyncIterable<readonly TableRow[]>,
+  onSkipped?: OnSkipped,
+): AsyncGenerator<readonly Post[]> {
   const [excludedIds, privateIds] = [new Set<string | undefined>(), new Set<string | undefined>()];
+  const checkAudience = createAudienceCheck(file);
   function skip({ id, line }: TableRow, what: string, isPrivate: boolean): [] {
     if (id !== undefined) excludedIds.add(id);
     if (id !== undefined && isPrivate) privateIds.add(id);
@@ -135,14 +142,32 @@ async function* withoutExcluded(batches: AsyncIterable<readonly TableRow[]>, onS
   }
   function screen(row: TableRow): Post | [] {
     if ('excludedBy' in row) return skip(row, excludedReason('posts', row.excludedBy), row.isPrivate);
-    const { statesAudience, ...post } = row;
+    const { lacksAudience = false, ...post } = row;
     if (excludedIds.has(post.reposts) || privateIds.has(post.reposts)) return skip(row, 'reposts of private or deleted posts', false);
-    if (privateIds.has(post.replyTo) && !statesAudience)
+    if (privateIds.has(post.replyTo) && lacksAudience)
       return skip(row, 'replies to private posts that have no audience of their own', true);
     if (post.id !== undefined && post.details?.visibility === 'followers') privateIds.add(post.id);
+    if (post.reposts === undefined) checkAudience(post, lacksAudience);
     return post;
   }
   for await (const batch of batches) yield batch.flatMap((row) => screen(row));
+}
+
+/** The file makes the author of a followers-only post private, so their posts without an audience are not public by default. */
+function createAudienceCheck({ path, unclearIfEmpty: column }: PostsTable): (post: Post, lacksAudience: boolean) => void {
+  const [privateAuthors, unclearAuthors] = [new Set<Post['author']>(), new Set<Post['author']>()];
+  return ({ author, details }, lacksAudience) => {
+    if (column === undefined || author === undefined) return;
+    if (details?.visibility === 'followers') privateAuthors.add(author);
+    else if (lacksAudience) unclearAuthors.add(author);
+    if (!privateAuthors.has(author) || !unclearAuthors.has(author)) return;
+    const pair = quote(`${column}=`);
+    throw new ImportFileError(
+      path,
+      undefined,
+      `the column ${quote(column)} is empty in a row of ${quote(handleOf(author))}, whose account other rows make private. Fill it in, or add --keep-values ${pair} to publish such rows, or --skip-values ${pair} to skip them`,
+    );
+  };
 }
 
 async function* readReversed(file: PostsTable): AsyncGenerator<readonly TableRow[]> {
@@ -237,7 +262,7 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
     ...media,
     ...(details && { details }),
     ...(time !== undefined && { time }),
-    ...('replyTo' in links && hasOwnAudience(row, file) && { statesAudience: true as const }),
+    ...((file.unclearIfEmpty !== undefined || 'replyTo' in links) && !hasOwnAudience(row, file) && { lacksAudience: true as const }),
   };
   if (file.author === undefined) return { ...post, author: writer };
   const author = parseUser(row[file.author], naming);

@@ -82,9 +82,17 @@ export async function openPosts(
     images,
     date,
     surveyed: { ...surveyed, marks },
+    unclearIfEmpty: findUnclearIfEmpty(file, reading),
     areEscaped: await areEscaped(readTextColumn(file)),
     areNewestFirst: await areNewestFirst(file),
   };
+}
+
+/** An empty `followers_only` plainly means "no", whereas an empty `visibility` may mean "as the account". */
+function findUnclearIfEmpty({ layout, details }: PostsTable, { chosenValues }: ReadContext): string | undefined {
+  const names = [...(details?.visibility ?? []), ...(details?.protected ?? [])].map((at) => layout.header![at]!.trim());
+  if (names.some((name) => chosenValues?.isKept(name, ''))) return undefined;
+  return names.find((name) => !normalizeName(name).endsWith('followers only'));
 }
 
 function findDateColumn(file: PostLines | PostsTable, name: string): PostsTable['date'] {

@@ -10,12 +10,13 @@ export type Mark = (cell: string) => Verdict;
 
 const subject = '(?:(?:post|comment|user|author|account) )?(?:(?:is|was|has) ?)?';
 const removed = 'deleted|soft deleted|removed|trashed|discarded|destroyed|hidden|unpublished|rejected|unfollowed|banned|suspended';
-const restricted = 'private|secret|confidential|direct(?: ?message)?|dm|private message|(?:friends|members|me|local) ?only|only me';
+const restricted =
+  'private|secret|confidential|direct(?: ?message)?|dm|private message|whisper|internal|restricted|non ?public|(?:friends|members|me|local|mutuals|staff|admins?|moderators?|mods|team|subscribers|supporters) ?only|only me';
 const unfinished = 'draft|auto draft|pending|unapproved|scheduled|spam';
 
 const excludingName = new RegExp(`^${subject}(?:${removed}|${restricted}|${unfinished})(?: flag)?$`);
 const excludingEventName = new RegExp(`^${subject}(?:(?:${removed}|deletion|delete) ?(?:at|on|date|time|by(?: id)?)|date (?:${removed}))$`);
-const includingName = new RegExp(`^${subject}(?:public|visible|published|approved|accepted|active)(?: flag)?$`);
+const includingName = new RegExp(`^${subject}(?:public|visible|published|approved|accepted|active|federated)(?: flag)?$`);
 const includingEventName = /^(?:published|approved|accepted) (?:at|on)$/;
 const audienceName = /^(?:privacy|audience|access)(?: (?:level|setting|type))?$/;
 const statusName = /^(?:(?:post|follow|moderation|review|approval|publication|publish) )?(?:status|state)$/;
@@ -28,13 +29,16 @@ const audienceWord = new RegExp(String.raw`\b(?:${restricted}|public|privacy|aud
 const harmlessName = /^(?:retweeted|quoted?|reblog|renote|reply)\b|\b(?:count|total)$/;
 
 /** Such a column usually means something else, so only its values can make it a mark. */
-const generalName = /^(?:(?:(?:post|message) )?(?:type|kind)|to)$|(?:^| )(?:status|state)$/;
+const generalName = /^(?:(?:(?:post|message) )?(?:type|kind)|archetype)$|(?:^| )(?:status|state)$/;
+
+const addressName =
+  /^(?:to|b?cc|bto|(?:(?:post|to|target) )?(?:channel|group|community|communities|room|chat|team|space|workspace|guild)s?(?: (?:ids?|id str|name|slug|title))?)$/;
 
 const excludingValue = new RegExp(`^(?:${removed}|${restricted}|${unfinished}|trash|requested|blocked)$`);
 const includingValue =
   /^(?:public|publish(?:ed)?|posted|live|online|visible|active|approved|accepted|confirmed|following|normal|ok|edited)$/;
 const suspiciousValue = new RegExp(
-  String.raw`\b(?:${removed}|${restricted}|${unfinished}|trash|friends|followers|members|internal|restricted|protected|unlisted|circle|whisper|pm|revision|archived)\b`,
+  String.raw`\b(?:${removed}|${restricted}|${unfinished}|trash|friends|followers|members|protected|unlisted|circle|pm|revision|archived)\b`,
 );
 
 /** Returns undefined if the name does not suggest that the column keeps rows from the public. */
@@ -56,14 +60,18 @@ export function findMark(column: string): Mark | undefined {
 export function findGeneralMark(column: string): Mark | undefined {
   const name = normalizeName(column.slice(0, 200));
   if (!generalName.test(name) || (statusName.test(name) && name !== 'state') || harmlessName.test(name)) return undefined;
-  // ActivityPub's addressing, which only the reader of an outbox understands.
-  if (name === 'to') return (cell) => (/^(?:\[|https?:)/.test(cell) && !/\bPublic\b/.test(cell) ? 'unclear' : 'keep');
   return judgeGeneral;
+}
+
+/** For a column such as `channel_id` or `to`, which says where a post was sent, but not who could read it there. */
+export function findAddressMark(column: string, verdict: Verdict = 'unclear'): Mark | undefined {
+  if (!addressName.test(normalizeName(column.slice(0, 200)))) return undefined;
+  return (cell) => (isUnset(cell) || /(?:^|#|as:|")Public(?:"|$)/.test(cell) ? 'keep' : verdict);
 }
 
 /** Whether a column's name, or a value, is about who may read a row, as opposed to whether the row exists. */
 export function concernsAudience(nameOrValue: string): boolean {
-  return audienceWord.test(normalizeName(nameOrValue.slice(0, 200)));
+  return audienceWord.test(normalizeName(nameOrValue.slice(0, 200))) || findAddressMark(nameOrValue) !== undefined;
 }
 
 function judgeStatus(cell: string): Verdict {

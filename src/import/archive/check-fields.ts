@@ -15,7 +15,8 @@ export function checkFields(record: JsonRecord, known: ReadonlySet<string>, file
   const row: string[] = [];
   for (const [name, value] of Object.entries(record)) {
     if (known.has(name) || value === null) continue;
-    const mark = accountFor(name, file, reading);
+    // An archive cannot be corrected, so a post in a channel or group is skipped and does not stop the import.
+    const mark = accountFor(name, file, { ...reading, ifAddressed: 'skip' });
     if (mark) columns.push({ name, mark, at: row.push(toCell(value)) - 1 });
   }
   const found = checkMarks(row, columns);

@@ -19,6 +19,10 @@ export class ChosenValues {
     for (const each of skipped) this.#add(each, 'skip');
   }
 
+  isKept(column: string, value: string): boolean {
+    return this.#verdicts.get(toKey(column))?.get(toKey(value)) === 'keep';
+  }
+
   /** `mark` judges the other values. Returns undefined if nothing was chosen for the column. */
   applyTo(column: string, mark: Mark | undefined): Mark | undefined {
     const verdicts = this.#verdicts.get(toKey(column));

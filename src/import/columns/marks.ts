@@ -1,5 +1,5 @@
 import { systemClock } from '../../platform/clock.ts';
-import { findGeneralMark, findMark, type Mark } from '../../text/row-marks.ts';
+import { findAddressMark, findGeneralMark, findMark, type Mark, type Verdict } from '../../text/row-marks.ts';
 import type { InputFile } from '../text/input-file.ts';
 import type { Row } from '../text/rows.ts';
 import { quote } from '../users.ts';
@@ -12,6 +12,8 @@ export interface ColumnContext {
   /** Columns that do not mark rows as private or deleted, whatever their names suggest. */
   readonly ignoreColumns?: readonly string[] | undefined;
   readonly chosenValues?: ChosenValues;
+  /** What becomes of a row that names a channel, a group or a recipient. By default, it is unclear. */
+  readonly ifAddressed?: Verdict;
 }
 
 /** A column that can mark a row as private or deleted. */
@@ -50,9 +52,11 @@ function describeUnclearCell(column: string, cell: string): string {
 export const excludedReason = (kind: string, column: string): string => `${kind} that the column ${quote(column)} excludes`;
 
 /** Returns undefined for a column that is no mark, or that the operator has chosen to ignore. */
-export function findMarkUnlessIgnored(name: string, { ignoreColumns = [], chosenValues }: ColumnContext): Mark | undefined {
+export function findMarkUnlessIgnored(name: string, { ignoreColumns = [], chosenValues, ifAddressed }: ColumnContext): Mark | undefined {
   const isIgnored = ignoreColumns.some((each) => each.toLowerCase() === name.trim().toLowerCase());
-  const mark = isIgnored ? undefined : withoutScheduled(name, findMark(name) ?? findGeneralMark(name));
+  const mark = isIgnored
+    ? undefined
+    : withoutScheduled(name, findMark(name) ?? findGeneralMark(name) ?? findAddressMark(name, ifAddressed));
   return chosenValues?.applyTo(name, mark) ?? mark;
 }
 
@@ -66,6 +70,6 @@ function withoutScheduled(name: string, mark: Mark | undefined): Mark | undefine
 /** Returns the mark of a column that the caller does not read. It reports the column as ignored if it is none, or probably none. */
 export function accountFor(name: string, file: InputFile, reading: ColumnContext): Mark | undefined {
   const mark = findMarkUnlessIgnored(name, reading);
-  if (mark === undefined || findGeneralMark(name)) reading.ignored.add(file, 'columns', [name]);
+  if (mark === undefined || findGeneralMark(name) || findAddressMark(name)) reading.ignored.add(file, 'columns', [name]);
   return mark;
 }

@@ -1,5 +1,5 @@
 import { isRecord } from '../../platform/json.ts';
-import { findGeneralMark, findMark } from '../../text/row-marks.ts';
+import { findAddressMark, findGeneralMark, findMark } from '../../text/row-marks.ts';
 import { type JsonRecord, type RecordPath, readRecords } from './records.ts';
 import type { Row, RowBatch } from './rows.ts';
 
@@ -45,7 +45,8 @@ function flattenRecord(record: JsonRecord): Map<string, string> {
     else if (isRecord(value) && depth < 2) for (const [key, inner] of Object.entries(value)) add(`${name}.${key}`, inner, depth + 1);
     else if (Array.isArray(value) && listNames.test(name) && !value.some(isRecord)) cells.set(name, value.join('|'));
     // Without a cell, a list such as `"visibility": ["friends"]` would look like no restriction.
-    else if (Array.isArray(value) && value.length > 0 && (findMark(name) ?? findGeneralMark(name))) cells.set(name, JSON.stringify(value));
+    else if (Array.isArray(value) && value.length > 0 && (findMark(name) ?? findGeneralMark(name) ?? findAddressMark(name)))
+      cells.set(name, JSON.stringify(value));
     else if (Array.isArray(value)) for (const { type, id } of value.filter(isRecord)) addReference(type, id);
   };
   // Twitter's `referenced_tweets`: `[{ "type": "replied_to", "id": "17" }]`.

@@ -77,13 +77,45 @@ describe('a table of posts', () => {
     await expect(check({ 'posts.json': JSON.stringify(records) })).rejects.toThrow(/is unclear|is not supported/);
   });
 
+  test.for(['channel_id', 'groupId', 'to', 'community'])(
+    'stops at a row with a %s, unless that column is to be ignored',
+    async (column) => {
+      const files = { 'posts.csv': `author,text,${column}\nada,one,\nada,two,staff\n` };
+      await expect(check(files)).rejects.toThrow(`--ignore-columns "${column}"`);
+      expect((await check(files, { ignoreColumns: [column] })).texts).toEqual(['one', 'two']);
+      expect((await check({ 'follows.csv': `follower,followee,${column}\nada,ben,staff\n` })).userIndex.follows).toBe(1);
+    },
+  );
+
+  test('takes the narrower of two visibilities', async () => {
+    const table = (value: string) => check({ 'posts.csv': `author,text,visibility,Visibility\nada,one,public,${value}\n` });
+    expect((await table('followers')).posts[0]!.details).toEqual({ visibility: 'followers' });
+    await expect(table('direct')).rejects.toThrow('is not supported');
+  });
+
+  test('stops at an empty visibility of an author whom it makes private, until the operator says what that means', async () => {
+    const files = { 'posts.csv': 'author,text,visibility\nada,one,\nben,two,\nada,three,followers\n' };
+    await expect(check(files)).rejects.toThrow(/a row of "ada".*--keep-values "visibility="/);
+    expect((await check(files, parseImportArguments({ keepValues: 'visibility=' }))).texts).toEqual(['one', 'two', 'three']);
+    expect((await check(files, parseImportArguments({ skipValues: 'visibility=' }))).texts).toEqual(['three']);
+    for (const table of ['visibility\nben,one,\nada,two,followers', 'followers_only\nada,one,\nada,two,true'])
+      expect((await check({ 'posts.csv': `author,text,${table}\n` })).texts).toEqual(['one', 'two']);
+  });
+
   test('makes a post followers-only if any of its columns says so', async () => {
     const { posts } = await check({ 'posts.csv': 'author,text,protected,user.protected\nada,one,false,true\n' });
     expect(posts[0]!.details).toEqual({ visibility: 'followers' });
   });
 
   test('does not publish a reply in a private thread by default, or the repost of a followers-only post', async () => {
-    const rows = ['1,private,,,private,', '2,inherits,1,,,', '3,deeper,2,,,', '4,own,1,,public,', '5,deleted,,,deleted,', '6,stays,5,,,'];
+    const rows = [
+      '1,private,,,private,',
+      '2,inherits,1,,,',
+      '3,deeper,2,,,',
+      '4,own,1,,public,',
+      '5,deleted,,,deleted,',
+      '6,stays,5,,,public',
+    ];
     rows.push('7,followers,,,,followers', '8,inherits,7,,,', '9,own,7,,,public', '10,RT followers,,7,,');
     const table = `id,text,in_reply_to,repost_of,status,visibility\n${rows.join('\n')}\n`;
     const { posts } = await check({ 'posts.csv': table }, parseImportArguments({ author: 'ada' }));
@@ -129,6 +161,17 @@ test('an outbox loses what was deleted, or is for a channel, one server or nobod
   expect((await check({ 'posts/outbox.json': JSON.stringify({ orderedItems }) })).texts).toEqual(['One']);
 });
 
+test('notes in a channel are skipped', async () => {
+  const note = { createdAt: '2023-01-01T00:00:00Z', renoteId: null, visibility: 'public' };
+  const notes = [{ channelId: null }, { channelId: '9x' }, { channel: { id: '9x' } }].map((more, at) => ({
+    ...note,
+    id: `n${at}`,
+    text: `Note ${at}`,
+    ...more,
+  }));
+  expect((await check({ 'posts.json': JSON.stringify(notes) }, parseImportArguments({ author: 'ada' }))).texts).toEqual(['Note 0']);
+});
+
 test('tweets that were deleted or in a Community are skipped, whichever file has them', async () => {
   const author = parseImportArguments({ author: 'ada' });
   const others = [tweet(2, 'Psst', { community_id_str: '9' }), tweet(3, 'Psst', { in_reply_to_status_id_str: '2' })];
@@ -159,6 +202,10 @@ test.for([
   ['post_password', 'sesame', 'unclear'],
   ['comment_approved', '0', 'skip'],
   ['scope', 'private', 'skip'],
+  ['whisper', 'true', 'skip'],
+  ['is_internal', '1', 'skip'],
+  ['staffOnly', 'yes', 'skip'],
+  ['internal_id', '7', undefined],
   ['scope', 'team', 'unclear'],
   ['public_metrics.like_count', '3', undefined],
   ['quoted_status.user.protected', 'true', undefined],
