@@ -1,4 +1,6 @@
 import type { EventLog } from '../events/event-log.ts';
+import type { UserId } from '../events/ids.ts';
+import type { PostId } from '../network/model/post-id.ts';
 import type { Throttle } from '../platform/throttle.ts';
 import type { Queryable } from '../projections/postgres/database.ts';
 import type { Progress } from './progress.ts';
@@ -15,6 +17,8 @@ export interface ImportContext extends Sender {
   readonly readModels?: (() => Promise<Queryable>) | undefined;
   /** Without it, follows of private accounts remain requests. */
   readonly log?: Pick<EventLog, 'read'>;
+  /** Every post that a user has had here, with its time. */
+  readonly readPostTimes?: (user: UserId) => Promise<readonly (readonly [PostId, number])[]>;
   /** Called if posts or messages have images. */
   readonly openUploader?: () => Promise<ImageUploader | undefined>;
   /** Receives every item that was left out or needs attention. The summary has only counts and examples. */

@@ -48,6 +48,7 @@ export async function importUpload(
     namespace: job.namespace,
     shouldSkip: () => true,
     readModels: () => gateway.waitForReadModels().then(() => database),
+    readPostTimes: () => gateway.readPostTimes(),
     openUploader: async () => (job.hasMediaStore ? createUploader(gateway, `${job.path}.image`) : undefined),
     report: ({ phase, done, total }) => phases[phase] && onProgress({ phase: phases[phase], done, total }),
   } satisfies ImportContext;
@@ -65,10 +66,7 @@ export async function importUpload(
   const skipped: ImportReport['skipped'] = {};
   for (const list of remoteAccounts?.batches() ?? [])
     if (!(await gateway.importAccountList(list))) addCount(skipped, 'accounts', list.accounts.length);
-  const posts =
-    files.posts?.format === 'archive'
-      ? await restrictPosts(files.posts, job, await context.readModels(), systemClock.now(), skipped)
-      : undefined;
+  const posts = files.posts?.format === 'archive' ? restrictPosts(files.posts, job, systemClock.now(), skipped) : undefined;
   const { leftOut, repeated } = await importCheckedFiles({ ...files, posts, newcomers: [] }, request, context);
   addCount(skipped, 'existing', repeated);
   for (const { what, count } of leftOut) addCount(skipped, skipReasonOf(what), count);

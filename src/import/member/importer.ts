@@ -9,6 +9,7 @@ import { loadOrWait } from '../../network/model/read-your-writes.ts';
 import { addCount, ImportStopped, type ImportTask, type SkipReason } from '../../network/reporting/import/importer.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import { type ImageUploader, openUploader } from '../images/intake.ts';
+import { readPostTimes } from '../personal/own-posts.ts';
 import { MemberCommands, requireActive } from './commands.ts';
 import type { GatewayCalls, ImageResult } from './protocol.ts';
 import { runReader } from './reader.ts';
@@ -81,6 +82,7 @@ function createCalls(task: ImportTask, log: EventLog, throttle: Throttle, upload
     sendAll: (user, requests) => commands.sendAll(user, requests),
     query: (statement) => database.transaction({ readOnly: true }, (db) => db.query(statement)),
     waitForReadModels: () => waitForReadModels(task),
+    readPostTimes: () => readPostTimes(log, viewerOf(context)),
     findExistingPosts: (ids) => uploader!.findExistingPosts(ids),
     async importAccountList({ kind, accounts }) {
       undone ??= await findUndoneAccounts(log, database, viewerOf(context));

@@ -5,6 +5,7 @@ import type { FailureCode } from '../../network/reporting/import/failures.ts';
 import type { ImportOptions, ImportReport } from '../../network/reporting/import/importer.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
+import type { PostId } from '../../network/model/post-id.ts';
 import type { ImageUploader } from '../images/intake.ts';
 import type { AccountListInput } from '../../network/federation/list-import/service.ts';
 
@@ -28,6 +29,8 @@ export type ImageResult<Value> = { readonly value: Value } | { readonly rejected
 /** What the reader asks the gateway to do. If one of these throws, the import ends. */
 export interface GatewayCalls extends Pick<CommandClient, 'sendAll'>, Pick<Queryable, 'query'>, Pick<ImageUploader, 'findExistingPosts'> {
   waitForReadModels(): Promise<void>;
+  /** For the member's own posts. */
+  readPostTimes(): Promise<[PostId, number][]>;
   /** Returns false if the list was refused. */
   importAccountList(list: AccountListInput): Promise<boolean>;
   checkImage(path: string): Promise<ImageResult<void>>;

@@ -9,6 +9,7 @@ import { type Skipped, skippedItem } from '../skipped.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import { handleOf } from '../users.ts';
+import { withOwnPosts } from './own-posts.ts';
 
 export interface EarlierImports {
   /** Previously imported posts have an `existingId`, even if they have since been deleted. */
@@ -59,7 +60,7 @@ export async function findEarlierImports(archive: PostsArchive, context: ImportC
       if (warning) warnings.push(skippedItem(warning, existing.id));
     }
   }
-  return { archive: { ...archive, posts: all.slice(0, archive.posts.length) }, warnings };
+  return { archive: await withOwnPosts({ ...archive, posts: all.slice(0, archive.posts.length) }, context), warnings };
 }
 
 function warningAbout({ leftOut, details }: ArchivePost, { closed, unlisted }: ExistingPost): string | undefined {

@@ -21,6 +21,8 @@ import { ImportFailed } from '../../import/import-failed.ts';
 import { importNetwork } from '../../import/import-network.ts';
 import { type ImageUploader, openUploader } from '../../import/images/intake.ts';
 import { postsFormats } from '../../import/posts-format.ts';
+import type { UserId } from '../../events/ids.ts';
+import { readPostTimes } from '../../import/personal/own-posts.ts';
 import { applyOnce } from '../../import/sending/apply-once.ts';
 import { throttledCommands } from '../../import/sending/throttled-commands.ts';
 import { withReport } from './report-file.ts';
@@ -89,11 +91,12 @@ export const importJob = defineJob('import', parameters, async (node, { password
   try {
     const request = { ...args, passwordHash: password === undefined ? noPassword : await hashPassword(password) };
     const ports = {
-      commands: applyOnce(throttledCommands(node), node.log),
+      commands: applyOnce(throttledCommands(node), node.log, { readsFollowees: true }),
       throttle: node.throttle,
       namespace: node.log.namespace,
       clock: node.clock,
       log: node.log,
+      readPostTimes: (user: UserId) => readPostTimes(node.log, user),
       readModels,
       isClosedSite: await readIsClosedSite(node),
     };

@@ -26,7 +26,7 @@ function clientOf(node: Awaited<ReturnType<typeof startNode>>, onSend?: (count: 
     const reply = await node.ask(userId, commandMessage([envelopeOf(first), ...rest.map(envelopeOf)], decider));
     return reply.body as readonly CommandReply[];
   };
-  return applyOnce({ sendAll }, node.realLog);
+  return applyOnce({ sendAll }, node.realLog, { readsFollowees: true });
 }
 
 test('an import days later repeats nothing that a user has undone', async () => {
@@ -35,6 +35,7 @@ test('an import days later repeats nothing that a user has undone', async () => 
     'follows.csv': 'follower,followee\nann,ben\nann,cyd\n',
     'posts.csv': 'id,author,text,visibility\n1,ben,Hello,public\n2,ann,Psst,followers\n',
     'more.csv': 'id,author,text,visibility\n1,ann,Another,followers\n',
+    'removed.csv': 'follower,followee\nben,cyd\n',
     'reactions.csv': 'user,post,type\nann,1,like\nann,1,repost\n',
   });
   const node = await startNode({ limits: { passivateAfterMs: day } });
@@ -66,6 +67,10 @@ test('an import days later repeats nothing that a user has undone', async () => 
   expect(await run(files)).toMatchObject({ repeated: 6 });
   expect(await log.tail()).toEqual(before);
   expect(await run({ posts: 'more.csv' })).toMatchObject({ locked: 1 });
+
+  // A recovery can keep a removal without the follow.
+  await node.send(cyd, { type: 'RemoveFollower', followerId: ben });
+  expect(await run({ follows: 'removed.csv' })).toMatchObject({ repeated: 1 });
 });
 
 test('an interrupted import resumes without duplicates days later, after actors have evicted its command ids', async () => {

@@ -151,7 +151,7 @@ test('an import does not approve a declined follow request, even if its notifica
   await mutate(vicHere, 'unfollow', 'handle: "uma"');
   await target.caughtUp();
   await target.node.readSide!.database.query({ text: `delete from ${live}.notifications` });
-  expect(await runImport(target, { posts: await exportsOf('uma', 'vic') })).toMatchObject({ follows: 1 });
+  expect(await runImport(target, { posts: await exportsOf('uma', 'vic') })).toMatchObject({ follows: 0 });
   expect(await umaHere.ask('{ user(handle: "uma") { followerCount } }')).toEqual({ user: { followerCount: 0 } });
 });
 

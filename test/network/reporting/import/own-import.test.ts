@@ -113,6 +113,41 @@ describe('formats', () => {
     expect(await named.ask('{ unreadNotifications user(handle: "old") { id } }')).toEqual({ unreadNotifications: 1, user: null });
   });
 
+  test('an export of this very site brings back nothing that was undone since, whoever imports it', async () => {
+    const [owner, friend, foe] = [await member('regretful'), await member('confidant'), await member('foe')];
+    await owner.run(await mastodon([{ content: 'Imported' }]));
+    await owner.post('Written here');
+    await owner.post('Pinned');
+    const [imported, written, pinned] = await postsOn(owner, 'regretful', 'id');
+    const undone = [
+      ['follow', 'unfollow', 'handle: "confidant"'],
+      ['block', 'unblock', 'handle: "foe"'],
+      ['mute', 'unmute', 'handle: "confidant"'],
+      ['followTag', 'unfollowTag', 'tag: "birds"'],
+      ['muteWord', 'unmuteWord', 'word: "spoiler"'],
+      ['pin', 'unpin', `id: "${pinned.id}"`],
+    ] as const;
+    for (const [mutation, , input] of undone) expect(await owner.act(mutation, input), mutation).toBeUndefined();
+    await owner.act('updateProfile', 'bio: "Rude"');
+    const { list } = (await owner.ask('mutation { createList(input: { title: "Old" }) { list { id } } }')).createList;
+    const { message } = (await owner.ask('mutation { sendMessage(input: { to: ["confidant"], text: "Oops" }) { message { id } } }'))
+      .sendMessage;
+    await owner.act('sendMessage', 'to: ["confidant"], text: "Stays"');
+    const { bytes } = await download(`${system.urls[0]}/export`, { headers: { authorization: `Bearer ${owner.token}` } });
+
+    for (const [, mutation, input] of undone) await owner.act(mutation, input);
+    await owner.act('updateProfile', 'bio: ""');
+    await owner.act('deleteList', `id: "${list.id}"`);
+    await owner.act('deleteMessage', `id: "${message.id}"`);
+    for (const { id } of [imported, written]) await owner.act('deletePost', `id: "${id}"`);
+    expect((await owner.run(bytes)).imported).toEqual({});
+    const path = join(folder.path, 'regretful.zip');
+    await writeFile(path, bytes);
+    expect(await runImport(system, { posts: path, follows: path, messages: path })).not.toHaveProperty('added');
+    expect(await postsOn(foe, 'regretful')).toEqual([{ text: 'Pinned' }]);
+    expect(await friend.ask('{ viewer { followerCount } }')).toEqual({ viewer: { followerCount: 0 } });
+  });
+
   test('imports the posts of a members-only site as followers-only, unless this site is members-only too', async () => {
     const [kim, lee, stranger] = [await member('kim'), await member('lee'), await member('stranger')];
     await kim.post('For the club');
