@@ -294,7 +294,8 @@ describe('a subscription to EventStoreDB', () => {
     await triggerWatchdog(clock);
     await eventually(() => double.openReads === 0, 'the stalled subscription is closed');
     double.silentSubscriptions = false;
-    await clock.advance(backoffMsMin);
+    // The server can see the cancellation before the client has begun its backoff.
+    await eventually(() => clock.advance(backoffMsMin).then(() => subscriptions() > 1), 'it has subscribed again');
     await eventually(() => seen.length === 2, 'the new subscription delivers the commit');
     expect(subscriptions()).toBe(2);
   });
