@@ -92,6 +92,8 @@ test.for(Object.entries(interruptions))(
   async ([name, fault]) => {
     allowFollowerSync(false);
     await goThrough(name, fault);
+    // A site ignores the Accept of an account that it has suspended, and then only a repeated Follow brings another.
+    if ((await findDisagreements(world, [follows])).length > 0) await repeatFollows(world);
     await checkAgreement(world, [follows, blocks, profiles, edits, deletions]);
   },
 );

@@ -70,6 +70,7 @@ export const interruptions: Readonly<Record<string, Fault>> = {
     await site.runJob('set-domain-rule', { domain: host, severity: 'suspend', rejectMedia: false, rejectReports: false, dryRun: false });
     await eventually(countSuspended, 'the suspension has begun', 45_000);
     return async () => {
+      await letCachesExpire(site);
       await site.runJob('remove-domain-rule', { domain: host, dryRun: false });
       await eventually(async () => (await countSuspended()) === 0, 'the suspension has ended', 45_000);
     };
@@ -143,12 +144,19 @@ export const olderBackup: Fault = async (world, site) => {
   const restore = await site.backUp();
   return async () => {
     await world.settle();
+    // This notes the followers whom the restore will forget.
+    await world.checkAudiences();
     const before = await site.readPosts();
     await restore();
     const kept = new Set((await site.readPosts()).map(({ text }) => text));
     for (const { text, author } of before) if (site.users.includes(author) && !kept.has(text)) world.lostPosts.add(text);
   };
 };
+
+/** A site fetches a profile when its suspension ends, but distrusts the result for some minutes after an Update. This lets them pass. */
+async function letCachesExpire(site: SimulatedSite): Promise<void> {
+  await site.query(`update ${live}.remote_actors set last_update = null where user_id in (select user_id from ${live}.absences)`);
+}
 
 async function listSuspended(site: SimulatedSite): Promise<string[]> {
   await site.system.caughtUp();
@@ -161,6 +169,7 @@ export async function liftSuspensions(world: World): Promise<void> {
   for (const site of world.sites)
     for (const handle of await listSuspended(site)) {
       world.note(`${site.host} restores ${handle}`);
+      await letCachesExpire(site);
       await site.runJob('restore-user', { handle });
     }
 }
