@@ -5,6 +5,7 @@ import { serverMessage, type ServerMessage } from '../../i18n/server-message.ts'
 export const lengthMessageIds = [
   'error.altTextTooLong',
   'error.bioTooLong',
+  'error.channelDescriptionTooLong',
   'error.contentWarningInvalid',
   'error.fieldTooLarge',
   'error.groupNameInvalid',

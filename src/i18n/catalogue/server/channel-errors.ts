@@ -97,6 +97,14 @@ export const channelErrorTexts = {
     ja: 'このサイトではチャンネルを作成できません。',
     ar: 'لا يمكنك إنشاء قنوات في هذا الموقع.',
   },
+  'error.channelDescriptionTooLong': {
+    en: 'The description can have at most {max} characters.',
+    de: 'Die Beschreibung darf höchstens {max} Zeichen lang sein.',
+    es: 'La descripción puede tener como máximo {max} caracteres.',
+    fr: 'La description ne peut pas dépasser {max} caractères.',
+    ja: '説明は{max}文字以内にしてください。',
+    ar: 'الحد الأقصى لعدد أحرف الوصف هو {max}.',
+  },
   'error.channelNameEmpty': {
     en: 'A channel needs a name.',
     de: 'Ein Kanal braucht einen Namen.',

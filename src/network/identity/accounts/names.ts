@@ -10,14 +10,15 @@ import { lengthMessage } from '../../model/length-message.ts';
 const forbiddenInName = /[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u2069]/u;
 
 /**
- * Trims and validates a bio, which may be empty.
+ * Trims and validates a user's bio or a channel's description, which may be empty.
  * @throws BAD_USER_INPUT
  */
-export function parseBio(text: string): string {
-  checkStorable(text, 'bio');
+export function parseBio(text: string, field: 'bio' | 'description' = 'bio'): string {
+  checkStorable(text, field);
   const bio = text.trim();
   if (Buffer.byteLength(bio) > limits.bioBytesMax || hasMoreGraphemes(bio, limits.bioGraphemesMax)) {
-    throw badUserInput(lengthMessage('error.bioTooLong', { max: limits.bioGraphemesMax, bytes: limits.bioBytesMax }, bio));
+    const id = field === 'bio' ? 'error.bioTooLong' : 'error.channelDescriptionTooLong';
+    throw badUserInput(lengthMessage(id, { max: limits.bioGraphemesMax, bytes: limits.bioBytesMax }, bio));
   }
   return bio;
 }

@@ -25,6 +25,12 @@ test('only the users whom the operator chooses can create channels', async () =>
   expect([await create(user), await user.act('createChannel', 'name: " " access: OPEN')]).toEqual(['ok', 'BAD_USER_INPUT']);
 });
 
+test('a description that is too long is called a description', async () => {
+  const input = `name: "Club" description: "${'x'.repeat(501)}" access: OPEN`;
+  const creation = (await join()).ask(`mutation { createChannel(input: { ${input} }) { channel { id } } }`);
+  await expect(creation).rejects.toThrow('The description can have at most 500 characters.');
+});
+
 test('repeating a creation returns the same channel, and two users can use the same key', async () => {
   const [one, other] = [await join(), await join()];
   const create = async (user: typeof one) =>

@@ -108,7 +108,7 @@ export async function suspendChannel(context: Context, input: ChannelInput & { r
 async function parseProfile(context: Context, { name: enteredName, description, picture }: ProfileInput) {
   const name = enteredName == null ? undefined : parseName(enteredName);
   if (enteredName != null && name === undefined) throw badUserInput(serverMessage('error.channelNameEmpty'));
-  const bio = description == null ? undefined : parseBio(description);
+  const bio = description == null ? undefined : parseBio(description, 'description');
   const avatar = typeof picture === 'string' ? await claimImage(context, 'avatar', { id: picture }) : picture;
   if (typeof picture === 'string' && avatar === undefined) return fail('media-not-found', 'picture');
   const profile = { ...(name !== undefined && { name }), ...(bio !== undefined && { bio }), ...(avatar !== undefined && { avatar }) };
