@@ -1,12 +1,12 @@
 import { render } from 'preact';
 import '../base/base.css';
+import { keepFocus } from '../base/keep-focus.ts';
 import { allowTranslators } from '../base/translators.ts';
 import '../ui/controls.css';
 import { App } from './app/app.tsx';
 import { startPushAndBadge } from './feeds/web-push/device.ts';
 import { theme } from './app/theme.ts';
 // These modules work in the background on every page.
-import './content/posts/publish.ts';
 import './feeds/notifications/live.ts';
 import './messaging/direct-messages/unread.ts';
 import './moderation/account-status/live.ts';
@@ -29,4 +29,5 @@ document.querySelector('.plain')?.remove();
 const root = document.getElementById('app')!;
 render(<App />, root);
 allowTranslators(root);
+keepFocus();
 startPushAndBadge();

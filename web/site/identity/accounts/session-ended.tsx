@@ -8,6 +8,8 @@ import { forgetViewer, formerViewer } from '../../model/viewer.ts';
 import { logIn } from './session.ts';
 import { PasswordlessLogin } from './lazy.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
+// Deletes the images of discarded drafts. Without a session, nothing else has loaded this module.
+import '../../instance/media/draft-images.ts';
 import './session-ended.css';
 
 /** Lets the user log in again without leaving the page or losing drafts. */
