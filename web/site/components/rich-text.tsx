@@ -10,10 +10,15 @@ const partsOf = (text: string): TextPart[] => textPartsWithAddresses(text, () =>
 
 /** Renders a user's text with links, mentions and hashtags. The text is never interpreted as HTML. */
 export function RichText({ text, remote }: TextProps) {
+  const render = (paragraph: string) => partsOf(paragraph).map((part, index) => <Part key={index} part={part} remote={remote} />);
+  const paragraphs = text.match(/[^\n]*\n|[^\n]+/g) ?? [];
+  if (paragraphs.length < 2) return <>{render(text)}</>;
   return (
     <>
-      {partsOf(text).map((part, index) => (
-        <Part key={index} part={part} remote={remote} />
+      {paragraphs.map((paragraph, index) => (
+        <span key={index} class="paragraph" dir="auto">
+          {render(paragraph)}
+        </span>
       ))}
     </>
   );
