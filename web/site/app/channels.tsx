@@ -36,6 +36,7 @@ function ChannelPosts({ channel, reload }: ChannelProps) {
       }),
     [timelineName],
   );
+  const pinned = hasReplies ? undefined : pinnedIds.value[id];
   return (
     <>
       <div class="tabs" role="group" aria-label={name}>
@@ -46,8 +47,10 @@ function ChannelPosts({ channel, reload }: ChannelProps) {
           {t('profile.withReplies')}
         </button>
       </div>
-      {!hasReplies && pinnedIds.value[id]?.map((postId) => <PostRow key={postId} id={postId} isPinned />)}
-      <TimelineView key={timelineName} label={name} timeline={timeline} empty={<Empty title={t('common.empty')} />} />
+      {pinned?.map((postId) => (
+        <PostRow key={postId} id={postId} isPinned />
+      ))}
+      <TimelineView key={timelineName} label={name} timeline={timeline} pinnedIds={pinned} empty={<Empty title={t('common.empty')} />} />
     </>
   );
 }

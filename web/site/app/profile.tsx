@@ -211,7 +211,10 @@ function ProfilePosts({ handle }: { readonly handle: string }) {
     ) : (
       <Empty title={hasNoPosts ? t('common.empty') : t('profile.noPosts')} text={isViewer(handle) ? t('profile.emptyOwn') : visitorHint} />
     );
-  const posts = <TimelineView key={tab} label={t('profile.timeline', { handle })} timeline={timeline} empty={empty} showsMuted />;
+  const pinnedIds = tab === 'posts' ? user?.pinnedPosts?.map(({ id }) => id) : undefined;
+  const posts = (
+    <TimelineView key={tab} label={t('profile.timeline', { handle })} timeline={timeline} pinnedIds={pinnedIds} empty={empty} showsMuted />
+  );
   return (
     <>
       <div class="tabs profile-tabs" role="group" aria-label={t('profile.tabs')}>
@@ -221,7 +224,9 @@ function ProfilePosts({ handle }: { readonly handle: string }) {
           </button>
         ))}
       </div>
-      {tab === 'posts' && user?.pinnedPosts?.map(({ id }) => <PostRow key={id} id={id} isPinned showsMuted />)}
+      {pinnedIds?.map((id) => (
+        <PostRow key={id} id={id} isPinned showsMuted />
+      ))}
       {user?.remote && viewer.value && tab !== 'media' ? (
         <ProfileBackfill
           key={`${handle} ${hasReplies} ${key}`}

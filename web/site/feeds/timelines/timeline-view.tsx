@@ -17,10 +17,15 @@ interface TimelineViewProps {
   readonly timeline: Timeline;
   readonly empty: ComponentChildren;
   readonly showsMuted?: boolean;
+  /** The posts that are pinned above the timeline. It does not repeat them at its start. */
+  readonly pinnedIds?: readonly string[] | undefined;
 }
 
-export function TimelineView({ label, timeline, empty, showsMuted = false }: TimelineViewProps) {
+export function TimelineView({ label, timeline, empty, showsMuted = false, pinnedIds = [] }: TimelineViewProps) {
   useSubscription(timeline);
+  const rows = timeline.pages.value.flat();
+  const firstUnpinned = rows.findIndex(({ postId }) => !pinnedIds.includes(postId) && cachedPost(postId).peek());
+  const repeated = rows.slice(0, firstUnpinned < 0 ? undefined : firstUnpinned).map(({ key }) => key);
   return (
     <>
       <NewPosts timeline={timeline} />
@@ -28,9 +33,11 @@ export function TimelineView({ label, timeline, empty, showsMuted = false }: Tim
         label={label}
         list={timeline}
         keyOf={({ key }) => key}
-        renderItem={({ key, postId, hasReplyBelow, ...row }) => (
-          <PostRow key={key} id={postId} {...row} joins={hasReplyBelow ? 'joins-below' : ''} showsMuted={showsMuted} />
-        )}
+        renderItem={({ key, postId, hasReplyBelow, ...row }) =>
+          !(repeated.includes(key) && pinnedIds.includes(postId)) && (
+            <PostRow key={key} id={postId} {...row} joins={hasReplyBelow ? 'joins-below' : ''} showsMuted={showsMuted} />
+          )
+        }
         empty={empty}
       />
     </>
