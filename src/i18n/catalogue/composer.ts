@@ -84,6 +84,22 @@ export const composerTexts = {
     ja: '返信先がなくなりました。単独の投稿になります。',
     ar: 'لم يعد المنشور الذي ترد عليه متاحًا. سيصبح هذا منشورًا مستقلًا.',
   },
+  'composer.parentUnavailable': {
+    en: 'The post you were replying to is no longer available.',
+    de: 'Der Beitrag, auf den du antworten wolltest, ist nicht mehr verfügbar.',
+    es: 'La publicación a la que respondías ya no está disponible.',
+    fr: 'La publication à laquelle tu répondais n’est plus disponible.',
+    ja: '返信先がなくなりました。',
+    ar: 'لم يعد المنشور الذي ترد عليه متاحًا.',
+  },
+  'composer.channelUnavailable': {
+    en: 'You can no longer post in this channel. Your text has not been sent.',
+    de: 'Du kannst in diesem Kanal nicht mehr posten. Dein Text wurde nicht gesendet.',
+    es: 'Ya no puedes publicar en este canal. Tu texto no se ha enviado.',
+    fr: 'Tu ne peux plus publier dans ce canal. Ton texte n’a pas été envoyé.',
+    ja: 'このチャンネルには投稿できなくなりました。テキストは送信されていません。',
+    ar: 'لم يعد بإمكانك النشر في هذه القناة. لم يُرسل نصك.',
+  },
   'composer.position': {
     en: 'Post {number} of {all}',
     de: 'Beitrag {number} von {all}',

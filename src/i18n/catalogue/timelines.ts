@@ -55,6 +55,14 @@ export const timelinesTexts = {
     ja: 'だれかをフォローすると、投稿がここに届きます。',
     ar: 'تابع أشخاصًا لترى منشوراتهم هنا.',
   },
+  'timelines.homeEmptyCommunityHint': {
+    en: 'Write a post for your community, or invite people to join.',
+    de: 'Schreib einen Beitrag für deine Community oder lade andere ein.',
+    es: 'Escribe una publicación para tu comunidad o invita a otras personas.',
+    fr: 'Écris une publication pour ta communauté ou invite des personnes.',
+    ja: 'コミュニティに投稿するか、だれかを招待しましょう。',
+    ar: 'اكتب منشورًا لمجتمعك، أو ادعُ أشخاصًا للانضمام.',
+  },
   'timelines.hashtag': {
     en: 'Posts with #{tag}',
     de: 'Beiträge mit #{tag}',

@@ -17,6 +17,7 @@ async function choose(window: Window, menu: ReturnType<typeof button>, name: str
 export function channels(stage: () => Stage): void {
   let [chair, treasurer, guest] = [] as unknown as [Window, Window, Window];
   let channelUrl: string;
+  let users: readonly [UserClient, UserClient, UserClient];
 
   async function open({ token }: Pick<UserClient, 'token'>, path: string): Promise<Window> {
     const { system, windows } = stage();
@@ -28,7 +29,7 @@ export function channels(stage: () => Stage): void {
 
   beforeAll(async () => {
     const [url] = stage().system.urls;
-    const users = await signUp(url, 'bittern', 'crake', 'garganey');
+    users = await signUp(url, 'bittern', 'crake', 'garganey');
     const operator = await open({ token: await tokenOf(url, 'asha') }, '/settings/site');
     await operator.getByLabel('Who can create channels').selectOption('Everyone');
     await operator.getByText('Saved.').waitFor();
@@ -47,6 +48,7 @@ export function channels(stage: () => Stage): void {
     await button(chair, 'Post').click();
     await choose(chair, post(chair, 'The roof').getByRole('button', { name: 'More' }), 'Pin in channel');
     await chair.getByText('Pinned', { exact: true }).waitFor();
+    expect(await chair.getByText('The roof will').count()).toBe(1);
     await link(chair, 'Invite people').click();
     await chair.getByLabel('Username').fill('@crake');
     await button(chair, 'Invite').click();
@@ -60,8 +62,9 @@ export function channels(stage: () => Stage): void {
     await post(treasurer, 'The roof').waitFor();
 
     await guest.follow(channelUrl);
-    await button(guest, 'Ask to join').click();
+    await button(guest, 'Ask to join').press('Enter');
     await guest.getByText('Your request is waiting').waitFor();
+    await guest.locator('.channel-joining :focus').waitFor();
     expect(await guest.getByText('The roof').count()).toBe(0);
     await button(chair, 'Requests').click();
     await button(chair, 'Approve garganey').click();
@@ -136,5 +139,41 @@ export function channels(stage: () => Stage): void {
     await confirm(guest, 'Delete');
     await guest.getByText('Deleted.').waitFor();
     expect([chair, treasurer, guest].flatMap(({ complaints }) => complaints)).toEqual([]);
+  });
+
+  test('a member who is removed while writing keeps the text and its audience, on the page and on Home', async () => {
+    await treasurer.follow(channelUrl);
+    await treasurer.locator('.channel-card').waitFor();
+    await post(treasurer, 'The roof').getByRole('button', { name: 'Reply' }).click();
+    await treasurer.getByRole('dialog').getByRole('textbox').fill('Too dear.');
+    await confirm(treasurer, 'Close');
+    await treasurer.getByLabel('What’s happening?').fill('I resign');
+    await choose(chair, button(chair, 'More options for crake'), 'Remove member');
+    await confirm(chair, 'Remove member');
+    await chair.getByRole('dialog').waitFor({ state: 'detached' });
+    await stage().system.caughtUp();
+    await treasurer.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`);
+    await treasurer.getByText('You can no longer post in this channel.').waitFor();
+    await treasurer.keyboard.type(' now.');
+
+    await treasurer.goto(stage().system.urls[0]);
+    for (const text of ['I resign now.', 'Too dear.']) {
+      await treasurer.locator('.rejected', { hasText: text }).getByRole('button', { name: 'Edit' }).click();
+      await treasurer.getByRole('dialog').getByRole('button', { name: 'Audience: Hide committee' }).waitFor();
+      expect(await treasurer.getByRole('dialog').getByRole('textbox').inputValue()).toBe(text);
+      await confirm(treasurer, 'Close');
+    }
+    await treasurer.locator('.rejected', { hasText: 'Too dear.' }).getByRole('button', { name: 'Delete' }).click();
+    await expect.poll(() => treasurer.locator('.rejected').count()).toBe(1);
+  });
+
+  test('the audience menu tells apart channels with the same name', async () => {
+    for (const description of ['Juniors', 'Seniors'])
+      await users[0].act('createChannel', `name: "Outings" description: "${description}" access: OPEN`);
+    await stage().system.caughtUp();
+    await link(chair, /^Home/).click();
+    await button(chair, 'Audience: Public').click();
+    await chair.getByRole('radio', { name: /Outings.*1 member.*Seniors/ }).check();
+    expect(await chair.getByRole('link', { name: 'View channel' }).count()).toBe(2);
   });
 }

@@ -38,6 +38,8 @@ export interface Draft extends Audience, Extras {
   readonly isUnlisted: boolean;
   readonly isForFollowers?: boolean | undefined;
   readonly channel?: DraftChannel | undefined;
+  /** The id of the post being replied to. */
+  readonly inReplyTo?: string | undefined;
   readonly pictures?: readonly Attachment[];
 }
 
@@ -59,6 +61,7 @@ export const emptyDraft: Draft = {
   isUnlisted: false,
   isForFollowers: undefined,
   channel: undefined,
+  inReplyTo: undefined,
   pictures: [],
   whoMayAnswer: 'EVERYBODY',
   quotePolicy: undefined,
@@ -72,13 +75,21 @@ export function draftOf(draftKey: string): Draft {
   return drafts.value[keyOf(draftKey)] ?? newDraft(draftKey);
 }
 
-/** A reply starts with its parent's content warning and channel, and is unlisted if its parent is. See `isForFollowers` for followers-only parents. */
+export const channelDraftKey = (id: string): string => `channel ${id}`;
+
+/** How each reply starts. A parent can leave the cache while its reply form is open, and the form must then keep its audience. */
+const newReplies = new Map<string, Draft>();
+
+/** A reply starts with its parent's content warning and audience. */
 function newDraft(draftKey: string): Draft {
   const parent = cachedPost(draftKey).value;
-  if (!parent) return emptyDraft;
+  if (!parent) return newReplies.get(keyOf(draftKey)) ?? emptyDraft;
   const { contentWarning: warning, visibility } = parent;
   const channel = parent.channel ? { ...parent.channel, isPrivate: visibility === 'FOLLOWERS' } : undefined;
-  return { ...emptyDraft, warning, inheritedWarning: warning, isUnlisted: visibility === 'UNLISTED', channel };
+  const audience = { isUnlisted: visibility === 'UNLISTED', isForFollowers: visibility === 'FOLLOWERS' || undefined, channel };
+  const reply = { ...emptyDraft, ...audience, inReplyTo: draftKey, warning, inheritedWarning: warning };
+  newReplies.set(keyOf(draftKey), reply);
+  return reply;
 }
 
 export function saveDraft(draftKey: string, draft: Partial<Draft>): void {
@@ -104,6 +115,11 @@ export function isDraftEmpty({ text, further = [], warning, inheritedWarning, pi
 
 export function draftsOf(handle: string): Draft[] {
   return Object.entries(drafts.value).flatMap(([key, draft]) => (key.startsWith(`${handle} `) ? draft : []));
+}
+
+/** The keys of the viewer's drafts. */
+export function draftKeys(): string[] {
+  return Object.keys(drafts.peek()).flatMap((key) => (key.startsWith(keyOf('')) ? key.slice(keyOf('').length) : []));
 }
 
 function keyOf(draftKey: string): string {

@@ -20,14 +20,18 @@ import type { Channel } from './operations.generated.ts';
 import { Options } from './options.tsx';
 import { canRead, useChannel, type ChannelProps } from './state.ts';
 import { AccessLabel, ChannelImage } from './summary.tsx';
+import { channelDraftKey, draftOf, isDraftEmpty } from '../../model/drafts.ts';
 
 /** `Posts` renders the timeline, which belongs to a later area. */
 export function ChannelPage({ id, Posts }: { readonly id: string; readonly Posts: ComponentType<ChannelProps> }) {
   const { channel, error, ...actions } = useChannel(id);
+  // The key keeps the form mounted and focused if the channel disappears while the viewer is typing.
+  const composer = channel !== undefined && <ChannelComposer key="composer" id={id} channel={channel} />;
   if (!channel)
     return (
       <>
         <PageHeader title={t('channels.title')} hasBack parentPath="/channels" />
+        {composer}
         {channel === null ? <NotFound /> : error ? <LoadError message={error.message} retry={actions.reload} /> : <Spinner />}
       </>
     );
@@ -41,7 +45,7 @@ export function ChannelPage({ id, Posts }: { readonly id: string; readonly Posts
         </div>
       </PageHeader>
       <Card {...props} />
-      {channel.viewerMayPost && <ChannelComposer channel={channel} />}
+      {composer}
       {viewer.value && <Outbox channelId={id} />}
       {canRead(channel) ? <Posts {...props} /> : <Unreadable channel={channel} />}
     </>
@@ -91,14 +95,19 @@ function Card(props: ChannelProps) {
   );
 }
 
-function ChannelComposer({ channel }: { readonly channel: Channel }) {
+/** Stays visible while it has a draft, even if the viewer can no longer post. */
+function ChannelComposer({ id, channel }: { readonly id: string; readonly channel: Channel | null }) {
+  const draft = draftOf(channelDraftKey(id));
+  const mayPost = channel?.viewerMayPost === true;
+  const target = channel ? toDraftChannel(channel) : draft.channel;
   useEffect(() => {
-    channelInView.value = toDraftChannel(channel);
+    channelInView.value = mayPost ? target : undefined;
     return () => void (channelInView.value = undefined);
   }, [channel]);
+  if (!target || (!mayPost && isDraftEmpty(draft))) return null;
   return (
     <div class="home-composer">
-      <Composer channel={toDraftChannel(channel)} />
+      <Composer channel={target} obstacle={mayPost ? undefined : t('composer.channelUnavailable')} />
     </div>
   );
 }

@@ -91,7 +91,7 @@ async function deliver(): Promise<void> {
 /** Replaces a published post with the next one in its thread. This is a single write, so a reload finds exactly one of them. */
 function advance({ commandId, author, input, channel, further: [next, ...further] = [] }: PendingPost, posted: Post | null): void {
   if (!next) return removePendingPost(commandId);
-  const { visibility, quotePolicy, contentWarning, language } = input;
+  const { visibility, quotePolicy, whoMayAnswer, contentWarning, language } = input;
   const shared = {
     visibility,
     quotePolicy,
@@ -102,7 +102,7 @@ function advance({ commandId, author, input, channel, further: [next, ...further
   const following: PendingPost = {
     commandId: next.commandId,
     author,
-    input: { ...shared, text: next.text, ...(posted && { inReplyTo: posted.id }) },
+    input: { ...shared, text: next.text, ...(posted ? { inReplyTo: posted.id } : { whoMayAnswer }) },
     channel,
     further,
     ...(!posted && { refusal: t('composer.parentDeleted') }),

@@ -12,7 +12,7 @@ import { followsNobody, hasFollowedSuggestion } from '../suggestions/suggestions
 import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
 import { TimelineView } from './timeline-view.tsx';
 import { AddressPrompt } from '../../identity/email/prompt.tsx';
-import { Composer, Outbox } from '../../content/posts/composer/lazy.tsx';
+import { Composer, Outbox, StrandedDrafts } from '../../content/posts/composer/lazy.tsx';
 import { announcements, loadAnnouncements } from '../../moderation/announcements/live.ts';
 import { route } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
@@ -26,6 +26,7 @@ import {
 } from './operations.generated.ts';
 import { role } from '../../identity/roles/role.ts';
 import { siteUrl } from '../../../base/urls.ts';
+import { isSmallCommunity } from '../../../base/site.ts';
 
 const RestoredChannelsNotice = lazy(async () => (await import('../../content/channels/restored.tsx')).RestoredChannelsNotice, {
   hideSpinner: true,
@@ -51,10 +52,14 @@ export function Home() {
         <AddressPrompt onSettled={() => setPromptSettled(true)} />
       </div>
       <Outbox />
+      <StrandedDrafts />
       {isReady && showsEmptyState && (
-        <Empty title={t('timelines.homeEmpty')} text={t('timelines.homeEmptyHint')}>
-          {role.value === 'OPERATOR' && (
-            <a class="button" href={siteUrl('/settings/joining')}>
+        <Empty
+          title={t('timelines.homeEmpty')}
+          text={isSmallCommunity.value ? t('timelines.homeEmptyCommunityHint') : t('timelines.homeEmptyHint')}
+        >
+          {(role.value === 'OPERATOR' || isSmallCommunity.value) && (
+            <a class="button" href={siteUrl(role.value === 'OPERATOR' ? '/settings/joining' : '/invite')}>
               {t('setup.inviteTitle')}
             </a>
           )}

@@ -27,6 +27,7 @@ import {
 } from './operations.generated.ts';
 import { UserHandle } from '../../components/user-handle.tsx';
 import { isChangeLine } from '../groups/change-line.tsx';
+import { draftOf, isDraftEmpty } from '../../model/drafts.ts';
 
 /** Within this distance of the bottom, the newest message counts as visible. */
 const nearEndPixels = 80;
@@ -105,7 +106,7 @@ function ConversationView({ chat, details }: { readonly chat: Chat; readonly det
         )}
         {chat.problem.value && <ChatError chat={chat} />}
         <ConversationStatus details={details} onChanged={chat.reload} />
-        {details.viewerMayWrite && <MessageComposer draftKey={details.id} onSend={onSend} />}
+        {(details.viewerMayWrite || !isDraftEmpty(draftOf(details.id))) && <MessageComposer draftKey={details.id} onSend={onSend} />}
       </div>
       {action && <GroupDialog action={action} details={details} onChanged={chat.reload} onClose={() => setAction(undefined)} />}
     </div>

@@ -1,4 +1,4 @@
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
 import { Icon } from '../../../../ui/icon.tsx';
 import { Counter } from './counter.tsx';
@@ -6,7 +6,7 @@ import { FurtherPosts } from './further-posts.tsx';
 import { overflowIndex } from './post-length.ts';
 import { TextField } from './text-field.tsx';
 import { attach } from '../../../instance/media/attach.ts';
-import { draftOf, saveDraft, type Attachment, type DraftChannel } from '../../../model/drafts.ts';
+import { channelDraftKey, draftOf, isDraftEmpty, saveDraft, type Attachment, type DraftChannel } from '../../../model/drafts.ts';
 import { publishDraft } from '../publish.ts';
 import { cachedPost } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
@@ -35,6 +35,8 @@ interface ComposerProps {
   readonly channel?: DraftChannel | undefined;
   /** Defaults to the parent's id for a reply. Each channel has one draft, and any other post has the key "new". */
   readonly draftKey?: string | undefined;
+  /** Why the draft cannot be posted. */
+  readonly obstacle?: string | undefined;
   readonly isFocused?: boolean;
   readonly onPosted?: () => void;
   /** Called to turn a reply that cannot be sent into a standalone post. */
@@ -45,7 +47,8 @@ interface ComposerProps {
 export function Composer({
   inReplyTo,
   channel: fixedChannel,
-  draftKey = inReplyTo ?? (fixedChannel ? `channel ${fixedChannel.id}` : 'new'),
+  draftKey = inReplyTo ?? (fixedChannel ? channelDraftKey(fixedChannel.id) : 'new'),
+  obstacle,
   isFocused = false,
   onPosted,
   onDetach,
@@ -65,6 +68,7 @@ export function Composer({
   const fits = [text, ...further].every((each) => overflowIndex(each, postLength.value) === undefined);
   const canPost =
     hasContent &&
+    !obstacle &&
     !isOutsider &&
     !isReplyForbidden &&
     fits &&
@@ -80,6 +84,9 @@ export function Composer({
     setAttachError(undefined);
     saveDraft(draftKey, { pictures: changed });
   };
+  // The draft must name its channel, because it is offered on Home if its author loses access to the channel's page.
+  const isEmpty = isDraftEmpty(draftOf(draftKey));
+  useLayoutEffect(() => void (fixedChannel && !isEmpty && saveDraft(draftKey, { channel: fixedChannel })), [draftKey, isEmpty]);
   const isDropping = useDrop(form, onFiles);
   useEffect(() => {
     if (!isFocused) return;
@@ -163,9 +170,9 @@ export function Composer({
           onText={(typed) => saveDraft(draftKey, { text: typed })}
         />
         <Attachments pictures={pictures} onChange={onImages} />
-        {attachError && (
+        {(obstacle ?? attachError) && (
           <p class="error" role="alert">
-            {attachError}
+            {obstacle ?? attachError}
           </p>
         )}
         <DraftPoll draftKey={draftKey} />

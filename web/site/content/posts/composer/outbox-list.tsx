@@ -7,6 +7,7 @@ import { Thumbnail } from '../../../instance/media/attachments.tsx';
 import { UserAvatar } from '../../../components/user-avatar.tsx';
 import { ChannelLabel } from '../../channels/label.tsx';
 import { editFailedPost } from './open.ts';
+import { useStrandedDrafts } from './stranded-drafts.ts';
 
 /** Lists pending posts. With `parentIds`, it lists only replies to those posts, and with `channelId`, only the posts in that channel. */
 export function Outbox({ parentIds, channelId }: { readonly parentIds?: readonly string[]; readonly channelId?: string }) {
@@ -17,6 +18,16 @@ export function Outbox({ parentIds, channelId }: { readonly parentIds?: readonly
   return (
     <>
       {pendingPosts.map((pending) => (
+        <PendingPostRow key={pending.commandId} pending={pending} />
+      ))}
+    </>
+  );
+}
+
+export function StrandedDrafts() {
+  return (
+    <>
+      {useStrandedDrafts().map((pending) => (
         <PendingPostRow key={pending.commandId} pending={pending} />
       ))}
     </>
