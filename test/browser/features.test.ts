@@ -16,6 +16,8 @@ import { scheduledPosts } from './features/scheduled-posts.ts';
 import { privateNotes } from './features/private-notes.ts';
 import { threads } from './features/threads.ts';
 import { composing } from './features/posts.ts';
+import { reading } from './features/reading.ts';
+import { unsavedChanges } from './features/unsaved-changes.ts';
 import type { Stage } from './features/stage.ts';
 
 const suites = {
@@ -33,6 +35,8 @@ const suites = {
   'scheduled posts on a phone': scheduledPosts,
   'follow options and quote policies on a phone': followOptionsAndQuotes,
   'private notes on a phone': privateNotes,
+  'unsaved changes': unsavedChanges,
+  'the reader’s place and focus': reading,
   'a thread with three users, on phones and a desktop': threads,
 };
 

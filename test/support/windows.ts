@@ -110,6 +110,8 @@ function collectErrors(page: Page): string[] {
   const complaints: string[] = [];
   page.on('pageerror', (error) => complaints.push(String(error)));
   page.on('dialog', (dialog) => {
+    // A test may leave a form without saving it.
+    if (dialog.type() === 'beforeunload') return void dialog.accept();
     complaints.push(`it opened a dialog: ${dialog.message()}`);
     void dialog.dismiss();
   });

@@ -12,9 +12,13 @@ export function registerOverlay(close: () => void): () => void {
   };
 }
 
-/** Returns false if no overlay is open. */
+/** Returns false if no overlay is open. The overlay stays open if the user wants to keep its unsaved changes. */
 export function closeTopOverlay(): boolean {
-  const close = overlays.pop();
+  const close = overlays.at(-1);
   close?.();
   return close !== undefined;
+}
+
+export function closeAllOverlays(): void {
+  for (const close of overlays.splice(0).toReversed()) close();
 }

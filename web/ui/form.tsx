@@ -1,7 +1,8 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import type { ApiError } from '../base/api.ts';
 import { locale, t } from '../base/texts.ts';
+import { useUnsavedChanges } from './unsaved-changes.tsx';
 import './form.css';
 
 /** The values of a form's fields, by name. */
@@ -12,13 +13,17 @@ interface FormProps {
   readonly submit: string;
   /** The style of the submit button. */
   readonly kind?: 'main' | 'danger' | '';
-  /** If this rejects, the error's message appears below the fields. */
-  readonly onSubmit: (entered: FormValues) => Promise<void>;
+  /** False for a login form, and for a form that stores its own draft. */
+  readonly isGuarded?: boolean;
+  /** If this rejects, the error's message appears below the fields. If it resolves to `'unsaved'`, the fields keep their values. */
+  readonly onSubmit: (entered: FormValues) => Promise<void | 'unsaved'>;
   readonly children: ComponentChildren;
 }
 
-/** A form that prevents double submission, and keeps its input until it is submitted successfully. */
-export function Form({ submit, kind = 'main', onSubmit, children }: FormProps) {
+/** A form that prevents double submission, and keeps its input until it is saved or the user agrees to discard it. */
+export function Form({ submit, kind = 'main', isGuarded = true, onSubmit, children }: FormProps) {
+  const ref = useRef<HTMLFormElement>(null);
+  const save = useUnsavedChanges(ref);
   const [problem, setProblem] = useState('');
   const [isBusy, setBusy] = useState(false);
   const run = async (event: SubmitEvent) => {
@@ -28,15 +33,15 @@ export function Form({ submit, kind = 'main', onSubmit, children }: FormProps) {
     setBusy(true);
     setProblem('');
     try {
-      await onSubmit(Object.fromEntries(new FormData(form)) as Record<string, string>);
-      form.reset();
+      const entered = Object.fromEntries(new FormData(form)) as FormValues;
+      if (await save(async () => (await onSubmit(entered)) !== 'unsaved')) form.reset();
     } catch (error) {
       setProblem(messageOf(error as ApiError));
     }
     setBusy(false);
   };
   return (
-    <form class="form" aria-busy={isBusy} onSubmit={(event) => void run(event)}>
+    <form class="form" ref={ref} data-unguarded={isGuarded ? undefined : true} aria-busy={isBusy} onSubmit={(event) => void run(event)}>
       {children}
       <p class="error" role="alert">
         {problem}

@@ -88,8 +88,9 @@ const unfilled = new Set<IconName>(['people', 'search', 'settings']);
 
 function Link({ to, ...attributes }: { readonly to: Destination; readonly class: string; readonly onClick?: () => void }) {
   const { path, text, icon, count = 0 } = to;
+  // A page opens where the reader left it, unless its badge announces something new at the top.
   return (
-    <a {...attributes} href={siteUrl(path)} aria-current={isCurrent(to) ? 'page' : undefined}>
+    <a {...attributes} href={siteUrl(path)} data-resume={count === 0 || undefined} aria-current={isCurrent(to) ? 'page' : undefined}>
       {typeof icon === 'string' ? (
         <Icon name={icon} filled={isCurrent(to) && !unfilled.has(icon)} />
       ) : (

@@ -18,9 +18,11 @@ import { PostDialog } from '../content/posts/post-dialog.tsx';
 import { pendingReport } from '../model/report-target.ts';
 import { ComposerDialog } from '../content/posts/composer/lazy.tsx';
 import { NewRecoveryCode } from '../identity/accounts/lazy.tsx';
+import { rescuedTexts } from '../../base/unsaved.ts';
 import './shell.css';
 
 const ReportDialog = lazy(async () => (await import('../moderation/reports/dialog.tsx')).ReportDialog, { hideSpinner: true });
+const RescuedTexts = lazy(async () => (await import('./rescued-texts.tsx')).RescuedTexts, { hideSpinner: true });
 const SessionEnded = lazy(async () => (await import('../identity/accounts/session-ended.tsx')).SessionEnded, { hideSpinner: true });
 
 /** The layout around every page: navigation, sidebar and global dialogs. */
@@ -45,7 +47,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
       <Blocking />
       <PostDialog />
       {pendingReport.value && <ReportDialog />}
-      {formerViewer.value && <SessionEnded />}
+      {formerViewer.value ? <SessionEnded /> : rescuedTexts.value.length > 0 && <RescuedTexts />}
       <Connection />
       <Toasts />
     </>

@@ -34,7 +34,7 @@ export function useShortcuts(): void {
       const id = focusedPost?.dataset['post'];
       if (event.key === 'j' || event.key === 'k') moveFocus(focusedPost, event.key === 'j' ? 1 : -1);
       else if (event.key === 'n') openComposer();
-      else if (event.key === 'h') navigate('/');
+      else if (event.key === 'h') navigate('/', { resume: true });
       else if (id === undefined) return;
       else if (event.key === 'l') react('like', id);
       else if (event.key === 'b') react('bookmark', id);

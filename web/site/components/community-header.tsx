@@ -20,7 +20,12 @@ export function CommunityHeader() {
       <PageHeader title={t('nav.community')} documentTitle={current?.title} isMain />
       <div class="tabs community-tabs" role="group" aria-label={t('nav.community')}>
         {pages.map((page) => (
-          <button key={page.path} type="button" aria-pressed={page === current} onClick={() => navigate(page.path, { replace: true })}>
+          <button
+            key={page.path}
+            type="button"
+            aria-pressed={page === current}
+            onClick={() => navigate(page.path, { replace: true, resume: page !== current })}
+          >
             {page.title}
           </button>
         ))}

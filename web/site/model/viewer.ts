@@ -7,6 +7,7 @@ import { clearPosts } from './posts.ts';
 import { unread } from './unread.ts';
 import type { Profile } from './fragments.generated.ts';
 import { viewerQuery } from './operations.generated.ts';
+import { rescuedTexts } from '../../base/unsaved.ts';
 
 /** The profile that belongs to a token. It is stored so that the site renders immediately after a reload, even without a connection. */
 const storedViewer = storedSignal<{ readonly token: string; readonly profile: Profile } | null>('viewer', null);
@@ -42,6 +43,9 @@ effect(() => {
   previousToken = currentToken;
   if (currentToken !== null) void loadViewer();
 });
+
+// Text that was rescued when a session ended is only for the same user.
+computed(() => storedViewer.value?.profile.handle).subscribe(() => (rescuedTexts.value = []));
 
 export async function loadViewer(): Promise<void> {
   const requestToken = token.peek();

@@ -1,7 +1,8 @@
 import { signal } from '@preact/signals';
 import { rootUrl, toSitePath, siteUrl } from '../../base/urls.ts';
-import { closeTopOverlay } from '../../base/overlays.ts';
-import { saveScroll, persistScroll } from './scroll.ts';
+import { closeAllOverlays, closeTopOverlay } from '../../base/overlays.ts';
+import { asksBeforeDiscarding } from '../../base/unsaved.ts';
+import { copyScroll, saveScroll, persistScroll } from './scroll.ts';
 
 // The client-side router. Links to the site's routes change the view without a page load.
 
@@ -27,7 +28,11 @@ export function registerRoutes(paths: readonly string[]): void {
   for (const path of paths) routeSegments.add(path.split('/')[1]);
 }
 
+/** The latest history entry of each path. */
+const lastVisits = new Map<string, Entry>();
+
 export const route = signal<Route>(readRoute());
+route.subscribe(rememberVisit);
 history.scrollRestoration = 'manual';
 
 const loginPaths = ['/login', '/join', '/forgot', '/reset', '/confirm', '/undo', '/recover', '/link', '/provider'];
@@ -44,15 +49,29 @@ export function pathAfterLogin(): string {
   return loginPaths.includes(route.peek().path) ? returnPath : `${route.peek().path}${location.search}`;
 }
 
-export function navigate(path: string, { replace = false } = {}): void {
-  while (closeTopOverlay());
+/** With `resume`, the page opens with the scroll position and the tab of its last visit. */
+export function navigate(path: string, { replace = false, resume = false } = {}): void {
+  if (asksBeforeDiscarding(() => navigate(path, { replace, resume }))) return;
+  closeAllOverlays();
   const previous = route.peek();
   saveScroll(previous.key);
   if (!loginPaths.includes(previous.path)) returnPath = `${previous.path}${location.search}`;
-  const entry: Entry = { key: newKey(), depth: replace ? previous.depth : previous.depth + 1 };
+  const visit = resume ? lastVisits.get(path) : undefined;
+  const entry: Entry = { ...visit, key: newKey(), depth: replace ? previous.depth : previous.depth + 1 };
+  if (visit) copyScroll(visit.key, entry.key);
   if (replace) history.replaceState(entry, '', siteUrl(path));
   else history.pushState(entry, '', siteUrl(path));
   route.value = readRoute();
+}
+
+/** Adds to the state of the current history entry. */
+export function updateEntry(state: object): void {
+  history.replaceState({ ...history.state, ...state }, '');
+  rememberVisit();
+}
+
+function rememberVisit(): void {
+  lastVisits.set(`${route.peek().path}${location.search}`, history.state as Entry);
 }
 
 /** Goes to `fallback` if the user arrived from another site. */
@@ -65,7 +84,7 @@ addEventListener('popstate', () => {
   const previous = route.peek();
   const next = readRoute();
   if (next.key === previous.key) return;
-  if (closeTopOverlay()) {
+  if (closeTopOverlay() || asksBeforeDiscarding(() => history.go(next.depth - previous.depth))) {
     history.go(previous.depth - next.depth);
     return;
   }
@@ -82,7 +101,7 @@ document.addEventListener('click', (event) => {
   const path = toSitePath(new URL(link.href));
   if (path === undefined || !isClientRoute(path.replace(/\?.*/, ''))) return;
   event.preventDefault();
-  if (path !== `${route.peek().path}${location.search}`) navigate(path);
+  if (path !== `${route.peek().path}${location.search}`) navigate(path, { resume: 'resume' in link.dataset });
   else scrollTo({ top: 0, behavior: 'smooth' });
 });
 

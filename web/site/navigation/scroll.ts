@@ -27,7 +27,11 @@ export function saveScroll(key: string): void {
   const post = posts.find((each) => each.getBoundingClientRect().top > 0);
   positions.delete(key);
   positions.set(key, { top: scrollY, post: post?.dataset['post'], postTop: post?.getBoundingClientRect().top });
-  if (positions.size > positionsMax) positions.delete(positions.keys().next().value!);
+  while (positions.size > positionsMax) positions.delete(positions.keys().next().value!);
+}
+
+export function copyScroll(from: string, to: string): void {
+  positions.set(to, positions.get(from) ?? { top: 0 });
 }
 
 /** Also writes the positions to `sessionStorage`, so that they survive a reload. */

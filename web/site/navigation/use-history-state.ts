@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
-import { route } from './router.ts';
+import { route, updateEntry } from './router.ts';
 
 type Entry = { readonly view?: Readonly<Record<string, unknown>> };
 
@@ -9,7 +9,7 @@ export function useHistoryState<Value>(name: string, initial: Value): [Value, (v
   const state = useMemo(() => signal(((history.state as Entry | null)?.view?.[name] ?? initial) as Value), [name, route.value.key]);
   function set(value: Value): void {
     const entry = history.state as Entry | null;
-    history.replaceState({ ...entry, view: { ...entry?.view, [name]: value } }, '');
+    updateEntry({ view: { ...entry?.view, [name]: value } });
     state.value = value;
   }
   return [state.value, set];

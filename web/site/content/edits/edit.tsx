@@ -27,9 +27,6 @@ import { ExistingImages, finishUpload } from './attachments.tsx';
 
 const languageNames = new Intl.DisplayNames(locale, { type: 'language' });
 
-/** Unsaved edits, keyed by the version they started from, so that closing the dialog by accident loses nothing. */
-const unsaved = new Map<string, Editable>();
-
 export function EditDialog(props: PostDialogProps) {
   const post = usePost(postToEditQuery, props);
   if (!post) return null;
@@ -41,8 +38,7 @@ export function EditDialog(props: PostDialogProps) {
 }
 
 function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: () => void }) {
-  const version = JSON.stringify(post);
-  const [edited, setEdited] = useState(unsaved.get(version) ?? post);
+  const [edited, setEdited] = useState(post);
   const [attachError, setAttachError] = useState<string>();
   const counter = useId();
   const { id, text, contentWarning, language, media, poll } = edited;
@@ -53,10 +49,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
   const { pictures = [] } = draftOf(draftKey);
   useEffect(() => () => discardDraft(draftKey), [draftKey]);
 
-  const change = (part: Partial<Editable>) => {
-    unsaved.set(version, { ...edited, ...part });
-    setEdited({ ...edited, ...part });
-  };
+  const change = (part: Partial<Editable>) => setEdited({ ...edited, ...part });
   const onFiles = (files: readonly File[]) => setAttachError(attach(draftKey, files, media.length));
   const save = async () => {
     const added = await Promise.all(pictures.map(finishUpload));
@@ -69,7 +62,6 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
     }
     const { options, seconds, ...content } = changed;
     await changePost(editPostMutation, { id, ...content, ...((options || seconds) && { poll: { options, seconds } }) });
-    unsaved.delete(version);
     onSaved();
     showToast(t('common.saved'));
   };

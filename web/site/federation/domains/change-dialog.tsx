@@ -25,10 +25,13 @@ export function ChangeDialog({ title, input, children, onClose, onChange }: Chan
   const current = JSON.stringify(input);
   const shown = preview?.of === current ? preview : undefined;
 
-  async function submit(): Promise<void> {
+  async function submit(): Promise<void | 'unsaved'> {
     if (!shown) {
       const totals = await sendChange({ ...input, dryRun: true });
-      if (totals.accounts > 0 || input.keepExisting) return setPreview({ ...totals, of: current });
+      if (totals.accounts > 0 || input.keepExisting) {
+        setPreview({ ...totals, of: current });
+        return 'unsaved';
+      }
     }
     await sendChange(input);
     await onChange();
@@ -39,23 +42,20 @@ export function ChangeDialog({ title, input, children, onClose, onChange }: Chan
   const firstStep = input.keepExisting ? t('common.continue') : t('common.save');
   return (
     <Dialog title={title} onClose={onClose}>
-      {/* The fields must keep their values after the first step. */}
-      <div onReset={(event) => event.preventDefault()}>
-        <Form submit={shown ? t('common.confirm') : firstStep} kind={shown?.accounts ? 'danger' : 'main'} onSubmit={submit}>
-          {children}
-          {shown && (
-            <div class="mod-hint mod-card" role="status">
-              <dl class="federation-facts">
-                {input.keepExisting && <Fact name={t('domains.newRules')} value={shown.changes} />}
-                <Fact name={t('domains.restricted')} value={shown.accounts} />
-                <Fact name={t('domains.incomingFollows')} value={shown.incomingFollows} />
-                <Fact name={t('domains.outgoingFollows')} value={shown.outgoingFollows} />
-              </dl>
-              <p>{t('domains.reversible')}</p>
-            </div>
-          )}
-        </Form>
-      </div>
+      <Form submit={shown ? t('common.confirm') : firstStep} kind={shown?.accounts ? 'danger' : 'main'} onSubmit={submit}>
+        {children}
+        {shown && (
+          <div class="mod-hint mod-card" role="status">
+            <dl class="federation-facts">
+              {input.keepExisting && <Fact name={t('domains.newRules')} value={shown.changes} />}
+              <Fact name={t('domains.restricted')} value={shown.accounts} />
+              <Fact name={t('domains.incomingFollows')} value={shown.incomingFollows} />
+              <Fact name={t('domains.outgoingFollows')} value={shown.outgoingFollows} />
+            </dl>
+            <p>{t('domains.reversible')}</p>
+          </div>
+        )}
+      </Form>
     </Dialog>
   );
 }

@@ -70,7 +70,10 @@ function MoveIn({ aliases, reload }: { readonly aliases: readonly string[]; read
 }
 
 function MoveOut({ reload }: { readonly reload: Reload }) {
-  const move = ({ address = '' }: FormValues) => withReauthentication(() => mutate(moveAccountMutation, { address }).then(reload));
+  const move = async ({ address = '' }: FormValues) => {
+    const moved = await withReauthentication(() => mutate(moveAccountMutation, { address }));
+    return moved ? reload(moved) : 'unsaved';
+  };
   return (
     <>
       <p>{t('moves.outHint')}</p>

@@ -18,7 +18,11 @@ export function BlockedDomains() {
 }
 
 function DomainList({ domains, reload }: { readonly domains: readonly string[]; readonly reload: Reload }) {
-  const [change, confirm] = useState<{ readonly domains: readonly string[]; readonly isBlocking: boolean }>();
+  const [change, confirm] = useState<{
+    readonly domains: readonly string[];
+    readonly isBlocking: boolean;
+    readonly onEnd?: (outcome: void | 'unsaved') => void;
+  }>();
   const picker = useRef<HTMLInputElement>(null);
 
   async function read(): Promise<void> {
@@ -48,7 +52,11 @@ function DomainList({ domains, reload }: { readonly domains: readonly string[]; 
           </button>
         </p>
       ))}
-      <Form submit={t('blocks.block')} kind="" onSubmit={async ({ domain }) => confirm({ domains: [domain!.trim()], isBlocking: true })}>
+      <Form
+        submit={t('blocks.block')}
+        kind=""
+        onSubmit={({ domain }) => new Promise((onEnd) => confirm({ domains: [domain!.trim()], isBlocking: true, onEnd }))}
+      >
         <label class="field">
           <span>{t('domains.domain')}</span>
           <input class="input" name="domain" dir="ltr" inputMode="url" autocapitalize="none" required />
@@ -60,7 +68,13 @@ function DomainList({ domains, reload }: { readonly domains: readonly string[]; 
           {t('domains.import')}
         </button>
       </div>
-      {change && <DomainBlockDialog {...change} onChange={reload} onClose={() => confirm(undefined)} />}
+      {change && (
+        <DomainBlockDialog
+          {...change}
+          onChange={() => (change.onEnd?.(), reload())}
+          onClose={() => (change.onEnd?.('unsaved'), confirm(undefined))}
+        />
+      )}
     </section>
   );
 }

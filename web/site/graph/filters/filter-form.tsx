@@ -15,6 +15,7 @@ import {
   type FilterContext,
   type FilterAction,
 } from './operations.generated.ts';
+import { asksBeforeDiscarding } from '../../../base/unsaved.ts';
 
 export const actionLabels = (): Record<Filter['action'], string> => ({
   WARN: t('filters.warn'),
@@ -39,6 +40,7 @@ export function FilterForm({ filter, onClose }: { readonly filter: Filter | unde
   const [keywords, setKeywords] = useState<readonly Keyword[]>(filter?.keywords.length ? filter.keywords : [blankKeyword]);
   const title = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => title.current?.focus(), []);
+  const discardThen = (proceed: () => void) => asksBeforeDiscarding(proceed, title.current!.form!) || proceed();
   const remove = (id: string) =>
     changePreferences(deleteFilterMutation, { id }).then(onClose, ({ message }: ApiError) => showToast(message));
   return (
@@ -70,11 +72,11 @@ export function FilterForm({ filter, onClose }: { readonly filter: Filter | unde
         <DurationField current={filter?.expiresAt ? describeExpiry(filter.expiresAt) : undefined} />
       </Form>
       <div class="filter-buttons">
-        <button class="button" type="button" onClick={onClose}>
+        <button class="button" type="button" onClick={() => discardThen(onClose)}>
           {t('common.cancel')}
         </button>
         {filter && (
-          <button class="button danger" type="button" onClick={() => void remove(filter.id)}>
+          <button class="button danger" type="button" onClick={() => discardThen(() => void remove(filter.id))}>
             {t('filters.delete')}
           </button>
         )}

@@ -9,12 +9,14 @@ import { viewer } from '../../model/viewer.ts';
 import { navigate } from '../../navigation/router.ts';
 import { offerProviderLogout } from '../oidc/redirect.tsx';
 import { logOut, logOutEverywhere } from './session.ts';
+import { asksBeforeDiscarding } from '../../../base/unsaved.ts';
 
 /** Asks first if logging out would discard drafts. */
 export function LogOut({ everywhere = false }: { readonly everywhere?: boolean }) {
   const [isConfirming, setConfirming] = useState(false);
   const handle = viewer.peek()?.handle ?? '';
-  const leave = async () => {
+  const leave = async (): Promise<void> => {
+    if (asksBeforeDiscarding(() => void leave())) return;
     try {
       if (everywhere) await logOutEverywhere();
       else logOut();

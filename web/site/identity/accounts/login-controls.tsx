@@ -1,6 +1,6 @@
-import { render, type ComponentChildren } from 'preact';
+import type { ComponentChildren } from 'preact';
 import { t } from '../../../base/texts.ts';
-import { Dialog } from '../../../ui/dialog.tsx';
+import { showDialog } from '../../../ui/show-dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { useTitle } from '../../components/page-header.tsx';
 import { copyToClipboard } from '../../components/clipboard.ts';
@@ -42,20 +42,7 @@ export function CopyableSecret({ text }: { readonly text: string }) {
   );
 }
 
-/** Opens a dialog imperatively. Resolves to true when the content calls `done`, or false if the user closes it. */
-export function showDialog(title: string, renderContent: (done: () => void) => ComponentChildren): Promise<boolean> {
-  const container = document.body.appendChild(document.createElement('div'));
-  return new Promise((resolve) => {
-    const end = (isDone: boolean) => () => {
-      render(null, container);
-      container.remove();
-      resolve(isDone);
-    };
-    render(
-      <Dialog title={title} onClose={end(false)}>
-        <div class="login-options">{renderContent(end(true))}</div>
-      </Dialog>,
-      container,
-    );
-  });
+/** Opens a dialog with the layout of the login options. */
+export function showLoginDialog(title: string, renderContent: (done: () => void) => ComponentChildren): Promise<boolean> {
+  return showDialog(title, (done) => <div class="login-options">{renderContent(done)}</div>);
 }

@@ -6,7 +6,7 @@ import { fullTime } from '../../../ui/time.tsx';
 import { mutateOnce, mutate } from '../../model/mutate.ts';
 import { provider, loginMethods, type LoginMethods } from './login-methods.ts';
 import { newCode } from './new-recovery-code.ts';
-import { ActionButton, CopyableSecret, showDialog } from './login-controls.tsx';
+import { ActionButton, CopyableSecret, showLoginDialog } from './login-controls.tsx';
 import { withReauthentication } from './reauthentication.tsx';
 import { CodeCard } from './recovery-code.tsx';
 import { refreshLoginMethods, changeLoginMethod } from './change-login-method.ts';
@@ -79,7 +79,7 @@ function RecoveryCode({ recoveryCodeMadeAt: createdAt }: LoginMethods) {
 async function showLoginLink(): Promise<void> {
   const url = (await withReauthentication(() => mutateOnce(makeLoginLinkMutation)))?.url;
   if (!url) return;
-  await showDialog(t('login.otherDevice'), () => (
+  await showLoginDialog(t('login.otherDevice'), () => (
     <>
       <p>{t('login.linkHint')}</p>
       <CopyableSecret text={url} />

@@ -29,7 +29,7 @@ export function Login() {
         <Avatar handle={normalizeHandle(handle) ?? ''} size="l" />
         <h1>{t('login.title')}</h1>
         {isMembersOnly.value && route.value.path !== '/login' && <p>{t('membersOnly.logInToSee')}</p>}
-        <Form submit={t('login.logIn')} onSubmit={submit}>
+        <Form isGuarded={false} submit={t('login.logIn')} onSubmit={submit}>
           <label class="field">
             <span>{t('login.usernameOrEmail')}</span>
             <input

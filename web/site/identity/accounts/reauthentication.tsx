@@ -3,7 +3,7 @@ import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { loadLoginMethods, provider } from './login-methods.ts';
-import { ActionButton, showDialog } from './login-controls.tsx';
+import { ActionButton, showLoginDialog } from './login-controls.tsx';
 import { canUsePasskeys, getPasskeyAssertion } from '../passkeys/webauthn.ts';
 import { goToProvider } from '../oidc/redirect.tsx';
 import { proveByPasskeyMutation, beginPasskeyProofMutation } from '../passkeys/operations.generated.ts';
@@ -24,7 +24,7 @@ async function reauthenticate(): Promise<boolean> {
   const loginMethods = await loadLoginMethods();
   const byPasskey = canUsePasskeys && loginMethods.passkeys.length > 0;
   const linked = loginMethods.provider && provider.peek();
-  return showDialog(t('login.reauthenticate'), (done) => (
+  return showLoginDialog(t('login.reauthenticate'), (done) => (
     <>
       {loginMethods.password && (
         <Form

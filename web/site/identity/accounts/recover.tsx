@@ -13,7 +13,7 @@ import { mutateOnce } from '../../model/mutate.ts';
 export function Recover() {
   return (
     <LoginPage title={t('recoveryCode.recover')}>
-      <Form submit={t('login.logIn')} onSubmit={recover}>
+      <Form isGuarded={false} submit={t('login.logIn')} onSubmit={recover}>
         <HandleField autofocus autocomplete="username" />
         <label class="field">
           <span>{t('recoveryCode.title')}</span>

@@ -14,7 +14,7 @@ export function AddressForm({ onSent }: { readonly onSent: () => void }) {
   const field = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => field.current!.focus(), []);
   const submit = async ({ address = '' }: FormValues) => {
-    if (await requestEmailChange(address)) onSent();
+    return (await requestEmailChange(address)) ? onSent() : 'unsaved';
   };
   return (
     <Form submit={t('email.sendLink')} onSubmit={submit}>

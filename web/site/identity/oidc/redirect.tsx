@@ -3,7 +3,7 @@ import { storedSignal } from '../../../base/storage.ts';
 import { t } from '../../../base/texts.ts';
 import { forgetViewer } from '../../model/viewer.ts';
 import { pathAfterLogin } from '../../navigation/router.ts';
-import { showDialog } from '../accounts/login-controls.tsx';
+import { showLoginDialog } from '../accounts/login-controls.tsx';
 import { beginProviderProofMutation, beginProviderLoginMutation, beginProviderLinkMutation } from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 
@@ -43,7 +43,7 @@ export function offerProviderLogout(): void {
   const { name, url } = providerLogout.peek() ?? {};
   providerLogout.value = null;
   if (name === undefined) return;
-  void showDialog(t('oidc.loggedOut'), () => (
+  void showLoginDialog(t('oidc.loggedOut'), () => (
     <a class="button main" href={url}>
       {t('oidc.logOut', { provider: name })}
     </a>

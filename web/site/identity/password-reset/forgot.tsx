@@ -43,7 +43,7 @@ export function Forgot() {
   return (
     <StepPage title={t('password.forgot')}>
       {sendsMail ? (
-        <Form submit={t('email.sendLink')} onSubmit={request}>
+        <Form isGuarded={false} submit={t('email.sendLink')} onSubmit={request}>
           <label class="field">
             <span>{t('login.usernameOrEmail')}</span>
             <input

@@ -36,7 +36,7 @@ function AccessForm({ about, publicTimeline }: SetupAccessQuery) {
   const isNew = Boolean(progress.peek().suggestsAccess) && !hasPosts;
   const [chosen, choose] = useHistoryState('access', isNew ? suggested : about);
   return (
-    <Form submit={t('common.continue')} onSubmit={() => save(chosen)}>
+    <Form isGuarded={false} submit={t('common.continue')} onSubmit={() => save(chosen)}>
       <h2>{t('registration.mode')}</h2>
       <ModeField chosen={chosen.joining} choose={(joining) => choose({ ...chosen, joining })} />
       <h2>{t('membersOnly.whoCanRead')}</h2>

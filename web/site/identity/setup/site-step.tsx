@@ -24,7 +24,7 @@ function SiteForm({ about }: { readonly about: About }) {
   const onInput = ({ currentTarget }: { readonly currentTarget: HTMLInputElement | HTMLTextAreaElement }) =>
     updateProgress({ draft: { ...draft, [currentTarget.name]: currentTarget.value } });
   return (
-    <Form submit={t('common.continue')} onSubmit={() => save(name, description, contact)}>
+    <Form isGuarded={false} submit={t('common.continue')} onSubmit={() => save(name, description, contact)}>
       <label class="field">
         <span>{t('common.name')}</span>
         <input class="input" name="name" dir="auto" autocomplete="off" required value={name} onInput={onInput} />

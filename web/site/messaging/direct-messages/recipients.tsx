@@ -11,6 +11,7 @@ import { expectType } from '../../../base/operation.ts';
 import { searchRecipientsQuery, followedRecipientsQuery } from './operations.generated.ts';
 import { UserHandle } from '../../components/user-handle.tsx';
 import { canResolve, resolveRemote } from '../../model/resolve.ts';
+import { useUnsavedChanges } from '../../../ui/unsaved-changes.tsx';
 
 export const othersMax = 7;
 const debounceMs = 150;
@@ -31,6 +32,8 @@ export function Recipients({ title, hint, submit, members = [], onSubmit, onClos
   const [refusal, setRefusal] = useState('');
   const [isBusy, setBusy] = useState(false);
   const field = useRef<HTMLInputElement>(null);
+  const form = useRef<HTMLFormElement>(null);
+  const save = useUnsavedChanges(form);
   const [text, setText] = useState('');
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const { people, problem } = useRecipientSearch(text.trim());
@@ -47,7 +50,7 @@ export function Recipients({ title, hint, submit, members = [], onSubmit, onClos
     if (chosen.length === 0 || isBusy) return;
     setBusy(true);
     try {
-      await onSubmit(chosen);
+      await save(async () => (await onSubmit(chosen), true));
     } catch (error) {
       setRefusal((error as ApiError).message);
     }
@@ -74,12 +77,13 @@ export function Recipients({ title, hint, submit, members = [], onSubmit, onClos
   };
   return (
     <Dialog title={title} onClose={onClose}>
-      <form class="recipients" onSubmit={onEnter}>
+      <form class="recipients" ref={form} onSubmit={onEnter}>
         <label class="field">
           <span>{t('messages.recipients')}</span>
           <input
             class="input"
             ref={field}
+            data-unguarded
             dir="auto"
             autocomplete="off"
             autocapitalize="none"
@@ -100,6 +104,7 @@ export function Recipients({ title, hint, submit, members = [], onSubmit, onClos
             {submit}
           </button>
         </p>
+        <input type="hidden" value={chosen.join()} />
         {refusal && <p role="alert">{refusal}</p>}
         <ul>
           {canLookUp && (

@@ -56,7 +56,15 @@ export function AnnouncementEditor({ announcement, onClose }: EditorProps) {
       <Form submit={announcement ? t('common.save') : t('announcements.publish')} onSubmit={save}>
         <label class="field">
           <span>{t('announcements.one')}</span>
-          <textarea class="input" dir="auto" rows={6} required value={text} onInput={(event) => changeText(event.currentTarget.value)} />
+          <textarea
+            class="input"
+            data-unguarded
+            dir="auto"
+            rows={6}
+            required
+            value={text}
+            onInput={(event) => changeText(event.currentTarget.value)}
+          />
           <small>{t('announcements.hint')}</small>
         </label>
         <label class="field">

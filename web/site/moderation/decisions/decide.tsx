@@ -57,7 +57,13 @@ export function DecisionForm({
     if (measures.length === 0 && reports.length === 0) throw new ApiError(t('decisions.chooseAction'), 'BAD_USER_INPUT');
     const target = { handle: person.handle, postId: post?.postId, seen: person.lastDecision };
     try {
-      await mutate(decideMutation, { ...target, measures, rule, words, hours: Number(hours) || null });
+      await mutate(decideMutation, {
+        ...target,
+        measures,
+        rule,
+        words: measures.length > 0 ? words : undefined,
+        hours: Number(hours) || null,
+      });
     } catch (error) {
       if ((error as ApiError).code === 'already-decided') await reload();
       throw error;
@@ -87,8 +93,14 @@ export function DecisionForm({
           <p class="mod-meta">{isRemote ? t('fediverse.suspendRemoteHint') : t('fediverse.suspendLocalHint')}</p>
         )}
         {measures.includes('SUSPEND') && !isRemote && site.federates && <p class="mod-meta">{t('fediverse.suspendDeletionHint')}</p>}
-        {measures.length > 0 && isRemote && <MessageField label={t('fediverse.moderationReason')} />}
-        {measures.length > 0 && !isRemote && <MessageField label={t('decisions.message')} hint={t('decisions.messageHint')} />}
+        {/* The message stays mounted, so that it survives a change from one action to another. */}
+        <div hidden={measures.length === 0}>
+          {isRemote ? (
+            <MessageField label={t('fediverse.moderationReason')} />
+          ) : (
+            <MessageField label={t('decisions.message')} hint={t('decisions.messageHint')} />
+          )}
+        </div>
         {person.lastDecision !== initialDecisionId && latestDecision && <RecordEntry entry={latestDecision} where="case" />}
       </Form>
     </section>
