@@ -32,15 +32,11 @@ export interface MessageRow {
   readonly remote: RemoteContent | null;
   /** If this is set, `text` describes it. */
   readonly change: ChangeRow | null;
-  /** The members who liked it, except those whom the viewer cannot see, and those who did so after the viewer had left. */
+  /** The members who liked it, except those whom the viewer cannot see. */
   readonly likerIds: readonly UserId[];
 }
 
 type Columns = UserColumns & { readonly place: string; readonly message: Omit<MessageRow, 'position' | 'sender'> };
-
-const wasInGroupAtLike = `(select step.is_member from ${live}.group_members step
-  where (step.conversation, step.user_id) = (delivery.conversation, delivery.user_id) and step.place < liked.place
-  order by step.place desc limit 1) is not false`;
 
 export const messageRows: Rows<Columns, MessageRow> = {
   columns: `delivery.place, ${userColumns}, json_build_object(
@@ -48,7 +44,7 @@ export const messageRows: Rows<Columns, MessageRow> = {
     'contentWarning', messages.content_warning, 'sensitive', messages.sensitive, 'inReplyTo', messages.in_reply_to,
     'change', ${changeColumn}, 'remote', messages.remote::json,
     'likerIds', array(select liked.user_id from ${live}.message_likes liked
-      where liked.message_id = messages.id and not ${isBlocked('delivery.user_id', 'liked.user_id')} and ${wasInGroupAtLike} order by liked.place)) as message`,
+      where liked.message_id = messages.id and not ${isBlocked('delivery.user_id', 'liked.user_id')} order by liked.place)) as message`,
   from: `delivery join ${live}.messages on messages.id = delivery.message_id join ${live}.users on users.id = delivery.sender`,
   toRow: (logId, found) => ({
     ...found.message,
