@@ -221,10 +221,10 @@ describe.skipIf((await findBrowser()) === undefined)('federation on a phone (ski
     const cat = peer.user('cat');
     const window = await open(await join(), '/messages');
     await click(window, 'New message');
-    await window.locator('.recipients input').fill(`nobody@${peer.host}`);
+    await window.getByLabel('Recipients').fill(`nobody@${peer.host}`);
     await window.keyboard.press('Enter');
     await window.locator('.recipients [role=alert]').waitFor();
-    await window.locator('.recipients input').fill(cat.handle);
+    await window.getByLabel('Recipients').fill(cat.handle);
     await click(window, 'Look up on the other server');
     await inspect(window, 'recipients', '.recipients p .remote-handle');
     await window.locator('.recipients .main').click();
