@@ -72,7 +72,8 @@ test('a Reject is never given up, and lifting a suspension does not bring the fo
   expect(await relatedHandles(ada, 'followers')).not.toContain(handle);
   peer.refuse = undefined;
   await makeDue(services.database, peer.host);
-  expect(await take()).toEqual(['Reject', 'Create Private']);
+  // An attempt that was refused just now is postponed again.
+  await expect.poll(() => peer.received.map(summarize), { timeout: 45_000 }).toEqual(['Reject', 'Create Private']);
 });
 
 test('a new follow request does not cancel the Reject that is waiting, and ends with it', async () => {
