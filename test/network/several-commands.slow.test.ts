@@ -265,6 +265,21 @@ test('setChannelRole keeps a ban if it is refused, and a late retry does not bri
   expect([await setRole('MANAGER'), await observe()]).toEqual(['too-many-channel-managers', 'BANNED']);
 });
 
+test('a member who is added again by two requests at once is a member, even if the slower one follows last', async () => {
+  const { setRole, observe } = await prepareChannel(await join(), 'APPROVAL', 'MEMBER');
+  await setRole('NONE');
+  const { commands } = site.system.node;
+  const send = commands.send.bind(commands);
+  const spy = vi.spyOn(commands, 'send').mockImplementation(async (userId, command, options) => {
+    if (command.type === 'FollowUser' && command.again) {
+      spy.mockRestore();
+      expect(await setRole('MEMBER')).toBe('ok');
+    }
+    return send(userId, command, options);
+  });
+  expect([await setRole('MEMBER'), await observe()]).toEqual(['ok', 'MEMBER']);
+});
+
 test('an app adds nobody to a list if one of the accounts cannot be added', async () => {
   const user = await join();
   const account_ids = [await followOne(user), (await site.mod.app.get('accounts/verify_credentials')).id];

@@ -6,6 +6,7 @@ import { findCurrentView, isStaff, isProduct } from './access.ts';
 import { fail } from '../../../model/result.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { findUserId } from '../../../model/lookups.ts';
+import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts';
 import { findCredentials } from '../../../identity/accounts/queries.ts';
 import type { Command } from '../../../../actors/decider.ts';
@@ -69,10 +70,18 @@ async function admit(
   // The actor of a suspended user would refuse to follow the channel.
   if ((await findUserId(userId, context)) === undefined) return fail('user-not-found', 'user');
   const send = (command: Command, id: typeof commandId) => sendToChannel(context, channelId, command, id, 'user');
-  if (context.services.cluster.understands(admissionGeneration))
-    return acceptInvitationFor(context, userId, await send({ type: 'AdmitToChannel', userId, role }, commandId));
-  // During a rolling upgrade, an ordinary invitation takes its place, and the promotion is a step of its own.
-  const change = { type: 'SetChannelRole', userId, absent: await findAbsentManagers(context.services.database, channelId) } as const;
-  const joined = await acceptInvitationFor(context, userId, await send({ ...change, role: 'INVITED' }, null));
-  return joined.ok ? send({ ...change, role }, commandId) : joined;
+  const { database, cluster } = context.services;
+  const change = { type: 'SetChannelRole', userId, absent: await findAbsentManagers(database, channelId) } as const;
+  // During a rolling upgrade, an ordinary invitation takes the place of the admission, and the role is set in a step of its own.
+  const isUpgrading = !cluster.understands(admissionGeneration);
+  const invited = await (isUpgrading
+    ? send({ ...change, role: 'INVITED' }, null)
+    : send({ type: 'AdmitToChannel', userId, role }, commandId));
+  const joined = await acceptInvitationFor(context, userId, invited);
+  if (!joined.ok) return joined;
+  await waitForLogTail(context.services);
+  // A concurrent request may have used the invitation before this one's follow, which is then a request again.
+  const isWaiting = (await findMemberships(database, userId, [channelId]))[0]!.role === 'REQUESTED';
+  if (isUpgrading) return send({ ...change, role, ...(isWaiting && { isWaiting }) }, commandId);
+  return isWaiting ? { ...(await send({ ...change, role, isWaiting }, null)), commandId: joined.commandId! } : joined;
 }
