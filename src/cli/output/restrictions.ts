@@ -8,7 +8,7 @@ import { counted } from '../../text/counted.ts';
 
 type Names = Pick<Survey, 'accounts' | 'channelNames'>;
 
-/** Returns one line for each channel and user. Whom a user has blocked or muted is private, so those are only counted. */
+/** Returns one line for each channel and user. A user's blocks and mutes are private, so they are only counted. */
 export function describeRestrictions(title: string, carried: readonly CarriedOver[], { accounts, channelNames }: Names): string[] {
   const byStream = new Map<StreamName, RestrictionLabel[]>();
   for (const { stream, rule, events } of carried) {

@@ -40,7 +40,7 @@ export interface RestrictionLabel {
 export interface OtherStreams {
   /** Whether the copy has this account. Someone else could register the handle of one that it lacks, and get the same id. */
   hasAccount(userId: UserId): boolean;
-  /** The members that a group has in the copy, if this message ended one of their memberships for good. */
+  /** The members that a group has in the copy, if this message permanently ended one of their memberships. */
   membersBefore(messageId: string): ReadonlySet<UserId> | undefined;
 }
 

@@ -34,7 +34,7 @@ export class GroupMembers {
     }
   }
 
-  /** Maps each message that ends a membership of the point for good to the group's members at the point. */
+  /** For each message that permanently ends a membership, the members that its group had at the recovery point. */
   lastingDepartures(): Map<string, ReadonlySet<UserId>> {
     const lasting = new Map<string, ReadonlySet<UserId>>();
     for (const { members, departures = [] } of this.#groups.values())

@@ -98,7 +98,7 @@ export function channels(stage: () => Stage): void {
   });
 
   test('after a restore, Home asks a manager to check the members, until they dismiss that', async () => {
-    const [manager] = await signUp(stage().system.urls[0], 'dunlin');
+    const [manager] = await signUp(stage().system.urls[0], 'sanderling');
     const window = await open(manager, '/');
     // A real rewind would disturb the other features on this stage.
     const restoredChannels = { restoredAt: new Date().toISOString(), channels: [{ id: 'abc', name: 'Hide committee' }] };

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { getEvents } from '../../support/event-feed.ts';
 import { mentioning, startScriptedPeer, type Json, type ScriptedPeer, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
 import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
+import { appAt } from '../../support/mastodon-app.ts';
 import { newApp, requestAsApp, untilSubscribed } from '../../support/oauth-app.ts';
 import { serverKey } from '../../support/server-api.ts';
 import { tempDir } from '../../support/temp-dir.ts';
@@ -342,4 +343,15 @@ test('a direct status reaches exactly the remote users whom it mentions', async 
   await finn.send(system, 'Create', reply);
   await system.caughtUp();
   expect((await get('v1/conversations'))[0].last_status).toMatchObject({ uri: reply['id'], emojis: [{ shortcode: 'owl' }] });
+});
+
+test('a post that an app marks as local-only is refused, because it would federate', async () => {
+  for (const mark of [{ local_only: true }, { federated: false }]) {
+    const refusal = await appAt(system.origin, accessToken).refusal('POST', 'statuses', {
+      status: 'Only here',
+      visibility: 'public',
+      ...mark,
+    });
+    expect(refusal).toBe('422 This server does not support local-only posts.');
+  }
 });

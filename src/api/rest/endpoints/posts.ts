@@ -1,6 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import type { PostVisibility } from '../../../network/content/posts/input.ts';
-import { foreignAudienceFields } from '../../../network/content/posts/input.ts';
+import { foreignAudienceFields, type PostVisibility } from '../../../network/content/posts/input.ts';
 import { createPost } from '../../../network/content/posts/service/create.ts';
 import { deletePost } from '../../../network/content/posts/service/delete.ts';
 import { getPost } from '../../../network/content/posts/service/read.ts';

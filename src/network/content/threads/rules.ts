@@ -43,6 +43,9 @@ export const isHiddenReply = (post: string): string =>
 export const canTakePart = (user: UserSql): string =>
   `(not posts.in_channel or (${canReadChannel(user, 'posts')} and ${doesFollow(user, 'posts.channel_id')}))`;
 
+export const isOutsideChannel = (user: UserSql, post: string): string =>
+  `exists (select from ${live}.posts where posts.id = ${post} and not ${canTakePart(user)} offset 0)`;
+
 /**
  * A condition on a row of `posts`. The thread's starter and the parent's author can hide a reply, unless it is their own or the starter's.
  */

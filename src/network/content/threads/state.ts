@@ -1,7 +1,7 @@
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { ReplyRule } from './events.ts';
-import { canTakePart, ruleAllows, starterOf, threadOf } from './rules.ts';
+import { isOutsideChannel, ruleAllows, starterOf, threadOf } from './rules.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
 import { forbiddenInteractions } from '../interaction-policies/rules.ts';
 
@@ -14,12 +14,10 @@ export interface ThreadState {
   readonly left: boolean;
 }
 
-const isOutsideChannel = `exists (select from ${live}.posts where posts.id = wanted.id and not ${canTakePart('$2::uuid')} offset 0)`;
-
 export const loadThreadState = createPostLoader<ThreadState>(
   'thread-standing',
   `select thread.id as "threadId", coalesce(reply_rule.rule, 'everybody') as rule,
-    $2::uuid is not null and not ${isOutsideChannel} and 'reply' <> all(${forbiddenInteractions('wanted.id', '$2::uuid')}) and (reply_rule.rule is null
+    $2::uuid is not null and not ${isOutsideChannel('$2::uuid', 'wanted.id')} and 'reply' <> all(${forbiddenInteractions('wanted.id', '$2::uuid')}) and (reply_rule.rule is null
       or ${ruleAllows('$2', `exists (select from ${live}.follows where follower = reply_rule.starter and followee = $2)`)}) as "mayReply",
     coalesce(${starterOf('wanted.id')} = $2, false) as began,
     exists (select from ${live}.left_threads where user_id = $2 and thread_id = thread.id) as left
