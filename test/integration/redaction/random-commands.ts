@@ -210,14 +210,16 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     const post = pick(all('PostCreated').filter(({ details }) => details?.quote?.authorId === state.userId));
     return { ...post, quotedId: post?.details?.quote?.postId };
   },
-  HoldQuote: ownPost,
+  // Only federation sends this command, for a remote post.
+  HoldQuote: (turn) => (turn.state.isRemote ? ownPost(turn) : undefined),
   ApproveQuote({ all, pick, state }) {
     const post = pick(all('PostCreated').filter(({ details }) => details?.quote?.authorId === state.userId));
     return { postId: post?.postId, authorId: post?.owner, quotedId: post?.details?.quote?.postId };
   },
   SetInteractionPolicy: (turn) => ({ ...ownPost(turn), policy: { reply: { allowed: [], onRequest: ['followers'] } } }),
+  // Only the author of a post can approve a repost of it.
   ApproveInteraction: (turn) => ({
-    ...anyPost(turn),
+    ...ownPost(turn),
     interaction: 'repost',
     userId: turn.otherId,
     uri: 'https://remote.example/approvals/1',
