@@ -155,6 +155,19 @@ describe('following remote users', () => {
     expect(await bob.isIn('following')).toBe(true);
   });
 
+  test.for([false, true])(
+    'an Accept is undone if an older Reject has crossed its Follow (manual approval: %s)',
+    async (manuallyApprovesFollowers) => {
+      const [bob, eve] = [meet(ada, { manuallyApprovesFollowers }), meet(ada)];
+      const follow = await bob.undergo('follow');
+      await bob.send(system, 'Reject', { ...follow, id: `${uriOf(ada)}#follow` });
+      await eve.send(system, 'Accept', follow);
+      await bob.send(system, 'Accept', follow);
+      expect(await bob.isIn('following')).toBe(false);
+      expect([await bob.receivedTypes(), await eve.receivedTypes()]).toEqual([['Follow', 'Undo Follow'], []]);
+    },
+  );
+
   test('an unanswered Follow is repeated three times under new ids, and once for a private account', async () => {
     const [silent, manual, prompt] = [meet(ada), meet(ada, { manuallyApprovesFollowers: true }), meet(ada)];
     await Promise.all([silent.undergo('follow'), manual.undergo('follow')]);

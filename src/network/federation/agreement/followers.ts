@@ -15,7 +15,7 @@ import { ActivityRefused } from '../actors/incoming.ts';
 import { isTemporary, ignoreFetchFailure } from '../tasks/task.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
-import { relationChange, relationPublisher } from '../ledger/publisher.ts';
+import { followChange, relationPublisher } from '../ledger/publisher.ts';
 import { userIdOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { enqueueActivities } from '../outbox/enqueue.ts';
@@ -77,9 +77,7 @@ export async function syncFollowers(services: FederatingServices, actor: RemoteA
   for (const { handle } of await readFollowers(services, actor)) counted.delete(handle);
   const undoes = [...counted]
     .filter(() => mayCorrect(services, actor))
-    .map((handle) =>
-      relationChange(userIdOf(handle as Handle, services.namespace), actor.userId, { type: 'Follow', target: actor.userId, isOn: false }),
-    );
+    .map((handle) => followChange(userIdOf(handle as Handle, services.namespace), actor.userId, false));
   await enqueueActivities(services, relationPublisher, ...undoes);
 }
 

@@ -22,9 +22,13 @@ interface RelationJob {
   readonly ifSent?: true;
 }
 
-export function relationChange(sender: UserId, recipient: UserId, job: RelationJob): Outgoing<RelationJob> {
+function relationChange(sender: UserId, recipient: UserId, job: RelationJob): Outgoing<RelationJob> {
   const isRetraction = !job.isOn || job.type === 'Block';
   return { sender, job, topic: `${job.type} ${job.target}`, to: [recipient], isRetraction, isState: job.type === 'Follow' };
+}
+
+export function followChange(follower: UserId, followee: UserId, isOn: boolean): Outgoing<RelationJob> {
+  return relationChange(follower, followee, { type: 'Follow', target: followee, isOn });
 }
 
 /** Sends follows, blocks and likes, and their Undo, to the one user whom they concern. The ledger keeps the id that an Undo must name. */

@@ -1,10 +1,11 @@
 import { userIdOf, type UserId } from '../../../events/ids.ts';
 import { acceptFollower, removeFollower } from '../../graph/follow-requests/service.ts';
 import { live } from '../../model/live-schema.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { findActorById } from '../actors/queries.ts';
 import { fetchProfile } from '../fetches/backfill.ts';
 import type { ActivityHandler } from '../actors/incoming.ts';
-import { relationChange, relationPublisher } from '../ledger/publisher.ts';
+import { followChange, relationPublisher } from '../ledger/publisher.ts';
 import { isAbout, isRetracted, retractAll } from '../ledger/queries.ts';
 import { enqueueActivities } from '../outbox/enqueue.ts';
 import type { Reaction } from '../outbox/publisher.ts';
@@ -35,6 +36,8 @@ export const handleFollowAnswer: ActivityHandler = async ({ services, activity, 
   // A late answer to a follow that has ended says nothing about a newer one, unless the account accepts everyone.
   const isAccepted = hasType(activity, 'Accept');
   const isLate = uri !== undefined && (await isRetracted(database, { actorUri, uri }));
+  if (isLate && isAccepted && (await isAbout(database, { actorUri, uri }, subject)))
+    await undoIfEnded(services, subject.userId, known.userId);
   if (isLate && (!isAccepted || (await approvesManually(services, known.userId)))) return true;
   const context = remoteContext(services, known);
   if (isAccepted && !(await context.loaders.relations.load(subject.userId)).requestedBy) return true;
@@ -46,6 +49,13 @@ export const handleFollowAnswer: ActivityHandler = async ({ services, activity, 
   else await fetchProfile(services, known);
   return true;
 };
+
+/** The Reject of an earlier follow can cross a new Follow and end it here. If the other server then accepts it, only that server counts it. */
+async function undoIfEnded(services: FederatingServices, follower: UserId, followee: UserId): Promise<void> {
+  await waitForLogTail(services);
+  const { follows, requested } = await contextFor(services, follower).loaders.relations.load(followee);
+  if (!follows && !requested) await enqueueActivities(services, relationPublisher, followChange(follower, followee, false));
+}
 
 async function approvesManually(services: FederatingServices, userId: UserId): Promise<boolean> {
   return (await contextFor(services, null).loaders.users.load(userId))?.remote?.locked ?? false;
@@ -71,11 +81,7 @@ export const repeatFollowTask: Task<PendingFollow> = {
       // Someone who approves followers by hand is asked again only in the last round.
       if (await approvesManually(services, followee)) return;
     }
-    await enqueueActivities(
-      services,
-      relationPublisher,
-      ...[false, true].map((isOn) => relationChange(follower, followee, { type: 'Follow', target: followee, isOn })),
-    );
+    await enqueueActivities(services, relationPublisher, ...[false, true].map((isOn) => followChange(follower, followee, isOn)));
   },
 };
 

@@ -6,7 +6,7 @@ import { runRechecks } from '../rechecks.ts';
 import type { UserId } from '../../../../src/events/ids.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { removeFollower, setAccountLocked } from '../../../../src/network/graph/follow-requests/service.ts';
-import { relationChange, relationPublisher } from '../../../../src/network/federation/ledger/publisher.ts';
+import { followChange, relationPublisher } from '../../../../src/network/federation/ledger/publisher.ts';
 import { enqueueActivities } from '../../../../src/network/federation/outbox/enqueue.ts';
 import { changeProfile, edit } from './actions.ts';
 import { findDisagreements, profiles } from './agreement.ts';
@@ -101,7 +101,7 @@ export const interruptions: Readonly<Record<string, Fault>> = {
     for (const handle of other.users) {
       world.note(`${followee} removes ${handle}, whose site sends a new Follow`);
       await removeFollower(site.as(followee), { handle });
-      const follow = relationChange(other.as(handle).viewerId!, target, { type: 'Follow', target, isOn: true });
+      const follow = followChange(other.as(handle).viewerId!, target, true);
       await enqueueActivities(other.system.services, relationPublisher, follow);
     }
     await world.settle();
