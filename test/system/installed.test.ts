@@ -32,7 +32,7 @@ test('the package contains no unbundled modules, and its manual links only to fi
   const files = await readdir(installed, { recursive: true });
   expect(files.filter((path) => /^dist\/(?!bundle|web|graphiql).*\.js$|^dist\/.*\.map$|^dist\/bundle\/compiled/.test(path))).toEqual([]);
   // These pages are also guides to the repository.
-  const guides = ['README.md', 'CHANGELOG.md', 'docs/README.md', 'docs/building/guarantees.md'];
+  const guides = ['README.md', 'CHANGELOG.md', 'docs/README.md'];
   const pages = files.filter((path) => /^(?!dist|node_modules).*\.md$/.test(path) && !guides.includes(path));
   expect(pages).toEqual(expect.arrayContaining(['docs/building/embedding.md', 'docs/how-it-works.md']));
   const links = pages.flatMap((page) => linksOf(page, readPage(page)).map(({ target }) => ({ page, target })));
