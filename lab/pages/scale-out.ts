@@ -22,7 +22,9 @@ export const scaleOut: LabPage = {
         ? 'Every run was saturated.'
         : `${unsaturated} of ${all.length} runs ${unsaturated === 1 ? 'was' : 'were'} not saturated, so these figures do not show the servers' capacity.`;
     const ratio = `${largest.name} served ${(largest.rate / smallest.rate).toFixed(1)} times as many responses as ${smallest.name}.`;
-    return [ratio, ...gainOf(all, 'gateways', 'gateway'), ...gainOf(all, 'actors', 'actor node'), saturation].join(' ');
+    return [ratio, ...fasterRunOf(all), ...gainOf(all, 'gateways', 'gateway'), ...gainOf(all, 'actors', 'actor node'), saturation].join(
+      ' ',
+    );
   },
   altText: 'Throughput with one and four servers of each role',
   chart: (results) =>
@@ -91,6 +93,17 @@ function figuresOf(results: PageResults) {
       cpu: meanCpu(cpu.slice(0, about.seconds)),
     };
   });
+}
+
+/** The ratio alone would suggest that the most servers were the fastest. */
+function fasterRunOf(all: readonly RunFigures[]): string[] {
+  const largest = all.at(-1)!;
+  const fastest = all.reduce((best, run) => (run.rate > best.rate ? run : best), largest);
+  if (fastest === largest) return [];
+  return [
+    `However, ${fastest.name} were faster, with ${thousands(fastest.rate)} responses per second against ${thousands(largest.rate)}.`,
+    "These runs cannot show whether the extra servers or a change in the machine's speed caused that, so the gains are rough.",
+  ];
 }
 
 /** Averages over every size of the other role, because a single pair of runs also shows changes in the machine's speed. */

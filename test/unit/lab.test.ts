@@ -34,6 +34,11 @@ describe('the scale-out page', () => {
       '4 gateways and 4 actor nodes served 3.4 times as many responses as 1 gateway and 1 actor node. Each extra gateway added 70 responses per second. Each extra actor node added 10 responses per second. Every run was saturated.',
     ));
 
+  test('says so if a run with fewer servers was the fastest', () =>
+    expect(page.summary([run(1, 1, 40), run(4, 1, 169), run(4, 4, 111)])).toContain(
+      'However, 4 gateways and 1 actor node were faster, with 169 responses per second against 111.',
+    ));
+
   test('does not attribute a difference to servers that were not saturated', () =>
     expect(page.summary([run(4, 1, 400, { 'actor nodes': 0.05 }), run(4, 4, 300)])).toContain(
       'Extra actor nodes were not needed: 1 actor node used at most 50% of the CPU limit.',
