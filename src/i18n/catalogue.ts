@@ -57,7 +57,7 @@ import { trendsTexts } from './catalogue/trends.ts';
 import { webPushTexts } from './catalogue/web-push.ts';
 import { welcomeTexts } from './catalogue/welcome.ts';
 import { serverTexts } from './server-message.ts';
-import { fill, type Language, type Translation, type ValuesOf } from './text.ts';
+import { fill, type Language, type Texts, type Translation, type ValuesOf } from './text.ts';
 
 /** The messages of the website, emails and Web Push notifications, by id. The translations were made by a model. */
 export const catalogue = {
@@ -129,13 +129,15 @@ export type MessageValues<Id extends MessageId, Value = string | number> = Value
 
 /** Creates the server's `t` function. The website has its own, which loads only one language. */
 export function translatorOf(language: Language) {
-  return <Id extends MessageId>(id: Id, ...[values]: MessageValues<Id>): string =>
-    fill<string>(language, catalogue[id][language], values).join('');
+  return <Id extends MessageId>(id: Id, ...[values]: MessageValues<Id>): string => {
+    const message: Texts[string] = catalogue[id];
+    return fill<string>(language, message[language], message.en, values).join('');
+  };
 }
 
 export type Translate = ReturnType<typeof translatorOf>;
 
-/** Returns every message in one language, by id. */
+/** Returns the messages that exist in one language, by id. */
 export function translationsOf(language: Language): Record<string, Translation> {
-  return Object.fromEntries(Object.entries(catalogue).map(([id, message]) => [id, message[language]]));
+  return Object.fromEntries(Object.entries<Texts[string]>(catalogue).flatMap(([id, { [language]: text }]) => (text ? [[id, text]] : [])));
 }

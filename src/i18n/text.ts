@@ -19,8 +19,8 @@ export const withWesternDigits = (locale: string): string => `${locale}-u-nu-lat
 /** A message in one language. `{name}` is a placeholder. If it has plural forms, the value `count` selects one. */
 export type Translation = string | ({ readonly other: string } & Readonly<Partial<Record<Intl.LDMLPluralRule, string>>>);
 
-/** Messages by id, each in every language. */
-export type Texts = Readonly<Record<string, Readonly<Record<Language, Translation>>>>;
+/** Messages by id. Only English is required, and `npm run translations` lists the languages that a message lacks. */
+export type Texts = Readonly<Record<string, { readonly en: Translation } & Readonly<Partial<Record<Language, Translation>>>>>;
 
 type Placeholders<Text> = Text extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholders<Rest> : never;
 type ValueNames<English> = English extends string ? Placeholders<English> : 'count' | Placeholders<English[keyof English]>;
@@ -30,16 +30,21 @@ export type ValuesOf<English, Value = string | number> = [ValueNames<English>] e
   ? []
   : [values: { readonly [Name in ValueNames<English>]: Name extends 'count' ? number : Value }];
 
-/** Splits a message into parts, replacing each placeholder with its value. Placeholders inside a value are not expanded. */
+/**
+ * Splits a message into parts, replacing each placeholder with its value. Placeholders inside a value are not expanded. A message without
+ * a translation is shown in English, with English plural rules, because the reader's rules would select the wrong form.
+ */
 export function fill<Value>(
   language: Language,
-  translation: Translation,
+  translation: Translation | undefined,
+  english: Translation,
   values: Readonly<Record<string, Value | number>> = {},
 ): (string | Value)[] {
+  const text = translation ?? english;
   const form =
-    typeof translation === 'string'
-      ? translation
-      : (translation[new Intl.PluralRules(language).select(Number(values['count']))] ?? translation.other);
+    typeof text === 'string'
+      ? text
+      : (text[new Intl.PluralRules(translation ? language : 'en').select(Number(values['count']))] ?? text.other);
   // Without bidi isolation, right-to-left text would display "@ada" as "ada@".
   const isolated = directionOf(language) === 'rtl' ? form.replace(/[@#]\{\w+\}/g, '\u2068$&\u2069') : form;
   return isolated.split(/\{(\w+)\}/).map((part, index) => {

@@ -42,13 +42,13 @@ export function addEnglish(messages: Readonly<Record<string, Translation>>): voi
 }
 
 /** Returns a message in the language of the page. Write ids as string literals, so that the bundler can find them. */
-export function t<Id extends MessageId>(id: Id, ...[values]: MessageValues<Id>): string {
-  return fill<string>(language, translations[id] ?? english[id] ?? id, values).join('');
+export function t<Id extends MessageId>(id: Id, ...values: MessageValues<Id>): string {
+  return (rich(id, ...values) as string[]).join('');
 }
 
 /** Like `t`, but the values can be elements, such as links. */
 export function rich<Id extends MessageId>(id: Id, ...[values]: MessageValues<Id, ComponentChild>): ComponentChild[] {
-  return fill<ComponentChild>(language, translations[id] ?? english[id] ?? id, values);
+  return fill<ComponentChild>(language, translations[id], english[id] ?? id, values);
 }
 
 /** Translates a message from the server by its id, or falls back to the server's English. Call `loadAllTexts` first. */
@@ -56,5 +56,5 @@ export function translateServerMessage({ message, messageId, messageParameters =
   const translation = messageId && translations[messageId];
   if (!translation) return message;
   const values = messageParameters.map(({ name, value }) => [name, /^\d+(\.\d+)?$/.test(value) ? Number(value) : value]);
-  return fill<string>(language, translation, Object.fromEntries(values)).join('');
+  return fill<string>(language, translation, message, Object.fromEntries(values)).join('');
 }

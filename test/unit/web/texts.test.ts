@@ -15,10 +15,11 @@ const read = (file: string) => readFileSync(join(root, file), 'utf8');
 const placeholdersOf = (text: string): string[] => text.match(/\{\w+\}/g) ?? [];
 const formsOf = (translation: Translation) => (typeof translation === 'string' ? { other: translation } : translation);
 
-test.for(['de', 'es', 'fr', 'ja', 'ar'] as const)('%s has every message, placeholder and plural form', (language) => {
+test.for(['de', 'es', 'fr', 'ja', 'ar'] as const)('the translations into %s have every placeholder and plural form', (language) => {
   const rules = new Intl.PluralRules(language);
   const categories = [...new Set([1, 2, 3, 11, 100].map((count) => rules.select(count)))];
   const allProblems = Object.entries(catalogue as Texts).flatMap(([id, { en, [language]: translation }]) => {
+    if (translation === undefined) return [];
     const placeholders = placeholdersOf(formsOf(en).other);
     const available = typeof en === 'string' ? placeholders : [...placeholders, '{count}'];
     const problems = Object.entries(formsOf(translation)).flatMap(([category, form]) => {
@@ -46,7 +47,7 @@ test.for(['en', 'de', 'es', 'fr', 'ja', 'ar'] as const)('%s follows its glossary
       .replaceAll(/\{\w+\}/g, '…');
   const problems = Object.entries(catalogue as Texts).flatMap(([id, message]) =>
     glossary[language].flatMap(({ use, insteadOf, translating = /^/, except = [] }) => {
-      const [found] = insteadOf.exec(wordsOf(message[language])) ?? [];
+      const [found] = insteadOf.exec(wordsOf(message[language] ?? '')) ?? [];
       return found && translating.test(wordsOf(message.en)) && !except.includes(id) ? `${id}: write "${use}" instead of "${found}"` : [];
     }),
   );
