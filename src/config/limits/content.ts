@@ -52,7 +52,7 @@ export const contentLimits = {
   ruleMessageLengthMax: 1_000,
   /** Years that a post can be scheduled ahead. A later date is probably a typing error. */
   scheduleYearsMax: 5,
-  /** Private notes per user. */
+  /** Private notes per user. Notes about deleted accounts still count. */
   privateNotesMax: 10_000,
   /** Graphemes in a private note. This matches Mastodon. */
   privateNoteGraphemesMax: 2_000,
