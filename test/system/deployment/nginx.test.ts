@@ -52,6 +52,8 @@ test.each([
   const image = Buffer.concat([sample('location.jpg'), Buffer.alloc(300_000)]);
   expect(await upload(url, token, formOf(image))).toMatchObject({ status: 200 });
   expect(await importClient(url, token).upload(Buffer.alloc(20 * 1024 ** 2))).toMatchObject({ status: 202 });
+  // Starling asks for a server key, whereas nginx would have refused the size.
+  expect(await download(`${url}/migrate`, { method: 'POST', body: Buffer.alloc(300_000) })).toMatchObject({ status: 401 });
   expect(await download(`${url}/about`)).toMatchObject({ status: 200 });
   expect(await download(`${url}/metrics`)).toMatchObject({ status: 404 });
 });
