@@ -80,7 +80,7 @@ export const spec: CommandSpec = {
   environment: [...serverSettings, 'media'],
   notes: [
     `A ZIP file can be up to ${limits.importZipBytesMax / 1024 ** 3} GiB. Tweets become public unless the archive shows that the account was protected or you add --followers-only.`,
-    'Tables can be CSV, TSV or JSON, in UTF-8 or UTF-16, and optionally gzipped. docs/running/import.md describes the formats.',
+    'Tables can be CSV, TSV or JSON, in UTF-8 or UTF-16, and optionally gzipped. docs/running/import-tables.md describes the formats.',
     'Rows that a column such as "is_private" or "deleted_at" marks are skipped, and an unknown status stops the import. The summary names every column that is ignored.',
     'Numeric user ids become handles: 1117 becomes u1117. Posts without an author are assigned to random users, favoring users with many followers.',
     'Images are saved to the media store of the running server. If Starling is not running, set STARLING_MEDIA as you do for "starling start".',
