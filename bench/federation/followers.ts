@@ -1,7 +1,7 @@
 import type { Command } from '../../src/actors/decider.ts';
 import { parseHandle, userIdOf, type UserId } from '../../src/events/ids.ts';
 import type { Document } from '../../src/network/federation/protocol/document.ts';
-import { readActor } from '../../src/network/federation/actors/document.ts';
+import { readActor } from '../../src/network/federation/stores/actors/document.ts';
 import type { LocalNode } from '../../src/operations/run-node.ts';
 
 export interface RemoteFollowers {

@@ -51,7 +51,7 @@ import type { ApiModule, GatewayPorts, StartedApi } from './application.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { actAs } from '../network/identity/external-users/service/sessions.ts';
 import { guardFields } from '../api/access/fields.ts';
-import { noteFederationOff } from '../network/federation/outbox/checkpoint.ts';
+import { noteFederationOff } from '../network/federation/delivery/outbox/checkpoint.ts';
 import { startMediaProxy } from './start-media-proxy.ts';
 import { CurrentSettings } from '../network/model/current-settings.ts';
 import type { SystemCommit } from '../network/model/system-stream.ts';

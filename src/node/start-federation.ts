@@ -11,10 +11,10 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 import { limits } from '../config/limits.ts';
 import { Authenticator } from '../network/federation/inbox/authenticator.ts';
 import { MinuteCounter } from '../network/federation/server/minute-counter.ts';
-import { domainRulesSetting } from '../network/federation/domains/rules.ts';
-import { createLookups } from '../network/federation/lookup/service.ts';
+import { domainRulesSetting } from '../network/federation/stores/domains/rules.ts';
+import { createLookups } from '../network/federation/activities/lookup/service.ts';
 import type { Fediverse } from '../network/model/fediverse.ts';
-import { Budgets } from '../network/federation/budgets/budgets.ts';
+import { Budgets } from '../network/federation/stores/budgets/budgets.ts';
 
 type Ports = GatewayPorts & { readonly outbound: OutboundGate; readonly internet: Internet };
 

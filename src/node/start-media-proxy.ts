@@ -9,7 +9,7 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 export async function startMediaProxy(services: NetworkServices, log: EventLog, config: Config, stack: ShutdownStack): Promise<void> {
   const folder = config.media && remoteCacheFolder(config.media, log.namespace);
   if (folder === undefined || !(services.federation || (await exists(folder)))) return;
-  const { createMediaProxy } = await import('../network/federation/media/proxy.ts');
+  const { createMediaProxy } = await import('../network/federation/stores/media/proxy.ts');
   const cache = new RemoteMediaCache(folder, config.remoteMediaCacheMb * 2 ** 20, services.clock);
   const remoteMedia = createMediaProxy(services, cache);
   Object.assign(services, { remoteMedia, remoteMediaCache: cache });

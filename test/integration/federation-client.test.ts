@@ -5,7 +5,7 @@ import { noInternet } from '../../src/platform/http/internet.ts';
 import { NonPublicAddress } from '../../src/platform/http/public-agents.ts';
 import { generateKeys, startScriptedPeer } from '../support/federation/scripted-peer.ts';
 import { createManualClock } from '../support/manual-clock.ts';
-import { lookUpAddress } from '../../src/network/federation/actors/webfinger.ts';
+import { lookUpAddress } from '../../src/network/federation/stores/actors/webfinger.ts';
 import { fetchDocumentOfPage } from '../../src/network/federation/protocol/alternate.ts';
 import { readKeys } from '../../src/network/federation/protocol/keys.ts';
 

@@ -28,11 +28,11 @@ import { conversationIdOf } from '../../src/network/messaging/direct-messages/ev
 import { recordAttempt } from '../../src/operations/erase/history.ts';
 import { storeRemoteActor } from '../support/federation/remote-account.ts';
 import { userIdOf, rewindsStream, type StreamName } from '../../src/events/ids.ts';
-import { domainRulesStream } from '../../src/network/federation/domains/events.ts';
+import { domainRulesStream } from '../../src/network/federation/stores/domains/events.ts';
 import { serverIdentityStream } from '../../src/network/federation/server/events.ts';
 import { systemStreamsOf } from '../../src/operations/jobs/system-streams.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
-import { deliveryProgressStream } from '../../src/network/federation/outbox/events.ts';
+import { deliveryProgressStream } from '../../src/network/federation/delivery/outbox/events.ts';
 import { channelCreators } from '../../src/network/content/channels/setting.ts';
 import { deriveChannelId } from '../../src/network/model/channel.ts';
 import { postLength } from '../../src/network/content/post-length/setting.ts';

@@ -15,28 +15,7 @@ export const areas = [
   'extension',
 ];
 
-const federationFolders = [
-  ['protocol', 'server', 'vocabulary', 'budgets'],
-  ['domains', 'peers', 'media', 'actors', 'objects', 'expiry', 'remote-content'],
-  ['tasks', 'outbox', 'ledger'],
-  [
-    'moves',
-    'documents',
-    'suspensions',
-    'messages',
-    'posts',
-    'fetches',
-    'updates',
-    'polls',
-    'previews',
-    'quotes',
-    'reactions',
-    'interactions',
-    'relationships',
-    'reports',
-  ],
-  ['agreement', 'groups', 'blocked-follows', 'purges', 'list-import', 'lookup', 'inbox', '*'],
-].flat();
+const federationLayers = ['protocol', 'server', 'stores', 'delivery', 'activities', 'inbox', '*'];
 
 /** A folder may import itself and the folders in earlier rows. A name that ends in `/*` means only the files directly in that folder. */
 const order: readonly (readonly string[])[] = [
@@ -50,7 +29,7 @@ const order: readonly (readonly string[])[] = [
   ['src/actors', 'src/projections'],
   ['src/gateway'],
   ...areas
-    .flatMap((area) => (area === 'federation' ? federationFolders.map((folder) => `${area}/${folder}`) : area))
+    .flatMap((area) => (area === 'federation' ? federationLayers.map((layer) => `${area}/${layer}`) : area))
     .map((folder) => [`src/network/${folder}`]),
   ['src/network/*'],
   ['src/api'],

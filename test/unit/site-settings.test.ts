@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { LogUnavailable } from '../../src/events/event-log.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { eventTypes } from '../../src/network/events.ts';
-import { domainRulesSetting } from '../../src/network/federation/domains/rules.ts';
+import { domainRulesSetting } from '../../src/network/federation/stores/domains/rules.ts';
 import { appointments } from '../../src/network/identity/roles/appointments.ts';
 import { requirement } from '../../src/network/extension/rule/requirement.ts';
 import { membersOnlySetting } from '../../src/network/instance/members-only/setting.ts';

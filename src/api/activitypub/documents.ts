@@ -1,9 +1,9 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { UserId } from '../../events/ids.ts';
 import type { Routes } from '../../gateway/http/server.ts';
-import { writeServerActor } from '../../network/federation/documents/actor.ts';
-import { wrap } from '../../network/federation/documents/content.ts';
-import { withContext } from '../../network/federation/vocabulary/context.ts';
+import { writeServerActor } from '../../network/federation/activities/documents/actor.ts';
+import { wrap } from '../../network/federation/activities/documents/content.ts';
+import { withContext } from '../../network/federation/protocol/vocabulary/context.ts';
 import {
   collectionNames,
   getCollection,
@@ -11,19 +11,19 @@ import {
   getObject,
   getPostByNumber,
   type Served,
-} from '../../network/federation/documents/service.ts';
-import { ActivityRefused } from '../../network/federation/actors/incoming.ts';
+} from '../../network/federation/activities/documents/service.ts';
+import { ActivityRefused } from '../../network/federation/stores/actors/incoming.ts';
 import { activityMediaType, hostOf } from '../../network/federation/protocol/document.ts';
 import { serverActorUri } from '../../network/federation/protocol/local-uris.ts';
 import type { FederatingServices } from '../../network/federation/server/services.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
 import { sendRefusal, toPeerRequest, toRefusal, wantsDocument, type Refusal } from './peer-request.ts';
-import { getQuoteAuthorization } from '../../network/federation/documents/quote.ts';
-import { getReplies } from '../../network/federation/documents/replies.ts';
+import { getQuoteAuthorization } from '../../network/federation/activities/documents/quote.ts';
+import { getReplies } from '../../network/federation/activities/documents/replies.ts';
 import type { PeerRequest } from '../../network/federation/inbox/authenticator.ts';
-import { getFollowersOn } from '../../network/federation/agreement/follower-list.ts';
+import { getFollowersOn } from '../../network/federation/activities/agreement/follower-list.ts';
 import { noteFetchedPosts } from '../../network/federation/inbox/fetching-servers.ts';
-import { getReplyApproval } from '../../network/federation/documents/reply-policy.ts';
+import { getReplyApproval } from '../../network/federation/activities/documents/reply-policy.ts';
 
 type Params = Readonly<Record<string, string>>;
 type Serve = (services: FederatingServices, params: Params, reader: UserId | null, request: PeerRequest) => MaybePromise<Served>;

@@ -4,7 +4,7 @@ import { limits } from '../../config/limits.ts';
 import { clientSubnet } from '../../gateway/attempts/client-network.ts';
 import { readBody } from '../../gateway/http/bodies.ts';
 import type { Routes } from '../../gateway/http/server.ts';
-import { ActivityRefused } from '../../network/federation/actors/incoming.ts';
+import { ActivityRefused } from '../../network/federation/stores/actors/incoming.ts';
 import { receiveActivity } from '../../network/federation/inbox/receive.ts';
 import type { FederatingServices } from '../../network/federation/server/services.ts';
 import { sendRefusal, toPeerRequest, toRefusal, type Refusal } from './peer-request.ts';

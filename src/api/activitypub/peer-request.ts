@@ -2,7 +2,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { clientSubnet } from '../../gateway/attempts/client-network.ts';
 import type { ClientInfo } from '../../gateway/context.ts';
 import type { PeerRequest } from '../../network/federation/inbox/authenticator.ts';
-import { ActivityRefused } from '../../network/federation/actors/incoming.ts';
+import { ActivityRefused } from '../../network/federation/stores/actors/incoming.ts';
 import { FetchFailed } from '../../network/federation/protocol/fetch-failed.ts';
 import type { FederatingServices } from '../../network/federation/server/services.ts';
 import type { NetworkServices } from '../../network/model/context.ts';

@@ -1,5 +1,5 @@
 import { UsageError } from '../../config/usage-error.ts';
-import type { PurgeOutcome } from '../../network/federation/purges/service.ts';
+import type { PurgeOutcome } from '../../network/federation/stores/purges/service.ts';
 import { listPurgesJob, purgeDomainJob } from '../../operations/federation/jobs.ts';
 import { counted } from '../../text/counted.ts';
 import { formatMinute } from '../../text/minute.ts';

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import type { Job } from '../../operations/jobs/job.ts';
 import { UsageError } from '../../config/usage-error.ts';
-import { writeDomainList } from '../../network/federation/domains/csv.ts';
-import type { RuleChangeOutcome } from '../../network/federation/domains/service.ts';
+import { writeDomainList } from '../../network/federation/stores/domains/csv.ts';
+import type { RuleChangeOutcome } from '../../network/federation/stores/domains/service.ts';
 import {
   allowListJob,
   domainPolicyJob,

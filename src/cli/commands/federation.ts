@@ -1,5 +1,5 @@
 import type { Finding } from '../../operations/federation/finding.ts';
-import type { Peer } from '../../network/federation/peers/service.ts';
+import type { Peer } from '../../network/federation/stores/peers/service.ts';
 import { limits } from '../../config/limits.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import {

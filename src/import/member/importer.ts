@@ -15,7 +15,7 @@ import type { GatewayCalls, ImageResult } from './protocol.ts';
 import { runReader } from './reader.ts';
 import { findUndoneAccounts } from './undone-accounts.ts';
 import { normalizeAddress } from '../../text/addresses.ts';
-import { importAccountList } from '../../network/federation/list-import/service.ts';
+import { importAccountList } from '../../network/federation/activities/list-import/service.ts';
 import { isSiteFederating } from '../../network/model/fediverse.ts';
 import { isClosedSite } from '../../network/instance/members-only/setting.ts';
 

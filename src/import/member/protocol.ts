@@ -7,7 +7,7 @@ import type { Handle } from '../../platform/handle.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { ImageUploader } from '../images/intake.ts';
-import type { AccountListInput } from '../../network/federation/list-import/service.ts';
+import type { AccountListInput } from '../../network/federation/activities/list-import/service.ts';
 
 // The messages between a gateway and the process that reads a member's archive. That process has no connections of its own.
 

@@ -1,4 +1,4 @@
-import type { AccountListInput } from '../../network/federation/list-import/service.ts';
+import type { AccountListInput } from '../../network/federation/activities/list-import/service.ts';
 import type { FollowOptions } from '../../network/graph/follow-options/events.ts';
 
 export type AddressListKind = 'followed accounts' | 'followers' | 'blocked accounts' | 'muted accounts';

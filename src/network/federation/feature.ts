@@ -1,5 +1,5 @@
 import type { Feature } from '../model/feature.ts';
-import { forgetLostCommits, noteLostQueue } from './outbox/checkpoint.ts';
+import { forgetLostCommits, noteLostQueue } from './delivery/outbox/checkpoint.ts';
 
 /** The background work that needs every kind of activity, and therefore comes after all other folders of federation. */
 export const federationFeature: Feature = {

@@ -1,14 +1,14 @@
 import type { CreateSteps } from '../model/jobs/log-consumer.ts';
-import { noteFederationOn } from './outbox/checkpoint.ts';
-import { collectorSteps, type Collected } from './outbox/collector.ts';
-import { OutboxSender } from './outbox/sender.ts';
-import { measureBacklog } from './peers/monitoring.ts';
+import { noteFederationOn } from './delivery/outbox/checkpoint.ts';
+import { collectorSteps, type Collected } from './delivery/outbox/collector.ts';
+import { OutboxSender } from './delivery/outbox/sender.ts';
+import { measureBacklog } from './stores/peers/monitoring.ts';
 import { publishers, reactions, tasks } from './registry.ts';
 import { federationJobs, type FederatingJobServices } from './server/services.ts';
-import { startTaskWorker } from './tasks/worker.ts';
-import { recordProgress } from './outbox/progress.ts';
-import { scheduleRechecks } from './agreement/recheck.ts';
-import { withdrawLongSuspensions } from './suspensions/withdraw.ts';
+import { startTaskWorker } from './delivery/tasks/worker.ts';
+import { recordProgress } from './delivery/outbox/progress.ts';
+import { scheduleRechecks } from './activities/agreement/recheck.ts';
+import { withdrawLongSuspensions } from './activities/suspensions/withdraw.ts';
 
 export const steps: CreateSteps<Collected> = async (services) => {
   await noteFederationOn(services);

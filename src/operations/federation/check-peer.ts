@@ -1,8 +1,8 @@
 import { failed, passed, reasonOf, warned, type Finding } from './finding.ts';
-import { lookUpAddress, webFingerUrl } from '../../network/federation/actors/webfinger.ts';
+import { lookUpAddress, webFingerUrl } from '../../network/federation/stores/actors/webfinger.ts';
 import type { FederationClient } from '../../network/federation/protocol/client.ts';
 import { hostOf } from '../../network/federation/protocol/document.ts';
-import { ignoreFetchFailure } from '../../network/federation/tasks/task.ts';
+import { ignoreFetchFailure } from '../../network/federation/delivery/tasks/task.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { hostOfHandle } from '../../text/addresses.ts';
 import { counted } from '../../text/counted.ts';

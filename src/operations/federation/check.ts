@@ -1,6 +1,6 @@
 import type { Node } from '../../node/node.ts';
 import { failed, passed, warned, type Finding } from './finding.ts';
-import { domainRulesSetting } from '../../network/federation/domains/rules.ts';
+import { domainRulesSetting } from '../../network/federation/stores/domains/rules.ts';
 import { FederationClient } from '../../network/federation/protocol/client.ts';
 import { hostOf } from '../../network/federation/protocol/document.ts';
 import { openServerKey } from '../../network/federation/server/identity.ts';

@@ -1,5 +1,5 @@
 import { booleanArg, optional, defineJob, textArg } from '../jobs/job.ts';
-import { listPeers, retryDeliveries } from '../../network/federation/peers/service.ts';
+import { listPeers, retryDeliveries } from '../../network/federation/stores/peers/service.ts';
 import { createServerKey } from '../../network/federation/server/identity.ts';
 import { ensureSiteKey } from '../../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../../platform/site-key.ts';
@@ -10,8 +10,8 @@ import { checkFederation } from './check.ts';
 import { parseDomain } from '../../text/domain-rule.ts';
 import { systemStreamsOf } from '../jobs/system-streams.ts';
 import { serverKeySetting } from '../../network/federation/server/setting.ts';
-import { listServerBudgets } from '../../network/federation/budgets/service.ts';
-import { listPurges, purgeDomain } from '../../network/federation/purges/service.ts';
+import { listServerBudgets } from '../../network/federation/stores/budgets/service.ts';
+import { listPurges, purgeDomain } from '../../network/federation/stores/purges/service.ts';
 
 export const checkFederationJob = defineJob('check-federation', { address: optional(textArg) }, async (node, input, { signal }) => {
   const address = normalizeAddress(input.address ?? '');

@@ -36,7 +36,7 @@ import { measureStorage, mediaFolderOf, type StoreFolders } from '../../node/sto
 import { findLocalCluster } from '../cluster/local-cluster.ts';
 import { unsupportedNodeWarnings } from '../../actors/cluster/unsupported-nodes.ts';
 import { findLagWarnings } from './lag-warnings.ts';
-import { federationWarnings } from '../../network/federation/peers/monitoring.ts';
+import { federationWarnings } from '../../network/federation/stores/peers/monitoring.ts';
 
 /** The status of a cluster, read by a process that is not a member. */
 export interface ClusterReport extends Pick<

@@ -25,7 +25,7 @@ import { findStorageWarnings } from './storage-warnings.ts';
 import { measureStorage, storeFoldersOf, type Storage } from '../../node/storage.ts';
 import { unsupportedNodeWarnings } from '../../actors/cluster/unsupported-nodes.ts';
 import { findLagWarnings } from './lag-warnings.ts';
-import { federationWarnings } from '../../network/federation/peers/monitoring.ts';
+import { federationWarnings } from '../../network/federation/stores/peers/monitoring.ts';
 
 /** The sampling interval for the command rate. */
 const statusSampleMs = 250;

@@ -1,10 +1,10 @@
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
-import { findActor } from '../../../src/network/federation/actors/queries.ts';
-import { Budgets } from '../../../src/network/federation/budgets/budgets.ts';
+import { findActor } from '../../../src/network/federation/stores/actors/queries.ts';
+import { Budgets } from '../../../src/network/federation/stores/budgets/budgets.ts';
 import { receiveActivity } from '../../../src/network/federation/inbox/receive.ts';
-import { findObject } from '../../../src/network/federation/objects/queries.ts';
-import { runPurges } from '../../../src/network/federation/purges/purge.ts';
+import { findObject } from '../../../src/network/federation/stores/objects/queries.ts';
+import { runPurges } from '../../../src/network/federation/stores/purges/purge.ts';
 import { contextFor } from '../../../src/network/federation/server/services.ts';
 import { blocksHost } from '../../../src/network/graph/domain-blocks/queries.ts';
 import { loadAllowances } from '../../../src/network/instance/rate-limits/limiter.ts';
@@ -19,7 +19,7 @@ import { sample } from '../../support/images.ts';
 import { appAt } from '../../support/mastodon-app.ts';
 import { quietJob } from '../../support/moderated-site.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
-import { claimPurge } from '../../../src/network/federation/purges/progress.ts';
+import { claimPurge } from '../../../src/network/federation/stores/purges/progress.ts';
 
 // The peers differ only in their ports, so they share a budget.
 const [peer, other, spammer] = await Promise.all([startScriptedPeer(), startScriptedPeer(), startScriptedPeer()]);

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { findRemoteObjects } from '../../../src/network/federation/objects/queries.ts';
+import { findRemoteObjects } from '../../../src/network/federation/stores/objects/queries.ts';
 import { remoteCacheMs } from '../../../src/network/federation/protocol/caches.ts';
 import { publicCollection } from '../../../src/network/federation/protocol/document.ts';
 import { live } from '../../../src/network/model/live-schema.ts';

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { sendCommand } from '../../../src/gateway/send-command.ts';
 import { remoteCacheFolder } from '../../../src/media/remote-cache.ts';
-import { expireRemoteContent } from '../../../src/network/federation/expiry/expire.ts';
-import { createBudget, fetchPost } from '../../../src/network/federation/fetches/fetch-post.ts';
-import { findObject } from '../../../src/network/federation/objects/queries.ts';
+import { expireRemoteContent } from '../../../src/network/federation/stores/expiry/expire.ts';
+import { createBudget, fetchPost } from '../../../src/network/federation/activities/fetches/fetch-post.ts';
+import { findObject } from '../../../src/network/federation/stores/objects/queries.ts';
 import { contextFor } from '../../../src/network/federation/server/services.ts';
 import { erase } from '../../../src/operations/erase/run.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';

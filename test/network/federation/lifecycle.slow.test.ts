@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runCommand } from '../../support/command-line.ts';
-import { findObject } from '../../../src/network/federation/objects/queries.ts';
+import { findObject } from '../../../src/network/federation/stores/objects/queries.ts';
 import type { JobName } from '../../../src/operations/control/protocol.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { readPost } from '../../support/federation/reads.ts';

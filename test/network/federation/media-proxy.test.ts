@@ -2,9 +2,9 @@ import type { ServerResponse } from 'node:http';
 import sharp from 'sharp';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
-import type { Logged } from '../../../src/network/federation/outbox/publisher.ts';
-import { requestRemotePreview } from '../../../src/network/federation/previews/request.ts';
-import { findObject } from '../../../src/network/federation/objects/queries.ts';
+import type { Logged } from '../../../src/network/federation/delivery/outbox/publisher.ts';
+import { requestRemotePreview } from '../../../src/network/federation/activities/posts/preview-request.ts';
+import { findObject } from '../../../src/network/federation/stores/objects/queries.ts';
 import { linkPreviewsSetting } from '../../../src/network/content/link-previews/setting.ts';
 import { membersOnlySetting } from '../../../src/network/instance/members-only/setting.ts';
 import { fakeMp4, hostClip } from '../../support/federation/clips.ts';
@@ -15,7 +15,7 @@ import { startFederatedSystem, type FederatedSystem } from '../../support/federa
 import { formOf, sample, upload } from '../../support/images.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { domainRulesSetting } from '../../../src/network/federation/domains/rules.ts';
+import { domainRulesSetting } from '../../../src/network/federation/stores/domains/rules.ts';
 
 let system: FederatedSystem;
 let peer: ScriptedPeer, other: ScriptedPeer;

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, request as forward, type IncomingMessage, type ServerResponse } from 'node:http';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { federationWarnings } from '../../../src/network/federation/peers/monitoring.ts';
+import { federationWarnings } from '../../../src/network/federation/stores/peers/monitoring.ts';
 import { loadServerKey } from '../../../src/network/federation/server/identity.ts';
 import type { JobName } from '../../../src/operations/control/protocol.ts';
 import { checkSite } from '../../../src/operations/federation/check-site.ts';

@@ -5,12 +5,12 @@ import { startScriptedPeer, type ScriptedPeer, type Json } from '../../support/f
 import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { makeDue } from '../../../src/network/federation/peers/queries.ts';
+import { makeDue } from '../../../src/network/federation/stores/peers/queries.ts';
 import { contextFor } from '../../../src/network/federation/server/services.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import { findMessage } from '../../../src/network/messaging/direct-messages/queries/messages.ts';
-import { listUndelivered } from '../../../src/network/federation/outbox/undelivered.ts';
+import { listUndelivered } from '../../../src/network/federation/delivery/outbox/undelivered.ts';
 
 let system: FederatedSystem;
 let healthy: ScriptedPeer, flaky: ScriptedPeer;

@@ -14,7 +14,7 @@ import { createTempDir } from '../../support/temp-dir.ts';
 import { signUp, userClient, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { runRechecks } from '../../support/federation/rechecks.ts';
-import { progressSetting, recordProgress, readProgress } from '../../../src/network/federation/outbox/progress.ts';
+import { progressSetting, recordProgress, readProgress } from '../../../src/network/federation/delivery/outbox/progress.ts';
 
 // One site goes through everything that rereads or rewrites its history. The tests share it and must run in order.
 

@@ -1,5 +1,5 @@
 import type { FederatedSystem } from './system.ts';
-import { scheduleRechecks } from '../../../src/network/federation/agreement/recheck.ts';
+import { scheduleRechecks } from '../../../src/network/federation/activities/agreement/recheck.ts';
 
 /** Compares a site with other servers if that is due, and waits until it has, without the pauses that spare them. */
 export async function runRechecks(system: FederatedSystem): Promise<void> {

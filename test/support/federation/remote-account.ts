@@ -1,4 +1,4 @@
-import type { StoreRemoteActor } from '../../../src/network/federation/actors/commands.ts';
+import type { StoreRemoteActor } from '../../../src/network/federation/stores/actors/commands.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 
 /** The command that creates or updates the account `NAME@remote.example`, for tests that need no peer. */

@@ -20,7 +20,7 @@ import type { ConversationId, MessageId } from '../../../src/network/messaging/d
 import { erasureStreams } from '../../../src/network/instance/erasure/events.ts';
 import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
 import { rewindsStream, type CommandId, type RunId, type StreamName, type UserId } from '../../../src/events/ids.ts';
-import { deliveryProgressStream } from '../../../src/network/federation/outbox/events.ts';
+import { deliveryProgressStream } from '../../../src/network/federation/delivery/outbox/events.ts';
 
 const userId = '5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10' as UserId;
 const otherId = '9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21' as UserId;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { budgetDomainOf } from '../../../src/network/federation/budgets/domain.ts';
+import { budgetDomainOf } from '../../../src/network/federation/stores/budgets/domain.ts';
 import { isRetractionOrAnswer } from '../../../src/network/federation/inbox/admit.ts';
 
 test.for([

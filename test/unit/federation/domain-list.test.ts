@@ -1,6 +1,6 @@
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
-import { writeDomainList } from '../../../src/network/federation/domains/csv.ts';
+import { writeDomainList } from '../../../src/network/federation/stores/domains/csv.ts';
 import { readDomainList } from '../../../src/text/domain-list.ts';
 
 const rule = { domain: 'spam.example', severity: 'limit', rejectMedia: true, rejectReports: false, comment: 'spam, "lots"' } as const;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { publicCollection, type Document } from '../../../src/network/federation/protocol/document.ts';
-import { writeSummary } from '../../../src/network/federation/vocabulary/content-warning.ts';
-import { readNote } from '../../../src/network/federation/vocabulary/note.ts';
-import { writeOptionName } from '../../../src/network/federation/vocabulary/poll-options.ts';
-import { withAddressDomain } from '../../../src/network/federation/vocabulary/split-domain.ts';
+import { writeSummary } from '../../../src/network/federation/protocol/vocabulary/content-warning.ts';
+import { readNote } from '../../../src/network/federation/protocol/vocabulary/note.ts';
+import { writeOptionName } from '../../../src/network/federation/protocol/vocabulary/poll-options.ts';
+import { withAddressDomain } from '../../../src/network/federation/protocol/vocabulary/split-domain.ts';
 import { htmlToText } from '../../../src/network/model/html-text.ts';
 import { readRecordings } from '../../support/federation/recordings.ts';
 

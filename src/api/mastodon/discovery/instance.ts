@@ -12,7 +12,7 @@ import { readSiteInfo, type SiteInfo } from './site-info.ts';
 import { linkLengthMax } from '../../../text/text-length.ts';
 import { textToHtml } from '../../../network/model/text-html.ts';
 import { readPrivacyFacts } from '../../../network/instance/about/privacy-facts.ts';
-import { listKnownServers } from '../../../network/federation/peers/service.ts';
+import { listKnownServers } from '../../../network/federation/stores/peers/service.ts';
 
 /** The Mastodon version that we report. Apps enable features by both numbers, such as quotes from API version 7. */
 const reported = { version: '4.5.0', api: 7 };

@@ -1,4 +1,4 @@
-import { getBackfill } from '../../../network/federation/fetches/backfill/queries.ts';
+import { getBackfill } from '../../../network/federation/activities/fetches/backfill/queries.ts';
 import type { Backfill } from '../../../network/model/fediverse.ts';
 import { route, type Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';

@@ -19,7 +19,7 @@ import { invalid } from '../transport/errors.ts';
 import { listPinnedPosts } from '../../../network/content/pins/service.ts';
 import { listBookmarkedPosts, listLikedPosts } from '../../../network/content/reactions/service.ts';
 import type { TimelineScope } from '../../../network/feeds/timelines/scope.ts';
-import { getHomeBackfill } from '../../../network/federation/fetches/backfill/queries.ts';
+import { getHomeBackfill } from '../../../network/federation/activities/fetches/backfill/queries.ts';
 import { setAsyncRefreshHeader } from './async-refreshes.ts';
 
 /** Mastodon's limit for each of `any`, `all` and `none`. */

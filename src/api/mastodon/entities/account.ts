@@ -16,7 +16,7 @@ import { when, type MaybePromise } from '../../../platform/maybe-promise.ts';
 import { lineToHtml, textToHtml } from '../../../network/model/text-html.ts';
 import { joinedAt, type UserRow } from '../../../network/model/user-row.ts';
 import { addressOfHandle } from '../../../text/addresses.ts';
-import { shownUserCounts } from '../../../network/federation/remote-content/counts.ts';
+import { shownUserCounts } from '../../../network/federation/stores/remote-content/counts.ts';
 import { seedOf } from '../../../media/plumage.ts';
 import { toEmojis } from './emoji.ts';
 import { scaledToMemory } from '../../../platform/machine-memory.ts';

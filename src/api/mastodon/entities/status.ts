@@ -20,7 +20,7 @@ import { canQuote, quotePolicyOf } from '../../../network/content/quotes/policy.
 import { toQuoteApproval } from '../quote-policy.ts';
 import { writtenAt, type PostRow } from '../../../network/model/post-row.ts';
 import { renderQuoteLink, textToHtml } from '../../../network/model/text-html.ts';
-import { shownPostCounts } from '../../../network/federation/remote-content/counts.ts';
+import { shownPostCounts } from '../../../network/federation/stores/remote-content/counts.ts';
 import { toEmojis } from './emoji.ts';
 import { loadChannel } from '../../../network/content/channels/service/access.ts';
 import { type ChannelRow, channelUrl } from '../../../network/model/channel.ts';

@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { chargedTo, requireBudget } from '../budgets/content.ts';
+import { chargedTo, requireBudget } from '../stores/budgets/content.ts';
 import { documentOf, hasType, hostOf, listOf, type Document } from '../protocol/document.ts';
 import type { FederatingServices } from '../server/services.ts';
 import type { Sender } from './authenticator.ts';

@@ -2,22 +2,22 @@ import type { KeyObject } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { limits } from '../../../config/limits.ts';
 import type { Clock } from '../../../platform/clock.ts';
-import type { RemoteActor } from '../actors/actor.ts';
-import { findActor } from '../actors/queries.ts';
-import { storeActor } from '../actors/store.ts';
+import type { RemoteActor } from '../stores/actors/actor.ts';
+import { findActor } from '../stores/actors/queries.ts';
+import { storeActor } from '../stores/actors/store.ts';
 import type { FederationClient } from '../protocol/client.ts';
 import { hostOf, withoutFragment } from '../protocol/document.ts';
 import { importKey, readKeys, type PublicKey } from '../protocol/keys.ts';
 import { InvalidSignature, type Signature, type SignedRequest } from '../protocol/signatures/signature.ts';
 import { isSignedWith, readSignature } from '../protocol/signatures/verify.ts';
 import type { FederatingServices } from '../server/services.ts';
-import { ActivityRefused } from '../actors/incoming.ts';
+import { ActivityRefused } from '../stores/actors/incoming.ts';
 import { KeyOwners, type KeyOwner } from './key-owners.ts';
 import { MinuteCounter } from '../server/minute-counter.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { resumeHost } from '../outbox/queue.ts';
-import { chargeProfile } from '../budgets/content.ts';
-import { readActor } from '../actors/document.ts';
+import { resumeHost } from '../delivery/outbox/queue.ts';
+import { chargeProfile } from '../stores/budgets/content.ts';
+import { readActor } from '../stores/actors/document.ts';
 
 declare module '../server/services.ts' {
   interface Federation {

@@ -2,7 +2,7 @@ import type { FederatingServices } from '../server/services.ts';
 import type { PeerRequest } from './authenticator.ts';
 import { documentOf, uriOf, type Document } from '../protocol/document.ts';
 import { parseActorUri } from '../protocol/local-uris.ts';
-import { recordFetch } from '../outbox/reach.ts';
+import { recordFetch } from '../delivery/outbox/reach.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import { settlesWithin } from '../../../platform/clock.ts';
 

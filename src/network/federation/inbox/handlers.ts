@@ -1,20 +1,20 @@
-import type { ActivityHandler } from '../actors/incoming.ts';
-import { handleActorDelete } from '../actors/handlers.ts';
-import { undoHandler, reversibleHandler } from '../ledger/reversible.ts';
-import { follow, handleFollow } from '../relationships/followers.ts';
-import { handleVote } from '../polls/votes.ts';
+import type { ActivityHandler } from '../stores/actors/incoming.ts';
+import { handleActorDelete } from '../stores/actors/handlers.ts';
+import { undoHandler, reversibleHandler } from '../delivery/ledger/reversible.ts';
+import { follow, handleFollow } from '../activities/relationships/followers.ts';
+import { handleVote } from '../activities/posts/poll-votes.ts';
 import { forTombstone, handleDelete, handleNote } from './post-handlers.ts';
-import { announce, handleAnnounce, like } from '../reactions/incoming.ts';
-import { handleFlag } from '../reports/incoming.ts';
-import { handleActorUpdate } from '../updates/actors.ts';
-import { handlePinChange } from '../updates/pins.ts';
-import { handleUndoDelete } from '../fetches/restore.ts';
-import { handleBan, handleGroupAnnounce } from '../groups/handlers.ts';
-import { block } from '../relationships/blocks.ts';
-import { handleFollowAnswer } from '../relationships/following.ts';
-import { handleMove } from '../moves/incoming.ts';
-import { handleAuthorizationDelete, handleQuoteAnswer, handleQuoteRequest } from '../quotes/handlers.ts';
-import { handleInteractionAnswer } from '../interactions/answers.ts';
+import { announce, handleAnnounce, like } from '../activities/interactions/likes-and-reposts.ts';
+import { handleFlag } from '../activities/reports/incoming.ts';
+import { handleActorUpdate } from '../activities/profiles/updates.ts';
+import { handlePinChange } from '../activities/profiles/pins.ts';
+import { handleUndoDelete } from '../activities/fetches/restore.ts';
+import { handleBan, handleGroupAnnounce } from '../activities/groups/handlers.ts';
+import { block } from '../activities/relationships/blocks.ts';
+import { handleFollowAnswer } from '../activities/relationships/following.ts';
+import { handleMove } from '../activities/moves/incoming.ts';
+import { handleAuthorizationDelete, handleQuoteAnswer, handleQuoteRequest } from '../activities/quotes/handlers.ts';
+import { handleInteractionAnswer } from '../activities/interactions/answers.ts';
 
 export const reversibles = [follow, block, like, announce];
 

@@ -4,7 +4,7 @@ import type { Clock } from '../../../platform/clock.ts';
 import type { FederationClient } from '../protocol/client.ts';
 import { uriOf, type Document } from '../protocol/document.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
-import { ActivityRefused } from '../actors/incoming.ts';
+import { ActivityRefused } from '../stores/actors/incoming.ts';
 
 export interface KeyOwner {
   readonly document: Document & { readonly id: string };

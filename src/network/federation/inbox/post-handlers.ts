@@ -1,15 +1,15 @@
-import { findActor } from '../actors/queries.ts';
-import { ActivityRefused, type ActivityHandler, type Incoming } from '../actors/incoming.ts';
-import { recordRetraction } from '../ledger/queries.ts';
+import { findActor } from '../stores/actors/queries.ts';
+import { ActivityRefused, type ActivityHandler, type Incoming } from '../stores/actors/incoming.ts';
+import { recordRetraction } from '../delivery/ledger/queries.ts';
 import { documentOf, hasType, uriOf, haveSameOrigin, hostOf } from '../protocol/document.ts';
-import { isPost, readNote } from '../vocabulary/note.ts';
-import { concernsUs, isUpdateWanted } from '../posts/relevance.ts';
-import { deleteObject, storeNote } from '../posts/store.ts';
-import { findMissingReferences } from '../fetches/fetch-post.ts';
-import { completeNoteTask, syncPosts } from '../fetches/tasks.ts';
-import { enqueueTasks } from '../tasks/task.ts';
-import { recheckActor } from '../updates/actors.ts';
-import { recheckPost, syncChangedPost } from '../fetches/recheck.ts';
+import { isPost, readNote } from '../protocol/vocabulary/note.ts';
+import { concernsUs, isUpdateWanted } from '../activities/posts/relevance.ts';
+import { deleteObject, storeNote } from '../activities/posts/store.ts';
+import { findMissingReferences } from '../activities/fetches/fetch-post.ts';
+import { completeNoteTask, syncPosts } from '../activities/fetches/tasks.ts';
+import { enqueueTasks } from '../delivery/tasks/task.ts';
+import { recheckActor } from '../activities/profiles/updates.ts';
+import { recheckPost, syncChangedPost } from '../activities/fetches/recheck.ts';
 
 /** Handles Create and Update alike, because either can arrive first. */
 export const handleNote: ActivityHandler = async (incoming) => {

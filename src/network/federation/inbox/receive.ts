@@ -1,18 +1,18 @@
 import { hash } from 'node:crypto';
 import { limits } from '../../../config/limits.ts';
 import type { CommandId } from '../../../events/ids.ts';
-import type { RemoteActor } from '../actors/actor.ts';
-import { findActor } from '../actors/queries.ts';
-import { storeActor } from '../actors/store.ts';
+import type { RemoteActor } from '../stores/actors/actor.ts';
+import { findActor } from '../stores/actors/queries.ts';
+import { storeActor } from '../stores/actors/store.ts';
 import { hasType, haveSameOrigin, parseDocument, uriOf } from '../protocol/document.ts';
 import type { FederatingServices } from '../server/services.ts';
 import type { PeerRequest, Sender } from './authenticator.ts';
 import { activityHandlers } from './handlers.ts';
-import { ActivityRefused, type Incoming } from '../actors/incoming.ts';
-import { handleForwarded } from '../fetches/forwarded.ts';
-import { chargeProfile } from '../budgets/content.ts';
+import { ActivityRefused, type Incoming } from '../stores/actors/incoming.ts';
+import { handleForwarded } from '../activities/fetches/forwarded.ts';
+import { chargeProfile } from '../stores/budgets/content.ts';
 import { chargeActivity, isRetractionOrAnswer } from './admit.ts';
-import { checkFollowerDigest } from '../agreement/followers.ts';
+import { checkFollowerDigest } from '../activities/agreement/followers.ts';
 
 /**
  * Verifies an activity and applies it. `accepted` means that it is authentic, and durably stored if it concerns this server.

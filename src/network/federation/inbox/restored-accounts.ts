@@ -1,12 +1,12 @@
 import type { UserId } from '../../../events/ids.ts';
-import { findActorById } from '../actors/queries.ts';
-import { domainMeasureOf } from '../actors/store.ts';
-import { applyMeasure } from '../domains/enforce.ts';
-import { listRestrictions } from '../ledger/queries.ts';
-import { endIfUndone } from '../ledger/reversible.ts';
-import type { Reaction } from '../outbox/publisher.ts';
+import { findActorById } from '../stores/actors/queries.ts';
+import { domainMeasureOf } from '../stores/actors/store.ts';
+import { applyMeasure } from '../stores/domains/enforce.ts';
+import { listRestrictions } from '../delivery/ledger/queries.ts';
+import { endIfUndone } from '../delivery/ledger/reversible.ts';
+import type { Reaction } from '../delivery/outbox/publisher.ts';
 import { remoteContext } from '../server/services.ts';
-import { enqueueTasks, type Task } from '../tasks/task.ts';
+import { enqueueTasks, type Task } from '../delivery/tasks/task.ts';
 import { reversibles } from './handlers.ts';
 
 /** A suspended account accepts no commands, so what its user undid and whom they blocked in the meantime is applied afterwards. */

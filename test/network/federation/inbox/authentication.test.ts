@@ -1,8 +1,8 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
-import { findActor } from '../../../../src/network/federation/actors/queries.ts';
-import { resolveActor } from '../../../../src/network/federation/actors/resolve.ts';
-import { findRemoteObjects } from '../../../../src/network/federation/objects/queries.ts';
+import { findActor } from '../../../../src/network/federation/stores/actors/queries.ts';
+import { resolveActor } from '../../../../src/network/federation/stores/actors/resolve.ts';
+import { findRemoteObjects } from '../../../../src/network/federation/stores/objects/queries.ts';
 import { publicCollection } from '../../../../src/network/federation/protocol/document.ts';
 import { MinuteCounter } from '../../../../src/network/federation/server/minute-counter.ts';
 import { homePosts, readPost, relatedHandles, repliesTo } from '../../../support/federation/reads.ts';

@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { userStreamOf } from '../../../../src/events/ids.ts';
-import { findRemoteObjects } from '../../../../src/network/federation/objects/queries.ts';
+import { findRemoteObjects } from '../../../../src/network/federation/stores/objects/queries.ts';
 import { publicCollection } from '../../../../src/network/federation/protocol/document.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
@@ -11,7 +11,7 @@ import type { Json, ScriptedUser } from '../../../support/federation/scripted-pe
 import { useScriptedSite } from '../../../support/federation/scripted-site.ts';
 import { quietJob } from '../../../support/moderated-site.ts';
 import { seedsToRun } from '../../../support/seeds.ts';
-import { findActor } from '../../../../src/network/federation/actors/queries.ts';
+import { findActor } from '../../../../src/network/federation/stores/actors/queries.ts';
 
 const { system, peer, other, ada, ben, uriOf, follow } = await useScriptedSite();
 const { database } = system.services;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findActor } from '../../../../src/network/federation/actors/queries.ts';
+import { findActor } from '../../../../src/network/federation/stores/actors/queries.ts';
 import { publicCollection } from '../../../../src/network/federation/protocol/document.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { homePosts, messageTexts, notificationKinds, readPost, relatedHandles, repliesTo } from '../../../support/federation/reads.ts';

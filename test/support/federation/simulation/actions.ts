@@ -8,7 +8,7 @@ import { deletePost } from '../../../../src/network/content/posts/service/delete
 import { blockUser, unblockUser } from '../../../../src/network/graph/blocks/service.ts';
 import { editPost } from '../../../../src/network/content/edits/service/edit.ts';
 import { updateProfile } from '../../../../src/network/identity/accounts/service/profile.ts';
-import { restateFollows } from '../../../../src/network/federation/agreement/restated-follows.ts';
+import { restateFollows } from '../../../../src/network/federation/activities/agreement/restated-follows.ts';
 import { expect } from 'vitest';
 
 type Action = (world: World, user: string) => Promise<unknown>;

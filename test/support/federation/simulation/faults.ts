@@ -6,11 +6,11 @@ import { runRechecks } from '../rechecks.ts';
 import type { UserId } from '../../../../src/events/ids.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { removeFollower, setAccountLocked } from '../../../../src/network/graph/follow-requests/service.ts';
-import { followChange, relationPublisher } from '../../../../src/network/federation/ledger/publisher.ts';
-import { enqueueActivities } from '../../../../src/network/federation/outbox/enqueue.ts';
+import { followChange, relationPublisher } from '../../../../src/network/federation/delivery/ledger/publisher.ts';
+import { enqueueActivities } from '../../../../src/network/federation/delivery/outbox/enqueue.ts';
 import { changeProfile, edit } from './actions.ts';
 import { findDisagreements, profiles } from './agreement.ts';
-import { checkFollowersTask } from '../../../../src/network/federation/agreement/recheck.ts';
+import { checkFollowersTask } from '../../../../src/network/federation/activities/agreement/recheck.ts';
 
 /** Begins a fault that keeps `site` from reaching `other`, and returns a function that ends it. */
 export type Fault = (world: World, site: SimulatedSite, other: SimulatedSite) => Promise<() => Promise<unknown>>;

@@ -3,7 +3,7 @@ import { SimulatedSite } from './site.ts';
 import { seededRandom, type Random } from '../../../../src/platform/random.ts';
 import { startLink, type Link } from './link.ts';
 import { createPost } from '../../../../src/network/content/posts/service/create.ts';
-import { makeDue } from '../../../../src/network/federation/peers/queries.ts';
+import { makeDue } from '../../../../src/network/federation/stores/peers/queries.ts';
 
 const historyShown = 80;
 

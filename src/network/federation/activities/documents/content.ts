@@ -1,0 +1,54 @@
+import { extractEntities } from '../../../../text/entities.ts';
+import type { PostRow } from '../../../model/post-row.ts';
+import { textToHtml } from '../../../model/text-html.ts';
+import { remoteAddressOf, type UserRow } from '../../../model/user-row.ts';
+import { hostOf, type Document } from '../../protocol/document.ts';
+import { uriOfUser } from '../../server/local-users.ts';
+import type { FederatingServices } from '../../server/services.ts';
+import { writeAudience, type Audience } from '../../protocol/vocabulary/audience.ts';
+import { writeSummary } from '../../protocol/vocabulary/content-warning.ts';
+import { writeAttachment } from './attachments.ts';
+
+export interface Content extends Pick<PostRow, 'text' | 'contentWarning' | 'sensitive' | 'media'> {
+  readonly author: UserRow;
+  readonly audience: Audience;
+  /** Each gets a Mention tag, without which other servers notify nobody. */
+  readonly addressees: readonly UserRow[];
+}
+
+/** The properties that posts and direct messages share. */
+export async function writeContent(services: FederatingServices, content: Content): Promise<Document & { readonly content: string }> {
+  const { origin } = services.federation;
+  const { text, audience, addressees, media = [] } = content;
+  const author = uriOfUser(origin, content.author);
+  const isRestricted = audience === 'followers' || audience === 'direct';
+  const nameOf = ({ handle, remote }: UserRow): string =>
+    remote ? `@${remoteAddressOf({ handle, remote })}` : `@${handle}@${hostOf(origin)}`;
+  return {
+    type: 'Note',
+    attributedTo: author,
+    ...writeAudience(
+      audience,
+      author,
+      addressees.map((user) => uriOfUser(origin, user)),
+    ),
+    summary: content.contentWarning ? writeSummary(content.contentWarning) : undefined,
+    sensitive: content.sensitive,
+    content: textToHtml(text, origin, addressees),
+    attachment: await Promise.all(media.map((image) => writeAttachment(services, image, isRestricted))),
+    tag: [
+      ...addressees.map((user) => ({ type: 'Mention', href: uriOfUser(origin, user), name: nameOf(user) })),
+      ...extractEntities(text).hashtags.map(({ name }) => ({
+        type: 'Hashtag',
+        href: `${origin}/tags/${encodeURIComponent(name)}`,
+        name: `#${name}`,
+      })),
+    ],
+  };
+}
+
+/** Wraps an object in an activity with the same audience. */
+export function wrap(type: 'Create' | 'Update', object: Document): Document {
+  const { id, attributedTo: actor, to, cc, published } = object;
+  return { type, actor, to, cc, object, ...(type === 'Create' && { id: `${String(id)}/activity`, published }) };
+}

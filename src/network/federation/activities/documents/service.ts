@@ -1,0 +1,93 @@
+import type { UserId } from '../../../../events/ids.ts';
+import { listPinnedPosts } from '../../../content/pins/service.ts';
+import { getUserTimeline } from '../../../feeds/timelines/service.ts';
+import { isLocalOnly } from '../../../identity/privacy/reach.ts';
+import { findPost } from '../../../model/lookups.ts';
+import { parsePostId } from '../../../model/post-id.ts';
+import type { PostRow } from '../../../model/post-row.ts';
+import type { UserRow } from '../../../model/user-row.ts';
+import { actorUri } from '../../protocol/local-uris.ts';
+import { findFederatedUser, findSuspendedUser, wasDeletedUser } from '../../server/local-users.ts';
+import { contextFor, type FederatingServices } from '../../server/services.ts';
+import { writeActor } from './actor.ts';
+import { wrap } from './content.ts';
+import { writePost } from './post.ts';
+import { parseMessageId } from '../../../messaging/direct-messages/events.ts';
+import { writeMessage } from './message.ts';
+import { findPostIdAt } from '../../../content/posts/position-queries.ts';
+import { writeDepartingActor, writeSuspendedActor } from './empty-actor.ts';
+import { explainMissingPost } from './missing.ts';
+import { findActorById } from '../../stores/actors/queries.ts';
+import { watchFormerFollowers } from '../../delivery/outbox/audience.ts';
+import { hostOf, type Document } from '../../protocol/document.ts';
+
+/** What other servers can fetch. `gone` means status 410, `hidden` 403, `held` 503 and undefined 404. */
+export type Served = Document | 'gone' | 'hidden' | 'held' | undefined;
+
+const outboxSize = 20;
+
+export async function getActor(services: FederatingServices, name: string): Promise<Document | 'gone' | undefined> {
+  const user = await findFederatedUser(services, name);
+  if (user) return writeActor(services, user);
+  return (await wasDeletedUser(services, name)) ? 'gone' : writeSuspendedActor(services, name);
+}
+
+/** Like `getActor`, for a server that may be verifying an activity. */
+export async function getFetchedActor(services: FederatingServices, name: string, userAgent: string | undefined): Promise<Served> {
+  const actor = await getActor(services, name);
+  return typeof actor === 'object' ? actor : ((await writeDepartingActor(services, name, userAgent)) ?? actor);
+}
+
+export const collectionNames = ['outbox', 'featured', 'followers', 'following'] as const;
+
+/** Followers and followed users are given as numbers only. Posts are listed only if everyone can see them. */
+export async function getCollection(
+  services: FederatingServices,
+  name: string,
+  collection: (typeof collectionNames)[number],
+  reader: UserId | null,
+): Promise<Served> {
+  const user = await findFederatedUser(services, name);
+  if (user === undefined) return (await findSuspendedUser(services, name)) && 'hidden';
+  const head = { id: `${actorUri(services.federation.origin, user.handle)}/${collection}`, type: 'OrderedCollection' };
+  if (collection === 'followers') return { ...head, totalItems: user.followerCount };
+  if (collection === 'following') return { ...head, totalItems: user.followingCount };
+
+  const listed = await (collection === 'outbox' ? listRecentPosts(services, user) : listPinnedPosts(contextFor(services, null), user.id));
+  const { posts } = contextFor(services, reader).loaders;
+  const visible = (await Promise.all(listed.map(({ id }) => posts.load(id)))).filter((post) => post !== null);
+  const notes = await Promise.all(visible.map((post) => writePost(services, post)));
+  if (collection === 'featured') return { ...head, totalItems: notes.length, orderedItems: notes };
+  return { ...head, totalItems: user.postCount, orderedItems: notes.map((note) => wrap('Create', note)) };
+}
+
+/** Some servers show a new follower the outbox, so it has nothing imported and nothing from before federation. */
+async function listRecentPosts(services: FederatingServices, user: UserRow): Promise<PostRow[]> {
+  const { edges } = await getUserTimeline(contextFor(services, null), user.id, { first: outboxSize, reposts: false });
+  return edges.map(({ node }) => node).filter(({ history, position }) => !history && position.commit > services.federation.firstCommit);
+}
+
+/** `reader` is the remote user who signed the request. */
+export async function getObject(services: FederatingServices, id: string, reader: UserId | null): Promise<Served> {
+  const postId = parsePostId(id);
+  if (postId === undefined) return undefined;
+  const post = await findPost(postId, contextFor(services, reader));
+  if (post === undefined) {
+    const message = reader && (await writeMessage(services, reader, parseMessageId(id)!));
+    return message ?? explainMissingPost(services.database, postId);
+  }
+  if (post.remote || post.channel || (await isLocalOnly(services, post.author.id))) return undefined;
+  const note = await writePost(services, post);
+  const server = reader && post.followersOnly && (await findActorById(services.database, reader));
+  if (!server) return note;
+  const countsFormerFollower = await watchFormerFollowers(services, post.author.id);
+  return (await countsFormerFollower(services.database, hostOf(server.uri))) ? 'held' : note;
+}
+
+export async function getPostByNumber(services: FederatingServices, number: string, reader: UserId | null): Promise<Served> {
+  const position = services.numericIds.parse(number);
+  const id = position && (await findPostIdAt(services.database, position));
+  const served = id ? await getObject(services, id, reader) : undefined;
+  // Numbers can be guessed, so they must not reveal that there was a post.
+  return typeof served === 'string' ? undefined : served;
+}

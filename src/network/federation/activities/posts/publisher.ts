@@ -1,0 +1,86 @@
+import type { UserId } from '../../../../events/ids.ts';
+import { newlyMentioned } from '../../../content/edits/events.ts';
+import { wrap } from '../documents/content.ts';
+import { writePost } from '../documents/post.ts';
+import { isWrittenHere, type Outgoing, type Publisher } from '../../delivery/outbox/publisher.ts';
+import { publicCollection } from '../../protocol/document.ts';
+import { objectUri } from '../../protocol/local-uris.ts';
+import { readAudience } from '../../protocol/vocabulary/audience.ts';
+import type { PostRow } from '../../../model/post-row.ts';
+import { readQuietUntil } from '../../delivery/outbox/checkpoint.ts';
+import type { FederatingServices } from '../../server/services.ts';
+import { idTimestamp, clockSkewMsMax, type PostId } from '../../../model/post-id.ts';
+import { isKeptLocal } from '../../stores/objects/kept-local.ts';
+import { isSilent } from '../../../content/posts/details.ts';
+import { addresseesOf } from '../../../feeds/notifications/recipients.ts';
+
+export interface PostJob {
+  readonly type: 'Create' | 'Update' | 'Refresh' | 'Delete' | 'Add' | 'Remove';
+  readonly postId: PostId;
+}
+
+export const postPublisher: Publisher<PostJob> = {
+  name: 'post',
+  collect({ event, user: sender, time }, { namespace }) {
+    const about = (type: PostJob['type'], postId: PostId) => ({ sender, job: { type, postId }, topic: postId });
+    const stateOf = (type: PostJob['type'], postId: PostId) => ({ ...about(type, postId), isState: true, postId });
+    switch (event.type) {
+      case 'PostCreated':
+        if (event.details?.channel || isSilent(event) || !isWrittenHere(event.postId, time)) return undefined;
+        return { ...about('Create', event.postId), broadcast: 'followers', to: addresseesOf(event, namespace) };
+      case 'PostEdited':
+        return event.history || event.details?.channel
+          ? undefined
+          : { ...stateOf('Update', event.postId), broadcast: 'everyone', to: newlyMentioned(event, namespace) };
+      case 'PollEnded':
+        return postRefresh(sender, event.postId);
+      case 'PostDeleted':
+        return {
+          ...about('Delete', event.postId),
+          broadcast: 'everyone',
+          isRetraction: true,
+          objectCreatedAt: idTimestamp(event.postId) - clockSkewMsMax,
+        };
+      case 'PostPinned':
+      case 'PostUnpinned':
+        return {
+          ...stateOf(event.type === 'PostPinned' ? 'Add' : 'Remove', event.postId),
+          topic: `pin ${event.postId}`,
+          broadcast: 'followers',
+        };
+      default:
+        return undefined;
+    }
+  },
+  async write({ type, postId }, { services, context, actor, isRetraction }) {
+    const id = objectUri(services.federation.origin, postId);
+    if (type === 'Delete')
+      return (await isKeptLocal(services.database, postId))
+        ? undefined
+        : { activity: { type, to: [publicCollection], object: { id, type: 'Tombstone' } } };
+    const post = await context.loaders.posts.load(postId);
+    if (post === null || post.channel) return undefined;
+    if (type === 'Add' || type === 'Remove') return { activity: { type, object: id, target: `${actor}/featured` } };
+    if (type === 'Refresh' && (await predatesFederation(services, post, isRetraction))) return undefined;
+    const note = await writePost(services, post);
+    return {
+      activity: wrap(type === 'Create' ? type : 'Update', note),
+      ...(readAudience(note, `${actor}/followers`) === 'followers' && { reveals: postId }),
+    };
+  },
+};
+
+/** An Update that is no edit, such as new totals of a poll. */
+export function postRefresh(sender: UserId, postId: PostId): Outgoing<PostJob> {
+  return { sender, job: { type: 'Refresh', postId }, topic: postId, broadcast: 'everyone', isState: true, postId };
+}
+
+/** Only its author's own edit sends such a post. A retraction must also reach the copies from before a pause or a restore. */
+async function predatesFederation(
+  services: FederatingServices,
+  { id, createdAt, history, migratedId, position }: PostRow,
+  isRetraction: boolean,
+): Promise<boolean> {
+  const since = Math.max(services.federation.firstCommit, isRetraction ? 0 : await readQuietUntil(services));
+  return (history ?? migratedId) !== undefined || !isWrittenHere(id, createdAt) || position.commit <= since;
+}

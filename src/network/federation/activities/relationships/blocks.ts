@@ -1,0 +1,17 @@
+import { blockUser, unblockUser } from '../../../graph/blocks/service.ts';
+import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts';
+import type { Reversible } from '../../delivery/ledger/reversible.ts';
+import { parseActorUri } from '../../protocol/local-uris.ts';
+import { contextFor } from '../../server/services.ts';
+
+export const block: Reversible = {
+  kind: 'Block',
+  types: ['Block'],
+  isExclusive: true,
+  // A user who is suspended or local-only may return, and the Block is not sent again.
+  async findTarget(services, uri) {
+    const handle = parseActorUri(services.federation.origin, uri);
+    return handle && (await findActiveOrSuspended(handle, contextFor(services, null))) ? handle : undefined;
+  },
+  set: (context, handle, isOn) => (isOn ? blockUser : unblockUser)(context, { handle }),
+};

@@ -1,0 +1,49 @@
+import { limits } from '../../../../config/limits.ts';
+import { reportItems } from '../../../moderation/reports/service/file.ts';
+import type { ActivityHandler } from '../../stores/actors/incoming.ts';
+import { requireBudget } from '../../stores/budgets/content.ts';
+import { markApplied, recordActivity } from '../../delivery/ledger/queries.ts';
+import { identify } from '../../delivery/ledger/reversible.ts';
+import { findObject, type KnownObject } from '../../stores/objects/queries.ts';
+import { hostOf, listOf, urisOf } from '../../protocol/document.ts';
+import { isLocalUri, parseActorUri } from '../../protocol/local-uris.ts';
+import { findFederatedUserByUri } from '../../server/local-users.ts';
+import { contextFor, remoteContext, type FederatingServices } from '../../server/services.ts';
+import { cleanText } from '../../protocol/vocabulary/text.ts';
+
+const objectsMax = 20;
+
+/** Files a report in the name of the sender, which is usually a server's own actor. */
+export const handleFlag: ActivityHandler = async (incoming) => {
+  const { services, activity, actorUri } = incoming;
+  const { database, federation } = services;
+  if (federation.domains.ruleFor(hostOf(actorUri))?.rejectReports) return true;
+  const uris = urisOf(listOf(activity['object']).slice(0, objectsMax));
+  const objects = (await Promise.all(uris.map((uri) => findReportable(services, uri)))).filter((object) => object !== undefined);
+  const named = uris.find((uri) => parseActorUri(federation.origin, uri));
+  const user =
+    named || !objects[0]
+      ? await findFederatedUserByUri(services, named)
+      : await contextFor(services, null).loaders.users.load(objects[0].authorId);
+  if (!user) return true;
+
+  await requireBudget(services, hostOf(actorUri), 'REPORTS', 1);
+  const [reporter, flag] = [await incoming.ensureActor(), { actorUri, uri: identify(incoming).uri }];
+  if (!(await recordActivity(database, flag, { userId: reporter.userId, kind: 'Flag', target: user.handle }))) return true;
+  const items = objects.flatMap(({ id, authorId }) => (authorId === user.id ? id : []));
+  // Lemmy puts the reason in `summary`.
+  const comment = cleanText(activity['content'] || activity['summary'], limits.reportReasonGraphemesMax);
+  await reportItems(remoteContext(services, reporter), { handle: user.handle, items, category: hostOf(actorUri), comment });
+  await markApplied(database, flag);
+  return true;
+};
+
+/** A local post or message, or a remote reply to a local user. Mastodon forwards a report about a reply to that user's server too. */
+async function findReportable(services: FederatingServices, uri: string): Promise<KnownObject | undefined> {
+  const object = await findObject(services, uri);
+  if (object === undefined || isLocalUri(services.federation.origin, uri)) return object;
+  const { loaders } = contextFor(services, object.authorId);
+  const parentAuthorId = (await loaders.posts.load(object.id))?.parentAuthorId;
+  const parentAuthor = parentAuthorId && (await loaders.users.load(parentAuthorId));
+  return parentAuthor && !parentAuthor.remote ? object : undefined;
+}

@@ -1,8 +1,0 @@
-import type { Feature } from '../../model/feature.ts';
-
-/** Ends the follows between members and the domains that they block. */
-export const blockedFollowsFeature: Feature = {
-  jobs: () => import('./enforce.ts'),
-  runsIf: ({ federation }) => federation,
-  export: { noneBecause: 'it stores nothing' },
-};

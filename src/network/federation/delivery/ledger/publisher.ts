@@ -1,0 +1,126 @@
+import type { UserId } from '../../../../events/ids.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
+import { toIsoTime } from '../../../../platform/iso-time.ts';
+import { isLocalOnly } from '../../../identity/privacy/reach.ts';
+import type { Context } from '../../../model/context.ts';
+import { live } from '../../../model/live-schema.ts';
+import { findActorById } from '../../stores/actors/queries.ts';
+import { findObjectUri } from '../../stores/objects/queries.ts';
+import { expireAll, findActivityUri, isRetracted, replaceActivity } from './queries.ts';
+import { contextFor, type FederatingServices } from '../../server/services.ts';
+import { uriOfUser } from '../../server/local-users.ts';
+import { activityUri } from '../../protocol/local-uris.ts';
+import { activityKey, type Outgoing, type Publisher } from '../outbox/publisher.ts';
+import type { DomainEvent } from '../../../../events/event-types.ts';
+
+interface RelationJob {
+  readonly type: 'Follow' | 'Block' | 'Like';
+  /** The id of a user, a post or a message. */
+  readonly target: string;
+  readonly isOn: boolean;
+  /** The relation may never have existed, so the Undo is sent only if the ledger has its activity. */
+  readonly ifSent?: true;
+}
+
+function relationChange(sender: UserId, recipient: UserId, job: RelationJob): Outgoing<RelationJob> {
+  const isRetraction = !job.isOn || job.type === 'Block';
+  return { sender, job, topic: `${job.type} ${job.target}`, to: [recipient], isRetraction, isState: job.type === 'Follow' };
+}
+
+export function followChange(follower: UserId, followee: UserId, isOn: boolean): Outgoing<RelationJob> {
+  return relationChange(follower, followee, { type: 'Follow', target: followee, isOn });
+}
+
+/** Sends follows, blocks and likes, and their Undo, to the one user whom they concern. The ledger keeps the id that an Undo must name. */
+export const relationPublisher: Publisher<RelationJob> = {
+  name: 'relation',
+  collect({ event, user }, services) {
+    const { database } = services;
+    const change = (type: RelationJob['type'], recipient: UserId, isOn: boolean, target: string = recipient) =>
+      relationChange(user, recipient, { type, target, isOn });
+    switch (event.type) {
+      case 'UserFollowed':
+      case 'UserUnfollowed':
+        return change('Follow', event.followeeId, event.type === 'UserFollowed');
+      case 'UserBlocked':
+        // Some servers ignore Block, and would keep our follow. Others end theirs only for a Block.
+        return hasSentFollow(services, event.blockedId, user).then((endsFollow) => [
+          relationChange(user, event.blockedId, { type: 'Follow', target: event.blockedId, isOn: false, ifSent: true }),
+          { ...change('Block', event.blockedId, true), endsFollow },
+        ]);
+      case 'UserUnblocked':
+        return change('Block', event.blockedId, false);
+      case 'PostLiked':
+      case 'PostUnliked':
+        return change('Like', event.authorId, event.type === 'PostLiked', event.postId);
+      case 'MessageLiked':
+        return change('Like', event.senderId, true, event.messageId);
+      case 'MessageUnliked':
+        return database
+          .query<{ sender: UserId }>({ text: `select sender from ${live}.messages where id = $1`, values: [event.messageId] })
+          .then((rows) => rows.map(({ sender }) => change('Like', sender, false, event.messageId)));
+      default:
+        return undefined;
+    }
+  },
+  async write({ type, target, isOn, ifSent }, { services, context, actor, id, time }) {
+    const { database } = services;
+    const subject = { userId: viewerOf(context), kind: type, target };
+    const object = type === 'Like' ? await findObjectUri(services, target) : (await findActorById(database, target as UserId))?.uri;
+    if (object === undefined) return undefined;
+    const common = { published: toIsoTime(time), ...(type !== 'Like' && { to: [object] }) };
+    const earlier = await findActivityUri(database, subject);
+    const isPrivateBlock = type === 'Block' && (await isLocalOnly(services, subject.userId));
+    const { isEstablished, isWanted } = await readRelation(context, type, target);
+    if (!isOn) {
+      if (isEstablished || (earlier === undefined && (ifSent || isPrivateBlock))) return undefined;
+      await expireAll(database, subject);
+      // GoToSocial refuses an Undo whose object has no id.
+      return { activity: { ...common, type: 'Undo', object: { id: earlier ?? `${id}/object`, type, actor, object } } };
+    }
+    if (isPrivateBlock || !isWanted) return undefined;
+    // It was collected again, and a later Follow has taken its place.
+    if (type === 'Follow' && (await isRetracted(database, { actorUri: actor, uri: id }))) return undefined;
+    await replaceActivity(database, { actorUri: actor, uri: id }, subject);
+    // A server may refuse everything that is addressed to someone who blocks the sender.
+    const isMutual = type === 'Block' && (await context.loaders.relations.load(target as UserId)).blockedBy;
+    return { activity: { ...common, type, object }, ...(isMutual && { ifRefused: 'give-up' as const }) };
+  },
+  // GoToSocial matches an Undo only by the id of its activity, which can be derived again.
+  async remember({ event, user, place, time }, services) {
+    const [recipient, job] = startedRelation(event) ?? [];
+    if (!recipient || !job || !(await findActorById(services.database, recipient))) return;
+    const sender = await contextFor(services, null).loaders.users.load(user);
+    if (sender === null || sender.remote) return;
+    const actorUri = uriOfUser(services.federation.origin, sender);
+    const uri = activityUri(actorUri, activityKey({ sender: user, publisher: 'relation', job: JSON.stringify(job), place, time }));
+    await replaceActivity(services.database, { actorUri, uri }, { userId: user, kind: job.type, target: job.target });
+  },
+};
+
+/** Likes are left out, because there are many and their Undo matters little. */
+function startedRelation(event: DomainEvent): [recipient: UserId, job: RelationJob] | undefined {
+  if (event.type === 'UserFollowed') return [event.followeeId, { type: 'Follow', target: event.followeeId, isOn: true }];
+  return event.type === 'UserBlocked' ? [event.blockedId, { type: 'Block', target: event.blockedId, isOn: true }] : undefined;
+}
+
+/** A job may be older than the relation's current state. A pending follow is wanted, but not established. */
+async function readRelation(
+  context: Context,
+  type: RelationJob['type'],
+  target: string,
+): Promise<{ isEstablished: boolean; isWanted: boolean }> {
+  if (type === 'Like') {
+    const text = `select from ${live}.likes where user_id = $1 and post_id = $2 union all select from ${live}.message_likes where user_id = $1 and message_id = $2`;
+    const likes = (await context.services.database.query({ name: 'has-like', text, values: [context.viewerId, target] })).length > 0;
+    return { isEstablished: likes, isWanted: likes };
+  }
+  const { follows, requested, blocks } = await context.loaders.relations.load(target as UserId);
+  return type === 'Block' ? { isEstablished: blocks, isWanted: blocks } : { isEstablished: follows, isWanted: follows || requested };
+}
+
+/** Whether a remote user has sent a Follow that they have not undone. */
+async function hasSentFollow({ database }: FederatingServices, follower: UserId, followee: UserId): Promise<boolean> {
+  const [user] = await database.query<{ handle: string }>({ text: `select handle from ${live}.users where id = $1`, values: [followee] });
+  return user !== undefined && (await findActivityUri(database, { userId: follower, kind: 'Follow', target: user.handle })) !== undefined;
+}

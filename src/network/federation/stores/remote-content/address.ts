@@ -1,0 +1,19 @@
+import DataLoader from 'dataloader';
+import type { UserId } from '../../../../events/ids.ts';
+import { fullAddress } from '../../../../text/addresses.ts';
+import { findLocalOnly } from '../../../identity/privacy/queries.ts';
+import type { Context } from '../../../model/context.ts';
+import { isSiteFederating } from '../../../model/fediverse.ts';
+import { remoteAddressOf, type UserRow } from '../../../model/user-row.ts';
+
+/** Returns null if other servers cannot find the user. */
+export async function findFediverseAddress({ services, loaders }: Context, { id, handle, remote }: UserRow): Promise<string | null> {
+  if (remote) return remoteAddressOf({ handle, remote });
+  if (!isSiteFederating(services)) return null;
+  const read = async (ids: readonly UserId[]): Promise<boolean[]> => {
+    const found = await findLocalOnly(services.database, ids);
+    return ids.map((each) => found.has(each));
+  };
+  const isLocalOnly = await loaders.once('local only', () => new DataLoader(read, { cache: false })).load(id);
+  return isLocalOnly ? null : fullAddress(handle, new URL(services.publicUrl!).host);
+}
