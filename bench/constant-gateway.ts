@@ -1,12 +1,12 @@
 import type { NetworkServices } from '../src/network/model/context.ts';
 import type { LiveFeed } from '../src/network/feeds/timelines/subscriptions/live-feed.ts';
-import type { Dashboard } from '../src/network/reporting/dashboard/dashboard.ts';
-import type { EventFeed } from '../src/network/reporting/event-feed/feed.ts';
+import type { Dashboard } from '../src/network/monitoring/dashboard/dashboard.ts';
+import type { EventFeed } from '../src/network/integration/event-feed/feed.ts';
 import type { Page } from '../src/projections/pages.ts';
 import type { PostRow } from '../src/network/model/post-row.ts';
 import type { ReadModel } from '../src/network/model/read-model.ts';
 import type { Node } from '../src/node/node.ts';
-import type { TrackerStore } from '../src/network/reporting/trackers/store.ts';
+import type { TrackerStore } from '../src/network/monitoring/trackers/store.ts';
 import { built } from './built.ts';
 import { isRevoked } from '../src/network/identity/accounts/ended-sessions.ts';
 import type { PushCounts } from '../src/gateway/live/push-counts.ts';

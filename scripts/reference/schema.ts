@@ -23,7 +23,8 @@ export const areas = [
   { folder: 'moderation', page: 'moderation.md', title: 'Reports and moderation' },
   { folder: 'federation', page: 'federation.md', title: 'Federation' },
   { folder: 'instance', page: 'site.md', title: 'Site information and media' },
-  { folder: 'reporting', page: 'monitoring.md', title: 'Events, monitoring and trackers' },
+  { folder: 'integration', page: 'integration.md', title: 'Event feeds, imports and exports' },
+  { folder: 'monitoring', page: 'monitoring.md', title: 'Monitoring and trackers' },
   { folder: 'model', page: 'common.md', title: 'Common types' },
 ] as const;
 export type Area = (typeof areas)[number];

@@ -1,7 +1,7 @@
 import type { EventType } from '../events/event-types.ts';
 import { emptyPublicEvent, type PublicEvent } from './model/public-event.ts';
 import { features } from './registry.ts';
-import { EventFeed, type FeedPorts } from './reporting/event-feed/feed.ts';
+import { EventFeed, type FeedPorts } from './integration/event-feed/feed.ts';
 
 /** Every event that other programs can read. */
 export const publicEvents: readonly PublicEvent[] = features.flatMap((feature) => feature.publicEvents ?? []);

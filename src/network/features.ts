@@ -97,14 +97,15 @@ export { federationTasksFeature } from './federation/delivery/tasks/feature.ts';
 export { federatedQuotesFeature } from './federation/activities/quotes/feature.ts';
 export { serverIdentityFeature } from './federation/server/feature.ts';
 
-export { dashboardFeature } from './reporting/dashboard/feature.ts';
-export { eventFeedFeature } from './reporting/event-feed/feature.ts';
-export { exportFeature } from './reporting/export/feature.ts';
-export { importFeature } from './reporting/import/feature.ts';
-export { migrationFeature } from './reporting/migration/feature.ts';
-export { notificationFeedFeature } from './reporting/notification-feed/feature.ts';
-export { statisticsFeature } from './reporting/statistics/feature.ts';
-export { trackersFeature } from './reporting/trackers/feature.ts';
-export { webhooksFeature } from './reporting/webhooks/feature.ts';
+export { eventFeedFeature } from './integration/event-feed/feature.ts';
+export { exportFeature } from './integration/export/feature.ts';
+export { importFeature } from './integration/import/feature.ts';
+export { migrationFeature } from './integration/migration/feature.ts';
+export { notificationFeedFeature } from './integration/notification-feed/feature.ts';
+export { webhooksFeature } from './integration/webhooks/feature.ts';
+
+export { dashboardFeature } from './monitoring/dashboard/feature.ts';
+export { statisticsFeature } from './monitoring/statistics/feature.ts';
+export { trackersFeature } from './monitoring/trackers/feature.ts';
 
 export { extensionFeature } from './extension/feature.ts';

@@ -41,10 +41,10 @@ import { createOutboxRelay } from '../network/model/outbox-relay.ts';
 import { AnnouncementWatchers } from '../network/moderation/announcements/watchers.ts';
 import { AccountStatusWatchers } from '../network/moderation/account-status/watchers.ts';
 import { shareReads, createReadModel } from '../network/read-model.ts';
-import { Dashboard } from '../network/reporting/dashboard/dashboard.ts';
-import { startImportRunner } from '../network/reporting/import/runner.ts';
-import { createSources } from '../network/reporting/trackers/sources/sources.ts';
-import { createTrackerStore } from '../network/reporting/trackers/store.ts';
+import { Dashboard } from '../network/monitoring/dashboard/dashboard.ts';
+import { startImportRunner } from '../network/integration/import/runner.ts';
+import { createSources } from '../network/monitoring/trackers/sources/sources.ts';
+import { createTrackerStore } from '../network/monitoring/trackers/store.ts';
 import { readSiteKey } from '../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../platform/site-key.ts';
 import type { ApiModule, GatewayPorts, StartedApi } from './application.ts';
@@ -65,7 +65,7 @@ import { describeRefusedOperators, screenOperators } from '../network/identity/e
 import { NumericIds } from '../events/numeric-ids.ts';
 import { rewinds } from '../network/instance/rewinds/setting.ts';
 import { ReadWatchers } from '../network/feeds/notifications/read-watchers.ts';
-import { NotificationFeed } from '../network/reporting/notification-feed/feed.ts';
+import { NotificationFeed } from '../network/integration/notification-feed/feed.ts';
 import { guardScopes } from '../api/access/scopes.ts';
 
 /** The build output of the web client. */

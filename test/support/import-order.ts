@@ -11,7 +11,8 @@ export const areas = [
   'moderation',
   'feeds',
   'federation',
-  'reporting',
+  'integration',
+  'monitoring',
   'extension',
 ];
 

@@ -15,7 +15,7 @@ describe('the import order', () => {
     ['a later folder of federation', 'src/network/federation/delivery/outbox/x.ts', "import { y } from '../inbox/y.ts';"],
     ['a type of a later layer', 'src/actors/x.ts', "import type { Y } from '../network/model/y.ts';"],
     ['a folder of the same rank', 'src/transport/x.ts', "await import('../events/y.ts');"],
-    ['the assembly of all features', 'src/network/reporting/a/x.ts', "import { y } from '../../y.ts';"],
+    ['the assembly of all features', 'src/network/integration/a/x.ts', "import { y } from '../../y.ts';"],
     ['the site', 'src/api/x.ts', "import { y } from '../../web/y.ts';"],
     ['a service of a later area', 'src/network/graph/a/x.ts', 'const { database, late } = context.services;'],
     ['a file outside the layers', 'src/x.ts', ''],

@@ -1,6 +1,6 @@
 import { limits } from '../../config/limits.ts';
 import { badUserInput } from '../../gateway/errors.ts';
-import type { EventsInput } from '../../network/reporting/event-feed/service.ts';
+import type { EventsInput } from '../../network/integration/event-feed/service.ts';
 
 export type QueryString = Readonly<Record<string, string | string[]>>;
 

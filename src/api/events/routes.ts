@@ -3,10 +3,10 @@ import type { FastifyPluginAsync, FastifyReply, FastifyRequest } from 'fastify';
 import type { ClientInfo } from '../../gateway/context.ts';
 import { findCredentials } from '../../gateway/sessions/credentials.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
-import { listEvents } from '../../network/reporting/event-feed/service.ts';
+import { listEvents } from '../../network/integration/event-feed/service.ts';
 import { createNetworkContext } from '../context.ts';
 import { parseParameters, type QueryString, eventParameters, notificationParameters } from './parameters.ts';
-import { listAllNotifications } from '../../network/reporting/notification-feed/service.ts';
+import { listAllNotifications } from '../../network/integration/notification-feed/service.ts';
 import { sendServerApiError } from '../server-api-error.ts';
 
 /** The feeds have their own limit instead of admission control, where waiting requests would occupy the slots of all others. */

@@ -9,7 +9,7 @@ import type { IncomingMessage } from 'node:http';
 import type { ClientInfo } from '../../gateway/context.ts';
 import { serverMessage } from '../../i18n/server-message.ts';
 import { features } from '../../network/registry.ts';
-import { createOwnExport } from '../../network/reporting/export/service.ts';
+import { createOwnExport } from '../../network/integration/export/service.ts';
 import { findCredentials } from '../../gateway/sessions/credentials.ts';
 
 /** `GET /export` returns the authenticated user's data as a ZIP. `?language=de` sets the language of its HTML pages. */

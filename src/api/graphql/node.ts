@@ -7,9 +7,9 @@ import { parsePostId } from '../../network/model/post-id.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import { waitForAtLeast } from '../../network/model/read-your-writes.ts';
 import type { UserRow } from '../../network/model/user-row.ts';
-import { getRun } from '../../network/reporting/statistics/service.ts';
-import { findTracked } from '../../network/reporting/trackers/service/read.ts';
-import type { TrackedMessage, TrackerRow } from '../../network/reporting/trackers/store.ts';
+import { getRun } from '../../network/monitoring/statistics/service.ts';
+import { findTracked } from '../../network/monitoring/trackers/service/read.ts';
+import type { TrackedMessage, TrackerRow } from '../../network/monitoring/trackers/store.ts';
 import type { ProjectionName } from '../../projections/projection.ts';
 import type { RunRow } from '../../projections/statistics/queries.ts';
 

@@ -5,9 +5,9 @@ import type { ClientInfo } from '../../gateway/context.ts';
 import { badUserInput, httpStatusOf, serverMessageOf } from '../../gateway/errors.ts';
 import { findCredentials } from '../../gateway/sessions/credentials.ts';
 import type { Context, NetworkServices } from '../../network/model/context.ts';
-import { failureMessages } from '../../network/reporting/import/failures.ts';
-import { cancelImport, checkImport, getLatestImport, startImport } from '../../network/reporting/import/service.ts';
-import type { ImportRow } from '../../network/reporting/import/table.ts';
+import { failureMessages } from '../../network/integration/import/failures.ts';
+import { cancelImport, checkImport, getLatestImport, startImport } from '../../network/integration/import/service.ts';
+import type { ImportRow } from '../../network/integration/import/table.ts';
 import { createNetworkContext } from '../context.ts';
 import { requireScope } from '../../network/identity/external-users/scopes.ts';
 

@@ -8,7 +8,7 @@ import { findCredentials } from '../../gateway/sessions/credentials.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
 import { createNetworkContext } from '../context.ts';
 import { sendServerApiError } from '../server-api-error.ts';
-import { migrateLines } from '../../network/reporting/migration/service.ts';
+import { migrateLines } from '../../network/integration/migration/service.ts';
 import { readBody } from '../../gateway/http/bodies.ts';
 import { formatPosition } from '../../events/position.ts';
 

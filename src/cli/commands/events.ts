@@ -1,7 +1,7 @@
 import { limits } from '../../config/limits.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { openEventFeed } from '../../network/event-feed.ts';
-import { FeedError } from '../../network/reporting/event-feed/feed-error.ts';
+import { FeedError } from '../../network/integration/event-feed/feed-error.ts';
 import { findUser } from '../../operations/commits/find-streams.ts';
 import { configuredLog, openLogToRead } from '../../operations/log-copy/log-address.ts';
 import { createLogger } from '../../platform/logger.ts';

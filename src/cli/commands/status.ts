@@ -12,7 +12,7 @@ import type { CommandContext } from '../command.ts';
 import { NotRunning, requestJob } from '../../operations/control/client.ts';
 import { duration } from '../terminal/progress.ts';
 import type { LogStatus, NodeStatus, StatusReport } from '../../operations/status/node-status.ts';
-import type { MediaStatus } from '../../network/reporting/dashboard/media-status.ts';
+import type { MediaStatus } from '../../network/monitoring/dashboard/media-status.ts';
 import { findLocalCluster, localClusterSettings } from '../../operations/cluster/local-cluster.ts';
 import { describeErasureStatus } from '../output/erasure.ts';
 import { describeStorage } from '../output/storage.ts';

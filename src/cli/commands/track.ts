@@ -1,7 +1,7 @@
 import { readConfig } from '../../config/config.ts';
-import { Matcher, keywordLengthMax, keywordsMax, parseKeywords } from '../../network/reporting/trackers/matcher.ts';
-import type { Message, Source } from '../../network/reporting/trackers/message.ts';
-import { openExternalSource } from '../../network/reporting/trackers/sources/sources.ts';
+import { Matcher, keywordLengthMax, keywordsMax, parseKeywords } from '../../network/monitoring/trackers/matcher.ts';
+import type { Message, Source } from '../../network/monitoring/trackers/message.ts';
+import { openExternalSource } from '../../network/monitoring/trackers/sources/sources.ts';
 import type { CommandContext } from '../command.ts';
 import { checkReachable } from '../../operations/load/target.ts';
 import { parseGatewayUrl } from '../terminal/gateway-url.ts';

@@ -1,4 +1,4 @@
-import type { Batch } from '../../network/reporting/trackers/message.ts';
+import type { Batch } from '../../network/monitoring/trackers/message.ts';
 
 const blocks = ['▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];
 const secondsShown = 40;

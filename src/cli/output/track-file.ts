@@ -1,5 +1,5 @@
 import { open, type FileHandle } from 'node:fs/promises';
-import type { Message } from '../../network/reporting/trackers/message.ts';
+import type { Message } from '../../network/monitoring/trackers/message.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { jsonDocument } from '../../text/control-characters.ts';
 import { csvLine } from '../../network/model/export/csv.ts';

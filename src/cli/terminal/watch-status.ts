@@ -1,4 +1,4 @@
-import { NodeEvents } from '../../network/reporting/dashboard/node-events.ts';
+import { NodeEvents } from '../../network/monitoring/dashboard/node-events.ts';
 import type { CommandContext } from '../command.ts';
 import { section } from './arguments.ts';
 import type { Terminal } from './terminal.ts';

@@ -13,7 +13,7 @@ import { decider } from '../../network/commands.ts';
 import type { ImportPost } from '../../network/content/posts/commands.ts';
 import type { Context } from '../../network/model/context.ts';
 import type { PostId } from '../../network/model/post-id.ts';
-import { addCount, type ImportedKind, ImportStopped, type ImportTask, type SkipReason } from '../../network/reporting/import/importer.ts';
+import { addCount, type ImportedKind, ImportStopped, type ImportTask, type SkipReason } from '../../network/integration/import/importer.ts';
 import { isBlocked, isInactive } from '../../network/visibility/accounts-sql.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import { applyOnce } from '../sending/apply-once.ts';

@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { limits } from '../../config/limits.ts';
-import { ImportStopped } from '../../network/reporting/import/importer.ts';
+import { ImportStopped } from '../../network/integration/import/importer.ts';
 import { hasTweets } from '../archive/twitter.ts';
 import type { ImportFiles } from '../check-files.ts';
 import { findArchives } from '../folders/find-archives.ts';

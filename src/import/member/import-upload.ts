@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { limits } from '../../config/limits.ts';
 import { MediaError } from '../../media/image.ts';
 import { noPassword } from '../../network/identity/accounts/login-methods.ts';
-import { addCount, type ImportPhase, type ImportReport, ImportStopped } from '../../network/reporting/import/importer.ts';
+import { addCount, type ImportPhase, type ImportReport, ImportStopped } from '../../network/integration/import/importer.ts';
 import { systemClock } from '../../platform/clock.ts';
 import { freeBytes } from '../../platform/disk/disk-space.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';

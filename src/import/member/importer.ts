@@ -6,7 +6,7 @@ import { viewerOf } from '../../gateway/context.ts';
 import { MediaError } from '../../media/image.ts';
 import { watchThrottle } from '../../meters/watch-throttle.ts';
 import { loadOrWait } from '../../network/model/read-your-writes.ts';
-import { addCount, ImportStopped, type ImportTask, type SkipReason } from '../../network/reporting/import/importer.ts';
+import { addCount, ImportStopped, type ImportTask, type SkipReason } from '../../network/integration/import/importer.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import { type ImageUploader, openUploader } from '../images/intake.ts';
 import { readPostTimes } from '../personal/own-posts.ts';

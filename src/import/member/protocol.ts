@@ -1,8 +1,8 @@
 import type { CommandClient } from '../../actors/command-client.ts';
 import type { MediaErrorCode } from '../../media/image.ts';
 import type { Caption, Image, Purpose } from '../../network/model/image.ts';
-import type { FailureCode } from '../../network/reporting/import/failures.ts';
-import type { ImportOptions, ImportReport } from '../../network/reporting/import/importer.ts';
+import type { FailureCode } from '../../network/integration/import/failures.ts';
+import type { ImportOptions, ImportReport } from '../../network/integration/import/importer.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import type { PostId } from '../../network/model/post-id.ts';

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { ImportStopped } from '../../network/reporting/import/importer.ts';
+import { ImportStopped } from '../../network/integration/import/importer.ts';
 import { lowerPriority } from '../../platform/disk/process-priority.ts';
 import { ImportFileError, ImportLimitError } from '../text/import-file-error.ts';
 import { importUpload } from './import-upload.ts';

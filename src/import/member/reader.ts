@@ -1,6 +1,6 @@
 import { fork } from 'node:child_process';
 import { limits } from '../../config/limits.ts';
-import { ImportStopped, type ImportTask } from '../../network/reporting/import/importer.ts';
+import { ImportStopped, type ImportTask } from '../../network/integration/import/importer.ts';
 import { readerProgram } from '../reader-program.ts';
 import type { FromReader, GatewayCalls, ReaderJob, ReaderResult, ToReader } from './protocol.ts';
 

@@ -1,4 +1,4 @@
-import { addCount, type ImportReport } from '../../network/reporting/import/importer.ts';
+import { addCount, type ImportReport } from '../../network/integration/import/importer.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import type { ReaderJob } from './protocol.ts';
 

@@ -1,4 +1,4 @@
-import type { SkipReason } from '../../network/reporting/import/importer.ts';
+import type { SkipReason } from '../../network/integration/import/importer.ts';
 import type { Ignored } from '../columns/ignored.ts';
 
 const patterns: readonly (readonly [SkipReason, RegExp])[] = [

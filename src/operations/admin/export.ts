@@ -4,7 +4,7 @@ import { userIdOf } from '../../events/ids.ts';
 import { storeAt } from '../../media/storage.ts';
 import { createAbout } from '../../network/instance/about/about.ts';
 import { features } from '../../network/registry.ts';
-import { exportAccount } from '../../network/reporting/export/service.ts';
+import { exportAccount } from '../../network/integration/export/service.ts';
 import { waitUntilReadable } from '../jobs/wait.ts';
 import { handleArg, pathArg, textArg, defineJob, optional, requireReadSide } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';

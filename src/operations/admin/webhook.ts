@@ -1,5 +1,5 @@
-import { FeedError } from '../../network/reporting/event-feed/feed-error.ts';
-import { seekCheckpoint } from '../../network/reporting/webhooks/checkpoint.ts';
+import { FeedError } from '../../network/integration/event-feed/feed-error.ts';
+import { seekCheckpoint } from '../../network/integration/webhooks/checkpoint.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { defineJob, requireReadSide, textArg } from '../jobs/job.ts';
 import { systemStreamsOf } from '../jobs/system-streams.ts';

@@ -4,8 +4,8 @@ import { nameOfStore, type StoreAddress } from '../../config/addresses/media-sto
 import { logFileName } from '../../events/lmdb/log.ts';
 import { listImageIds, storeAt } from '../../media/storage.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
-import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
-import { deleteOrphanedTrackers } from '../../network/reporting/trackers/deleted-owners.ts';
+import { readMediaStatus } from '../../network/monitoring/dashboard/media-status.ts';
+import { deleteOrphanedTrackers } from '../../network/monitoring/trackers/deleted-owners.ts';
 import { applyRetention } from '../../network/retention.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { hasCode } from '../../gateway/errors.ts';
 import { throttledCommands } from '../../import/sending/throttled-commands.ts';
-import type { Rejected } from '../../network/reporting/migration/outcome.ts';
+import type { Rejected } from '../../network/integration/migration/outcome.ts';
 import { readSiteKey } from '../../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../../platform/site-key.ts';
 import { withReport } from '../import/report-file.ts';

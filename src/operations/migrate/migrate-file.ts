@@ -1,8 +1,8 @@
 import { limits } from '../../config/limits.ts';
-import { migrateRows } from '../../network/reporting/migration/migrate.ts';
-import { addOutcomes, type MigrationResult, type Rejected } from '../../network/reporting/migration/outcome.ts';
-import { rowTypes, type MigrationRow } from '../../network/reporting/migration/rows.ts';
-import type { MigrationServices } from '../../network/reporting/migration/send.ts';
+import { migrateRows } from '../../network/integration/migration/migrate.ts';
+import { addOutcomes, type MigrationResult, type Rejected } from '../../network/integration/migration/outcome.ts';
+import { rowTypes, type MigrationRow } from '../../network/integration/migration/rows.ts';
+import type { MigrationServices } from '../../network/integration/migration/send.ts';
 import { createSorter, type SortContext, type Sorter } from '../sort/sorter.ts';
 import { examplesMax, readRows } from './read-rows.ts';
 

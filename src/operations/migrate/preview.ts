@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
-import type { Rejected } from '../../network/reporting/migration/outcome.ts';
-import { referencesOf, type MigrationRow } from '../../network/reporting/migration/rows.ts';
+import type { Rejected } from '../../network/integration/migration/outcome.ts';
+import { referencesOf, type MigrationRow } from '../../network/integration/migration/rows.ts';
 import { createSorter, type SortContext } from '../sort/sorter.ts';
 import { examplesMax, readRows } from './read-rows.ts';
 

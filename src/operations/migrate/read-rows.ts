@@ -1,7 +1,7 @@
 import { ImportFileError } from '../../import/text/import-file-error.ts';
 import { readLines } from '../../import/text/lines.ts';
-import type { Rejected } from '../../network/reporting/migration/outcome.ts';
-import { parseLines, type MigrationRow } from '../../network/reporting/migration/rows.ts';
+import type { Rejected } from '../../network/integration/migration/outcome.ts';
+import { parseLines, type MigrationRow } from '../../network/integration/migration/rows.ts';
 import type { JobContext } from '../jobs/context.ts';
 
 /** How many invalid or rejected lines a message lists. */

@@ -1,8 +1,8 @@
 import { UsageError } from '../../config/usage-error.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { parsePosition, type Position } from '../../events/position.ts';
-import { commitNumberOf, Cursors } from '../../network/reporting/event-feed/cursor.ts';
-import { FeedError } from '../../network/reporting/event-feed/feed-error.ts';
+import { commitNumberOf, Cursors } from '../../network/integration/event-feed/cursor.ts';
+import { FeedError } from '../../network/integration/event-feed/feed-error.ts';
 
 /** The value of `--until`. A time is in milliseconds since the epoch, and is infinite for the end of the log. */
 export type Until = { readonly time: number } | { readonly position: Position } | { readonly eventId: string };

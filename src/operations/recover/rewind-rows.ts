@@ -1,7 +1,7 @@
 import type { EventLog } from '../../events/event-log.ts';
 import { userStreamOf, type UserId } from '../../events/ids.ts';
 import { lastPositionOf, packEventPosition } from '../../events/position.ts';
-import { Cursors } from '../../network/reporting/event-feed/cursor.ts';
+import { Cursors } from '../../network/integration/event-feed/cursor.ts';
 import { stateTables } from '../../network/state-tables.ts';
 import type { SavedRow } from '../backup/saved-tables.ts';
 import type { Survey } from './survey.ts';

@@ -29,7 +29,7 @@ import {
   type ReadModelStatus,
   type StatusReport,
 } from './node-status.ts';
-import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
+import { readMediaStatus } from '../../network/monitoring/dashboard/media-status.ts';
 import { loadErasureStatus } from './erasure-status.ts';
 import { findStorageWarnings } from './storage-warnings.ts';
 import { measureStorage, mediaFolderOf, type StoreFolders } from '../../node/storage.ts';

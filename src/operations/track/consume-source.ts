@@ -1,4 +1,4 @@
-import { StreamRefused, type Batch, type Source } from '../../network/reporting/trackers/message.ts';
+import { StreamRefused, type Batch, type Source } from '../../network/monitoring/trackers/message.ts';
 import type { Clock } from '../../platform/clock.ts';
 
 /** The pause before reconnecting. */

@@ -1,6 +1,6 @@
 import { createClient } from 'graphql-ws';
 import { WebSocket } from 'ws';
-import { BatchBuilder, type Batch, type Source } from '../../network/reporting/trackers/message.ts';
+import { BatchBuilder, type Batch, type Source } from '../../network/monitoring/trackers/message.ts';
 import { createHttpClient } from '../load/http-client.ts';
 
 interface TimelineEvent {

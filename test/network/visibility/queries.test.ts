@@ -44,7 +44,7 @@ const exemptions = {
   'model/entry-row.ts': 'the rows of entries that a list has already selected',
   'moderation/administration/queries.ts': 'the author of a post, for the command line',
   'moderation/reports/queries.ts': 'reported posts, for the command line',
-  'reporting/migration/queries.ts': 'the posts that a product has sent, to compare them with its rows',
+  'integration/migration/queries.ts': 'the posts that a product has sent, to compare them with its rows',
 };
 
 test('SQL that reads posts checks their audience, or is listed with a reason', () => {

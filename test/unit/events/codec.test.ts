@@ -5,7 +5,7 @@ import { LogCorrupt, type RecordedCommit } from '../../../src/events/event-log.t
 import type { ListId } from '../../../src/network/feeds/lists/events.ts';
 import { extensionStream } from '../../../src/network/extension/rule/events.ts';
 import { registrationStream } from '../../../src/network/identity/registration/events.ts';
-import { webhookStream } from '../../../src/network/reporting/webhooks/events.ts';
+import { webhookStream } from '../../../src/network/integration/webhooks/events.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
 import { membersOnlyStream } from '../../../src/network/instance/members-only/events.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { guessKind, readListFile, toAccountInputs } from '../../../web/site/reporting/import/account-list.ts';
+import { guessKind, readListFile, toAccountInputs } from '../../../web/site/integration/import/account-list.ts';
 
 const ada = { address: 'ada@example.org', hideReposts: false, notify: false };
 

@@ -1,7 +1,7 @@
 import { getRegistrationMode } from '../../../network/identity/registration/service/mode.ts';
 import { imageUrlsOf } from '../../../network/instance/about/about.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { getSiteCounts } from '../../../network/reporting/statistics/site-counts.ts';
+import { getSiteCounts } from '../../../network/monitoring/statistics/site-counts.ts';
 import { readVersion } from '../../../platform/version.ts';
 import { getUploadLimits } from '../../../network/instance/media/service/upload-limits.ts';
 import { postLength } from '../../../network/content/post-length/setting.ts';

@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { launchTracker } from '../../../network/reporting/trackers/service/manage.ts';
-import { listTrackers } from '../../../network/reporting/trackers/service/read.ts';
+import { launchTracker } from '../../../network/monitoring/trackers/service/manage.ts';
+import { listTrackers } from '../../../network/monitoring/trackers/service/read.ts';
 import { defineEndpoint, type Endpoint } from '../endpoint.ts';
 import { unwrap } from '../errors.ts';
 

@@ -4,7 +4,7 @@ import type { FeedEvent } from '../../../../client/src/events.ts';
 import { streamOwner } from '../../../../src/events/ids.ts';
 import { lastPositionOf } from '../../../../src/events/position.ts';
 import { openEventFeed } from '../../../../src/network/event-feed.ts';
-import { ownPosts } from '../../../../src/network/reporting/trackers/sources/own-posts.ts';
+import { ownPosts } from '../../../../src/network/monitoring/trackers/sources/own-posts.ts';
 import type { RecordedResponse } from '../../../../src/operations/verify/records.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { outbox, postsOn, runImport, writeFiles } from '../../../support/archives.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { migrationBytesMax, migrationRowsMax } from '../../../../client/src/limits.ts';
 import { limits } from '../../../../src/config/limits.ts';
-import { parseDate } from '../../../../src/network/reporting/migration/dates.ts';
-import { parseLines } from '../../../../src/network/reporting/migration/rows.ts';
+import { parseDate } from '../../../../src/network/integration/migration/dates.ts';
+import { parseLines } from '../../../../src/network/integration/migration/rows.ts';
 
 const now = Date.UTC(2026, 0, 1);
 const post = { type: 'post', id: 1, author: 2, text: 'Hi', createdAt: '2020-02-03T04:05:06Z' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NodeEvents, type WatchedNode } from '../../../../src/network/reporting/dashboard/node-events.ts';
+import { NodeEvents, type WatchedNode } from '../../../../src/network/monitoring/dashboard/node-events.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 
 test('reports nodes that join, stop or become unresponsive', async () => {

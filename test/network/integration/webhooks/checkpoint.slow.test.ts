@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runCommand } from '../../../support/command-line.ts';
 import type { RawSettings } from '../../../../src/config/config.ts';
-import { ensureCheckpoint, recordCheckpoint } from '../../../../src/network/reporting/webhooks/checkpoint.ts';
+import { ensureCheckpoint, recordCheckpoint } from '../../../../src/network/integration/webhooks/checkpoint.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import { statusOf, warningAbout } from '../../../support/dependency-status.ts';
 import { freshData } from '../../../support/fresh-data.ts';

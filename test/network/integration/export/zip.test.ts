@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
-import { createZipStream } from '../../../../src/network/reporting/export/zip.ts';
+import { createZipStream } from '../../../../src/network/integration/export/zip.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
 async function* oneFile(content: AsyncIterable<string | Buffer>) {

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { startTrackerWorker } from '../../../../src/network/reporting/trackers/worker.ts';
+import { startTrackerWorker } from '../../../../src/network/monitoring/trackers/worker.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { DatabaseUnavailable, type Database } from '../../../../src/projections/postgres/database.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';

@@ -5,7 +5,7 @@ import { limits } from '../../../../src/config/limits.ts';
 import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import { readActivity } from '../../../../src/meters/activity-reports.ts';
 import { newPostId } from '../../../../src/network/model/post-id.ts';
-import { EventFeed } from '../../../../src/network/reporting/event-feed/feed.ts';
+import { EventFeed } from '../../../../src/network/integration/event-feed/feed.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { eventsSubscription, getEvents, getPage, requestEvents, subscribeToEvents } from '../../../support/event-feed.ts';
 import { serverKey } from '../../../support/server-api.ts';

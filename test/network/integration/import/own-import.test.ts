@@ -4,8 +4,8 @@ import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
-import { receiveFile, removeAbandoned } from '../../../../src/network/reporting/import/files.ts';
-import type { ImportReport } from '../../../../src/network/reporting/import/importer.ts';
+import { receiveFile, removeAbandoned } from '../../../../src/network/integration/import/files.ts';
+import type { ImportReport } from '../../../../src/network/integration/import/importer.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import {
   type Files,

@@ -2,10 +2,10 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { openTrackFile } from '../../../../src/cli/output/track-file.ts';
-import { Matcher, parseKeywords } from '../../../../src/network/reporting/trackers/matcher.ts';
+import { Matcher, parseKeywords } from '../../../../src/network/monitoring/trackers/matcher.ts';
 import { htmlToText } from '../../../../src/network/model/html-text.ts';
 import { parseExternalSources } from '../../../../src/config/addresses/sources.ts';
-import { canForwardToken } from '../../../../src/network/reporting/trackers/sources/web-socket.ts';
+import { canForwardToken } from '../../../../src/network/monitoring/trackers/sources/web-socket.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { csvLine } from '../../../../src/network/model/export/csv.ts';
 

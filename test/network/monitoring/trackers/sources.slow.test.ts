@@ -5,12 +5,12 @@ import { systemClock } from '../../../../src/platform/clock.ts';
 import type { UserId } from '../../../../src/events/ids.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import type { Database } from '../../../../src/projections/postgres/database.ts';
-import { StreamRefused, type Source, type SourceRef } from '../../../../src/network/reporting/trackers/message.ts';
-import { jetstream } from '../../../../src/network/reporting/trackers/sources/jetstream.ts';
-import { mastodon } from '../../../../src/network/reporting/trackers/sources/mastodon.ts';
-import { ndjsonFile } from '../../../../src/network/reporting/trackers/sources/ndjson-file.ts';
-import { createTrackerStore, type TrackerStore } from '../../../../src/network/reporting/trackers/store.ts';
-import { startTrackerWorker, type TrackerWorker } from '../../../../src/network/reporting/trackers/worker.ts';
+import { StreamRefused, type Source, type SourceRef } from '../../../../src/network/monitoring/trackers/message.ts';
+import { jetstream } from '../../../../src/network/monitoring/trackers/sources/jetstream.ts';
+import { mastodon } from '../../../../src/network/monitoring/trackers/sources/mastodon.ts';
+import { ndjsonFile } from '../../../../src/network/monitoring/trackers/sources/ndjson-file.ts';
+import { createTrackerStore, type TrackerStore } from '../../../../src/network/monitoring/trackers/store.ts';
+import { startTrackerWorker, type TrackerWorker } from '../../../../src/network/monitoring/trackers/worker.ts';
 import { startJetstreamDouble } from '../../../support/jetstream-double.ts';
 import { startMastodonDouble } from '../../../support/mastodon-double.ts';
 import { startTestPostgres, type TestPostgres } from '../../../support/postgres.ts';
@@ -18,7 +18,7 @@ import { createTempDir, tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { migrate } from '../../../../src/projections/migrate.ts';
 import { stateMigrations } from '../../../../src/network/tables.ts';
-import { startCollecting } from '../../../../src/network/reporting/trackers/progress.ts';
+import { startCollecting } from '../../../../src/network/monitoring/trackers/progress.ts';
 
 const owner = '00000000-0000-5000-8000-000000000001' as UserId;
 

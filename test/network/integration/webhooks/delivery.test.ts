@@ -15,7 +15,7 @@ import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startReceiver, webhookSecret, type WebhookReceiver, type WebhookRequest } from '../../../support/webhook-receiver.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
-import { jobs } from '../../../../src/network/reporting/webhooks/jobs.ts';
+import { jobs } from '../../../../src/network/integration/webhooks/jobs.ts';
 import { startJobs } from '../../../../src/node/start-jobs.ts';
 import { createShutdownStack } from '../../../../src/node/shutdown-stack.ts';
 
