@@ -9,7 +9,7 @@ import { createMemorySnapshots } from '../src/actors/snapshots/snapshots.ts';
 import type { EventLog, ExpectedVersion } from '../src/events/event-log.ts';
 import type { UserEvent } from '../src/events/event-types.ts';
 import { newCommandId, parseHandle, userIdOf, userStreamOf, type CommandId, type UserId } from '../src/events/ids.ts';
-import { newPostId } from '../src/network/model/post-id.ts';
+import { newPostId } from '../src/network/model/values/post-id.ts';
 import { createMemoryLog } from '../src/events/memory-log.ts';
 import { silentLogger } from '../src/platform/logger.ts';
 import { createMetrics } from '../src/platform/metrics.ts';

@@ -1,7 +1,7 @@
 import type { Command } from '../src/actors/decider.ts';
 import { userIdOf, type UserId } from '../src/events/ids.ts';
-import { deriveChannelId } from '../src/network/model/channel.ts';
-import { newPostId } from '../src/network/model/post-id.ts';
+import { deriveChannelId } from '../src/network/model/values/channel.ts';
+import { newPostId } from '../src/network/model/values/post-id.ts';
 import type { Node } from '../src/node/node.ts';
 import type { Handle } from '../src/platform/handle.ts';
 

@@ -4,7 +4,7 @@ import type { CommandClient } from '../src/actors/command-client.ts';
 import type { EventLog } from '../src/events/event-log.ts';
 import type { UserId } from '../src/events/ids.ts';
 import { eventTypes } from '../src/network/events.ts';
-import type { PostId } from '../src/network/model/post-id.ts';
+import type { PostId } from '../src/network/model/values/post-id.ts';
 import type { Transport } from '../src/transport/transport.ts';
 import { built } from './built.ts';
 import { serveCalls } from './calls.ts';
@@ -71,7 +71,7 @@ const handlers = {
       await built('dist/platform/random.js'),
       await built('dist/platform/logger.js'),
     ];
-    const { newPostId } = await built('dist/network/model/post-id.js');
+    const { newPostId } = await built('dist/network/model/values/post-id.js');
     const { openJetStreamLog } = await built('dist/events/jetstream/log.js');
     const { connectNats } = await built('dist/transport/nats-transport.js');
     const { startMembership } = await built('dist/actors/cluster/membership.js');

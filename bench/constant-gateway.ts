@@ -3,8 +3,8 @@ import type { LiveFeed } from '../src/network/feeds/timelines/subscriptions/live
 import type { Dashboard } from '../src/network/monitoring/dashboard/dashboard.ts';
 import type { EventFeed } from '../src/network/integration/event-feed/feed.ts';
 import type { Page } from '../src/projections/pages.ts';
-import type { PostRow } from '../src/network/model/post-row.ts';
-import type { ReadModel } from '../src/network/model/read-model.ts';
+import type { PostRow } from '../src/network/model/rows/post-row.ts';
+import type { ReadModel } from '../src/network/model/ports/read-model.ts';
 import type { Node } from '../src/node/node.ts';
 import type { TrackerStore } from '../src/network/monitoring/trackers/store.ts';
 import { built } from './built.ts';
@@ -37,7 +37,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   const { Operators } = await built('dist/gateway/operators.js');
   const { createPasswords } = await built('dist/gateway/sessions/passwords.js');
   const { toConnection } = await built('dist/gateway/connections.js');
-  const { postEdge } = await built('dist/network/model/edges.js');
+  const { postEdge } = await built('dist/network/model/rows/edges.js');
 
   const { log, clock } = node;
   const readSide = node.readSide!;

@@ -1,4 +1,4 @@
-import { live } from '../src/network/model/live-schema.ts';
+import { live } from '../src/network/model/sql/live-schema.ts';
 import type { Database, Queryable, Statement } from '../src/projections/postgres/database.ts';
 import { followeeExponent } from './population.ts';
 

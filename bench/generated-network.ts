@@ -6,7 +6,7 @@ import { newLogId, newNamespace, userIdOf, userStreamOf, type CommandId, type Us
 import type { Handle } from '../src/platform/handle.ts';
 import { hashPassword } from '../src/gateway/sessions/passwords.ts';
 import { silentLogger } from '../src/platform/logger.ts';
-import { newPostId, type PostId } from '../src/network/model/post-id.ts';
+import { newPostId, type PostId } from '../src/network/model/values/post-id.ts';
 import { seededRandom, type Random } from '../src/platform/random.ts';
 
 // Generates a network's history directly into a log, without actors. Users are named p0, p1 and so on, in order of popularity. Half of them

@@ -2,7 +2,7 @@ import { users } from '../src/network/identity/accounts/table.ts';
 import { follows } from '../src/network/graph/follows/table.ts';
 import { likes } from '../src/network/content/reactions/tables.ts';
 import { notifications } from '../src/network/feeds/notifications/table.ts';
-import { live } from '../src/network/model/live-schema.ts';
+import { live } from '../src/network/model/sql/live-schema.ts';
 import { hashtags, posts } from '../src/network/content/posts/tables.ts';
 import { searchSchema } from '../src/network/feeds/search/projection.ts';
 import { postWords, userWords } from '../src/network/feeds/search/tables.ts';

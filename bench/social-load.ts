@@ -1,9 +1,9 @@
-import { live } from '../src/network/model/live-schema.ts';
+import { live } from '../src/network/model/sql/live-schema.ts';
 import type { CommandRequest } from '../src/actors/command-attempt.ts';
 import type { Command } from '../src/actors/decider.ts';
 import type { NonEmpty } from '../src/events/event-log.ts';
 import type { CommandId, UserId } from '../src/events/ids.ts';
-import type { PostId } from '../src/network/model/post-id.ts';
+import type { PostId } from '../src/network/model/values/post-id.ts';
 import type { Node } from '../src/node/node.ts';
 import { seededRandom } from '../src/platform/random.ts';
 import { built } from './built.ts';
@@ -19,7 +19,7 @@ const batchSize = 32;
 
 /** Adds likes, reposts and replies by random users, skewed toward some posts. Returns the ids of the first 1,000 posts. */
 export async function addReactions(node: Node, { likes, reposts, replies }: SocialSizes): Promise<readonly string[]> {
-  const { newPostId } = await built('dist/network/model/post-id.js');
+  const { newPostId } = await built('dist/network/model/values/post-id.js');
   const random = seededRandom(1);
   const { database } = node.readSide!;
   const users = await database.query<{ id: UserId }>({ text: `select id from ${live}.users order by place` });

@@ -1,7 +1,7 @@
-import { live } from '../src/network/model/live-schema.ts';
+import { live } from '../src/network/model/sql/live-schema.ts';
 import type { LocalNode } from '../src/operations/run-node.ts';
 import type { Page } from '../src/projections/pages.ts';
-import type { PostRow } from '../src/network/model/post-row.ts';
+import type { PostRow } from '../src/network/model/rows/post-row.ts';
 import type { UserId } from '../src/events/ids.ts';
 import { memoryAfterCollection } from '../test/support/heap.ts';
 import { positionParameter } from '../src/events/position.ts';

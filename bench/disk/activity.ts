@@ -1,8 +1,8 @@
 import type { RecordedCommit } from '../../src/events/event-log.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
 import { userStreamOf, type CommandId, type UserId } from '../../src/events/ids.ts';
-import { live } from '../../src/network/model/live-schema.ts';
-import { newPostId, type PostId } from '../../src/network/model/post-id.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
+import { newPostId, type PostId } from '../../src/network/model/values/post-id.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import type { Queryable } from '../../src/projections/postgres/database.ts';

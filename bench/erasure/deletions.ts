@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import type { Command } from '../../src/actors/decider.ts';
 import type { CommandId, UserId } from '../../src/events/ids.ts';
-import { live } from '../../src/network/model/live-schema.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { isInactive } from '../../src/network/visibility/accounts-sql.ts';
 import type { Node } from '../../src/node/node.ts';
 import { built } from '../built.ts';
@@ -15,7 +15,7 @@ const concurrency = 32;
 
 /** Deletes a share of the posts and accounts, and plants the markers. Returns the number of posts that must be erased at least. */
 export async function deleteContent(node: Node, caughtUp: () => Promise<void>): Promise<number> {
-  const { newPostId } = await built('dist/network/model/post-id.js');
+  const { newPostId } = await built('dist/network/model/values/post-id.js');
   const { withoutTimeouts } = await built('dist/projections/postgres/database.js');
   const { database } = node.readSide!;
 

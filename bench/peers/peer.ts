@@ -1,5 +1,5 @@
 import { Client, type ClientConfig } from 'pg';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import type { UserSession } from '../testbed.ts';
 
 /** A conventional implementation of home timelines, for comparison. Each peer is served by `gateway.ts`. */

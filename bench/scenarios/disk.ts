@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { limitMemory } from '../../lab/memory-limit.ts';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { createActivity, readPopulation } from '../disk/activity.ts';
 import { startProjector, type Projector } from '../disk/projector.ts';
 import { isInMemory, measureReadLatency } from '../disk/reads.ts';

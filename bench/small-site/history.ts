@@ -1,5 +1,5 @@
 import type { UserId } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { generatedHandle, textOf, writeHistory, type History } from '../generated-network.ts';
 
 export const members = 50;

@@ -1,5 +1,5 @@
 import { publicEvents } from '../../src/network/event-feed.ts';
-import type { PublicFields } from '../../src/network/model/public-event.ts';
+import type { PublicFields } from '../../src/network/model/declarations/public-event.ts';
 
 /** The fields of every event, besides `type` and `data`. */
 export const envelopeFields: PublicFields = {

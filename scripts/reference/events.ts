@@ -1,4 +1,4 @@
-import type { PublicFields } from '../../src/network/model/public-event.ts';
+import type { PublicFields } from '../../src/network/model/declarations/public-event.ts';
 import { describeFields, envelopeFields, sortedPublicEvents } from '../generate/event-types.ts';
 import { code, page, table } from './markdown.ts';
 

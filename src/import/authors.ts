@@ -1,6 +1,6 @@
 import { hash as hashOf } from 'node:crypto';
 import type { CommandId } from '../events/ids.ts';
-import { parsePostId, undatedPostTime, type PostId } from '../network/model/post-id.ts';
+import { parsePostId, undatedPostTime, type PostId } from '../network/model/values/post-id.ts';
 import { seededRandom } from '../platform/random.ts';
 import type { UserIndex } from './user-index.ts';
 import type { Post } from './posts-file.ts';

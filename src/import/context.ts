@@ -1,6 +1,6 @@
 import type { EventLog } from '../events/event-log.ts';
 import type { UserId } from '../events/ids.ts';
-import type { PostId } from '../network/model/post-id.ts';
+import type { PostId } from '../network/model/values/post-id.ts';
 import type { Throttle } from '../platform/throttle.ts';
 import type { Queryable } from '../projections/postgres/database.ts';
 import type { Progress } from './progress.ts';

@@ -1,6 +1,6 @@
 import type { CommandRequest } from '../actors/command-attempt.ts';
 import type { UserId } from '../events/ids.ts';
-import type { PostId } from '../network/model/post-id.ts';
+import type { PostId } from '../network/model/values/post-id.ts';
 import type { createCommandIds } from './authors.ts';
 import type { LinkedPost } from './linked-posts.ts';
 import { hasAuthors, hasIds, isHistory, type PostsFile } from './posts-file.ts';

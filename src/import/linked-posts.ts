@@ -1,5 +1,5 @@
 import type { PostDetails } from '../network/content/posts/details.ts';
-import type { PostId } from '../network/model/post-id.ts';
+import type { PostId } from '../network/model/values/post-id.ts';
 import { type AuthoredPost, importedPostId } from './authors.ts';
 import type { ImageReference } from './images/files.ts';
 import { type FileUser, handleOf } from './users.ts';

@@ -2,7 +2,7 @@ import { isStorable } from '../actors/decider.ts';
 import { limits } from '../config/limits.ts';
 import { postTextRejection } from '../network/content/posts/text-rules.ts';
 import type { PostDetails } from '../network/content/posts/details.ts';
-import type { PostId } from '../network/model/post-id.ts';
+import type { PostId } from '../network/model/values/post-id.ts';
 import { type OnSkipped, type Skipped, skippedItem } from './skipped.ts';
 import { type LinkColumns, type Links, parseFileId, parseLinks } from './links.ts';
 import type { ArchivedAccount } from './personal/archived-account.ts';

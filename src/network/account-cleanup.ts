@@ -1,5 +1,5 @@
 import type { UserEvent } from '../events/event-types.ts';
-import type { PostId } from './model/post-id.ts';
+import type { PostId } from './model/values/post-id.ts';
 import type { UserId } from '../events/ids.ts';
 import { runAll } from '../projections/postgres/database.ts';
 import { inSchema } from '../projections/tables/table-sql.ts';

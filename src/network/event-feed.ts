@@ -1,5 +1,5 @@
 import type { EventType } from '../events/event-types.ts';
-import { emptyPublicEvent, type PublicEvent } from './model/public-event.ts';
+import { emptyPublicEvent, type PublicEvent } from './model/declarations/public-event.ts';
 import { features } from './registry.ts';
 import { EventFeed, type FeedPorts } from './integration/event-feed/feed.ts';
 

@@ -1,8 +1,8 @@
 import { engineEvents, type DomainEvent, type EventType, type EventTypes } from '../events/event-types.ts';
 import { streamOwner, type StreamName } from '../events/ids.ts';
-import type { EventEffect, EventEffects, EventsAffecting } from './model/event-effects.ts';
+import type { EventEffect, EventEffects, EventsAffecting } from './model/declarations/event-effects.ts';
 import { features } from './registry.ts';
-import type { AnyEvent, Undoable, UndoRule } from './model/undo-rule.ts';
+import type { AnyEvent, Undoable, UndoRule } from './model/declarations/undo-rule.ts';
 
 /** Every event that a log can hold. */
 export const eventTypes: EventTypes = Object.assign({}, engineEvents, ...features.map(({ events }) => events));

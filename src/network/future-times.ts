@@ -1,5 +1,5 @@
 import type { Queryable } from '../projections/postgres/database.ts';
-import type { StateTable } from './model/state-table.ts';
+import type { StateTable } from './model/declarations/state-table.ts';
 
 /** Corrects the times that were written while PostgreSQL's clock was ahead. Returns the number of changed values. */
 export async function correctFutureTimes(db: Queryable, { name, timers = {} }: StateTable): Promise<number> {

@@ -1,7 +1,7 @@
 import { SharedLoader } from '../gateway/shared-loader.ts';
 import type { UserId, LogId } from '../events/ids.ts';
-import type { PostRow } from './model/post-row.ts';
-import type { UserRow } from './model/user-row.ts';
+import type { PostRow } from './model/rows/post-row.ts';
+import type { UserRow } from './model/rows/user-row.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import { findViewerReactions } from './content/reactions/queries.ts';
 import { findPosts } from './content/posts/queries.ts';
@@ -9,8 +9,8 @@ import { findRelations } from './graph/relationships/queries.ts';
 import { findUsersById } from './identity/accounts/queries.ts';
 import { projections } from './tables.ts';
 import { createPositions } from '../projections/runner/checkpoints.ts';
-import type { PostLookup } from './model/viewer-state.ts';
-import type { ReadModel } from './model/read-model.ts';
+import type { PostLookup } from './model/rows/viewer-state.ts';
+import type { ReadModel } from './model/ports/read-model.ts';
 
 /** Implements the model's shared reads with the queries of the features that own the tables. */
 export function createReadModel(database: Database, logId: LogId): ReadModel {

@@ -1,11 +1,11 @@
 import type { GatewayServices } from '../gateway/context.ts';
-import { live } from './model/live-schema.ts';
+import { live } from './model/sql/live-schema.ts';
 import { deleteIdleApps } from './identity/oauth/idle-apps.ts';
 import { deleteRecordedAddresses } from './identity/email/outbox.ts';
 import { deleteRecordedInvitations } from './identity/registration/invitations/outbox.ts';
 import { mailsState } from './instance/mail/feature.ts';
 import { stateTables } from './state-tables.ts';
-import type { StateTable } from './model/state-table.ts';
+import type { StateTable } from './model/declarations/state-table.ts';
 import type { PeriodicJob } from './model/jobs/job.ts';
 import { correctFutureTimes } from './future-times.ts';
 

@@ -1,9 +1,9 @@
 import { isRevoked } from './identity/accounts/ended-sessions.ts';
 import { consumers, features } from './registry.ts';
 
-import type { StateTable } from './model/state-table.ts';
+import type { StateTable } from './model/declarations/state-table.ts';
 import { checkpointTableOf } from './model/jobs/log-consumer.ts';
-import { isBy } from './model/recovery.ts';
+import { isBy } from './model/declarations/recovery.ts';
 import { userStreamOf, type UserId } from '../events/ids.ts';
 
 export const sessionsState: StateTable = {

@@ -1,8 +1,8 @@
 import { generationOf } from '../events/codec.ts';
 import type { ClusterView } from '../gateway/context.ts';
 import { eventTypes } from './events.ts';
-import type { AnyFollowedSetting } from './model/site-setting.ts';
-import type { SystemStreamPorts } from './model/system-stream.ts';
+import type { AnyFollowedSetting } from './model/settings/site-setting.ts';
+import type { SystemStreamPorts } from './model/settings/system-stream.ts';
 import { features } from './registry.ts';
 import { projections } from './tables.ts';
 import { LogUnavailable } from '../events/event-log.ts';

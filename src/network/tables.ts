@@ -2,7 +2,7 @@ import { createProjection } from '../projections/tables/create-projection.ts';
 import { stateOriginTable } from './state-loss.ts';
 import { accountCleanup } from './account-cleanup.ts';
 import type { Projection } from '../projections/projection.ts';
-import { live, tablesVersion } from './model/live-schema.ts';
+import { live, tablesVersion } from './model/sql/live-schema.ts';
 import type { NonEmpty } from '../events/event-log.ts';
 import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { consumers, features } from './registry.ts';

@@ -13,7 +13,7 @@ import { Authenticator } from '../network/federation/inbox/authenticator.ts';
 import { MinuteCounter } from '../network/federation/server/minute-counter.ts';
 import { domainRulesSetting } from '../network/federation/stores/domains/rules.ts';
 import { createLookups } from '../network/federation/activities/lookup/service.ts';
-import type { Fediverse } from '../network/model/fediverse.ts';
+import type { Fediverse } from '../network/model/ports/fediverse.ts';
 import { Budgets } from '../network/federation/stores/budgets/budgets.ts';
 
 type Ports = GatewayPorts & { readonly outbound: OutboundGate; readonly internet: Internet };

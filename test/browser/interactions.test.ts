@@ -3,7 +3,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { userIdOf } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { findBrowser } from '../support/browser.ts';
 import { signUp, type UserClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';

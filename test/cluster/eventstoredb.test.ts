@@ -12,7 +12,7 @@ import {
   type RecordedCommit,
   type StreamHead,
 } from '../../src/events/event-log.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import type { Position } from '../../src/events/position.ts';
 import { limits } from '../../src/config/limits.ts';

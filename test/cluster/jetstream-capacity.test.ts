@@ -2,7 +2,7 @@ import { connect, type NatsConnection, type StreamConfig } from 'nats';
 import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
 import type { EventLog, ExpectedVersion, NewCommit } from '../../src/events/event-log.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';

@@ -11,7 +11,7 @@ import {
   type RecordedCommit,
   type StreamHead,
 } from '../../src/events/event-log.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { createJetStreamApi } from '../../src/events/jetstream/api.ts';
 import { createConsumerReport } from '../../src/events/jetstream/delivery/consumer-report.ts';

@@ -15,7 +15,7 @@ import { startNatsCluster } from '../support/nats-cluster.ts';
 import { startNatsServer, type NatsServer } from '../support/nats-server.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { decider } from '../../src/network/commands.ts';
-import { newPostId } from '../../src/network/model/post-id.ts';
+import { newPostId } from '../../src/network/model/values/post-id.ts';
 
 const cleanups: (() => Promise<unknown>)[] = [];
 afterEach(async () => {

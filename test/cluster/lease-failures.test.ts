@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { LogCorrupt, type EventLog } from '../../src/events/event-log.ts';
 import { silentLogger, type Logger } from '../../src/platform/logger.ts';

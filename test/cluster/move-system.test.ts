@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { exists } from '../../src/platform/disk/exists.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { startEsdbDouble } from '../support/esdb-protocol-double/server.ts';
 import { createFreshData } from '../support/fresh-data.ts';

@@ -12,7 +12,7 @@ import { eventTypes } from '../../src/network/events.ts';
 import { newestGeneration } from '../../src/events/codec.ts';
 import type { EventTypes } from '../../src/events/event-types.ts';
 import { newCommandId, parseHandle, userIdOf, userStreamOf } from '../../src/events/ids.ts';
-import { newPostId } from '../../src/network/model/post-id.ts';
+import { newPostId } from '../../src/network/model/values/post-id.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { limits } from '../../src/config/limits.ts';
 import { silentLogger } from '../../src/platform/logger.ts';

@@ -7,7 +7,7 @@ import { systemClock } from '../../src/platform/clock.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { newestGeneration } from '../../src/events/codec.ts';
 import { newCommandId, parseHandle, userIdOf, type UserId } from '../../src/events/ids.ts';
-import { newPostId } from '../../src/network/model/post-id.ts';
+import { newPostId } from '../../src/network/model/values/post-id.ts';
 import type { Handle } from '../../src/platform/handle.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';

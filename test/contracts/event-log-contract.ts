@@ -14,7 +14,7 @@ import {
 } from '../../src/events/event-log.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
 import type { CommandId, LogId, StreamName, UserId } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { comparePositions, lastPositionOf } from '../../src/events/position.ts';
 import { limits } from '../../src/config/limits.ts';
 import { sized } from '../support/soak.ts';

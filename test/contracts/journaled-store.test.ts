@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, type StreamHead } from '../../src/events/event-log.ts';
 import type { LmdbStore } from '../../src/events/lmdb/store.ts';
 import type { LogId, StreamName } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { frameAlignment } from '../../src/events/lmdb/journal/frames.ts';
 import { journalAreaBytes, openJournal, readJournal, type Journal } from '../../src/events/lmdb/journal/journal.ts';
 import { createJournaledStore, journalFlushDelayMs, journalRetryMs } from '../../src/events/lmdb/journal/journaled-store.ts';

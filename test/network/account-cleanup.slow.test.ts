@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
 import { userStreamOf } from '../../src/events/ids.ts';

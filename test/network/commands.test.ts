@@ -2,7 +2,7 @@ import { fc } from '../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
 import { definitionOf, type Command } from '../../src/actors/decider.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import { ann, bob, registerAnn } from '../support/given.ts';
 import { decider, type UserState } from '../../src/network/commands.ts';

@@ -34,7 +34,7 @@ import { systemStreamsOf } from '../../src/operations/jobs/system-streams.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
 import { deliveryProgressStream } from '../../src/network/federation/delivery/outbox/events.ts';
 import { channelCreators } from '../../src/network/content/channels/setting.ts';
-import { deriveChannelId } from '../../src/network/model/channel.ts';
+import { deriveChannelId } from '../../src/network/model/values/channel.ts';
 import { postLength } from '../../src/network/content/post-length/setting.ts';
 import { smallCommunity } from '../../src/network/instance/small-community/setting.ts';
 

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Feature } from '../../src/network/model/feature.ts';
-import type { StateTable } from '../../src/network/model/state-table.ts';
-import { readModelTable } from '../../src/network/model/table.ts';
+import type { StateTable } from '../../src/network/model/declarations/state-table.ts';
+import { readModelTable } from '../../src/network/model/declarations/table.ts';
 import { commonErrors } from '../../src/network/model/user-errors.ts';
 import { features } from '../../src/network/registry.ts';
 import type { Table } from '../../src/projections/tables/table.ts';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { systemClock } from '../../src/platform/clock.ts';
 import { muteExpiry } from '../../src/network/graph/filters/jobs.ts';
 import { MutedWords } from '../../src/network/graph/filters/muted-words.ts';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { subscribeLive } from '../support/live-entries.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
 import type { PostCreated } from '../../src/network/content/posts/events.ts';
-import { newPostId, type PostId } from '../../src/network/model/post-id.ts';
+import { newPostId, type PostId } from '../../src/network/model/values/post-id.ts';
 import { userIdOf, userStreamOf, type UserId } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
 import { systemRandom } from '../../src/platform/random.ts';

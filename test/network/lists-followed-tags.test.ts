@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { limits } from '../../src/config/limits.ts';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';

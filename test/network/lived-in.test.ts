@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createFindings } from '../../src/operations/verify/findings.ts';
 import { parseHandle, userIdOf, type UserId } from '../../src/events/ids.ts';
 import type { Page, PageRange } from '../../src/projections/pages.ts';
-import type { PostRow } from '../../src/network/model/post-row.ts';
+import type { PostRow } from '../../src/network/model/rows/post-row.ts';
 import type { UserList } from '../../src/network/graph/relationships/user-lists.ts';
 import { statusChanges } from '../support/lived-in/people.ts';
 import { readAll } from '../support/whole-log.ts';

@@ -2,7 +2,7 @@ import { pino } from 'pino';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { streamKinds } from '../../src/api/mastodon/streaming/streams.ts';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { quiet } from '../support/archives.ts';
 import { sendDigests } from '../support/digests.ts';
 import { upload } from '../support/images.ts';

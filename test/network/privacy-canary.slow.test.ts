@@ -7,7 +7,7 @@ import { readCommits } from '../../src/operations/log-copy/read-commits.ts';
 import { userIdOf } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
 import { hashPassword } from '../../src/gateway/sessions/passwords.ts';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { streamKinds } from '../../src/api/mastodon/streaming/streams.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { operations } from '../../scripts/reference/schema.ts';

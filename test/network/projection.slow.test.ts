@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { unpackPosition } from '../../src/events/position.ts';
 import type { RecordedCommit } from '../../src/events/event-log.ts';
 import { userStreamOf, type UserId } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { inSchema } from '../../src/projections/tables/table-sql.ts';
 import { tableSql } from '../../src/projections/projection.ts';
 import { networkProjection } from '../../src/network/tables.ts';

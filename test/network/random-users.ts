@@ -1,4 +1,4 @@
-import { channelAccesses, channelPostings } from '../../src/network/model/channel.ts';
+import { channelAccesses, channelPostings } from '../../src/network/model/values/channel.ts';
 import { seededRandom, type Random } from '../../src/platform/random.ts';
 import { gql, gqlResponse, register, type GraphqlResponse } from '../support/graphql-client.ts';
 import { serverKey } from '../support/server-api.ts';

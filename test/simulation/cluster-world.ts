@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Command } from '../../src/actors/decider.ts';
 import type { EventLog } from '../../src/events/event-log.ts';
-import { newPostId } from '../../src/network/model/post-id.ts';
+import { newPostId } from '../../src/network/model/values/post-id.ts';
 import { parseHandle, runsStream, userIdOf, userStreamOf, type CommandId, type StreamName, type UserId } from '../../src/events/ids.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { seededRandom } from '../../src/platform/random.ts';

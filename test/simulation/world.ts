@@ -3,7 +3,7 @@ import type { Command } from '../../src/actors/decider.ts';
 import { startActorHost } from '../../src/actors/runtime/host.ts';
 import { createMemorySnapshots } from '../../src/actors/snapshots/snapshots.ts';
 import { createCommandClient, type CommandClient } from '../../src/actors/command-client.ts';
-import { newPostId, type PostId } from '../../src/network/model/post-id.ts';
+import { newPostId, type PostId } from '../../src/network/model/values/post-id.ts';
 import { parseHandle, userIdOf, userStreamOf, type CommandId, type StreamName, type UserId } from '../../src/events/ids.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';

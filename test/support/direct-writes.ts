@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import type { Command } from '../../src/actors/decider.ts';
 import { userIdOf, type UserId } from '../../src/events/ids.ts';
-import { deriveChannelId } from '../../src/network/model/channel.ts';
-import { newPostId, type PostId } from '../../src/network/model/post-id.ts';
+import { deriveChannelId } from '../../src/network/model/values/channel.ts';
+import { newPostId, type PostId } from '../../src/network/model/values/post-id.ts';
 import type { Node } from '../../src/node/node.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import type { Handle } from '../../src/platform/handle.ts';

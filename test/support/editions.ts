@@ -2,7 +2,7 @@ import { readFile, readdir, readlink } from 'node:fs/promises';
 import type { DraftEdition } from '../../src/events/editions.ts';
 import type { EventLog, NewCommit, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
 import type { StreamName } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 
 /** The word that `redact` removes. */
 export const secret = 'xylophagous';

@@ -5,7 +5,7 @@ import type { Clock } from '../../src/platform/clock.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
 import type { Handle } from '../../src/platform/handle.ts';
 import type { UserId } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { decider } from '../../src/network/commands.ts';
 
 // Shared fixtures.

@@ -5,7 +5,7 @@ import type { UserEvent } from '../../src/events/event-types.ts';
 import { newLogId, newNamespace, userIdOf, userStreamOf, type CommandId } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 
 /**

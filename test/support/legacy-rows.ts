@@ -1,7 +1,7 @@
 import { features } from '../../src/network/registry.ts';
 import { mutedWordId, type WordGroup } from '../../src/network/graph/filters/word-groups.ts';
-import { live } from '../../src/network/model/live-schema.ts';
-import { hashToNumericId } from '../../src/network/model/numeric-ids.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
+import { hashToNumericId } from '../../src/network/model/values/numeric-ids.ts';
 import { gql } from './graphql-client.ts';
 import { startConversations, wordFilters, writeAfterArchiving } from './user-settings.ts';
 import type { WholeSystem } from './whole-system.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
-import type { PushMessage } from '../../src/network/model/push-notifier.ts';
+import type { PushMessage } from '../../src/network/model/ports/push-notifier.ts';
 
 export interface Device {
   readonly subscription: { readonly endpoint: string; readonly p256dh: string; readonly auth: string };

@@ -2,7 +2,7 @@ import { readdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { seededRandom } from '../../src/platform/random.ts';

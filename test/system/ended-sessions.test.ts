@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { startTestPostgres } from '../support/postgres.ts';

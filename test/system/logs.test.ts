@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { live as liveSchema } from '../../src/network/model/live-schema.ts';
+import { live as liveSchema } from '../../src/network/model/sql/live-schema.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { gql, gqlResponse, register } from '../support/graphql-client.ts';

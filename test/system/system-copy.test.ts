@@ -15,7 +15,7 @@ import { eventTypes } from '../../src/network/events.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { createWriter, postIdOf } from '../integration/projections/writer.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
-import type { ReportId } from '../../src/network/model/report-id.ts';
+import type { ReportId } from '../../src/network/model/values/report-id.ts';
 
 type Environment = Record<string, string>;
 

@@ -9,7 +9,7 @@ import { systemClock } from '../../src/platform/clock.ts';
 import { userIdOf, type CommandId } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { networkProjection } from '../../src/network/tables.ts';
 import type { Database, Queryable } from '../../src/projections/postgres/database.ts';
 import { systemRandom } from '../../src/platform/random.ts';

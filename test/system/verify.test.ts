@@ -3,7 +3,7 @@ import { readFile, readdir, writeFile } from 'node:fs/promises';
 import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { live } from '../../src/network/model/live-schema.ts';
+import { live } from '../../src/network/model/sql/live-schema.ts';
 import { openDataDirectory } from '../../src/platform/disk/data-directory.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';

@@ -6,7 +6,7 @@ import { eventTypes } from '../../src/network/events.ts';
 import { membersOnlyStream } from '../../src/network/instance/members-only/events.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { createManualClock } from '../support/manual-clock.ts';
-import { CurrentSettings } from '../../src/network/model/current-settings.ts';
+import { CurrentSettings } from '../../src/network/model/settings/current-settings.ts';
 import { membersOnlyOf, membersOnlySetting } from '../../src/network/instance/members-only/setting.ts';
 
 test('a gateway is closed until it has read the log, and notices a change without a database or a subscription', async () => {

@@ -4,7 +4,7 @@ import { serverMessage, serverTexts } from '../../src/i18n/server-message.ts';
 import { describeUserError, userErrorMessages } from '../../src/network/errors.ts';
 import type { UserErrorCode } from '../../src/network/model/user-errors.ts';
 import { readPage } from '../support/page-links.ts';
-import { lengthMessage, lengthMessageIds } from '../../src/network/model/length-message.ts';
+import { lengthMessage, lengthMessageIds } from '../../src/network/model/values/length-message.ts';
 
 test('an error carries its English message, its id and its parameters', () => {
   const error = apiError('BAD_USER_INPUT', serverMessage('error.fieldTooLong', { field: '{max}$&', max: 5_000 }));

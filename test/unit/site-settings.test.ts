@@ -6,9 +6,9 @@ import { domainRulesSetting } from '../../src/network/federation/stores/domains/
 import { appointments } from '../../src/network/identity/roles/appointments.ts';
 import { requirement } from '../../src/network/extension/rule/requirement.ts';
 import { membersOnlySetting } from '../../src/network/instance/members-only/setting.ts';
-import { CurrentSettings } from '../../src/network/model/current-settings.ts';
-import { FollowedSetting, SiteSetting } from '../../src/network/model/site-setting.ts';
-import type { SystemCommit } from '../../src/network/model/system-stream.ts';
+import { CurrentSettings } from '../../src/network/model/settings/current-settings.ts';
+import { FollowedSetting, SiteSetting } from '../../src/network/model/settings/site-setting.ts';
+import type { SystemCommit } from '../../src/network/model/settings/system-stream.ts';
 import { followedSettings, openSystemStreams } from '../../src/network/system-streams.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { createManualClock } from '../support/manual-clock.ts';

@@ -1,7 +1,7 @@
 import type { Position } from '../../events/position.ts';
 import type { Context } from '../../network/model/context.ts';
-import type { PostRow } from '../../network/model/post-row.ts';
-import type { UserRow } from '../../network/model/user-row.ts';
+import type { PostRow } from '../../network/model/rows/post-row.ts';
+import type { UserRow } from '../../network/model/rows/user-row.ts';
 import type { Call } from './route.ts';
 import { orNotFound } from './transport/errors.ts';
 import { getEntryAt } from '../../network/content/posts/service/positions.ts';

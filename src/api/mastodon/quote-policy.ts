@@ -1,4 +1,4 @@
-import { isQuoteRestriction, type QuotePolicy } from '../../network/model/quote-policy.ts';
+import { isQuoteRestriction, type QuotePolicy } from '../../network/model/values/quote-policy.ts';
 import { invalid } from './transport/errors.ts';
 import type { Params } from './transport/params.ts';
 

@@ -1,5 +1,5 @@
 import type { Context } from '../../network/model/context.ts';
-import type { PostRow } from '../../network/model/post-row.ts';
+import type { PostRow } from '../../network/model/rows/post-row.ts';
 import { emptyContent } from './entities/status.ts';
 import type { Scope } from './route.ts';
 import { hasScope } from './transport/access.ts';

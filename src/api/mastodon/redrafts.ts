@@ -1,6 +1,6 @@
 import { expectRedraft, holdBackRedraft } from '../../network/content/redrafts/service.ts';
 import type { MessageRow } from '../../network/messaging/direct-messages/queries/messages.ts';
-import { channelUrl, type PostChannel } from '../../network/model/channel.ts';
+import { channelUrl, type PostChannel } from '../../network/model/values/channel.ts';
 import type { Context } from '../../network/model/context.ts';
 import { handlesIn } from '../../text/addresses.ts';
 import { invalid } from './transport/errors.ts';

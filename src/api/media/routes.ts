@@ -12,7 +12,7 @@ import { addSiteImageRoutes } from './site-images.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
-import { crops, isImageId, isRemoteImage, type Purpose } from '../../network/model/image.ts';
+import { crops, isImageId, isRemoteImage, type Purpose } from '../../network/model/values/image.ts';
 import {
   cancelUpload,
   isPending,

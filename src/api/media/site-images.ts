@@ -3,7 +3,7 @@ import { MediaError } from '../../media/image.ts';
 import { createFileServer } from '../../media/serve.ts';
 import { imageUrlsOf } from '../../network/instance/about/about.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
-import { isImageId } from '../../network/model/image.ts';
+import { isImageId } from '../../network/model/values/image.ts';
 import { coverSetting, logoSetting } from '../../network/instance/about/settings.ts';
 
 const routes = [

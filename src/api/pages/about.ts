@@ -2,7 +2,7 @@ import { translatorOf } from '../../i18n/catalogue.ts';
 import { privacyParagraphs, type PrivacyFacts } from '../../i18n/privacy.ts';
 import { mailtoOf } from '../../text/contact.ts';
 import { html, type Content } from '../../platform/html.ts';
-import { linkedText } from '../../network/model/linked-text.ts';
+import { linkedText } from '../../network/model/html/linked-text.ts';
 import type { PageContent } from './site-page.ts';
 import { truncateForPreview } from './text.ts';
 import type { About } from '../../network/instance/about/settings.ts';

@@ -2,7 +2,7 @@ import { actorUri, objectUri } from '../../network/federation/protocol/local-uri
 import { findFederatedUser } from '../../network/federation/server/local-users.ts';
 import { isFederating } from '../../network/federation/server/services.ts';
 import type { Context } from '../../network/model/context.ts';
-import type { PostId } from '../../network/model/post-id.ts';
+import type { PostId } from '../../network/model/values/post-id.ts';
 
 /** The ActivityPub URI of a local user or of their post, if other servers can fetch it. */
 export async function findAlternate({ services }: Context, handle: string, postId?: PostId): Promise<string | undefined> {

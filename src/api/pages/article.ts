@@ -8,7 +8,7 @@ import type { Context } from '../../network/model/context.ts';
 import { html, type Html } from '../../platform/html.ts';
 import { renderAvatar, renderImage, renderPlayer } from './images.ts';
 import { isolatedName, isolateMentions } from './text.ts';
-import { writtenAt, type PostRow } from '../../network/model/post-row.ts';
+import { writtenAt, type PostRow } from '../../network/model/rows/post-row.ts';
 import { renderOriginalLink } from './remote.ts';
 
 /** Renders the posts concurrently, so that their reads are batched. */

@@ -1,7 +1,7 @@
 import type { Variant } from '../../media/image.ts';
 import { imageUrl, type Attachment } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
-import type { UserRow } from '../../network/model/user-row.ts';
+import type { UserRow } from '../../network/model/rows/user-row.ts';
 import { html, type Html } from '../../platform/html.ts';
 import type { PreviewImage } from './site-page.ts';
 import { formatUserName } from './text.ts';

@@ -5,7 +5,7 @@ import { attachmentsOf, displayTextOf, postUrl, visibilityOf } from '../../netwo
 import { getPostByUrl } from '../../network/content/posts/service/read.ts';
 import { getLine, listAncestors, listDescendants } from '../../network/content/threads/service/read.ts';
 import type { Context } from '../../network/model/context.ts';
-import type { PostRow } from '../../network/model/post-row.ts';
+import type { PostRow } from '../../network/model/rows/post-row.ts';
 import { html } from '../../platform/html.ts';
 import { renderArticles } from './article.ts';
 import { avatarPreview, toPreviewImage } from './images.ts';

@@ -1,5 +1,5 @@
-import type { RemoteOrigin } from '../../network/model/remote.ts';
-import type { UserRow } from '../../network/model/user-row.ts';
+import type { RemoteOrigin } from '../../network/model/values/remote.ts';
+import type { UserRow } from '../../network/model/rows/user-row.ts';
 import { html, type Html } from '../../platform/html.ts';
 import type { PageContent } from './site-page.ts';
 

@@ -1,4 +1,4 @@
-import type { UserRow } from '../../network/model/user-row.ts';
+import type { UserRow } from '../../network/model/rows/user-row.ts';
 import { html, type Content, type Html } from '../../platform/html.ts';
 import { textPartsWithAddresses } from '../../text/addresses.ts';
 

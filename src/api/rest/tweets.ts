@@ -5,7 +5,7 @@ import type { Context } from '../../network/model/context.ts';
 import { toPage, type RestPage } from './endpoint.ts';
 import { formatMedia, mediaExample } from './media.ts';
 import { formatUser, userExample } from './users.ts';
-import { writtenAt, type PostRow } from '../../network/model/post-row.ts';
+import { writtenAt, type PostRow } from '../../network/model/rows/post-row.ts';
 
 export const tweetExample = {
   tweet_id: '0196a2…',

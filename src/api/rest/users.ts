@@ -4,7 +4,7 @@ import { getUser, getViewer } from '../../network/identity/accounts/service/prof
 import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
 import { parseHandleInput } from '../../network/model/lookups.ts';
-import type { UserRow } from '../../network/model/user-row.ts';
+import type { UserRow } from '../../network/model/rows/user-row.ts';
 import { RestError, fromUserError } from './errors.ts';
 
 type Account = Pick<UserRow, 'id' | 'handle' | 'avatar'>;

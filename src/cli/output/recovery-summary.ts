@@ -5,7 +5,7 @@ import { formatPosition } from '../../events/position.ts';
 import type { RecoveredSystem, RecoveryPreview } from '../../operations/recover/recover-system.ts';
 import { toIsoTime } from '../../platform/iso-time.ts';
 import { counted } from '../../text/counted.ts';
-import { isChannelId } from '../../network/model/channel.ts';
+import { isChannelId } from '../../network/model/values/channel.ts';
 import { describeRestrictions } from './restrictions.ts';
 import { commandInDirectory } from './start-command.ts';
 

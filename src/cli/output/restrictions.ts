@@ -1,6 +1,6 @@
 import { streamOwner, userStreamOf, type StreamName } from '../../events/ids.ts';
-import { isChannelId } from '../../network/model/channel.ts';
-import type { AnyEvent, RestrictionLabel } from '../../network/model/undo-rule.ts';
+import { isChannelId } from '../../network/model/values/channel.ts';
+import type { AnyEvent, RestrictionLabel } from '../../network/model/declarations/undo-rule.ts';
 import type { CarriedOver } from '../../operations/recover/carry-over.ts';
 import type { Survey } from '../../operations/recover/survey.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';

@@ -1,8 +1,8 @@
 import { isRecord } from '../../platform/json.ts';
 import { limits } from '../../config/limits.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
-import { type Caption, isFocus } from '../../network/model/image.ts';
-import { isValidPoll, type Poll } from '../../network/model/poll.ts';
+import { type Caption, isFocus } from '../../network/model/values/image.ts';
+import { isValidPoll, type Poll } from '../../network/model/values/poll.ts';
 import type { Skipped } from '../skipped.ts';
 import type { AccountData, Origin } from '../personal/archived-account.ts';
 import type { PostImages } from '../images/columns.ts';

@@ -1,7 +1,7 @@
 import { isRecord } from '../../platform/json.ts';
 import { parseQuestion } from '../../network/content/polls/question.ts';
 import type { PostDetails } from '../../network/content/posts/details.ts';
-import { htmlToText } from '../../network/model/html-text.ts';
+import { htmlToText } from '../../network/model/html/html-text.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 import type { Folder } from '../folders/folder.ts';
 import { readAccount } from '../personal/account-files.ts';

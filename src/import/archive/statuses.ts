@@ -1,6 +1,6 @@
 import { isRecord } from '../../platform/json.ts';
-import type { Poll } from '../../network/model/poll.ts';
-import { htmlToText } from '../../network/model/html-text.ts';
+import type { Poll } from '../../network/model/values/poll.ts';
+import { htmlToText } from '../../network/model/html/html-text.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 import type { Folder } from '../folders/folder.ts';
 import { emptyAccount } from '../personal/archived-account.ts';

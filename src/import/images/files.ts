@@ -2,7 +2,7 @@ import { access, constants, realpath, stat } from 'node:fs/promises';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { limits } from '../../config/limits.ts';
 import { MediaError } from '../../media/image.ts';
-import type { Caption } from '../../network/model/image.ts';
+import type { Caption } from '../../network/model/values/image.ts';
 import type { Folder } from '../folders/folder.ts';
 import { clipFileTooLarge } from '../../media/clips/errors.ts';
 

@@ -1,8 +1,8 @@
 import { dirname } from 'node:path';
 import type { UserId } from '../../events/ids.ts';
 import { MediaError } from '../../media/image.ts';
-import type { Image } from '../../network/model/image.ts';
-import type { PostId } from '../../network/model/post-id.ts';
+import type { Image } from '../../network/model/values/image.ts';
+import type { PostId } from '../../network/model/values/post-id.ts';
 import { isVisible } from '../../text/visible-text.ts';
 import type { Progress } from '../progress.ts';
 import { skipReasons } from '../archive/archived-post.ts';

@@ -1,10 +1,10 @@
 import { createReadStream } from 'node:fs';
 import type { UserId } from '../../events/ids.ts';
 import { createMetrics } from '../../platform/metrics.ts';
-import { live } from '../../network/model/live-schema.ts';
-import type { Caption, Image, Purpose } from '../../network/model/image.ts';
+import { live } from '../../network/model/sql/live-schema.ts';
+import type { Caption, Image, Purpose } from '../../network/model/values/image.ts';
 import { type ImagePorts, startImages } from '../../network/instance/media/images.ts';
-import type { PostId } from '../../network/model/post-id.ts';
+import type { PostId } from '../../network/model/values/post-id.ts';
 import type { Config } from '../../config/config.ts';
 import { plainArray } from '../../projections/postgres/database.ts';
 import type { InputFile } from '../text/input-file.ts';

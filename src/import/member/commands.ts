@@ -12,7 +12,7 @@ import { hasCode } from '../../gateway/errors.ts';
 import { decider } from '../../network/commands.ts';
 import type { ImportPost } from '../../network/content/posts/commands.ts';
 import type { Context } from '../../network/model/context.ts';
-import type { PostId } from '../../network/model/post-id.ts';
+import type { PostId } from '../../network/model/values/post-id.ts';
 import { addCount, type ImportedKind, ImportStopped, type ImportTask, type SkipReason } from '../../network/integration/import/importer.ts';
 import { isBlocked, isInactive } from '../../network/visibility/accounts-sql.ts';
 import type { Throttle } from '../../platform/throttle.ts';

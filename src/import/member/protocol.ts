@@ -1,11 +1,11 @@
 import type { CommandClient } from '../../actors/command-client.ts';
 import type { MediaErrorCode } from '../../media/image.ts';
-import type { Caption, Image, Purpose } from '../../network/model/image.ts';
+import type { Caption, Image, Purpose } from '../../network/model/values/image.ts';
 import type { FailureCode } from '../../network/integration/import/failures.ts';
 import type { ImportOptions, ImportReport } from '../../network/integration/import/importer.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
-import type { PostId } from '../../network/model/post-id.ts';
+import type { PostId } from '../../network/model/values/post-id.ts';
 import type { ImageUploader } from '../images/intake.ts';
 import type { AccountListInput } from '../../network/federation/activities/list-import/service.ts';
 

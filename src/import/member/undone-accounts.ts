@@ -1,7 +1,7 @@
 import type { EventLog } from '../../events/event-log.ts';
 import { userStreamOf, type UserId } from '../../events/ids.ts';
 import type { ListKind } from '../../network/federation/activities/list-import/queries.ts';
-import { live } from '../../network/model/live-schema.ts';
+import { live } from '../../network/model/sql/live-schema.ts';
 import { plainArray, type Queryable } from '../../projections/postgres/database.ts';
 import { UndoneSubjects } from '../sending/undone.ts';
 

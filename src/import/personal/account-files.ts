@@ -2,7 +2,7 @@ import type { Handle } from '../../platform/handle.ts';
 import { escapeFormulas } from '../../network/model/export/csv.ts';
 import { parseFilter } from '../../network/graph/filters/parse-filter.ts';
 import { parseReplyPolicy } from '../../network/feeds/lists/events.ts';
-import { htmlToText } from '../../network/model/html-text.ts';
+import { htmlToText } from '../../network/model/html/html-text.ts';
 import { getRecords, getRecord, asString, parseTimestamp } from '../archive/archived-post.ts';
 import { type ReadContext, readObject } from '../archive/reading.ts';
 import type { Folder } from '../folders/folder.ts';

@@ -1,6 +1,6 @@
-import { live } from '../../network/model/live-schema.ts';
+import { live } from '../../network/model/sql/live-schema.ts';
 import { isPublicOrUnlisted, isPublic } from '../../network/content/posts/details.ts';
-import type { PostId } from '../../network/model/post-id.ts';
+import type { PostId } from '../../network/model/values/post-id.ts';
 import { plainArray } from '../../projections/postgres/database.ts';
 import { skipReasons } from '../archive/archived-post.ts';
 import { createFingerprinter, importedPostId } from '../authors.ts';

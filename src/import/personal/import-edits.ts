@@ -1,7 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
-import type { DataJson } from '../../network/model/data.ts';
-import { live } from '../../network/model/live-schema.ts';
-import type { Image } from '../../network/model/image.ts';
+import type { DataJson } from '../../network/model/values/data.ts';
+import { live } from '../../network/model/sql/live-schema.ts';
+import type { Image } from '../../network/model/values/image.ts';
 import { extractEntities } from '../../text/entities.ts';
 import type { ImportContext } from '../context.ts';
 import type { PostsArchive } from '../posts-file.ts';

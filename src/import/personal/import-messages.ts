@@ -1,8 +1,8 @@
 import { type UserId, userIdOf } from '../../events/ids.ts';
 import { MediaError } from '../../media/image.ts';
 import { isInactive } from '../../network/visibility/accounts-sql.ts';
-import { live } from '../../network/model/live-schema.ts';
-import type { Image } from '../../network/model/image.ts';
+import { live } from '../../network/model/sql/live-schema.ts';
+import type { Image } from '../../network/model/values/image.ts';
 import { findConversationWith } from '../../network/messaging/direct-messages/queries/conversations.ts';
 import { conversationIdOf } from '../../network/messaging/direct-messages/events.ts';
 import { resolveConversationId } from '../../network/messaging/groups/queries.ts';

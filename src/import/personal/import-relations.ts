@@ -3,7 +3,7 @@ import type { EventLog } from '../../events/event-log.ts';
 import { userIdOf, userStreamOf, type UserId } from '../../events/ids.ts';
 import { isInactive } from '../../network/visibility/accounts-sql.ts';
 import type { MuteTiming } from '../../network/graph/relationships/mute-term.ts';
-import { live } from '../../network/model/live-schema.ts';
+import { live } from '../../network/model/sql/live-schema.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';
 import { handleOf } from '../users.ts';

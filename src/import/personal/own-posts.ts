@@ -1,7 +1,7 @@
 import type { EventLog } from '../../events/event-log.ts';
 import { type UserId, userIdOf, userStreamOf } from '../../events/ids.ts';
 import { createdAtOf } from '../../network/content/posts/history.ts';
-import { type PostId, postTime } from '../../network/model/post-id.ts';
+import { type PostId, postTime } from '../../network/model/values/post-id.ts';
 import type { ImportContext } from '../context.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import { handleOf } from '../users.ts';

@@ -6,7 +6,7 @@ import { toPattern } from '../../network/graph/filters/patterns.ts';
 import { toTagKey } from '../../network/graph/followed-tags/events.ts';
 import { profileParts } from '../../network/identity/accounts/events.ts';
 import { messageTime } from '../../network/messaging/direct-messages/events.ts';
-import { idTimestamp, type PostId } from '../../network/model/post-id.ts';
+import { idTimestamp, type PostId } from '../../network/model/values/post-id.ts';
 import { isImportCommandId } from '../authors.ts';
 
 // An export of this very site contains what its owner did through the API, under no import's command id. So a command and the events that

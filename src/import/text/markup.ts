@@ -1,4 +1,4 @@
-import { htmlToText } from '../../network/model/html-text.ts';
+import { htmlToText } from '../../network/model/html/html-text.ts';
 
 // Twitter escapes "&" as "&amp;", and tables derived from its data do too. Mastodon provides posts as HTML paragraphs.
 

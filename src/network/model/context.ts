@@ -1,14 +1,14 @@
 import type { EventLog } from '../../events/event-log.ts';
 import type { GatewayContext, GatewayServices } from '../../gateway/context.ts';
 import type { SiteKey } from '../../platform/site-key.ts';
-import type { ReadModel } from './read-model.ts';
-import type { Hydration } from './hydration.ts';
+import type { ReadModel } from './ports/read-model.ts';
+import type { Hydration } from './ports/hydration.ts';
 import type { LiveUpdates } from './live/watchers.ts';
 import type { Loaders } from './loaders.ts';
 import type { OutboxRelay } from './outbox-relay.ts';
-import type { PushNotifier } from './push-notifier.ts';
-import type { SystemStreamPorts } from './system-stream.ts';
-import type { CurrentSettings } from './current-settings.ts';
+import type { PushNotifier } from './ports/push-notifier.ts';
+import type { SystemStreamPorts } from './settings/system-stream.ts';
+import type { CurrentSettings } from './settings/current-settings.ts';
 import type { NumericIds } from '../../events/numeric-ids.ts';
 
 /** The long-lived services that all use cases share. Features add their own with `declare module`. */

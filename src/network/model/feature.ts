@@ -3,18 +3,18 @@ import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
 import type { StateTableSql } from '../../projections/migrate.ts';
 import type { AfterBatchHook } from '../../projections/tables/create-projection.ts';
 import type { NetworkServices } from './context.ts';
-import type { EventEffects } from './event-effects.ts';
+import type { EventEffects } from './declarations/event-effects.ts';
 import type { Exporter } from './export/exporter.ts';
-import type { PublicEvent } from './public-event.ts';
+import type { PublicEvent } from './declarations/public-event.ts';
 import type { RowMigration } from './row-migration/row-migration.ts';
-import type { StateTable } from './state-table.ts';
-import type { ReadModelTable } from './table.ts';
-import type { AnyFollowedSetting, AnySiteSetting } from './site-setting.ts';
+import type { StateTable } from './declarations/state-table.ts';
+import type { ReadModelTable } from './declarations/table.ts';
+import type { AnyFollowedSetting, AnySiteSetting } from './settings/site-setting.ts';
 import type { Jobs, ProjectionNodeServices } from './jobs/job.ts';
 import type { LogConsumer } from './jobs/log-consumer.ts';
 import type { Config } from '../../config/config.ts';
 import type { StreamName } from '../../events/ids.ts';
-import type { Undoable } from './undo-rule.ts';
+import type { Undoable } from './declarations/undo-rule.ts';
 
 /**
  * The types of each feature's `events`, `commands` and `errors`, which the feature adds with `declare module`. They cannot be inferred from its

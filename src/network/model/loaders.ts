@@ -1,14 +1,14 @@
 import DataLoader from 'dataloader';
-import type { PostId } from './post-id.ts';
+import type { PostId } from './values/post-id.ts';
 import type { UserId } from '../../events/ids.ts';
 import { comparePositions, type Position } from '../../events/position.ts';
-import { FlagLoader } from './flag-loader.ts';
-import type { ViewerReactions, Relation } from './viewer-state.ts';
-import type { PostRow } from './post-row.ts';
-import type { UserRow } from './user-row.ts';
+import { FlagLoader } from './loaders/flag-loader.ts';
+import type { ViewerReactions, Relation } from './rows/viewer-state.ts';
+import type { PostRow } from './rows/post-row.ts';
+import type { UserRow } from './rows/user-row.ts';
 import { when, type MaybePromise } from '../../platform/maybe-promise.ts';
-import type { HydrationCache } from './hydration.ts';
-import type { ReadModel } from './read-model.ts';
+import type { HydrationCache } from './ports/hydration.ts';
+import type { ReadModel } from './ports/read-model.ts';
 
 /**
  * Batches and caches the reads of one request. Most requests use at most one loader, so each is created on first use.

@@ -1,12 +1,12 @@
 import type { Handle } from '../../platform/handle.ts';
 import { normalizeHandle } from '../../text/handles.ts';
-import { parsePostId } from './post-id.ts';
+import { parsePostId } from './values/post-id.ts';
 import { userIdOf, type UserId, parseUserId } from '../../events/ids.ts';
-import type { PostRow } from './post-row.ts';
+import type { PostRow } from './rows/post-row.ts';
 import type { Context, NetworkServices } from './context.ts';
 import { loadOrWait, waitForLogTail } from './read-your-writes.ts';
 import { normalizeAddress, isRemoteHandle } from '../../text/addresses.ts';
-import { live } from './live-schema.ts';
+import { live } from './sql/live-schema.ts';
 
 /** Parses a local handle leniently, in the forms that users type or paste. */
 export function parseHandleInput(input: string): Handle | undefined {

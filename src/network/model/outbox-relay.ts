@@ -5,7 +5,7 @@ import type { DomainEvent } from '../../events/event-types.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import type { GatewayServices } from '../../gateway/context.ts';
-import { appendSystemEvent, type SystemStreamPorts } from './system-stream.ts';
+import { appendSystemEvent, type SystemStreamPorts } from './settings/system-stream.ts';
 
 // Email addresses, invitations and apps reach the log through a transactional outbox. A change is first a row of a state table, which the
 // same request then records as an event. A `RowMigration` records the rows that were left by a crash, an outage or an earlier version.

@@ -5,7 +5,7 @@ import type { Position } from '../../events/position.ts';
 import { apiError } from '../../gateway/errors.ts';
 import type { ProjectionName } from '../../projections/projection.ts';
 import type { NetworkServices, Context } from './context.ts';
-import type { UserRow } from './user-row.ts';
+import type { UserRow } from './rows/user-row.ts';
 
 // Read models lag a few milliseconds behind the log. Two mechanisms let users read their own writes:
 //

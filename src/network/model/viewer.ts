@@ -1,6 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import { comparePositions, unpackPosition, type Position } from '../../events/position.ts';
-import type { UserRow } from './user-row.ts';
+import type { UserRow } from './rows/user-row.ts';
 import { limits } from '../../config/limits.ts';
 import { apiError } from '../../gateway/errors.ts';
 import type { Context } from './context.ts';

@@ -1,4 +1,4 @@
-import { live } from '../model/live-schema.ts';
+import { live } from '../model/sql/live-schema.ts';
 
 // Account visibility in SQL. accounts-policy.ts explains the rules.
 //

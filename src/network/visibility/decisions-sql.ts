@@ -1,6 +1,6 @@
 import { limits } from '../../config/limits.ts';
-import { live } from '../model/live-schema.ts';
-import { strikeMeasures } from '../model/strikes.ts';
+import { live } from '../model/sql/live-schema.ts';
+import { strikeMeasures } from '../model/values/strikes.ts';
 import { isDeleted, isLimited } from './accounts-sql.ts';
 
 // SQL expressions on `entry`, a row of `mod_record`.

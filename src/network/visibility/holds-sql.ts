@@ -1,5 +1,5 @@
-import { live } from '../model/live-schema.ts';
-import { profileMeasures } from '../model/strikes.ts';
+import { live } from '../model/sql/live-schema.ts';
+import { profileMeasures } from '../model/values/strikes.ts';
 import { isContestable } from './decisions-sql.ts';
 
 // The rule for holds: content is kept for an open report, and for a decision whose appeal is open or still possible. It decides which

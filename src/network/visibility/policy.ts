@@ -1,8 +1,8 @@
 import type { UserId } from '../../events/ids.ts';
-import type { PostRow } from '../model/post-row.ts';
-import type { UserRow } from '../model/user-row.ts';
+import type { PostRow } from '../model/rows/post-row.ts';
+import type { UserRow } from '../model/rows/user-row.ts';
 import { blocksDomainOf, isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from './accounts-policy.ts';
-import type { PostChannel } from '../model/channel.ts';
+import type { PostChannel } from '../model/values/channel.ts';
 
 // Post visibility in TypeScript, for pages from memory, cached posts, subscriptions and reports. sql.ts has the same functions in the same order.
 // Change both together, and add a row to test/network/visibility/cases.ts.

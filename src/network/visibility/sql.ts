@@ -1,4 +1,4 @@
-import { live } from '../model/live-schema.ts';
+import { live } from '../model/sql/live-schema.ts';
 import { blocksDomainOf, isBlocked, isMutedOrBlocked, isInactive, isLimited, type UserSql, doesFollow } from './accounts-sql.ts';
 
 // Post visibility in SQL. policy.ts explains the rules, and has the same functions in the same order.

@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import type { UserId } from '../../events/ids.ts';
 import { startImages } from '../../network/instance/media/images.ts';
 import type { UploadSource } from '../../network/instance/media/intake.ts';
-import type { Image } from '../../network/model/image.ts';
+import type { Image } from '../../network/model/values/image.ts';
 import type { Node } from '../../node/node.ts';
 import { createMetrics } from '../../platform/metrics.ts';
 import { drawings } from './drawings.ts';

@@ -1,8 +1,8 @@
 import type { Command } from '../../actors/decider.ts';
 import { newTimedId, parseHandle, userIdOf, type UserId } from '../../events/ids.ts';
 import { isPublicOrUnlisted, type PostDetails } from '../../network/content/posts/details.ts';
-import { deriveChannelId } from '../../network/model/channel.ts';
-import type { PostId } from '../../network/model/post-id.ts';
+import { deriveChannelId } from '../../network/model/values/channel.ts';
+import type { PostId } from '../../network/model/values/post-id.ts';
 import type { Node } from '../../node/node.ts';
 import type { Random } from '../../platform/random.ts';
 import { extractEntities } from '../../text/entities.ts';

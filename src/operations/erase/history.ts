@@ -2,7 +2,7 @@ import { LogUnavailable } from '../../events/event-log.ts';
 import { erasureStreams, type ErasureCompleted, type ErasureFailed, type ErasureStarted } from '../../network/instance/erasure/events.ts';
 import { readErasureState } from '../../network/instance/erasure/state.ts';
 import { printableReason } from '../../network/instance/health/describe.ts';
-import { appendSystemEvent } from '../../network/model/system-stream.ts';
+import { appendSystemEvent } from '../../network/model/settings/system-stream.ts';
 import type { Node } from '../../node/node.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';

@@ -1,5 +1,5 @@
 import type { UserId } from '../../events/ids.ts';
-import { live } from '../../network/model/live-schema.ts';
+import { live } from '../../network/model/sql/live-schema.ts';
 import type { Node } from '../../node/node.ts';
 import { requireReadSide } from '../jobs/job.ts';
 import type { ErasurePlan, ErasureScope, Hold } from './plan.ts';

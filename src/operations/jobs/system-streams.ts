@@ -1,4 +1,4 @@
-import type { SystemStreamPorts } from '../../network/model/system-stream.ts';
+import type { SystemStreamPorts } from '../../network/model/settings/system-stream.ts';
 import { openSystemStreams } from '../../network/system-streams.ts';
 import type { Node } from '../../node/node.ts';
 import { requireReadSide } from './job.ts';

@@ -2,7 +2,7 @@ import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import { streamOwner, userStreamOf, type StreamName } from '../../events/ids.ts';
 import { undoRuleOf } from '../../network/events.ts';
-import type { CarryOver, OtherStreams, Restriction } from '../../network/model/undo-rule.ts';
+import type { CarryOver, OtherStreams, Restriction } from '../../network/model/declarations/undo-rule.ts';
 import type { Repair } from './erased-content.ts';
 import { GroupMembers } from './group-members.ts';
 

@@ -1,7 +1,7 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { UsageError } from '../../config/usage-error.ts';
 import { userIdOf, userStreamOf, type StreamName } from '../../events/ids.ts';
-import { parseChannelId } from '../../network/model/channel.ts';
+import { parseChannelId } from '../../network/model/values/channel.ts';
 import type { Handle } from '../../platform/handle.ts';
 import { variants } from '../../media/image.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';

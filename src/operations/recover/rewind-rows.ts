@@ -5,9 +5,9 @@ import { Cursors } from '../../network/integration/event-feed/cursor.ts';
 import { stateTables } from '../../network/state-tables.ts';
 import type { SavedRow } from '../backup/saved-tables.ts';
 import type { Survey } from './survey.ts';
-import type { RecoveryPoint, Row } from '../../network/model/recovery.ts';
+import type { RecoveryPoint, Row } from '../../network/model/declarations/recovery.ts';
 import { readNumericIds } from '../../network/instance/rewinds/setting.ts';
-import type { StateTable } from '../../network/model/state-table.ts';
+import type { StateTable } from '../../network/model/declarations/state-table.ts';
 
 /** Returns whether to keep a row, or a row that replaces it. It expects each table after its parent. */
 export type RowRewinder = (table: StateTable, row: Row) => boolean | Row;

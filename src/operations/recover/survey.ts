@@ -9,7 +9,7 @@ import { generationOf } from '../../events/codec.ts';
 import { eventsAffecting, eventTypes, undoRuleOf } from '../../network/events.ts';
 import { migrationGeneration } from '../../network/model/row-migration/row-migration.ts';
 import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
-import { isErasedImage } from '../../network/model/image.ts';
+import { isErasedImage } from '../../network/model/values/image.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
@@ -18,7 +18,7 @@ import { ErasedContent, type Repair } from './erased-content.ts';
 import { trackImports, type ImportRun } from './imports.ts';
 import { exceeds, type Bounds } from './point.ts';
 import { CarryOvers, type CarriedOver, type Objection } from './carry-over.ts';
-import { isChannelId } from '../../network/model/channel.ts';
+import { isChannelId } from '../../network/model/values/channel.ts';
 
 /** Describes a log on both sides of the recovery point. */
 export interface Survey {

@@ -1,5 +1,5 @@
 import { getHeapStatistics } from 'node:v8';
-import { live as schema } from '../../network/model/live-schema.ts';
+import { live as schema } from '../../network/model/sql/live-schema.ts';
 import { entriesPerOwnerMax } from '../../network/feeds/timelines/memory/entry-lists.ts';
 import { loadTimelineIndex, type TableSource } from '../../network/feeds/timelines/memory/load.ts';
 import { limits } from '../../config/limits.ts';
@@ -7,7 +7,7 @@ import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
 import { readPublicTimeline, readUserTimelines } from '../../network/feeds/timelines/queries.ts';
 import { positionParameter } from '../../events/position.ts';
 import type { Page } from '../../projections/pages.ts';
-import type { PostRow } from '../../network/model/post-row.ts';
+import type { PostRow } from '../../network/model/rows/post-row.ts';
 import type { Comparison } from './compare-tables.ts';
 import type { Viewer } from './sample.ts';
 import { homePage, profilePage, publicPage, type IndexedPage } from '../../network/feeds/timelines/memory/pages.ts';

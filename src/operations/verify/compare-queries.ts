@@ -1,5 +1,5 @@
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/model/post-id.ts';
+import type { PostId } from '../../network/model/values/post-id.ts';
 import { comparePositions, packPosition, type Position } from '../../events/position.ts';
 import { limits } from '../../config/limits.ts';
 import { readUserLists } from '../../network/graph/relationships/user-lists.ts';

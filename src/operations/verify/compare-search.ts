@@ -1,6 +1,6 @@
 import { searchSchema } from '../../network/feeds/search/projection.ts';
 import { postTermsSql, userWordsSql } from '../../network/feeds/search/tables.ts';
-import { live as networkSchema } from '../../network/model/live-schema.ts';
+import { live as networkSchema } from '../../network/model/sql/live-schema.ts';
 import type { Projection } from '../../projections/projection.ts';
 import type { Comparison } from './compare-tables.ts';
 

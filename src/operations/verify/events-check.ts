@@ -6,7 +6,7 @@ import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import { createSorter, type Group, type SortContext } from '../sort/sorter.ts';
 import { findSystemStream } from '../../network/system-streams.ts';
-import { isChannelId } from '../../network/model/channel.ts';
+import { isChannelId } from '../../network/model/values/channel.ts';
 
 // Events are checked in two passes. The first groups them by user, and tracks less state than an actor does. Checks that involve other
 // users are forwarded to the second pass, which groups by entity: a post, message, report or account.

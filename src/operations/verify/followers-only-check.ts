@@ -1,5 +1,5 @@
 import { searchSchema } from '../../network/feeds/search/projection.ts';
-import { live as networkSchema } from '../../network/model/live-schema.ts';
+import { live as networkSchema } from '../../network/model/sql/live-schema.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { findTables } from '../../projections/replay/catalog.ts';
 import { streamRows, type Comparison } from './compare-tables.ts';

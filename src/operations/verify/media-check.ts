@@ -9,7 +9,7 @@ import { isErasedPreview } from '../../network/content/link-previews/events.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { profileImageKinds } from '../../network/identity/accounts/events.ts';
 import { readUploads } from '../../network/instance/media/uploads.ts';
-import { uploadsAmong, type Image } from '../../network/model/image.ts';
+import { uploadsAmong, type Image } from '../../network/model/values/image.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';

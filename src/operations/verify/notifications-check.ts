@@ -2,7 +2,7 @@ import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { userIdOf, streamOwner, type UserId } from '../../events/ids.ts';
 import type { Handle } from '../../platform/handle.ts';
 import { isPublicOrUnlisted, mentionedHandles, isSilent } from '../../network/content/posts/details.ts';
-import type { PostId } from '../../network/model/post-id.ts';
+import type { PostId } from '../../network/model/values/post-id.ts';
 import { comparePositions, packPosition, packEventPosition, unpackPosition, type Position } from '../../events/position.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import type { Findings } from './findings.ts';

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseCommandId, parseHandle, parseUserId, userIdOf, type CommandId, type LogId, type UserId } from '../../events/ids.ts';
-import { parsePostId, type PostId } from '../../network/model/post-id.ts';
+import { parsePostId, type PostId } from '../../network/model/values/post-id.ts';
 import { parsePosition, type Position } from '../../events/position.ts';
 import { parseCursor } from '../../gateway/cursors.ts';
 import { parseRecord } from '../../platform/json.ts';

@@ -1,5 +1,5 @@
 import { streamOwner, type LogId, type UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/model/post-id.ts';
+import type { PostId } from '../../network/model/values/post-id.ts';
 import { comparePositions, type Position } from '../../events/position.ts';
 import type { Findings } from './findings.ts';
 import { createFollowTracker } from './follow-tracker.ts';

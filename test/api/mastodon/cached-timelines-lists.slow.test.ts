@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import { isDeletionInProgress } from '../../../src/network/feeds/timelines/hydration/queries.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';
 import { erase } from '../../../src/operations/erase/run.ts';
 import type { Handle } from '../../../src/platform/handle.ts';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { endpoints } from '../../../src/api/mastodon/endpoints/all.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { applyRetention } from '../../../src/network/retention.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { newApp } from '../../support/oauth-app.ts';
 import { gql } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { toAccount } from '../../../src/api/mastodon/entities/account.ts';
 import { renderText } from '../../../src/api/mastodon/entities/text.ts';
 import type { Context } from '../../../src/network/model/context.ts';
-import type { UserRow } from '../../../src/network/model/user-row.ts';
+import type { UserRow } from '../../../src/network/model/rows/user-row.ts';
 
 const summary = { place: '1', locked: false, posted_at: null };
 

@@ -53,7 +53,7 @@ import { startTimelines } from '../../../src/network/feeds/timelines/start.ts';
 import { startImages } from '../../../src/network/instance/media/images.ts';
 import { createTimelineReads } from '../../../src/network/feeds/timelines/reads.ts';
 import { createOutboxRelay } from '../../../src/network/model/outbox-relay.ts';
-import { CurrentSettings } from '../../../src/network/model/current-settings.ts';
+import { CurrentSettings } from '../../../src/network/model/settings/current-settings.ts';
 import { followedSettings, openSystemStreams } from '../../../src/network/system-streams.ts';
 import { membersOnlyOf } from '../../../src/network/instance/members-only/setting.ts';
 import { NumericIds } from '../../../src/events/numeric-ids.ts';

@@ -11,7 +11,7 @@ import type { Origins } from '../../../src/gateway/http/origins.ts';
 import type { Sessions, Session } from '../../../src/gateway/sessions/sessions.ts';
 import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import type { UserRow } from '../../../src/network/model/user-row.ts';
+import type { UserRow } from '../../../src/network/model/rows/user-row.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { userIdNumber, createWorld, postRow, type World } from '../../network/feeds/timelines/subscriptions/world.ts';
 import { networkApi } from '../../support/network-api.ts';

@@ -7,7 +7,7 @@ import type { CommandClient } from '../../../src/actors/command-client.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import { newPostId, type PostId } from '../../../src/network/model/post-id.ts';
+import { newPostId, type PostId } from '../../../src/network/model/values/post-id.ts';
 import { parseHandle, userIdOf, userStreamOf, type UserId } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import type { Position } from '../../../src/events/position.ts';

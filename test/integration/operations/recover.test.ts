@@ -27,7 +27,7 @@ import { readAll } from '../../support/whole-log.ts';
 import { domainRulesStream } from '../../../src/network/federation/stores/domains/events.ts';
 import { domainRulesSetting } from '../../../src/network/federation/stores/domains/rules.ts';
 import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { serverKeySetting } from '../../../src/network/federation/server/setting.ts';
 import { NumericIds } from '../../../src/events/numeric-ids.ts';
 import { findSystemStream } from '../../../src/network/system-streams.ts';

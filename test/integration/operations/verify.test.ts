@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { live as liveSchema } from '../../../src/network/model/live-schema.ts';
+import { live as liveSchema } from '../../../src/network/model/sql/live-schema.ts';
 import type { JobContext } from '../../../src/operations/jobs/context.ts';
 import { readCommandRecords, readPushRecords, type CommandRecord, type PushRecord } from '../../../src/operations/verify/records.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';

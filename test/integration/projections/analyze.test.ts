@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createTableAnalyzer } from '../../../src/projections/runner/analyze.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';

@@ -1,10 +1,10 @@
 import { fc } from '../../support/fast-check.ts';
 import { describe, expect, it } from 'vitest';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { comparePositions, type Position } from '../../../src/events/position.ts';
 import type { Page, PageRange } from '../../../src/projections/pages.ts';
-import type { PostRow } from '../../../src/network/model/post-row.ts';
+import type { PostRow } from '../../../src/network/model/rows/post-row.ts';
 import type { RelatedUserRow } from '../../../src/network/graph/relationships/user-lists.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { usePostgres } from './setup.ts';

@@ -7,7 +7,7 @@ import { createProjection } from '../../../src/projections/tables/create-project
 import { table } from '../../../src/projections/tables/table.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter, postIdOf } from './writer.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 
 const postgres = usePostgres();
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';

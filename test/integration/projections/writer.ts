@@ -3,7 +3,7 @@ import type { EventLog, ExpectedVersion } from '../../../src/events/event-log.ts
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { runsStream, userIdOf, userStreamOf, type RunId, type StreamName, type UserId } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { eventTypes } from '../../../src/network/events.ts';

@@ -1,7 +1,7 @@
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { UserState } from '../../../src/network/commands.ts';
-import type { Image } from '../../../src/network/model/image.ts';
+import type { Image } from '../../../src/network/model/values/image.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { postIdOf } from '../projections/writer.ts';
 

@@ -20,7 +20,7 @@ import { erase, job, logOf } from './erase.ts';
 import { writeRandomHistory } from './random-history.ts';
 import { compareLiveData } from '../../../src/operations/erase/checks/compare-live-data.ts';
 import { packEventPosition } from '../../../src/events/position.ts';
-import { live as liveSchema } from '../../../src/network/model/live-schema.ts';
+import { live as liveSchema } from '../../../src/network/model/sql/live-schema.ts';
 
 const postgres = usePostgres();
 const seedCount = 3;

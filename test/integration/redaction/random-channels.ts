@@ -1,5 +1,5 @@
 import type { Command } from '../../../src/actors/decider.ts';
-import { channelAccesses, channelPostings, type PostChannel } from '../../../src/network/model/channel.ts';
+import { channelAccesses, channelPostings, type PostChannel } from '../../../src/network/model/values/channel.ts';
 import type { Turn } from './choices.ts';
 
 /** A recent channel, which may have been deleted since. Remote users cannot reach one. */

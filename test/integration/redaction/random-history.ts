@@ -10,7 +10,7 @@ import { createWriter, startTime } from '../projections/writer.ts';
 import { createChoices, markersIn, type Past, type Turn } from './choices.ts';
 import { nextAnnouncementEvent } from './random-announcements.ts';
 import { generators, weights } from './random-commands.ts';
-import { deriveChannelId } from '../../../src/network/model/channel.ts';
+import { deriveChannelId } from '../../../src/network/model/values/channel.ts';
 import { channelGenerators } from './random-channels.ts';
 import { nextInvitationEvent } from './random-invitations.ts';
 import { handleOfUser } from './random-remote.ts';

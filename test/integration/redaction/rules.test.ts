@@ -4,7 +4,7 @@ import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf, type CommandId } from '../../../src/events/ids.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { MessageId } from '../../../src/network/messaging/direct-messages/events.ts';
-import type { ReportId } from '../../../src/network/model/report-id.ts';
+import type { ReportId } from '../../../src/network/model/values/report-id.ts';
 import type { ErasureScope } from '../../../src/operations/erase/plan.ts';
 import { DigestMap } from '../../../src/operations/erase/planning/digest-map.ts';
 import { planErasure } from '../../../src/operations/erase/planning/plan-erasure.ts';

@@ -5,8 +5,8 @@ import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts'
 import { userIdOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import { pollExpiry } from '../../../src/network/content/polls/jobs.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';

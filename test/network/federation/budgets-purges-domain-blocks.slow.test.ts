@@ -8,7 +8,7 @@ import { runPurges } from '../../../src/network/federation/stores/purges/purge.t
 import { contextFor } from '../../../src/network/federation/server/services.ts';
 import { blocksHost } from '../../../src/network/graph/domain-blocks/queries.ts';
 import { loadAllowances } from '../../../src/network/instance/rate-limits/limiter.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { erase } from '../../../src/operations/erase/run.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { homePosts, messageTexts, notificationKinds, readPost, relatedHandles, repliesTo } from '../../support/federation/reads.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { findRemoteObjects } from '../../../src/network/federation/stores/objects/queries.ts';
 import { remoteCacheMs } from '../../../src/network/federation/protocol/caches.ts';
 import { publicCollection } from '../../../src/network/federation/protocol/document.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { homePosts, messageTexts, readPost, relatedHandles, repliesTo } from '../../support/federation/reads.ts';
 import { mentioning, type Json, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../support/federation/scripted-site.ts';

@@ -3,7 +3,7 @@ import { eventually } from '../../support/wait-for.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { isInactive } from '../../../src/network/visibility/accounts-sql.ts';
 import type { JobName } from '../../../src/operations/control/protocol.ts';
 import { relatedHandles } from '../../support/federation/reads.ts';

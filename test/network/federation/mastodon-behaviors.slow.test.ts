@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
 import { withdrawLongSuspensions } from '../../../src/network/federation/activities/suspensions/withdraw.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { measureExpiry } from '../../../src/network/moderation/decisions/jobs.ts';
 import type { JobName } from '../../../src/operations/control/protocol.ts';
 import { copyOfAccount, deletedOnRefetch, limitPagedRequests } from '../../support/federation/mastodon-behaviors.ts';

@@ -1,6 +1,6 @@
 import { pino } from 'pino';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { quiet } from '../../support/archives.ts';
 import { arrivesAtHome } from '../../support/federation/reads.ts';
 import {

@@ -9,7 +9,7 @@ import { eventually } from '../../support/wait-for.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { establishAddressesSql } from '../../support/email-addresses.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 
 const password = 'correct horse battery';
 let smtp: SmtpServer;

@@ -3,7 +3,7 @@ import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { parseProviderAddress } from '../../../src/config/addresses/provider-address.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { passkeyDomainWarnings } from '../../../src/network/identity/passkeys/queries.ts';
 import { createAuthenticator } from '../../support/authenticator.ts';
 import { gql, gqlResponse, register } from '../../support/graphql-client.ts';

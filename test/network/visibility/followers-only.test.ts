@@ -7,7 +7,7 @@ import { comparePositions } from '../../../src/events/position.ts';
 import { eventsAffecting } from '../../../src/network/events.ts';
 import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';
 import { LiveFeed } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
-import { newPostId } from '../../../src/network/model/post-id.ts';
+import { newPostId } from '../../../src/network/model/values/post-id.ts';
 import { createQueries } from '../../support/queries.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { userClient, signUp, type UserClient } from '../../support/user-client.ts';

@@ -41,7 +41,7 @@ const exemptions = {
   'feeds/timelines/memory/load.ts': 'pages from memory apply policy.ts',
   'feeds/trends/ranking.ts': 'counts only public posts, which are then checked for each viewer',
   'graph/filters/queries.ts': 'compares the author with the viewer, and returns no post',
-  'model/entry-row.ts': 'the rows of entries that a list has already selected',
+  'model/rows/entry-row.ts': 'the rows of entries that a list has already selected',
   'moderation/administration/queries.ts': 'the author of a post, for the command line',
   'moderation/reports/queries.ts': 'reported posts, for the command line',
   'integration/migration/queries.ts': 'the posts that a product has sent, to compare them with its rows',

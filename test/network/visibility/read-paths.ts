@@ -5,8 +5,8 @@ import { homePage, profilePage, publicPage, type IndexedPage } from '../../../sr
 import type { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { createTimelineReads } from '../../../src/network/feeds/timelines/reads.ts';
 import type { LiveFeed, PostStream } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
-import type { HydrationCache } from '../../../src/network/model/hydration.ts';
-import type { PostRow } from '../../../src/network/model/post-row.ts';
+import type { HydrationCache } from '../../../src/network/model/ports/hydration.ts';
+import type { PostRow } from '../../../src/network/model/rows/post-row.ts';
 import type { Page } from '../../../src/projections/pages.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import type { Surface } from './cases.ts';

@@ -2,11 +2,11 @@ import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf, type UserId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { type PostDetails, inChannel } from '../../../src/network/content/posts/details.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { extractEntities } from '../../../src/text/entities.ts';
 import { handleOf, postIdOf, type Writer } from '../../integration/projections/writer.ts';
 import type { Case, Role, Step } from './cases.ts';
-import { deriveChannelId } from '../../../src/network/model/channel.ts';
+import { deriveChannelId } from '../../../src/network/model/values/channel.ts';
 
 const roles: readonly Role[] = ['author', 'viewer', 'reposter', 'other'];
 

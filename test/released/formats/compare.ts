@@ -5,7 +5,7 @@ import type { Formats } from './describe.ts';
 export type FieldFormats = Readonly<Record<string, number>>;
 
 const versionLocations: Readonly<Record<string, string>> = {
-  network: '`tablesVersion` in src/network/model/live-schema.ts',
+  network: '`tablesVersion` in src/network/model/sql/live-schema.ts',
   search: '`version` in src/network/feeds/search/projection.ts',
   statistics: '`version` and the number in `statisticsSchema` in src/projections/statistics/projection.ts',
   extension: '`layoutVersion` in src/network/extension/tables/layout.ts',

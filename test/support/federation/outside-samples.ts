@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { endlessPollTime } from '../../../src/network/model/poll.ts';
+import { endlessPollTime } from '../../../src/network/model/values/poll.ts';
 import { findOutsideData } from '../outside-data.ts';
 
 export interface SampleSet {

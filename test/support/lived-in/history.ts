@@ -1,7 +1,7 @@
 import type { Command } from '../../../src/actors/decider.ts';
 import type { Clock } from '../../../src/platform/clock.ts';
-import { newPostId, type PostId } from '../../../src/network/model/post-id.ts';
-import { newReportId } from '../../../src/network/model/report-id.ts';
+import { newPostId, type PostId } from '../../../src/network/model/values/post-id.ts';
+import { newReportId } from '../../../src/network/model/values/report-id.ts';
 import { parseHandle, userIdOf, type UserId } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import type { Random } from '../../../src/platform/random.ts';

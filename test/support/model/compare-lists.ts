@@ -1,5 +1,5 @@
 import type { LogId, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { packPosition } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { readUserLists, type UserList } from '../../../src/network/graph/relationships/user-lists.ts';

@@ -1,6 +1,6 @@
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { isDeepStrictEqual } from 'node:util';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Queryable } from '../../../src/projections/postgres/database.ts';
 import type { JobContext } from '../../../src/operations/jobs/context.ts';

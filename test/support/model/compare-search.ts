@@ -1,6 +1,6 @@
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { crc32 } from 'node:zlib';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { splitName, userWordsSql } from '../../../src/network/feeds/search/tables.ts';
 import { authorWord } from '../../../src/network/feeds/search/terms.ts';

@@ -1,9 +1,9 @@
 import type { LogId, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { comparePositions, packPosition, type Position } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { readHomeTimeline } from '../../../src/network/feeds/timelines/home.ts';
-import type { PostRow } from '../../../src/network/model/post-row.ts';
+import type { PostRow } from '../../../src/network/model/rows/post-row.ts';
 import type { CompareContext } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
 import type { ModelPost, ModelUser, When } from './model-rows.ts';

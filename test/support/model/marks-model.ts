@@ -1,7 +1,7 @@
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
 import { streamOwner, type UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { packPosition } from '../../../src/events/position.ts';
 import { extractEntities } from '../../../src/text/entities.ts';
 import type { NotificationKind } from '../../../src/network/feeds/notifications/notification.ts';

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import type { Handle } from '../../../src/platform/handle.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 
 // The reference model's records of users, channels and posts.
 

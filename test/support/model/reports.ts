@@ -1,7 +1,7 @@
-import { live } from '../../../src/network/model/live-schema.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { ReportClosed, ReportMade } from '../../../src/network/moderation/reports/events.ts';
-import type { ReportId } from '../../../src/network/model/report-id.ts';
+import type { ReportId } from '../../../src/network/model/values/report-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Queryable } from '../../../src/projections/postgres/database.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';

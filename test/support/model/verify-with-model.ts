@@ -17,7 +17,7 @@ import { createMarksModel } from './marks-model.ts';
 import { createNetworkModel } from './network-model.ts';
 import { compareReports } from './reports.ts';
 import { createStatisticsModel } from './statistics-model.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 
 // `verify` rebuilds rows with the projections' own code, so it cannot detect a bug in that code. The reference model in this folder can,

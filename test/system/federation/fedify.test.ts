@@ -6,7 +6,7 @@ import { freeOrigins, startFederatedSystem, type FederatedSystem } from '../../s
 import { upload, download } from '../../support/images.ts';
 import { quietJob } from '../../support/moderated-site.ts';
 import { signUp, type UserClient, type CreatedPost } from '../../support/user-client.ts';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 
 let system: FederatedSystem;
 let fedify: Fedify;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { live } from '../../../src/network/model/live-schema.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { silentLogger, type Logger } from '../../../src/platform/logger.ts';
 import { createReadiness } from '../../../src/node/readiness.ts';

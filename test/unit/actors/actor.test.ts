@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { hashCommandId } from '../../../src/actors/runtime/recent-commands.ts';
 import { AppendOutcomeUnknown, LogUnavailable, type EventLog } from '../../../src/events/event-log.ts';
-import { newPostId } from '../../../src/network/model/post-id.ts';
+import { newPostId } from '../../../src/network/model/values/post-id.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import { userStreamOf, type CommandId } from '../../../src/events/ids.ts';
 import { lastPositionOf } from '../../../src/events/position.ts';

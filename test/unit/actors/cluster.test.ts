@@ -9,7 +9,7 @@ import { createMemorySnapshots } from '../../../src/actors/snapshots/snapshots.t
 import { createCommandClient } from '../../../src/actors/command-client.ts';
 import type { Clock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
-import { newPostId } from '../../../src/network/model/post-id.ts';
+import { newPostId } from '../../../src/network/model/values/post-id.ts';
 import { parseHandle, runsStream, userIdOf, userStreamOf, type CommandId } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../../../src/actors/decider.ts';
 import { commandMessage, newestFormat } from '../../../src/actors/messages.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
-import { newPostId } from '../../../src/network/model/post-id.ts';
+import { newPostId } from '../../../src/network/model/values/post-id.ts';
 import { parseHandle, type CommandId } from '../../../src/events/ids.ts';
 import { NoResponders } from '../../../src/transport/transport.ts';
 import { createGate, startNode } from './actor-node.ts';

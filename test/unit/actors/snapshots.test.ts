@@ -11,7 +11,7 @@ import { fingerprintOf } from '../../../src/actors/decider.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf, type CommandId, type UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { seededRandom } from '../../../src/platform/random.ts';

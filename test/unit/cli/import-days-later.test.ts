@@ -5,7 +5,7 @@ import type { CommandClient } from '../../../src/actors/command-client.ts';
 import type { CommandRequest } from '../../../src/actors/command-attempt.ts';
 import { commandMessage, type CommandReply } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/import/import-network.ts';
-import { newPostId } from '../../../src/network/model/post-id.ts';
+import { newPostId } from '../../../src/network/model/values/post-id.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { applyOnce } from '../../../src/import/sending/apply-once.ts';
 import { quiet, writeFolder } from '../../support/archives.ts';

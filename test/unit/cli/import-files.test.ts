@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { createAuthorPicker, createCommandIds, createFingerprinter, importedPostId } from '../../../src/import/authors.ts';
 import { readLines } from '../../../src/import/text/lines.ts';
 import { parseCommandId } from '../../../src/events/ids.ts';
-import { parsePostId } from '../../../src/network/model/post-id.ts';
+import { parsePostId } from '../../../src/network/model/values/post-id.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { fc } from '../../support/fast-check.ts';

@@ -11,9 +11,9 @@ import type { DomainEvent, EventType } from '../../../src/events/event-types.ts'
 import { membersOnlyStream } from '../../../src/network/instance/members-only/events.ts';
 import { linkPreviewsStream } from '../../../src/network/content/link-previews/events.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { DecisionId } from '../../../src/network/moderation/decisions/events.ts';
-import type { ReportId } from '../../../src/network/model/report-id.ts';
+import type { ReportId } from '../../../src/network/model/values/report-id.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { outboundStream } from '../../../src/network/instance/outbound/events.ts';
 import type { ConversationId, MessageId } from '../../../src/network/messaging/direct-messages/events.ts';

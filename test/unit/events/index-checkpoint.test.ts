@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import type { NonEmpty } from '../../../src/events/event-log.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import {
   assertReadable,

@@ -4,7 +4,7 @@ import { writeSummary } from '../../../src/network/federation/protocol/vocabular
 import { readNote } from '../../../src/network/federation/protocol/vocabulary/note.ts';
 import { writeOptionName } from '../../../src/network/federation/protocol/vocabulary/poll-options.ts';
 import { withAddressDomain } from '../../../src/network/federation/protocol/vocabulary/split-domain.ts';
-import { htmlToText } from '../../../src/network/model/html-text.ts';
+import { htmlToText } from '../../../src/network/model/html/html-text.ts';
 import { readRecordings } from '../../support/federation/recordings.ts';
 
 const id = 'https://social.example/notes/1';

@@ -5,7 +5,7 @@ import { isPostDetails } from '../../../src/network/content/posts/details.ts';
 import { documentOf, parseDocument, type Document } from '../../../src/network/federation/protocol/document.ts';
 import { readActor } from '../../../src/network/federation/stores/actors/document.ts';
 import { readAuthor, readNote } from '../../../src/network/federation/protocol/vocabulary/note.ts';
-import { endlessPollTime } from '../../../src/network/model/poll.ts';
+import { endlessPollTime } from '../../../src/network/model/values/poll.ts';
 import { outsideSamples, type SampleSet } from '../../support/federation/outside-samples.ts';
 import { readRecordings } from '../../support/federation/recordings.ts';
 

@@ -1,12 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { shareReads } from '../../../src/network/read-model.ts';
-import type { PostRow } from '../../../src/network/model/post-row.ts';
-import type { ReadModel } from '../../../src/network/model/read-model.ts';
-import type { PostLookup } from '../../../src/network/model/viewer-state.ts';
+import type { PostRow } from '../../../src/network/model/rows/post-row.ts';
+import type { ReadModel } from '../../../src/network/model/ports/read-model.ts';
+import type { PostLookup } from '../../../src/network/model/rows/viewer-state.ts';
 
 test('batches the post lookups of different viewers within one event loop turn, without caching them for later requests', async () => {
   const reads: (readonly PostLookup[])[] = [];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseName } from '../../../src/network/identity/accounts/names.ts';
-import { checkStorable } from '../../../src/network/model/storable.ts';
+import { checkStorable } from '../../../src/network/model/values/storable.ts';
 
 describe('text validation', () => {
   test('rejects NUL and unpaired surrogates, which cannot be stored unchanged', () => {

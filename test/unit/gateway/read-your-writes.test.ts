@@ -4,7 +4,7 @@ import type { Context } from '../../../src/network/model/context.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { waitForAtLeast } from '../../../src/network/model/read-your-writes.ts';
 import type { ProjectionName } from '../../../src/projections/projection.ts';
-import type { ReadModel } from '../../../src/network/model/read-model.ts';
+import type { ReadModel } from '../../../src/network/model/ports/read-model.ts';
 
 test('waiting for a position clears the loaders only if it is a newer position of the network projection', async () => {
   const logId = '0c0c0c0c-0000-4000-8000-000000000003' as LogId;

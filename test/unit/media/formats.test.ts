@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readConfig } from '../../../src/config/config.ts';
 import { decodeEnvelope, encodeEvent, generationOf } from '../../../src/events/codec.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { definitionOf } from '../../../src/actors/decider.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { decider } from '../../../src/network/commands.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { follows } from '../../../src/network/graph/follows/table.ts';
 import { posts } from '../../../src/network/content/posts/tables.ts';

@@ -4,7 +4,7 @@ import { describeDevice } from '../../../src/gateway/sessions/device.ts';
 import { findFirstRow } from '../../../src/import/text/layout.ts';
 import { parseEndpoint } from '../../../src/network/feeds/web-push/endpoint.ts';
 import { toPattern } from '../../../src/network/graph/filters/patterns.ts';
-import { htmlToText } from '../../../src/network/model/html-text.ts';
+import { htmlToText } from '../../../src/network/model/html/html-text.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { seed } from '../../support/seeds.ts';
 

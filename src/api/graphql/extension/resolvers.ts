@@ -8,9 +8,9 @@ import { createReadContext } from '../../../network/extension/context/read-conte
 import { ExtensionRequest } from '../../../network/extension/context/request.ts';
 import type { LoadedExtension } from '../../../network/extension/module/load.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
+import type { PostRow } from '../../../network/model/rows/post-row.ts';
 import { waitForAtLeast, type AtLeast } from '../../../network/model/read-your-writes.ts';
-import type { UserRow } from '../../../network/model/user-row.ts';
+import type { UserRow } from '../../../network/model/rows/user-row.ts';
 import { parseTypeDefs } from './definitions.ts';
 import { createRecordMethods } from './records.ts';
 import { toResult } from './results.ts';

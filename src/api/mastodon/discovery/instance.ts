@@ -3,14 +3,14 @@ import { translatorOf } from '../../../i18n/catalogue.ts';
 import { privacyParagraphs, type PrivacyFacts } from '../../../i18n/privacy.ts';
 import { mailtoOf } from '../../../text/contact.ts';
 import type { About } from '../../../network/instance/about/settings.ts';
-import { pollSecondsMax, pollSecondsMin } from '../../../network/model/poll.ts';
+import { pollSecondsMax, pollSecondsMin } from '../../../network/model/values/poll.ts';
 import type { Account } from '../entities/account.ts';
 import { formatTime } from '../entities/time.ts';
 import { route, type Call } from '../route.ts';
 import { loadContactAccount } from './contact.ts';
 import { readSiteInfo, type SiteInfo } from './site-info.ts';
 import { linkLengthMax } from '../../../text/text-length.ts';
-import { textToHtml } from '../../../network/model/text-html.ts';
+import { textToHtml } from '../../../network/model/html/text-html.ts';
 import { readPrivacyFacts } from '../../../network/instance/about/privacy-facts.ts';
 import { listKnownServers } from '../../../network/federation/stores/peers/service.ts';
 

@@ -1,5 +1,5 @@
 import { getBackfill } from '../../../network/federation/activities/fetches/backfill/queries.ts';
-import type { Backfill } from '../../../network/model/fediverse.ts';
+import type { Backfill } from '../../../network/model/ports/fediverse.ts';
 import { route, type Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
 

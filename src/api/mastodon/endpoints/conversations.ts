@@ -17,7 +17,7 @@ import type { Context } from '../../../network/model/context.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { toAccount } from '../entities/account.ts';
 import { toConversation, toDirectStatus } from '../entities/direct.ts';
-import { numericIdToHex } from '../../../network/model/numeric-ids.ts';
+import { numericIdToHex } from '../../../network/model/values/numeric-ids.ts';
 import { findMessageByNumericId } from '../messages.ts';
 import { respondWithPage } from '../pagination.ts';
 import { fromPages, mergeReaders } from '../readers.ts';

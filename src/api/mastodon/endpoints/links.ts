@@ -1,7 +1,7 @@
 import { postUrl } from '../../../network/content/posts/presentation.ts';
 import { getPost } from '../../../network/content/posts/service/read.ts';
 import { getUser } from '../../../network/identity/accounts/service/profile.ts';
-import { profileUrl } from '../../../network/model/user-row.ts';
+import { profileUrl } from '../../../network/model/rows/user-row.ts';
 import { route } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
 

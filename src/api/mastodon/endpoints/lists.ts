@@ -11,7 +11,7 @@ import {
 } from '../../../network/feeds/lists/service/manage.ts';
 import { findListId, getList, getListTimeline, getLists, listMembers } from '../../../network/feeds/lists/service/read.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
+import { hexToNumericId } from '../../../network/model/values/numeric-ids.ts';
 import { toAccount } from '../entities/account.ts';
 import { findUserByNumericId, requireUser } from '../ids.ts';
 import { respondWithPage } from '../pagination.ts';

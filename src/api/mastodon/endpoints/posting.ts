@@ -1,5 +1,5 @@
 import type { Context } from '../../../network/model/context.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
+import type { PostRow } from '../../../network/model/rows/post-row.ts';
 import { toPostStatus } from '../entities/status.ts';
 import { findPostByNumericId, requirePost } from '../ids.ts';
 import { fromMastodonLanguage } from '../languages.ts';
@@ -22,9 +22,9 @@ import { getDefaultQuotePolicy, setQuotePolicy } from '../../../network/content/
 import { parseQuotePolicy } from '../quote-policy.ts';
 import { refusePossibleRedraft, takeChannelLine } from '../redrafts.ts';
 import { settleRedraft } from '../../../network/content/redrafts/service.ts';
-import { isSiteFederating } from '../../../network/model/fediverse.ts';
+import { isSiteFederating } from '../../../network/model/ports/fediverse.ts';
 import { redactStatus } from '../redaction.ts';
-import type { QuotePolicy } from '../../../network/model/quote-policy.ts';
+import type { QuotePolicy } from '../../../network/model/values/quote-policy.ts';
 
 const visibilities = new Map<unknown, PostVisibility>([
   ['public', 'PUBLIC'],

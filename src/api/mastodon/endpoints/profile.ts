@@ -6,7 +6,7 @@ import { getViewer, updateProfile } from '../../../network/identity/accounts/ser
 import { choosePostingDefault, getPostingDefaults } from '../../../network/identity/posting-defaults/service.ts';
 import { privacyName, type Privacy, type Setting } from '../../../network/identity/posting-defaults/setting.ts';
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
-import type { ProfileField } from '../../../network/model/user-row.ts';
+import type { ProfileField } from '../../../network/model/rows/user-row.ts';
 import { parseProfileFields } from '../../../network/identity/accounts/names.ts';
 import type { ProfileDetails } from '../../../network/identity/accounts/profile-details.ts';
 import type { Context } from '../../../network/model/context.ts';

@@ -10,8 +10,8 @@ import {
 } from '../../../network/feeds/search/service.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { parseHandleInput } from '../../../network/model/lookups.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
-import type { UserRow } from '../../../network/model/user-row.ts';
+import type { PostRow } from '../../../network/model/rows/post-row.ts';
+import type { UserRow } from '../../../network/model/rows/user-row.ts';
 import { toAccount } from '../entities/account.ts';
 import { toStatus } from '../entities/status.ts';
 import { toTag } from '../entities/tag.ts';
@@ -23,7 +23,7 @@ import { publicRoute, route, type Call } from '../route.ts';
 import { orNotFound, MastodonError } from '../transport/errors.ts';
 import { withoutHost } from './accounts.ts';
 import { findKnownReference, isLookupFailure, resolveReference } from '../../../network/feeds/search/resolve.ts';
-import type { Resolved } from '../../../network/model/fediverse.ts';
+import type { Resolved } from '../../../network/model/ports/fediverse.ts';
 import { addressOfHandle } from '../../../text/addresses.ts';
 
 /** Capped because every result before the offset has to be read. */

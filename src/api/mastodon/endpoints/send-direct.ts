@@ -6,7 +6,7 @@ import { loadMessage, loadOwnMessageFromLog } from '../../../network/messaging/d
 import { sendMessage } from '../../../network/messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { findOrFetchUserId } from '../../../network/model/lookups.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
+import type { PostRow } from '../../../network/model/rows/post-row.ts';
 import { toDirectStatus } from '../entities/direct.ts';
 import { awaitNonNull } from '../pagination.ts';
 import type { Call } from '../route.ts';
@@ -16,8 +16,8 @@ import { resolveMedia } from './media.ts';
 import { loadOwnUser } from './profile.ts';
 import { postUrl } from '../../../network/content/posts/presentation.ts';
 import { limits } from '../../../config/limits.ts';
-import { isSiteFederating } from '../../../network/model/fediverse.ts';
-import type { UserRow } from '../../../network/model/user-row.ts';
+import { isSiteFederating } from '../../../network/model/ports/fediverse.ts';
+import type { UserRow } from '../../../network/model/rows/user-row.ts';
 import { handlesIn, isRemoteHandle } from '../../../text/addresses.ts';
 
 /** Sends a status with `direct` visibility as a direct message. */

@@ -2,7 +2,7 @@ import { all } from '../../../platform/maybe-promise.ts';
 import { limits } from '../../../config/limits.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
+import type { PostRow } from '../../../network/model/rows/post-row.ts';
 import { toAttachments } from '../entities/attachment.ts';
 import { toDirectStatus } from '../entities/direct.ts';
 import { formatTime } from '../entities/time.ts';
@@ -26,7 +26,7 @@ import { listQuotes } from '../../../network/content/quotes/service.ts';
 import { undoRepost } from '../../../network/content/reactions/service.ts';
 import { getLine, listAncestors, listDescendants } from '../../../network/content/threads/service/read.ts';
 import { attachmentsForRedraft } from './media.ts';
-import { textToHtml } from '../../../network/model/text-html.ts';
+import { textToHtml } from '../../../network/model/html/text-html.ts';
 import { listMentionedUsers } from '../../../network/content/posts/service/read.ts';
 
 /** The most ancestors and descendants. Mastodon has the same limits for logged-out users, and allows 4,096 of each otherwise. */

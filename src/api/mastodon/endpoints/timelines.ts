@@ -2,7 +2,7 @@ import { shifted } from '../../../events/position.ts';
 import type { HashtagFilter } from '../../../network/feeds/timelines/hashtags.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { extractEntities, parseHashtag, type Hashtag } from '../../../text/entities.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
+import type { PostRow } from '../../../network/model/rows/post-row.ts';
 import {
   getFilteredHashtagTimeline,
   getHomeTimeline,

@@ -7,7 +7,7 @@ import { awaitNonNull } from '../pagination.ts';
 import { toMentions } from './status.ts';
 import { toTagLink } from './tag.ts';
 import { formatTime, formatTimeOrNull } from './time.ts';
-import { textToHtml } from '../../../network/model/text-html.ts';
+import { textToHtml } from '../../../network/model/html/text-html.ts';
 
 export async function toAnnouncement({ place, text, publishedAt, updatedAt, endsAt, viewerDismissed }: Announcement, context: Context) {
   const { loaders, services, clientInfo } = context;

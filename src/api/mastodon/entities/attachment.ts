@@ -1,7 +1,7 @@
 import type { Context } from '../../../network/model/context.ts';
 import { redraftSigningInput, imageUrl, type Attachment } from '../../../network/instance/media/urls.ts';
-import type { Image } from '../../../network/model/image.ts';
-import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
+import type { Image } from '../../../network/model/values/image.ts';
+import { hexToNumericId } from '../../../network/model/values/numeric-ids.ts';
 import { mainFileOf, remoteUrlOf } from '../../../network/instance/media/clips/playback.ts';
 import { allWithMeasurements } from '../../../network/instance/media/measured.ts';
 import { when } from '../../../platform/maybe-promise.ts';

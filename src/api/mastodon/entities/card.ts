@@ -2,7 +2,7 @@ import { previewOf, type ShownPreview } from '../../../network/content/link-prev
 import { withMeasurements } from '../../../network/instance/media/measured.ts';
 import { imageUrl, type Attachment } from '../../../network/instance/media/urls.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
+import type { PostRow } from '../../../network/model/rows/post-row.ts';
 import { when, type MaybePromise } from '../../../platform/maybe-promise.ts';
 
 /** Every card has the type `link`, because the other types embed content from the linked site. */

@@ -4,7 +4,7 @@ import type { MessageRow } from '../../../network/messaging/direct-messages/quer
 import { loadMessageConversation, loadMembers } from '../../../network/messaging/direct-messages/service/conversations.ts';
 import { loadLastMessage, loadParent } from '../../../network/messaging/direct-messages/service/read.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
+import { hexToNumericId } from '../../../network/model/values/numeric-ids.ts';
 import { packedPositionToNumericId } from '../ids.ts';
 import { awaitNonNull } from '../pagination.ts';
 import { orNotFound } from '../transport/errors.ts';
@@ -13,7 +13,7 @@ import { toAttachments } from './attachment.ts';
 import { toMentions } from './status.ts';
 import { formatTime, formatTimeOrNull } from './time.ts';
 import { toQuoteApproval } from '../quote-policy.ts';
-import { textToHtml } from '../../../network/model/text-html.ts';
+import { textToHtml } from '../../../network/model/html/text-html.ts';
 import { toEmojis } from './emoji.ts';
 
 /** A message as a status. It mentions the conversation's current members, because apps address a reply to the mentioned users. */

@@ -1,6 +1,6 @@
 import { imageUrl } from '../../../network/instance/media/urls.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { RemoteOrigin } from '../../../network/model/remote.ts';
+import type { RemoteOrigin } from '../../../network/model/values/remote.ts';
 
 /** Only content from other servers has custom emoji. */
 export function toEmojis(remote: RemoteOrigin | null | undefined, context: Context) {

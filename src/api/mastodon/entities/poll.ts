@@ -1,8 +1,8 @@
 import type { Context } from '../../../network/model/context.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
+import type { PostRow } from '../../../network/model/rows/post-row.ts';
 import { formatTime } from './time.ts';
 import { getPollResults } from '../../../network/content/polls/service.ts';
-import { endlessPollTime } from '../../../network/model/poll.ts';
+import { endlessPollTime } from '../../../network/model/values/poll.ts';
 import { toEmojis } from './emoji.ts';
 
 /** A poll has the same id as its post. */

@@ -1,7 +1,7 @@
 import { getMuteExpiry } from '../../../network/graph/blocks/service.ts';
 import { getPrivateNote } from '../../../network/graph/private-notes/service.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { UserRow } from '../../../network/model/user-row.ts';
+import type { UserRow } from '../../../network/model/rows/user-row.ts';
 import { hasScope } from '../transport/access.ts';
 import { toAccount } from './account.ts';
 import { formatTimeOrNull } from './time.ts';

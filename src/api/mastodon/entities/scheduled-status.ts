@@ -1,7 +1,7 @@
 import { visibilityNameOf } from '../../../network/content/posts/details.ts';
 import type { SubmittedPost } from '../../../network/content/scheduled-posts/queries.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { PostId } from '../../../network/model/post-id.ts';
+import type { PostId } from '../../../network/model/values/post-id.ts';
 import { toMastodonLanguage } from '../languages.ts';
 import { withChannelLine } from '../redrafts.ts';
 import { toAttachment } from './attachment.ts';

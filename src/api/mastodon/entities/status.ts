@@ -2,7 +2,7 @@ import { translatorOf } from '../../../i18n/catalogue.ts';
 import { when } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { matchingFilters } from '../../../network/graph/filters/service/matches.ts';
-import type { UserRow } from '../../../network/model/user-row.ts';
+import type { UserRow } from '../../../network/model/rows/user-row.ts';
 import { toMastodonLanguage } from '../languages.ts';
 import { toAccount } from './account.ts';
 import { toAttachments } from './attachment.ts';
@@ -18,12 +18,12 @@ import { getPostPositions } from '../../../network/content/posts/service/positio
 import { getRepostTime } from '../../../network/content/reactions/service.ts';
 import { canQuote, quotePolicyOf } from '../../../network/content/quotes/policy.ts';
 import { toQuoteApproval } from '../quote-policy.ts';
-import { writtenAt, type PostRow } from '../../../network/model/post-row.ts';
-import { renderQuoteLink, textToHtml } from '../../../network/model/text-html.ts';
+import { writtenAt, type PostRow } from '../../../network/model/rows/post-row.ts';
+import { renderQuoteLink, textToHtml } from '../../../network/model/html/text-html.ts';
 import { shownPostCounts } from '../../../network/federation/stores/remote-content/counts.ts';
 import { toEmojis } from './emoji.ts';
 import { loadChannel } from '../../../network/content/channels/service/access.ts';
-import { type ChannelRow, channelUrl } from '../../../network/model/channel.ts';
+import { type ChannelRow, channelUrl } from '../../../network/model/values/channel.ts';
 import { html } from '../../../platform/html.ts';
 
 /** Serializes a visible post, or the repost in its `entry`. Returns null if the reposter is inactive. Queries are batched across a page. */

@@ -1,6 +1,6 @@
 import { followsTag } from '../../../network/graph/followed-tags/service.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { hashToNumericId } from '../../../network/model/numeric-ids.ts';
+import { hashToNumericId } from '../../../network/model/values/numeric-ids.ts';
 import { hasScope } from '../transport/access.ts';
 import type { TrendingHashtag } from '../../../network/feeds/trends/queries.ts';
 import { parseHashtag } from '../../../text/entities.ts';

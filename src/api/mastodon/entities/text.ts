@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache';
 import type { Context } from '../../../network/model/context.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import { toTagLink } from './tag.ts';
-import { textToHtml } from '../../../network/model/text-html.ts';
+import { textToHtml } from '../../../network/model/html/text-html.ts';
 import { scaledToMemory } from '../../../platform/machine-memory.ts';
 
 /** What a status derives from its text. */

@@ -2,7 +2,7 @@ import { groupPeriodMs, type ReactionGroup } from '../../../network/feeds/notifi
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { mastodonTypeByKind, mastodonTypeOf } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
-import { parsePostId } from '../../../network/model/post-id.ts';
+import { parsePostId } from '../../../network/model/values/post-id.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
 
 /** Apps are notified of a direct message as a mention. */

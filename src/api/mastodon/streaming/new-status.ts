@@ -1,7 +1,7 @@
 import { createNetworkContext } from '../../context.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { matchingFilters } from '../../../network/graph/filters/service/matches.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
+import type { PostRow } from '../../../network/model/rows/post-row.ts';
 import { toStatus } from '../entities/status.ts';
 import { toFilterResult } from '../entities/filter.ts';
 

@@ -12,7 +12,7 @@ import { toStreamedStatus } from './new-status.ts';
 import { watchPostChanges } from '../../../network/content/edits/service/read.ts';
 import { watchNotifications } from '../../../network/feeds/notifications/service.ts';
 import { watchFilterChanges } from '../../../network/graph/filters/service/watch.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
+import type { PostRow } from '../../../network/model/rows/post-row.ts';
 
 // Translates subscription items into Mastodon's streaming events. The use cases decide who receives them.
 

@@ -9,7 +9,7 @@ import { relayEdits, relayFilterChanges, relayNotifications, relayPosts, type Li
 import { watchHashtagTimeline, watchHomeTimelineChanges, watchPublicTimeline } from '../../../network/feeds/timelines/service.ts';
 import { watchListTimeline } from '../../../network/feeds/lists/service/read.ts';
 import { isInScope, type TimelineScope } from '../../../network/feeds/timelines/scope.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
+import type { PostRow } from '../../../network/model/rows/post-row.ts';
 
 /** A stream's name as it appears in messages, such as `["user"]` or `["hashtag", "cats"]`. */
 export type StreamName = readonly [kind: string, parameter?: string];

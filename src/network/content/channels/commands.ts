@@ -1,13 +1,13 @@
 import { field } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
-import { isImage } from '../../model/image.ts';
-import { channelAccesses, channelPostings } from '../../model/channel.ts';
+import { isImage } from '../../model/values/image.ts';
+import { channelAccesses, channelPostings } from '../../model/values/channel.ts';
 import { defineCommand, accept, reject } from '../../../actors/decider.ts';
 import { parseExternalId } from '../../identity/external-users/external-id.ts';
 import { type ChannelState, byField, initialChannelState, channelHandlers, checkChannelCommand } from './state.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
-import { operatorOnly } from '../../model/operator-flag.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { operatorOnly } from '../../model/values/operator-flag.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import type { PinsState } from '../pins/commands.ts';
 import type { PostsState } from '../posts/commands.ts';
 

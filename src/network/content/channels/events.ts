@@ -1,9 +1,9 @@
 import { field } from '../../../events/fields.ts';
-import { channelAccesses, channelPostings } from '../../model/channel.ts';
+import { channelAccesses, channelPostings } from '../../model/values/channel.ts';
 import { defineEvent } from '../../../events/event-types.ts';
 import { withAddedField } from '../../../events/added-field.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import { keepStricter } from '../../model/undo-rule.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
+import { keepStricter } from '../../model/declarations/undo-rule.ts';
 import { keepChannelClosed } from '../../identity/accounts/recovery.ts';
 import { keepDemotions, keepStricterRules } from './recovery.ts';
 

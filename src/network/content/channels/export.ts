@@ -1,6 +1,6 @@
 import type { ExportSource, ExportedFile } from '../../model/export/exporter.ts';
-import { live } from '../../model/live-schema.ts';
-import { isChannel, channelUrl } from '../../model/channel.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { isChannel, channelUrl } from '../../model/values/channel.ts';
 import { readBatches } from '../../model/export/batches.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';

@@ -1,5 +1,5 @@
-import { publicEvent, emptyPublicEvent, type PublicEvent } from '../../model/public-event.ts';
-import { isChannelId } from '../../model/channel.ts';
+import { publicEvent, emptyPublicEvent, type PublicEvent } from '../../model/declarations/public-event.ts';
+import { isChannelId } from '../../model/values/channel.ts';
 
 const ofChannels = true;
 

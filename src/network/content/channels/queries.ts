@@ -1,13 +1,13 @@
 import { isInactive, isBlocked, isDeleted } from '../../visibility/accounts-sql.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
 import type { UserId, LogId } from '../../../events/ids.ts';
-import { type ChannelRow, isChannel } from '../../model/channel.ts';
-import { live } from '../../model/live-schema.ts';
+import { type ChannelRow, isChannel } from '../../model/values/channel.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { type Position, unpackPosition } from '../../../events/position.ts';
 import { type Rows, type PageRange, type Page, readPage, type List } from '../../../projections/pages.ts';
-import type { PostRow } from '../../model/post-row.ts';
-import { entryRows } from '../../model/entry-row.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
+import { entryRows } from '../../model/rows/entry-row.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 
 const channelColumns = `channels.id, name, description, picture::json, access, posting,
   array(select user_id::text from ${live}.channel_managers where channel_id = channels.id) as "managerIds",

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
-import { channelAccesses, channelPostings } from '../../model/channel.ts';
-import { findStricter, type AnyEvent, type Restriction } from '../../model/undo-rule.ts';
+import { channelAccesses, channelPostings } from '../../model/values/channel.ts';
+import { findStricter, type AnyEvent, type Restriction } from '../../model/declarations/undo-rule.ts';
 
 const management = {
   types: ['ChannelManagerAdded', 'ChannelManagerRemoved'],

@@ -1,4 +1,4 @@
-import { type ChannelRow, channelUrl } from '../../model/channel.ts';
+import { type ChannelRow, channelUrl } from '../../model/values/channel.ts';
 import { type Connection, pageRange } from '../../../gateway/connections.ts';
 import { type Payload, toPayload } from '../../model/graphql/payload.ts';
 import type { UserId } from '../../../events/ids.ts';

@@ -6,7 +6,7 @@ import type { BlocksState } from '../../graph/blocks/commands.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
 import { defineCommand, reject, accept } from '../../../actors/decider.ts';
-import { operatorOnly } from '../../model/operator-flag.ts';
+import { operatorOnly } from '../../model/values/operator-flag.ts';
 
 // A user joins by following the channel, in their own stream. Everything else is recorded in the channel's stream, so that leaving ends a
 // membership, a manager's rights and an invitation in one commit.

@@ -1,6 +1,6 @@
 import type { FollowOptions } from '../../graph/follow-options/events.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { doesFollow, isInactive } from '../../visibility/accounts-sql.ts';
 import { limits } from '../../../config/limits.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';

@@ -1,5 +1,5 @@
 import type { channelCreatorNames } from './events.ts';
-import { FollowedSetting } from '../../model/site-setting.ts';
+import { FollowedSetting } from '../../model/settings/site-setting.ts';
 
 export type ChannelCreators = (typeof channelCreatorNames)[number];
 

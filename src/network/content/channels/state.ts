@@ -1,10 +1,10 @@
 import type { AccountState } from '../../identity/accounts/commands.ts';
-import type { ChannelRules } from '../../model/channel.ts';
+import type { ChannelRules } from '../../model/values/channel.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import type { EventHandlers } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
+import type { OperatorFlag } from '../../model/values/operator-flag.ts';
 
 /** The state of a channel's actor. Members are not part of it, so a channel of any size costs the same. */
 export interface ChannelState extends AccountState {

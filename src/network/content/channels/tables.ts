@@ -1,5 +1,5 @@
-import { readModelTable } from '../../model/table.ts';
-import { isChannelId } from '../../model/channel.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
+import { isChannelId } from '../../model/values/channel.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';

@@ -3,10 +3,10 @@ import { userIdOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { isFederated, isPostDetails, mentionedHandles, type PostDetails, hasChannelOrTopics } from '../posts/details.ts';
 import { editedElsewhereAt, isPostHistory } from '../posts/history.ts';
-import type { PostHistory, PostRow } from '../../model/post-row.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostHistory, PostRow } from '../../model/rows/post-row.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { eraseContent, postImagesKey, postKey, removedImagesRule, deleteIfErased } from '../posts/redaction.ts';
-import { hasClips } from '../../model/image.ts';
+import { hasClips } from '../../model/values/image.ts';
 
 /** Contains the complete new content, not a diff. */
 export type PostEdited = {

@@ -1,6 +1,6 @@
 import type { Context } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { readVersions, withPolls, type Version } from './versions.ts';
 import { isInBaseAudience } from '../../visibility/sql.ts';
 

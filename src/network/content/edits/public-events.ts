@@ -1,4 +1,4 @@
-import { publicEvent } from '../../model/public-event.ts';
+import { publicEvent } from '../../model/declarations/public-event.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import { contentFields, toContentData } from '../posts/public-events.ts';
 import { editedElsewhereAt } from '../posts/history.ts';

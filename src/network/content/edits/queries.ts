@@ -1,8 +1,8 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { doesFollow, isHidden } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 
 /** The post ids of the last `count` edits, oldest first. */
 export async function findLastEdited(db: Queryable, count: number): Promise<PostId[]> {

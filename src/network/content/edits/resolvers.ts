@@ -1,4 +1,4 @@
-import { decodeData } from '../../model/data.ts';
+import { decodeData } from '../../model/values/data.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { editPost } from './service/edit.ts';

@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 /** The log position of each edit. The rows contain no text, and outlive a deleted post because a report may need its versions. */
 export const postEdits = readModelTable({

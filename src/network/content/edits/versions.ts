@@ -1,11 +1,11 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import { unpackPosition } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import { postTime, type PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { postTime, type PostId } from '../../model/values/post-id.ts';
 import type { PostDetails } from '../posts/details.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { editedElsewhereAt } from '../posts/history.ts';
 
 // Earlier versions of a post exist only in the log. Nothing is stored twice, and erasure removes them along with the post.

@@ -1,10 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
 import { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { Metrics } from '../../../platform/metrics.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostId } from '../../model/values/post-id.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
-import type { PostLookup } from '../../model/viewer-state.ts';
+import type { PostLookup } from '../../model/rows/viewer-state.ts';
 
 // A queued event holds only a post id. The post is read for each viewer at send time, so its text and visibility are current.
 

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 
 // A remote group, such as a Lemmy community, reposts what its members write. Its earlier posts cannot become reposts here, because a repost is
 // always new in timelines. They are listed in a table instead, and are shown by their dates, like the fetched posts of a person.

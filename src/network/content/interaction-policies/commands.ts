@@ -1,6 +1,6 @@
 import { accept, defineCommand } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { approvalFields } from './events.ts';
 import { isInteractionPolicy } from './policy.ts';

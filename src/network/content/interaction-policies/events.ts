@@ -1,6 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import { isInteractionPolicy } from './policy.ts';
 
 // All of these are appended to the stream of the remote user whose post is replied to or reposted.

@@ -1,8 +1,8 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { createPostLoader } from '../../model/post-loader.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
+import { createPostLoader } from '../../model/loaders/post-loader.ts';
 import type { Interaction, InteractionPolicy, InteractionRule } from './policy.ts';
 import { forbiddenInteractions, replyAwaitsApproval, repostNeedsApproval } from './rules.ts';
 

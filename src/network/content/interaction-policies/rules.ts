@@ -1,4 +1,4 @@
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { doesFollow, type UserSql } from '../../visibility/accounts-sql.ts';
 
 // Interaction policies as SQL conditions. `permit` is the alias of a row of `interaction_rules`.

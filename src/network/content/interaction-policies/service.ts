@@ -1,7 +1,7 @@
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import type { Interaction } from './policy.ts';
 import { findApprovalUri, loadForbidden, type Interacted } from './queries.ts';
 

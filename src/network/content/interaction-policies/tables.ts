@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 /** The rules of each `InteractionPolicy`. Most posts have none. */
 export const interactionRules = readModelTable({

@@ -5,7 +5,7 @@ import { unpackPosition } from '../../../events/position.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import type { AttemptResult, Lease } from '../../instance/delivery/queue.ts';
 import type { Images } from '../../instance/media/images.ts';
-import type { LinkPreview } from '../../model/link-preview.ts';
+import type { LinkPreview } from '../../model/values/link-preview.ts';
 import { beginFetch, cachePage, findCachedPage, type PagePreview } from './fetches.ts';
 import { copyImage, storeImage } from './images.ts';
 import { findPreviewLink } from './link.ts';

@@ -1,7 +1,7 @@
 import { accept, defineCommand, reject } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
-import { isLinkPreview } from '../../model/link-preview.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { isLinkPreview } from '../../model/values/link-preview.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import type { EditsState } from '../edits/commands.ts';
 import type { PostsState } from '../posts/commands.ts';
 

@@ -1,11 +1,11 @@
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
-import { eraseImage } from '../../model/image.ts';
-import { isLinkPreview, type LinkPreview } from '../../model/link-preview.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { eraseImage } from '../../model/values/image.ts';
+import { isLinkPreview, type LinkPreview } from '../../model/values/link-preview.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import { postImagesKey, postKey } from '../posts/redaction.ts';
-import { keepStricter } from '../../model/undo-rule.ts';
+import { keepStricter } from '../../model/declarations/undo-rule.ts';
 
 export const linkPreviewsStream = 'link-previews' as StreamName;
 

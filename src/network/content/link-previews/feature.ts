@@ -6,7 +6,7 @@ import { deleteObsoleteJobs } from './queue.ts';
 import { previewStateTables, previewVersions, removedPreviews } from './tables.ts';
 import type { LinkPreviews } from './worker.ts';
 import { linkPreviewsSetting } from './setting.ts';
-import { retryWait } from '../../model/state-table.ts';
+import { retryWait } from '../../model/declarations/state-table.ts';
 import { limits } from '../../../config/limits.ts';
 
 export const linkPreviewsFeature: Feature<'linkPreviews'> = {

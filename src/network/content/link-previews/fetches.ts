@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { limits } from '../../../config/limits.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import type { LinkPreview } from '../../model/link-preview.ts';
+import type { LinkPreview } from '../../model/values/link-preview.ts';
 import type { PreviewJob } from './queue.ts';
 
 // Every fetch has a row, which all gateways use both as a cache and to count requests.

@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import type { UserId } from '../../../events/ids.ts';
 import { MediaError } from '../../../media/image.ts';
 import type { Images } from '../../instance/media/images.ts';
-import type { Image } from '../../model/image.ts';
+import type { Image } from '../../model/values/image.ts';
 
 /**
  * Encodes the file as an upload of the post's author, so it is protected, backed up and deleted like an attachment. Returns undefined if it

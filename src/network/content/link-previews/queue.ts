@@ -2,8 +2,8 @@ import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { QueueDefinition } from '../../instance/delivery/queue.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 
 /** The link itself is read from the post, so a link that the author has removed is never fetched. */

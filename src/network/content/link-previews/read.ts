@@ -2,10 +2,10 @@ import type { EventLog } from '../../../events/event-log.ts';
 import { unpackPosition } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
-import type { LinkPreview } from '../../model/link-preview.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { LinkPreview } from '../../model/values/link-preview.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { isErasedPreview } from './events.ts';
 
 export interface ShownPreview extends LinkPreview {

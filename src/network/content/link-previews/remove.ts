@@ -1,5 +1,5 @@
 import { viewerOf } from '../../../gateway/context.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toResult } from '../../model/result.ts';

@@ -1,6 +1,6 @@
 import type { Position } from '../../../events/position.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { findPreviewLink, type Content } from './link.ts';
 
 /** Call this after the viewer has published or edited a post, at `position`. It does not wait for the preview, and never rejects. */

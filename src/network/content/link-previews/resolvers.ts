@@ -1,4 +1,4 @@
-import { rethrowAsApiError } from '../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { previewOf } from './read.ts';

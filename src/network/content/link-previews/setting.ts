@@ -1,10 +1,10 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import { rethrowAsApiError } from '../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 import type { Context } from '../../model/context.ts';
 import { requireOperator } from '../../model/operators.ts';
 import type { Result } from '../../model/result.ts';
 import { linkPreviewsStream } from './events.ts';
-import { SiteSetting } from '../../model/site-setting.ts';
+import { SiteSetting } from '../../model/settings/site-setting.ts';
 
 export const linkPreviewsSetting = new SiteSetting({
   stream: linkPreviewsStream,

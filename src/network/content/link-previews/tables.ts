@@ -1,5 +1,5 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 /** Where the log has the preview of each version of a post. It stores no text: the current preview is a column of `posts`. */
 export const previewVersions = readModelTable({

@@ -8,7 +8,7 @@ import { createDeliveryQueue } from '../../instance/delivery/queue.ts';
 import { startDeliveryWorker } from '../../instance/delivery/worker.ts';
 import type { OutboundGate } from '../../instance/outbound/gate.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { attemptPreview, type AttemptPorts } from './attempt.ts';
 import type { PageFetcher } from './page/fetcher.ts';
 import { enqueue, hasJobs, previewQueue, type PreviewJob } from './queue.ts';

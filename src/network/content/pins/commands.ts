@@ -3,7 +3,7 @@ import { accept, defineCommand, reject, type EventHandlers } from '../../../acto
 import { IdSet } from '../../../actors/id-set.ts';
 import { field } from '../../../events/fields.ts';
 import type { PostsState } from '../posts/commands.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 
 export interface PinsState {
   pins: IdSet | undefined;

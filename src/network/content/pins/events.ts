@@ -1,6 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 
 export const pinEvents = {
   PostPinned: defineEvent('PostPinned', { generation: 4, fields: { postId: field.id(parsePostId) }, affects: [], ifUndone: 'harmless' }),

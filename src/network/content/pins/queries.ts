@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 
 /** Each user's pinned posts, most recently pinned first, or the featured posts of a remote group. */

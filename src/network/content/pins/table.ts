@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 /** The posts that users have pinned to their profiles. */
 export const pins = readModelTable({

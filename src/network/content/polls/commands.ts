@@ -3,7 +3,7 @@ import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import { changeIfPostHas } from '../posts/parts.ts';
-import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 
 export interface PollsState {
   openPolls: IdSet | undefined;

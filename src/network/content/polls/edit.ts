@@ -3,7 +3,7 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
 import { parseDuration, parseOptions } from './input.ts';
-import { pollSecondsMin, type Poll } from '../../model/poll.ts';
+import { pollSecondsMin, type Poll } from '../../model/values/poll.ts';
 
 export interface PollEditInput {
   readonly options?: readonly string[] | null;

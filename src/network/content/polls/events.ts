@@ -1,6 +1,6 @@
 import { defineEvent, isId } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 import { votesKey } from '../posts/redaction.ts';
 
 /** Appended to the voter's stream. `choices` has zero-based option indexes, and is absent if it has been erased. */

@@ -2,9 +2,9 @@ import { readBatches } from '../../model/export/batches.ts';
 import { toCollectionFile } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { exportedPostUrl } from '../posts/export-links.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { canViewPost } from '../../visibility/sql.ts';
-import type { Poll } from '../../model/poll.ts';
+import type { Poll } from '../../model/values/poll.ts';
 import { isChosen } from './results.ts';
 
 type Vote = { place: string; choices: number; poll: Poll; handle: string; post_place: string };

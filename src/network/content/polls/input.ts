@@ -2,7 +2,7 @@ import type { Clock } from '../../../platform/clock.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
-import { isValidPoll, pollSecondsMax, pollSecondsMin, type Poll } from '../../model/poll.ts';
+import { isValidPoll, pollSecondsMax, pollSecondsMin, type Poll } from '../../model/values/poll.ts';
 import { normalize } from '../../../text/normalize.ts';
 
 /** @throws BAD_USER_INPUT */

@@ -1,9 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { pollSecondsMin } from '../../model/poll.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
+import { pollSecondsMin } from '../../model/values/poll.ts';
 import type { Jobs, PeriodicJob } from '../../model/jobs/job.ts';
 import { expiryJob } from '../../model/jobs/expiry-job.ts';
 

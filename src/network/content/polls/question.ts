@@ -1,5 +1,5 @@
 import { isRecord } from '../../../platform/json.ts';
-import type { Poll } from '../../model/poll.ts';
+import type { Poll } from '../../model/values/poll.ts';
 import { toPollResults } from './results.ts';
 import type { Tally } from './queries.ts';
 

@@ -1,7 +1,7 @@
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { FeatureParts } from '../../model/feature.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { Tally } from './queries.ts';
 
 /** The votes in a remote poll, as its server last stated them. They cannot be checked, so they are only shown. */

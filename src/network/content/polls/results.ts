@@ -1,5 +1,5 @@
 import type { Tally } from './queries.ts';
-import { endlessPollTime, type Poll } from '../../model/poll.ts';
+import { endlessPollTime, type Poll } from '../../model/values/poll.ts';
 
 export const isChosen = (choices: number | null, option: number): boolean => (((choices ?? 0) >> option) & 1) === 1;
 

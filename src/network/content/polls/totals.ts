@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
 
 /** The columns of `poll_totals` that count the votes for each option. */

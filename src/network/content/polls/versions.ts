@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
 import type { PostContent } from '../posts/events.ts';
 

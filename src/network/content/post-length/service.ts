@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
-import { rethrowAsApiError } from '../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 import type { Context } from '../../model/context.ts';
 import { requireOperator } from '../../model/operators.ts';
 import { postLength } from './setting.ts';

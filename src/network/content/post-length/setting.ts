@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { FollowedSetting } from '../../model/site-setting.ts';
+import { FollowedSetting } from '../../model/settings/site-setting.ts';
 
 /** The most graphemes in a new or edited post. */
 export const postLength = new FollowedSetting<number, 'PostLengthSet'>({

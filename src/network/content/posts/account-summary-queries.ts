@@ -1,7 +1,7 @@
-import { live } from '../../model/live-schema.ts';
-import { sharedStatement } from '../../model/shared-statement.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { sharedStatement } from '../../model/sql/shared-statement.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
-import type { AccountSummary } from '../../model/summaries.ts';
+import type { AccountSummary } from '../../model/rows/summaries.ts';
 
 /**
  * `posted_at` ignores followers-only posts. The scan is limited to this many recent posts, because a private account may have thousands of

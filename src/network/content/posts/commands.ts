@@ -1,9 +1,9 @@
-import { isDataJson } from '../../model/data.ts';
+import { isDataJson } from '../../model/values/data.ts';
 import { hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails, inChannel } from './details.ts';
 import { isPostHistory } from './history.ts';
-import { idTimestamp, parsePostId, undatedPostTime } from '../../model/post-id.ts';
+import { idTimestamp, parsePostId, undatedPostTime } from '../../model/values/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
-import type { PostHistory } from '../../model/post-row.ts';
+import type { PostHistory } from '../../model/rows/post-row.ts';
 import { limits } from '../../../config/limits.ts';
 import {
   accept,
@@ -16,14 +16,14 @@ import {
   type EventHandlers,
 } from '../../../actors/decider.ts';
 import { field, type Typed, type ValuesOf } from '../../../events/fields.ts';
-import { isValidPoll, pollFingerprintFields } from '../../model/poll.ts';
+import { isValidPoll, pollFingerprintFields } from '../../model/values/poll.ts';
 import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
-import { isWithinMediaLimits } from '../../model/image.ts';
+import { isWithinMediaLimits } from '../../model/values/image.ts';
 import { postCharges, withoutBystanders } from './charges.ts';
 import { importedTextRejection, postTextRejection } from './text-rules.ts';
-import { isQuotePolicy, isQuoteRestriction, type QuoteRestriction } from '../../model/quote-policy.ts';
-import { isPostChannel } from '../../model/channel.ts';
+import { isQuotePolicy, isQuoteRestriction, type QuoteRestriction } from '../../model/values/quote-policy.ts';
+import { isPostChannel } from '../../model/values/channel.ts';
 import { areValidTopics } from './topics.ts';
 
 /** The longest language tag that BCP 47 asks implementations to support. */

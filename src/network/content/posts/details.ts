@@ -1,14 +1,14 @@
 import { isId, isText } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
-import type { DataJson } from '../../model/data.ts';
-import { isImage, type Image } from '../../model/image.ts';
-import type { Poll } from '../../model/poll.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { isQuoteRestriction, type QuoteRestriction } from '../../model/quote-policy.ts';
+import type { DataJson } from '../../model/values/data.ts';
+import { isImage, type Image } from '../../model/values/image.ts';
+import type { Poll } from '../../model/values/poll.ts';
+import type { PostId } from '../../model/values/post-id.ts';
+import { isQuoteRestriction, type QuoteRestriction } from '../../model/values/quote-policy.ts';
 import { extractEntities } from '../../../text/entities.ts';
-import { isRemoteOrigin, type RemoteContent } from '../../model/remote.ts';
-import { type PostChannel, isPostChannel } from '../../model/channel.ts';
+import { isRemoteOrigin, type RemoteContent } from '../../model/values/remote.ts';
+import { type PostChannel, isPostChannel } from '../../model/values/channel.ts';
 
 /** The optional parts of a post. A field is absent if it has its default value. */
 export interface PostDetails {

@@ -1,12 +1,12 @@
 import { defineEvent, isId, isText } from '../../../events/event-types.ts';
-import { isOperatorField, operatorField, type OperatorFlag } from '../../model/operator-flag.ts';
+import { isOperatorField, operatorField, type OperatorFlag } from '../../model/values/operator-flag.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { PostHistory } from '../../model/post-row.ts';
+import type { PostId } from '../../model/values/post-id.ts';
+import type { PostHistory } from '../../model/rows/post-row.ts';
 import { isFederated, isPostDetails, isPublicOrUnlisted, type PostDetails, hasChannelOrTopics } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { eraseContent, postKey, removedImagesRule, votesKey, deleteIfErased } from './redaction.ts';
-import { hasClips } from '../../model/image.ts';
+import { hasClips } from '../../model/values/image.ts';
 
 export type PostCreated = {
   readonly type: 'PostCreated';

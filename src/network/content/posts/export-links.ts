@@ -1,5 +1,5 @@
 import { canViewPost } from '../../visibility/sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
 
 /** A post or reaction by the user. The `other_…` columns identify the post it refers to, and are null if the user may not see that post. */

@@ -1,15 +1,15 @@
 import { textParts } from '../../../text/text-parts.ts';
-import { decodeData, type DataJson } from '../../model/data.ts';
-import { live } from '../../model/live-schema.ts';
-import { mergeByPlace } from '../../model/merge-by-place.ts';
-import type { Image } from '../../model/image.ts';
-import { postTime, type PostId } from '../../model/post-id.ts';
-import type { Poll } from '../../model/poll.ts';
+import { decodeData, type DataJson } from '../../model/values/data.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { mergeByPlace } from '../../model/sql/merge-by-place.ts';
+import type { Image } from '../../model/values/image.ts';
+import { postTime, type PostId } from '../../model/values/post-id.ts';
+import type { Poll } from '../../model/values/poll.ts';
 import { toPollResults } from '../polls/results.ts';
 import { tallySql, type Tally } from '../polls/queries.ts';
 import { toQuestion } from '../polls/question.ts';
 import { html, type Content } from '../../../platform/html.ts';
-import { hrefOf, linkedText } from '../../model/linked-text.ts';
+import { hrefOf, linkedText } from '../../model/html/linked-text.ts';
 import { renderPages, createDateFormat } from '../../model/export/pages.ts';
 import { readBatches } from '../../model/export/batches.ts';
 import { toCollectionFile } from '../../model/export/activity-streams.ts';
@@ -17,7 +17,7 @@ import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts'
 import { toImageObject, renderImage } from '../../model/export/images.ts';
 import { visiblePosts, otherColumns, selectActions, exportedPostUrl, targetPostUrl, type ExportedAction } from './export-links.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { channelUrl } from '../../model/channel.ts';
+import { channelUrl } from '../../model/values/channel.ts';
 
 interface Post extends ExportedAction {
   readonly id: PostId;

@@ -1,5 +1,5 @@
 import type { Feature } from '../../model/feature.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { postCommands } from './commands.ts';
 import { postErrors } from './errors.ts';
 import { postEvents } from './events.ts';

@@ -1,6 +1,6 @@
 import { isRecord } from '../../../platform/json.ts';
-import { undatedPostTime, idTimestamp, postTime, type PostId } from '../../model/post-id.ts';
-import type { PostHistory } from '../../model/post-row.ts';
+import { undatedPostTime, idTimestamp, postTime, type PostId } from '../../model/values/post-id.ts';
+import type { PostHistory } from '../../model/rows/post-row.ts';
 import type { PostDetails } from './details.ts';
 
 interface PostOrigin {

@@ -3,11 +3,11 @@ import type { Context } from '../../model/context.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
-import { checkStorable } from '../../model/storable.ts';
+import { checkStorable } from '../../model/values/storable.ts';
 import type { IdempotentInput } from '../../model/result.ts';
 import type { PostDetails } from './details.ts';
 import { longestPostText } from './text-rules.ts';
-import { lengthMessage } from '../../model/length-message.ts';
+import { lengthMessage } from '../../model/values/length-message.ts';
 
 export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
 

@@ -8,7 +8,7 @@ import { longestPostText } from './text-rules.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { parseUserInput, findRegistered } from '../../model/lookups.ts';
 import { fail, type Result } from '../../model/result.ts';
-import type { PostChannel } from '../../model/channel.ts';
+import type { PostChannel } from '../../model/values/channel.ts';
 
 /**
  * Returns `details.mentions` for a post whose author lists the mentioned users, by id or handle. Suspended and deleted users stay in the

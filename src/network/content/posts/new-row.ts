@@ -1,9 +1,9 @@
 import type { PostCreated } from './events.ts';
 import type { Position } from '../../../events/position.ts';
-import type { PostRow } from '../../model/post-row.ts';
-import type { UserRow } from '../../model/user-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
+import type { UserRow } from '../../model/rows/user-row.ts';
 import { isPublicOrUnlisted, isPublic } from './details.ts';
-import type { Complete } from '../../model/selection.ts';
+import type { Complete } from '../../model/sql/selection.ts';
 import { editedElsewhereAt } from './history.ts';
 
 /**

@@ -1,8 +1,8 @@
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { positionParameter, unpackPosition, type Position } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 
 const upperHalf = 'place >= (low + high) / 2 and place < high order by place limit 1';
 

@@ -1,7 +1,7 @@
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import type { PostVisibility } from './input.ts';
 
 export function postUrl({ clientInfo, services }: Context, { author, position }: PostRow): string {

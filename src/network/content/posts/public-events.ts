@@ -1,6 +1,6 @@
-import { publicEvent } from '../../model/public-event.ts';
+import { publicEvent } from '../../model/declarations/public-event.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
-import { decodeData } from '../../model/data.ts';
+import { decodeData } from '../../model/values/data.ts';
 import { audienceNameOf } from './details.ts';
 import type { PostContent } from './events.ts';
 import { editedElsewhereAt, writtenAtOf } from './history.ts';

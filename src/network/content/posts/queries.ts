@@ -1,4 +1,4 @@
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { isBlocked, hiddenFrom } from '../../visibility/accounts-sql.ts';
@@ -11,7 +11,7 @@ import {
   type PostColumns,
   type PostCountColumns,
   type PostRow,
-} from '../../model/post-row.ts';
+} from '../../model/rows/post-row.ts';
 import {
   userColumns,
   userCountColumns,
@@ -20,11 +20,11 @@ import {
   type UserColumns,
   type UserCountColumns,
   type UserRow,
-} from '../../model/user-row.ts';
-import { live } from '../../model/live-schema.ts';
+} from '../../model/rows/user-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { canViewPost, passesMutesAndBlocks } from '../../visibility/sql.ts';
-import { sharedStatement } from '../../model/shared-statement.ts';
-import type { PostLookup } from '../../model/viewer-state.ts';
+import { sharedStatement } from '../../model/sql/shared-statement.ts';
+import type { PostLookup } from '../../model/rows/viewer-state.ts';
 
 /** Returns one result per lookup, with null for a post that does not exist or that its viewer may not see. */
 export async function findPosts(db: Queryable, logId: LogId, lookups: readonly PostLookup[]): Promise<(PostRow | null)[]> {

@@ -1,5 +1,5 @@
 import type { RedactionRule, FieldOf } from '../../../events/redaction-rules.ts';
-import { eraseImage, isErasedImage } from '../../model/image.ts';
+import { eraseImage, isErasedImage } from '../../model/values/image.ts';
 import type { PostDetails } from './details.ts';
 
 type OfPost = { readonly postId: string };

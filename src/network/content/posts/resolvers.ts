@@ -1,9 +1,9 @@
 import type { Connection } from '../../../gateway/connections.ts';
 import { extractEntities } from '../../../text/entities.ts';
-import { decodeData } from '../../model/data.ts';
+import { decodeData } from '../../model/values/data.ts';
 import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { replyRuleByName } from '../threads/reply-rule.ts';
 import { attachmentsOf, postUrl, visibilityOf } from './presentation.ts';
 import { createPost, type CreatePostInput } from './service/create.ts';
@@ -11,7 +11,7 @@ import { deletePost } from './service/delete.ts';
 import { getPost, getPostByUrl, getPosts, listMentionedUsers } from './service/read.ts';
 import type { CreatePostInput as SchemaInput } from '../../model/graphql/schema.generated.ts';
 import { fromEnum } from '../../model/graphql/enums.ts';
-import { writtenAt, type PostRow } from '../../model/post-row.ts';
+import { writtenAt, type PostRow } from '../../model/rows/post-row.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

@@ -1,4 +1,4 @@
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { Result } from '../../model/result.ts';
 
 /** The result of a use case that creates a post or acts on one. */

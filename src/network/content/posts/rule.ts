@@ -1,17 +1,17 @@
 import { viewerOf, type CommandResult } from '../../../gateway/context.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { Result } from '../../model/result.ts';
 import type { EditPost } from '../edits/commands.ts';
 import { type CreatePost, detailsWithAudience } from './commands.ts';
 import type { PostDetails } from './details.ts';
 import type { Command } from '../../../actors/decider.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { postLength } from '../post-length/setting.ts';
 import { limits } from '../../../config/limits.ts';
 import { postBytesFor } from './text-rules.ts';
-import { lengthMessage } from '../../model/length-message.ts';
+import { lengthMessage } from '../../model/values/length-message.ts';
 
 /** A post as it would be published. For an edit, this includes the fields that stay unchanged. */
 export interface PostDraft {

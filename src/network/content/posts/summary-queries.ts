@@ -1,9 +1,9 @@
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import { threadOf } from '../threads/rules.ts';
-import { createPostLoader } from '../../model/post-loader.ts';
-import { sharedStatement } from '../../model/shared-statement.ts';
-import type { PostSummary } from '../../model/summaries.ts';
+import { createPostLoader } from '../../model/loaders/post-loader.ts';
+import { sharedStatement } from '../../model/sql/shared-statement.ts';
+import type { PostSummary } from '../../model/rows/summaries.ts';
 
 /** Without `offset 0`, PostgreSQL may hash all of the viewer's rows. */
 const viewerHasRowIn = (table: string) =>

@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { profileImageKinds } from '../../identity/accounts/events.ts';
 import { createdAtOf, editedElsewhereAt } from './history.ts';
 import { isPublicOrUnlisted, isPublic, mentionedHandles, isSilent } from './details.ts';
@@ -7,7 +7,7 @@ import { isErasedPreview } from '../link-previews/events.ts';
 import { siteImageOwner } from '../../instance/about/events.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { changedHandles } from '../edits/events.ts';
-import { isRemoteImage, uploadsAmong } from '../../model/image.ts';
+import { isRemoteImage, uploadsAmong } from '../../model/values/image.ts';
 import { tagKeysOf } from '../../../text/tags.ts';
 import { publicTagsOf } from './parts.ts';
 

@@ -1,6 +1,6 @@
 import type { Order } from '../../../projections/pages.ts';
-import { live } from '../../model/live-schema.ts';
-import { mergeByPlace } from '../../model/merge-by-place.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { mergeByPlace } from '../../model/sql/merge-by-place.ts';
 
 // The index of `hashtags` lists the local and the remote uses of a hashtag separately. A query in the order of `place` must read both lists.
 

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import { loadOrWait } from '../../model/read-your-writes.ts';
 import { fail, type Failure, type IdempotentInput, type Result } from '../../model/result.ts';
 import { findReplyAddressees, type Mentioning } from '../threads/addressees.ts';
@@ -10,10 +10,10 @@ import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
 import { canQuote } from '../quotes/policy.ts';
 import { checkReach } from '../../identity/privacy/reach.ts';
-import { type PostChannel, parseChannelId } from '../../model/channel.ts';
+import { type PostChannel, parseChannelId } from '../../model/values/channel.ts';
 import { checkMembership, checkReader, findChannelToPostIn } from '../channels/service/access.ts';
 import type { PostOptions } from './input.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 
 /** A post that a new post replies to or quotes. It has no fields if the new post does neither. */

@@ -2,7 +2,7 @@ import { accept, defineCommand, reject, type EventHandlers } from '../../../acto
 import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import type { PostsState } from '../posts/commands.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 
 interface QuotesState {
   revokedQuotes: IdSet | undefined;

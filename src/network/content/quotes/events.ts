@@ -1,9 +1,9 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import type { PostRow } from '../../model/post-row.ts';
-import { isQuotePolicy, type QuotePolicy } from '../../model/quote-policy.ts';
-import { keepRestriction } from '../../model/undo-rule.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
+import { isQuotePolicy, type QuotePolicy } from '../../model/values/quote-policy.ts';
+import { keepRestriction } from '../../model/declarations/undo-rule.ts';
 
 const keepStricterDefault = keepRestriction('privacy setting', {
   types: ['DefaultQuotePolicyChosen'],

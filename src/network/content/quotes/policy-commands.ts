@@ -1,7 +1,7 @@
 import { accept, defineCommand, reject, type EventHandlers } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import { isQuotePolicy, isQuoteRestriction } from '../../model/quote-policy.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
+import { isQuotePolicy, isQuoteRestriction } from '../../model/values/quote-policy.ts';
 import type { PostsState, QuoteDefaultState } from '../posts/commands.ts';
 
 const setQuotePolicy = defineCommand('SetQuotePolicy', {

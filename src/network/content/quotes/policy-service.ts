@@ -2,7 +2,7 @@ import { viewerOf } from '../../../gateway/context.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
 import { findPost } from '../../model/lookups.ts';
-import type { QuotePolicy } from '../../model/quote-policy.ts';
+import type { QuotePolicy } from '../../model/values/quote-policy.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import { fail, toResult, type IdempotentInput, type Result } from '../../model/result.ts';
 import type { PostActionInput } from '../posts/input.ts';

@@ -1,7 +1,7 @@
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostRow } from '../../model/post-row.ts';
-import type { QuotePolicy } from '../../model/quote-policy.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
+import type { QuotePolicy } from '../../model/values/quote-policy.ts';
 
 export function quotePolicyOf({ followersOnly, quotePolicy }: PostRow): QuotePolicy {
   return followersOnly ? 'nobody' : (quotePolicy ?? 'everybody');

@@ -1,13 +1,13 @@
-import { createPostLoader } from '../../model/post-loader.ts';
+import { createPostLoader } from '../../model/loaders/post-loader.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPages, type List, type PageRange } from '../../../projections/pages.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { isBlocked, isHidden } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { canViewPost } from '../../visibility/sql.ts';
-import { entryRows } from '../../model/entry-row.ts';
-import type { QuotePolicy } from '../../model/quote-policy.ts';
+import { entryRows } from '../../model/rows/entry-row.ts';
+import type { QuotePolicy } from '../../model/values/quote-policy.ts';
 
 export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
 

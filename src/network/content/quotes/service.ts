@@ -5,13 +5,13 @@ import { toConnection, pageRange, type Connection, type PageArguments } from '..
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
-import { postEdge } from '../../model/edges.ts';
+import { postEdge } from '../../model/rows/edges.ts';
 import { findPost } from '../../model/lookups.ts';
-import { createPageLoader } from '../../model/page-loader.ts';
-import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { createPageLoader } from '../../model/loaders/page-loader.ts';
+import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../model/result.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import { findPostIdAt } from '../posts/position-queries.ts';
 import type { PostResult } from '../posts/result.ts';

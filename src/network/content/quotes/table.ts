@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 

@@ -1,6 +1,6 @@
 import type { UserEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { accept, defineCommand } from '../../../actors/decider.ts';
 

@@ -1,6 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import { withAddedField } from '../../../events/added-field.ts';
 
 // The log may contain reactions that change nothing, such as a second like of the same post. The read models ignore them.

@@ -1,4 +1,4 @@
-import { publicEvent, type PublicEvent } from '../../model/public-event.ts';
+import { publicEvent, type PublicEvent } from '../../model/declarations/public-event.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 
 const fields = { postId: ['string', 'The id of the post.'], authorId: ['string', 'The author of the post.'] } as const;

@@ -1,14 +1,14 @@
 import { readPage, type List, type Page, type PageRange } from '../../../projections/pages.ts';
-import type { PostRow } from '../../model/post-row.ts';
-import { entryRows } from '../../model/entry-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
+import { entryRows } from '../../model/rows/entry-row.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { positionParameter, positionOrNull, unpackPosition, type Position } from '../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import { sharedStatement } from '../../model/shared-statement.ts';
-import type { ViewerReactions } from '../../model/viewer-state.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { sharedStatement } from '../../model/sql/shared-statement.ts';
+import type { ViewerReactions } from '../../model/rows/viewer-state.ts';
 
 /** Returns one result per post, in the same order. */
 export function findViewerReactions(db: Queryable, user: UserId, posts: readonly PostId[]): Promise<ViewerReactions[]> {

@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
 // Reactions to existing posts. A reaction that is recorded after the post's deletion adds no row.

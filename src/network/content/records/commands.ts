@@ -3,8 +3,8 @@ import { accept, defineCommand, reject, type CommandOf, type EventHandlers, type
 import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
-import { isDataJson } from '../../model/data.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { isDataJson } from '../../model/values/data.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import { isCollectionName, isRecordKey, parseRecordId, type RecordKey } from './keys.ts';
 import { createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
 

@@ -1,6 +1,6 @@
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import { parseRecordId, type RecordId } from './keys.ts';
 import { withAddedField } from '../../../events/added-field.ts';
 

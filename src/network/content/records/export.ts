@@ -1,8 +1,8 @@
-import { decodeData, type DataJson } from '../../model/data.ts';
+import { decodeData, type DataJson } from '../../model/values/data.ts';
 import { readBatches, toLines } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { RecordKey } from './keys.ts';
 
 interface ExportedRecord extends RecordKey {

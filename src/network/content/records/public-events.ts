@@ -1,5 +1,5 @@
-import { decodeData } from '../../model/data.ts';
-import { publicEvent } from '../../model/public-event.ts';
+import { decodeData } from '../../model/values/data.ts';
+import { publicEvent } from '../../model/declarations/public-event.ts';
 
 const keyFields = {
   recordId: ['string', 'The id of the record. A key that is deleted and used again gets a new id.'],

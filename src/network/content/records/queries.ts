@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { RecordId, RecordKey } from './keys.ts';
 
 export async function findRecordId(db: Queryable, userId: UserId, { collection, key }: RecordKey): Promise<RecordId | undefined> {

@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 /** The records that have not been deleted. A record outlives its post, because its owner's actor does not learn of that deletion. */
 export const records = readModelTable({

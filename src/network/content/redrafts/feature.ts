@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import type { Feature } from '../../model/feature.ts';
-import { keepRows } from '../../model/recovery.ts';
+import { keepRows } from '../../model/declarations/recovery.ts';
 import { redraftsTable } from './table.ts';
 
 export const redraftsFeature: Feature = {

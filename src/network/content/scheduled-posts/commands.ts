@@ -4,7 +4,7 @@ import { limits } from '../../../config/limits.ts';
 import { postCharges, withoutBystanders } from '../posts/charges.ts';
 import { createPost, postFields, type CreatePost, type postCommands, type PostingState } from '../posts/commands.ts';
 import { parseScheduleId } from './schedule-id.ts';
-import { operatorOnly } from '../../model/operator-flag.ts';
+import { operatorOnly } from '../../model/values/operator-flag.ts';
 
 // Any number of gateways may try to publish a post, and their read models may be stale. Each names the revision that it has read. The
 // author's actor accepts only the current revision, and records the post and the end of its schedule in one commit. A post is therefore

@@ -1,11 +1,11 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import { isPostDetails, type PostDetails, hasChannelOrTopics } from '../posts/details.ts';
 import { eraseContent, isErasedPost } from '../posts/redaction.ts';
 import { parseScheduleId, type ScheduleId } from './schedule-id.ts';
 import { withAddedField } from '../../../events/added-field.ts';
-import type { CarryOver } from '../../model/undo-rule.ts';
+import type { CarryOver } from '../../model/declarations/undo-rule.ts';
 
 const scheduleKey = ({ scheduleId }: { readonly scheduleId: ScheduleId }) => `scheduled ${scheduleId}`;
 

@@ -1,10 +1,10 @@
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { toImageObject } from '../../model/export/images.ts';
-import { decodeData } from '../../model/data.ts';
-import type { Image } from '../../model/image.ts';
+import { decodeData } from '../../model/values/data.ts';
+import type { Image } from '../../model/values/image.ts';
 import { audienceNameOf } from '../posts/details.ts';
 import { selectByAuthor } from './queries.ts';
-import { channelUrl } from '../../model/channel.ts';
+import { channelUrl } from '../../model/values/channel.ts';
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const posts = (await selectByAuthor(source.database, source.user.id)).map(({ scheduledAt, text, parentId, details }) => ({

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { UserErrorCode } from '../../model/user-errors.ts';
 import type { PostDetails } from '../posts/details.ts';
 import type { ScheduleId } from './schedule-id.ts';

@@ -1,5 +1,5 @@
 import type { EventContext } from '../../../projections/tables/table.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 const keyOf = ({ scheduleId }: { readonly scheduleId: string }, { user }: EventContext) => ({ author_id: user, id: scheduleId });
 

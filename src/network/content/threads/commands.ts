@@ -1,7 +1,7 @@
 import { accept, defineCommand, reject } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
 import type { PostsState } from '../posts/commands.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import { parseReplyRule } from './events.ts';
 
 // The gateway has already looked up the post's thread. These commands need no actor state of their own, because the tables tolerate

@@ -1,8 +1,8 @@
 import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { canViewPost, isMeantFor, passesFeedRules } from '../../visibility/sql.ts';
 

@@ -1,5 +1,5 @@
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
 import { exportedPostUrl } from '../posts/export-links.ts';
 

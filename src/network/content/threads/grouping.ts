@@ -1,8 +1,8 @@
 import { comparePositions } from '../../../events/position.ts';
 import type { Connection } from '../../../gateway/connections.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostId } from '../../model/values/post-id.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { hidesIn, noRules } from '../../graph/filters/rules.ts';
 import { ancestorsMax, ancestorsFromCache, ancestorsFromDatabase } from './page-ancestors.ts';
 

@@ -1,11 +1,11 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isHidden } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { isInAudience } from '../../visibility/sql.ts';
 import { isHiddenReply, canHide, canTakePart, starterOf } from './rules.ts';
-import { createPostLoader } from '../../model/post-loader.ts';
+import { createPostLoader } from '../../model/loaders/post-loader.ts';
 
 /** One row of a thread view, from the viewer's perspective. A deleted or unknown post also has a line, which serves as a placeholder. */
 export interface ThreadLine {

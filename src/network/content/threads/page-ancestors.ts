@@ -2,11 +2,11 @@ import type { UserId } from '../../../events/ids.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { passesFeedRules, isMeantFor } from '../../visibility/sql.ts';
 import type { Context } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
-import { sharedStatement } from '../../model/shared-statement.ts';
-import type { HydrationCache } from '../../model/hydration.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
+import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
+import { sharedStatement } from '../../model/sql/shared-statement.ts';
+import type { HydrationCache } from '../../model/ports/hydration.ts';
 
 /** How many ancestors are included with a reply. The author's own posts directly above it do not count. */
 const includedMax = 2;

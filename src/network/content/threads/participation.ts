@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { isInAudience } from '../../visibility/sql.ts';
-import { createPostLoader } from '../../model/post-loader.ts';
+import { createPostLoader } from '../../model/loaders/post-loader.ts';
 
 /** Loads whether the viewer participates in a thread. The key is the thread id, so that all posts of a thread share one query. */
 export const loadParticipation = createPostLoader<{ readonly takesPart: boolean }>(

@@ -1,12 +1,12 @@
 import { readPages, type List, type Page, type PageRange } from '../../../projections/pages.ts';
-import { entryRows } from '../../model/entry-row.ts';
+import { entryRows } from '../../model/rows/entry-row.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostId } from '../../model/values/post-id.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { passesFeedRules, isMeantFor, canViewPost } from '../../visibility/sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { threadOf } from './rules.ts';
 import { readVisibleDescendantIds } from './descendants.ts';

@@ -1,6 +1,6 @@
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { isReply } from '../../model/post-row.ts';
+import { isReply } from '../../model/rows/post-row.ts';
 import { groupPage } from './grouping.ts';
 import { replyRuleByName, replyRuleNames } from './reply-rule.ts';
 import { hideRepliesByAuthor, hideReply, unhideReply } from './service/hide.ts';

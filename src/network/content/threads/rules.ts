@@ -1,5 +1,5 @@
 import { doesFollow, type UserSql } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { canReadChannel, isInAudience } from '../../visibility/sql.ts';
 import { replyAwaitsApproval } from '../interaction-policies/rules.ts';
 

@@ -1,8 +1,8 @@
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { ReplyRule } from './events.ts';
 import { isOutsideChannel, ruleAllows, starterOf, threadOf } from './rules.ts';
-import { createPostLoader } from '../../model/post-loader.ts';
+import { createPostLoader } from '../../model/loaders/post-loader.ts';
 import { forbiddenInteractions } from '../interaction-policies/rules.ts';
 
 /** The thread of a post, from the viewer's perspective. */

@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { isPublicOrUnlisted } from '../posts/details.ts';
 import { notifiedParticipantsOf, rowsIfPostHas } from '../posts/parts.ts';
 

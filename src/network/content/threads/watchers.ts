@@ -3,7 +3,7 @@ import type { Position } from '../../../events/position.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import { TimeSlice } from '../../../gateway/live/time-slice.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { changesAccount, otherUserOf } from '../../model/live/account-events.ts';

@@ -2,7 +2,7 @@ import DataLoader from 'dataloader';
 import type { PostReference, ReadContext, UserReference } from '../../../../bin/extension.d.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import { apiError } from '../../../gateway/errors.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import type { Guard } from './call.ts';
 import { WrongUsage, describeValue } from './failures.ts';
 import type { ExtensionRequest } from './request.ts';

@@ -1,6 +1,6 @@
 import type { PostReference, UserReference } from '../../../../bin/extension.d.ts';
-import type { PostRow } from '../../model/post-row.ts';
-import type { UserRow } from '../../model/user-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
+import type { UserRow } from '../../model/rows/user-row.ts';
 
 /**
  * The posts and users that an extension has received during one request. Only these can be returned to the client, so neither a

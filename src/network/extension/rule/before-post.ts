@@ -4,7 +4,7 @@ import { apiError, hasCode, isApiError, retryAfterMs } from '../../../gateway/er
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { PostDraft, PostRule } from '../../content/posts/rule.ts';
 import type { Context } from '../../model/context.ts';
-import { decodeData } from '../../model/data.ts';
+import { decodeData } from '../../model/values/data.ts';
 import { callExtension } from '../context/call.ts';
 import { WrongUsage, describeValue } from '../context/failures.ts';
 import { createReadContext, errorCodes } from '../context/read-context.ts';

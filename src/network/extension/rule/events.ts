@@ -1,7 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
-import { keepStricter } from '../../model/undo-rule.ts';
+import { keepStricter } from '../../model/declarations/undo-rule.ts';
 
 /** Holds nothing but changes of the required extension, so its last event is the current requirement. */
 export const extensionStream = 'extension' as StreamName;

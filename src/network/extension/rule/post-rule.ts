@@ -3,7 +3,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { PostRule } from '../../content/posts/rule.ts';
 import type { LoadedExtension } from '../module/load.ts';
 import { requirement } from './requirement.ts';
-import type { CurrentSettings } from '../../model/current-settings.ts';
+import type { CurrentSettings } from '../../model/settings/current-settings.ts';
 
 /** Creates a gateway's rule for posts. A missing extension is a retryable error, because another gateway may have it. */
 export async function createPostRule(extension: LoadedExtension | undefined, settings: CurrentSettings): Promise<PostRule> {

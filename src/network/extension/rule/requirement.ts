@@ -1,8 +1,8 @@
 import type { Member } from '../../../actors/cluster/members.ts';
 import type { EventLog } from '../../../events/event-log.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import type { SystemStreamPorts } from '../../model/settings/system-stream.ts';
 import { extensionStream } from './events.ts';
-import { FollowedSetting } from '../../model/site-setting.ts';
+import { FollowedSetting } from '../../model/settings/site-setting.ts';
 import type { LoadedExtension } from '../module/load.ts';
 
 // An extension's rule runs in gateways, so one that was started without the module would accept forbidden posts. The log therefore records

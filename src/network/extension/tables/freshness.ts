@@ -6,7 +6,7 @@ import type { Clock } from '../../../platform/clock.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import type { SchemaName } from '../../../projections/projection.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { extensionProjectionName } from './schemas.ts';
 
 // An extension's tables do not affect readiness, so a gateway receives requests while they are incomplete. Reading them would give wrong

@@ -1,7 +1,7 @@
 import type { Table } from '../../../../bin/extension.d.ts';
 import { limits } from '../../../config/limits.ts';
 import { audienceNameOf } from '../../content/posts/details.ts';
-import { decodeData } from '../../model/data.ts';
+import { decodeData } from '../../model/values/data.ts';
 import type { Changes } from './changes.ts';
 import { columnTypes } from './column-types.ts';
 import { isPlainObject } from '../../../platform/json.ts';

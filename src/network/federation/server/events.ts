@@ -1,7 +1,7 @@
 import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
-import type { CarryOver } from '../../model/undo-rule.ts';
+import type { CarryOver } from '../../model/declarations/undo-rule.ts';
 
 export const serverIdentityStream = 'server-identity' as StreamName;
 

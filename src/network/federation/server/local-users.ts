@@ -1,7 +1,7 @@
 import { parseHandle, userIdOf } from '../../../events/ids.ts';
 import { isLocalOnly } from '../../identity/privacy/reach.ts';
 import { loadOrWait } from '../../model/read-your-writes.ts';
-import type { UserRow } from '../../model/user-row.ts';
+import type { UserRow } from '../../model/rows/user-row.ts';
 import { actorUri, parseActorUri } from '../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from './services.ts';
 import type { NetworkServices } from '../../model/context.ts';

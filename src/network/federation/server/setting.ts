@@ -1,4 +1,4 @@
-import { SiteSetting } from '../../model/site-setting.ts';
+import { SiteSetting } from '../../model/settings/site-setting.ts';
 import { serverIdentityStream, type ServerKeyCreated } from './events.ts';
 
 /** Undefined if the site has never federated. */

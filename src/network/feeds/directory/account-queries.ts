@@ -4,7 +4,7 @@ import { unpackPosition, type Position } from '../../../events/position.ts';
 import { readPage, type List, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import type { Role } from '../../identity/roles/roles.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { moderatedAccountColumns, type ModeratedAccount } from '../../moderation/decisions/accounts.ts';
 import { isDeleted, isInactive, isLimited } from '../../visibility/accounts-sql.ts';
 import { prefixQuery } from '../search/search-users.ts';

@@ -4,8 +4,8 @@ import { unpackPosition, type Position } from '../../../events/position.ts';
 import { readPage, type List, type Order, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
-import { live } from '../../model/live-schema.ts';
-import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
 import { isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 
 // `$3` is the viewer, and `$4` is the number of entries to skip.

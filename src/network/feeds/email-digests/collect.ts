@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import { packEventPosition } from '../../../events/position.ts';
 import { msFromNow } from '../../instance/mail/tables.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { CreateSteps } from '../../model/jobs/log-consumer.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { namedRecipients } from '../notifications/recipients.ts';

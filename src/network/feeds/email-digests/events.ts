@@ -1,6 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { keepRestriction } from '../../model/undo-rule.ts';
+import { keepRestriction } from '../../model/declarations/undo-rule.ts';
 
 const keepUnsubscribed = keepRestriction('canceled email digest', {
   types: ['EmailDigestsChosen'],

@@ -2,7 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { digestCommands } from './commands.ts';
 import { digestEvents } from './events.ts';
 import { digestSubscribers, digestTables } from './tables.ts';
-import { retryWait } from '../../model/state-table.ts';
+import { retryWait } from '../../model/declarations/state-table.ts';
 
 /** Optional email about missed mentions and direct messages. */
 export const emailDigestsFeature: Feature<'emailDigests'> = {

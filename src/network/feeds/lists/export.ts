@@ -1,7 +1,7 @@
 import { csvCell } from '../../model/export/csv.ts';
 import { readBatches, toLines } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { findLists, activeMembersOf } from './queries.ts';
 import { fullAddress } from '../../../text/addresses.ts';
 

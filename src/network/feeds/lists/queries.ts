@@ -2,7 +2,7 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPages, type List, type PageRange } from '../../../projections/pages.ts';
 import { doesFollow, isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
 import { relatedRows } from '../../graph/relationships/user-lists.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { ListId, ReplyPolicy } from './events.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 

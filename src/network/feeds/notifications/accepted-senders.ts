@@ -1,6 +1,6 @@
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
-import { live } from '../../model/live-schema.ts';
-import { readModelTable } from '../../model/table.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 
 /** The exceptions to the privacy setting `strangersApart`. Muting or blocking a sender withdraws the exception. */

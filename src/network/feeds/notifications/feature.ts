@@ -7,7 +7,7 @@ import { notifications } from './table.ts';
 import { acceptedSenders } from './accepted-senders.ts';
 import { notificationCommands } from './commands.ts';
 import { notificationEvents } from './events.ts';
-import { clampPositions } from '../../model/recovery.ts';
+import { clampPositions } from '../../model/declarations/recovery.ts';
 import { recordNotifications } from './of-records.ts';
 import type { ReadWatchers } from './read-watchers.ts';
 

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, positionParameter, type Position } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { notificationKinds, type NotificationKind, type NotificationList } from './notification.ts';
 
 // The notification statements are large, and every connection keeps their plans. All lists and filters therefore share one statement, and

@@ -4,8 +4,8 @@ import { positionOrNull, shifted, unpackPosition, type Position } from '../../..
 import { boundsOf, type PageRange } from '../../../projections/pages.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { hadLeftThread } from '../../content/threads/rules.ts';
-import { live } from '../../model/live-schema.ts';
-import { userColumns, userRow, type UserColumns } from '../../model/user-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { userColumns, userRow, type UserColumns } from '../../model/rows/user-row.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import {
   filterValues,

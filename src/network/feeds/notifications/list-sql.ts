@@ -2,8 +2,8 @@ import type { List, Order } from '../../../projections/pages.ts';
 import { hadLeftThread, isNotificationSuppressed } from '../../content/threads/rules.ts';
 import { hasMutedWord } from '../../graph/filters/queries.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
-import { live } from '../../model/live-schema.ts';
-import { mergeByPlace } from '../../model/merge-by-place.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { mergeByPlace } from '../../model/sql/merge-by-place.ts';
 import {
   blocksDomainOf,
   doesFollow,

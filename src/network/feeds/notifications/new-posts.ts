@@ -1,11 +1,11 @@
-import { mergeByPlace } from '../../model/merge-by-place.ts';
+import { mergeByPlace } from '../../model/sql/merge-by-place.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { hadLeftThread } from '../../content/threads/rules.ts';
 import { postPattern, type PostText } from '../../graph/filters/patterns.ts';
 import { selectHidingPatterns } from '../../graph/filters/queries.ts';
-import { live } from '../../model/live-schema.ts';
-import { clockSkewMsMax, idTimestamp } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { clockSkewMsMax, idTimestamp } from '../../model/values/post-id.ts';
 import { isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
 import { wasNotifiedAt } from './table.ts';
 import { isSilent } from '../../content/posts/details.ts';

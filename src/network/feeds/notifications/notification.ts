@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { Position } from '../../../events/position.ts';
-import type { UserRow } from '../../model/user-row.ts';
+import type { UserRow } from '../../model/rows/user-row.ts';
 import { Edge } from '../../../gateway/connections.ts';
 import type { NotifyingRecord } from './of-records.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';

@@ -1,7 +1,7 @@
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
-import type { DataJson } from '../../model/data.ts';
-import { live } from '../../model/live-schema.ts';
-import { readModelTable } from '../../model/table.ts';
+import type { DataJson } from '../../model/values/data.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 

@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { rowsIfPostHas } from '../../content/posts/parts.ts';
 import type { PostContent } from '../../content/posts/events.ts';
 import { postPattern } from '../../graph/filters/patterns.ts';

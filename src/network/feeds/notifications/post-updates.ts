@@ -1,7 +1,7 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { selectRewordings } from '../../content/polls/versions.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 
 /** The event does not list its recipients. It adds one template row, which `completedBy` expands to one row per recipient. */
 const templateRow =

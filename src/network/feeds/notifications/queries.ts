@@ -1,11 +1,11 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { positionParameter, unpackPosition, positionOrNull, shifted, type Position } from '../../../events/position.ts';
 import { boundsOf, readPage, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { hiddenFrom, isHidden, type UserSql } from '../../visibility/accounts-sql.ts';
-import { userColumns, userRow, type UserColumns } from '../../model/user-row.ts';
-import { live } from '../../model/live-schema.ts';
+import { userColumns, userRow, type UserColumns } from '../../model/rows/user-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { NotificationKind, NotificationRow } from './notification.ts';
 import { notificationsSql, notificationList, type ReaderSql } from './list-sql.ts';
 import { filterValues, noFilter, withoutCleared, type NotificationFilter } from './filter.ts';

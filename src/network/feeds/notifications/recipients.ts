@@ -5,13 +5,13 @@ import { newlyMentioned } from '../../content/edits/events.ts';
 import { isSilent, mentionedHandles, ownerOf } from '../../content/posts/details.ts';
 import type { PostCreated } from '../../content/posts/events.ts';
 import { messageTime } from '../../messaging/direct-messages/events.ts';
-import { live } from '../../model/live-schema.ts';
-import { postTime } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { postTime } from '../../model/values/post-id.ts';
 import { mayNotifyFollowers } from './new-posts.ts';
 import { type Position, positionParameter } from '../../../events/position.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import { isChannelId } from '../../model/channel.ts';
+import { isChannelId } from '../../model/values/channel.ts';
 
 // Whom an event may notify. Subscriptions, Web Push, email and the notification feed all start here. Blocks, mutes, filters and audiences
 // are applied later, when the notification is read with `findNotifications`.

@@ -15,7 +15,7 @@ import {
 } from './service.ts';
 import { isRead } from './read-markers.ts';
 import type { NotifyingRecord } from './of-records.ts';
-import { decodeData } from '../../model/data.ts';
+import { decodeData } from '../../model/values/data.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

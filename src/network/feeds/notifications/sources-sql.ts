@@ -1,5 +1,5 @@
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { isMeantFor } from '../../visibility/sql.ts';
 import type { FilterSql } from './filter.ts';

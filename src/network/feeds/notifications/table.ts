@@ -1,10 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { notifiedParticipantsOf, rowsIfPostHas } from '../../content/posts/parts.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { isSilent } from '../../content/posts/details.ts';
-import { isChannelId } from '../../model/channel.ts';
+import { isChannelId } from '../../model/values/channel.ts';
 
 /** An SQL condition. A like or repost refers to the recipient's own post, and a follow has no post. */
 const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;

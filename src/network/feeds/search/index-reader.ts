@@ -7,7 +7,7 @@ import type { Clock } from '../../../platform/clock.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { runAll, type Database, type Queryable } from '../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { searchProjection, searchSchema } from './projection.ts';
 
 // The search index does not affect readiness, so a gateway receives searches while it is incomplete, stalled or locked. They then fail

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { tokenizeQuery } from '../../../text/search-words.ts';
-import { isReply, type PostRow } from '../../model/post-row.ts';
+import { isReply, type PostRow } from '../../model/rows/post-row.ts';
 import type { PostSearch } from './queries.ts';
 import { authorWord, dayMs, languageTerm, periodTerms, propertyTerms } from './terms.ts';
 

@@ -1,7 +1,7 @@
 import type { Clock } from '../../../platform/clock.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { lifetimeOfRanking, rankTrends, type Ranking } from '../trends/ranking.ts';
 import { CachedValue } from '../../../platform/cached-value.ts';
 import { findRecentAuthors, type RecentAuthors } from '../directory/queries.ts';

@@ -7,9 +7,9 @@ import { spanBits, postSpansSql, postTermsSql } from './tables.ts';
 import { authorWord, prefixTerm } from './terms.ts';
 import { hiddenFrom, isLimited } from '../../visibility/accounts-sql.ts';
 import { isHiddenFromVisitor, passesFeedRules } from '../../visibility/sql.ts';
-import { entryRows } from '../../model/entry-row.ts';
-import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
-import { live } from '../../model/live-schema.ts';
+import { entryRows } from '../../model/rows/entry-row.ts';
+import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { readPagesWithHistory, type HistoryRange } from '../timelines/history-pages.ts';
 
 /** The top results, best first. */

@@ -3,7 +3,7 @@ import { hasCode } from '../../../gateway/errors.ts';
 import { getPost, getPostByUrl } from '../../content/posts/service/read.ts';
 import { getUser } from '../../identity/accounts/service/profile.ts';
 import type { Context } from '../../model/context.ts';
-import type { Resolved } from '../../model/fediverse.ts';
+import type { Resolved } from '../../model/ports/fediverse.ts';
 
 /**
  * Finds the user or post that an address or a URL names. Other servers are contacted only for a logged-in viewer.

@@ -3,7 +3,7 @@ import { plainArray, textArray, type Queryable, type Statement } from '../../../
 import { findUsualSpelling, spellingSampleSize } from '../../../text/entities.ts';
 import { isInactive, isLimited } from '../../visibility/accounts-sql.ts';
 import { mergeTagUses } from '../../content/posts/tagged-sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { rankedResultsMax, toRankedResults, selectWithCheckpoint, type RankedResults, type HashtagRow } from './queries.ts';
 import { isTopicKeySql } from '../../../text/tags.ts';
 

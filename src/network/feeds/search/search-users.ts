@@ -4,9 +4,9 @@ import { plainArray, textArray, type Queryable } from '../../../projections/post
 import type { PopularityCache } from './popular.ts';
 import { userInitialsSql, userWordsSql, hasProfileWords, profileWordsSql } from './tables.ts';
 import { blocksDomainOf, isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
-import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
 import { rankedResultsMax, toRankedResults, selectWithCheckpoint, type RankedResults } from './queries.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 
 interface UserSearch {

@@ -1,13 +1,13 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { table, type EventContext } from '../../../projections/tables/table.ts';
 import { createdAtOf } from '../../content/posts/history.ts';
 import { isPublic } from '../../content/posts/details.ts';
-import { postTime, type PostId } from '../../model/post-id.ts';
+import { postTime, type PostId } from '../../model/values/post-id.ts';
 import type { PostContent, PostCreated } from '../../content/posts/events.ts';
 import { tokenizeForIndex } from '../../../text/search-words.ts';
 import { authorWord, dateTerms, propertyTerms, textTerms } from './terms.ts';
 import type { PostEdited } from '../../content/edits/events.ts';
-import type { LinkPreview } from '../../model/link-preview.ts';
+import type { LinkPreview } from '../../model/values/link-preview.ts';
 
 // The search index for posts and users. Each post has one row with all its words. One row per word would take three times as long to write,
 // and four times the space.

@@ -2,12 +2,12 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { doesFollow, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
 import { moderationRecord } from '../../moderation/record/table.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
-import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
-import { isChannel } from '../../model/channel.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
+import { isChannel } from '../../model/values/channel.ts';
 
 // Each source reads a bounded number of rows, however large the site is. In all queries, `$1` is the viewer or null.
 

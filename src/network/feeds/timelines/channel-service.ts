@@ -5,9 +5,9 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import { canRead, findCurrentView } from '../../content/channels/service/access.ts';
 import { emptyConnection, viewerCanRead } from '../../content/channels/service/read.ts';
 import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
-import type { ChannelRow } from '../../model/channel.ts';
+import type { ChannelRow } from '../../model/values/channel.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import type { CountsOption } from './service.ts';
 import type { PostStream } from './subscriptions/live-feed.ts';
 

@@ -1,11 +1,11 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { Position } from '../../../events/position.ts';
-import { rowWithCounts, type PostAndAuthorCounts, type PostRow } from '../../model/post-row.ts';
-import type { UserRow } from '../../model/user-row.ts';
+import { rowWithCounts, type PostAndAuthorCounts, type PostRow } from '../../model/rows/post-row.ts';
+import type { UserRow } from '../../model/rows/user-row.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { postEdge, MemoizedEdge } from '../../model/edges.ts';
-import type { ResolvedPost } from '../../model/resolved-post.ts';
+import { postEdge, MemoizedEdge } from '../../model/rows/edges.ts';
+import type { ResolvedPost } from '../../model/rows/resolved-post.ts';
 import { tagKeysOf, withEveryoneTag } from '../../../text/tags.ts';
 
 /** The fields of the user's row that the event changes. */

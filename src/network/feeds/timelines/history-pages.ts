@@ -2,8 +2,8 @@ import type { LogId } from '../../../events/ids.ts';
 import { positionParameter, positionOrNull, type Position } from '../../../events/position.ts';
 import type { Page, PageRange } from '../../../projections/pages.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 
 // Profiles and search results have two sections: regular entries in log order, then imported history by the time it was written.
 // A cursor is a log position in both, because Mastodon clients paginate by the id of a post. `history_dates` tells which section it is in.

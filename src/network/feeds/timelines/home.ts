@@ -1,14 +1,14 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPage, type List, type Page, type PageRange } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { allHiddenFrom, isMutedOrBlocked, isInactive } from '../../visibility/accounts-sql.ts';
 import { passesMutesAndBlocks, passesFeedRules, isWithheld, isListedFor } from '../../visibility/sql.ts';
-import { entryRows } from '../../model/entry-row.ts';
-import { live } from '../../model/live-schema.ts';
+import { entryRows } from '../../model/rows/entry-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { selectTaggedEntries } from '../../content/posts/tagged-sql.ts';
 import { selectHiddenReposters } from '../../graph/follow-options/queries.ts';
-import { isChannel } from '../../model/channel.ts';
+import { isChannel } from '../../model/values/channel.ts';
 import { everyoneTag } from '../../../text/tags.ts';
 
 // The home timeline in SQL. rules.ts selects the same entries for memory and subscriptions. Whether an entry appears depends on the

@@ -1,9 +1,9 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPage, readPages, type List, type Page, type PageRange } from '../../../projections/pages.ts';
 import { hiddenFrom, isBlocked, type UserSql } from '../../visibility/accounts-sql.ts';
-import { entryRows } from '../../model/entry-row.ts';
-import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
-import { live } from '../../model/live-schema.ts';
+import { entryRows } from '../../model/rows/entry-row.ts';
+import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { isMeantFor, canViewPost, passesMutesAndBlocks, canReadChannel } from '../../visibility/sql.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { selectGroupPosts } from '../../content/group-posts/queries.ts';

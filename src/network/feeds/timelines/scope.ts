@@ -1,7 +1,7 @@
 import { isListedFor } from '../../visibility/sql.ts';
 import { hasMedia } from '../../content/posts/tables.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 
 /** Whose posts a public timeline contains. */

@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 // These tables record removals, which the other tables do not retain. A client that resumes a subscription needs them to catch up.
 

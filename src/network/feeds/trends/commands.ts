@@ -1,7 +1,7 @@
 import { accept, defineCommand } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
 import { parseHashtag } from '../../../text/entities.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import { isTrendKind } from './events.ts';
 
 /** The gateway has checked that the user is a staff member. */

@@ -1,8 +1,8 @@
 import { limits } from '../../../config/limits.ts';
 import type { Lifetime } from '../../../platform/cached-value.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { canPostTrend, isCountedAccount, isRemoved } from './rules.ts';
 import { isTopicKeySql } from '../../../text/tags.ts';
 

@@ -1,5 +1,5 @@
 import { hasChosen } from '../../identity/privacy/table.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { isInactive, isLimited, type UserSql } from '../../visibility/accounts-sql.ts';
 import type { TrendKind } from './events.ts';
 

@@ -1,5 +1,5 @@
 import { parseHashtag } from '../../../text/entities.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import type { Trend } from './events.ts';
 
 /** A removal covers all spellings of a hashtag. */

@@ -1,8 +1,8 @@
 import type { Feature } from '../../model/feature.ts';
 import { webPushTables } from './tables.ts';
 import type { WebPush } from './web-push.ts';
-import { keepRows } from '../../model/recovery.ts';
-import { retryWait } from '../../model/state-table.ts';
+import { keepRows } from '../../model/declarations/recovery.ts';
+import { retryWait } from '../../model/declarations/state-table.ts';
 
 export const webPushFeature: Feature = {
   state: {

@@ -5,7 +5,7 @@ import { plainArray, type Queryable } from '../../../projections/postgres/databa
 import type { Language } from '../../../i18n/text.ts';
 import { isRevoked } from '../../identity/accounts/ended-sessions.ts';
 import type { QueueDefinition } from '../../instance/delivery/queue.ts';
-import type { PushMessage } from '../../model/push-notifier.ts';
+import type { PushMessage } from '../../model/ports/push-notifier.ts';
 import type { Subscription } from './subscriptions.ts';
 
 /** Undelivered notifications are dropped after a day. */

@@ -15,7 +15,7 @@ import { createOutcomeHandler, type OutcomePorts } from './outcomes.ts';
 import { cleanUp, enqueue, pushQueue, pushTimeoutMs, hasSubscriptions, type QueuedPush } from './queue.ts';
 import type { PushSender } from './send.ts';
 import { readKeys } from './keys.ts';
-import type { PushNotifier } from '../../model/push-notifier.ts';
+import type { PushNotifier } from '../../model/ports/push-notifier.ts';
 import type { OutboundGate } from '../../instance/outbound/gate.ts';
 
 // Every gateway turns new events into rows of a shared queue (collect.ts), and sends the rows that it leases. The content is read at send

@@ -1,7 +1,7 @@
 import { toLines } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { renderPages } from '../../model/export/pages.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { addressLine, relatedUsers, userLink } from '../relationships/export-users.ts';
 

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 /** When the viewer's mute of each user expires. Null if the mute is permanent or does not exist. */
 export async function findMuteExpiries(db: Queryable, viewer: UserId, others: readonly UserId[]): Promise<(number | null)[]> {

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { findStricter, switchedBy, type AnyEvent, type Restriction } from '../../model/undo-rule.ts';
+import { findStricter, switchedBy, type AnyEvent, type Restriction } from '../../model/declarations/undo-rule.ts';
 
 const otherOf = (event: AnyEvent) => (event['blockedId'] ?? event['followerId'] ?? event['mutedId']) as UserId;
 

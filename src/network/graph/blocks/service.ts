@@ -5,7 +5,7 @@ import { viewerOf } from '../../../gateway/context.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
-import { checkStorable } from '../../model/storable.ts';
+import { checkStorable } from '../../model/values/storable.ts';
 import { parseDuration } from '../relationships/mute-duration.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../relationships/service.ts';
 import { findSuspendedByHandle, listSuspended, type SuspendedAccount, type SuspendedRelation } from '../relationships/suspended.ts';

@@ -1,6 +1,6 @@
 import { defineEvent, type DomainEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { keepRestriction, switchedBy } from '../../model/undo-rule.ts';
+import { keepRestriction, switchedBy } from '../../model/declarations/undo-rule.ts';
 
 const keepBlocked = keepRestriction('blocked domain', { ...switchedBy('DomainBlocked', 'DomainUnblocked'), per: 'domain' });
 

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 
 // A server's accounts can have addresses at another domain. Whichever of the two a member blocks, nothing private goes to that server.

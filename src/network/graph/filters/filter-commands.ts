@@ -2,7 +2,7 @@ import { accept, defineCommand, reject, type CommandOf, type Decision, type Even
 import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
-import { operatorOnly } from '../../model/operator-flag.ts';
+import { operatorOnly } from '../../model/values/operator-flag.ts';
 import { isFilterId, type Filter } from './filter.ts';
 import { parseFilter, parseKeyword, parseSettings, parseStoredKeyword } from './parse-filter.ts';
 

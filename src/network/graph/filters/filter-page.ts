@@ -1,7 +1,7 @@
 import type { Connection } from '../../../gateway/connections.ts';
 import { limits } from '../../../config/limits.ts';
 import type { PageRange } from '../../../projections/pages.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 
 export type Posts = Connection<PostRow>;
 export type ReadPosts = (range: PageRange) => Promise<Posts>;

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { MigrationServices } from '../../model/row-migration/row-migration.ts';
 import { migrateKeyNow } from '../../model/row-migration/migrate-keys.ts';
 import { wordGroupsMigration } from './migration.ts';

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { hashToNumericId } from '../../model/numeric-ids.ts';
+import { hashToNumericId } from '../../model/values/numeric-ids.ts';
 import { filterContexts, type Filter } from './filter.ts';
 import type { CreateFilter } from './filter-commands.ts';
 import { findRules } from './queries.ts';

@@ -6,7 +6,7 @@ import { comparePositions, type Position } from '../../../events/position.ts';
 import { LargeMap } from '../../../platform/collections/large-collections.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { filterEventTypes } from './events.ts';
 import type { FilterContext } from './filter.ts';
 import { filterPage, type Posts, type ReadPosts } from './filter-page.ts';

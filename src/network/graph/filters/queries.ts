@@ -1,8 +1,8 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { postPattern } from './patterns.ts';
 import type { Rules } from './rules.ts';
 

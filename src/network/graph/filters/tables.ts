@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import type { FilterKeywordSaved, FilterSaved } from './events.ts';
 import { toPattern, keywordPattern } from './patterns.ts';

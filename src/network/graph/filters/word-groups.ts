@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { hashToNumericId } from '../../model/numeric-ids.ts';
+import { hashToNumericId } from '../../model/values/numeric-ids.ts';
 import { toStablePattern } from './patterns.ts';
 
 // Before event generation 5, a filter was a titled group of muted words, stored in `app_notes`. Such a word group keeps working until

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { doesFollow, type UserSql } from '../../visibility/accounts-sql.ts';
 import { hasRequested } from '../follow-requests/queries.ts';
 import { followOptionNames, type FollowOptions } from './events.ts';

@@ -1,5 +1,5 @@
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { follows } from '../follows/table.ts';
 
 /**

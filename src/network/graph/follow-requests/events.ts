@@ -1,6 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { inChannel, keepRestriction, switchedBy } from '../../model/undo-rule.ts';
+import { inChannel, keepRestriction, switchedBy } from '../../model/declarations/undo-rule.ts';
 import { keepShutOut } from '../blocks/recovery.ts';
 
 // These events are appended to the followee's stream. The follower's stream has `UserFollowed`, for both a follow and a follow request.

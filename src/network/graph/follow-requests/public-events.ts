@@ -1,4 +1,4 @@
-import { publicEvent } from '../../model/public-event.ts';
+import { publicEvent } from '../../model/declarations/public-event.ts';
 
 export const followRequestPublicEvents = [
   ...(['AccountLocked', 'AccountUnlocked'] as const).map((from) =>

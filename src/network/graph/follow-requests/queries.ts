@@ -3,7 +3,7 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { positionParameter, positionOrNull, type Position } from '../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 /** An SQL condition: a follow request is pending. */
 export const hasRequested = (follower: UserSql, followee: UserSql): string =>

@@ -1,4 +1,4 @@
-import { readModelTable, type ReadModelTable } from '../../model/table.ts';
+import { readModelTable, type ReadModelTable } from '../../model/declarations/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { matchEventUser } from '../../identity/accounts/table.ts';
 import { follows } from '../follows/table.ts';

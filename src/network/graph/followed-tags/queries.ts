@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Hashtag } from '../../../text/entities.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 /** Most recently followed first. */
 export function findFollowedTags(db: Queryable, user: UserId) {

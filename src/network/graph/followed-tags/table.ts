@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { toTagKey } from './events.ts';
 
 /** `tag` is the normalized key, as in `hashtags`. Public posts with a followed hashtag appear in the user's home timeline. */

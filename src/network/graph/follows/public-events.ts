@@ -1,6 +1,6 @@
-import { publicEvent } from '../../model/public-event.ts';
+import { publicEvent } from '../../model/declarations/public-event.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
-import { isChannelId } from '../../model/channel.ts';
+import { isChannelId } from '../../model/values/channel.ts';
 
 export const followPublicEvents = [
   publicEvent({

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
-import { isChannel } from '../../model/channel.ts';
+import { isChannel } from '../../model/values/channel.ts';
 
 /**
  * Current follows, which include the memberships of channels. A block removes follows in both directions and prevents new ones. For pending follows, see

@@ -1,7 +1,7 @@
 import { readBatches, toLines } from '../../model/export/batches.ts';
 import { csvCell } from '../../model/export/csv.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { fullAddress } from '../../../text/addresses.ts';
 
 /** Notes about suspended accounts are included, because they are the author's own words. */

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 /** Returns the author's note about each user, in the order of `otherIds`. */
 export async function findPrivateNotes(db: Queryable, authorId: UserId, otherIds: readonly UserId[]): Promise<(string | null)[]> {

@@ -8,7 +8,7 @@ import { normalizeNewlines } from '../../../text/newlines.ts';
 import { hasMoreGraphemes } from '../../../text/visible-text.ts';
 import type { Context } from '../../model/context.ts';
 import { fail, toResult, type Result } from '../../model/result.ts';
-import { checkStorable } from '../../model/storable.ts';
+import { checkStorable } from '../../model/values/storable.ts';
 import type { OtherUserInput } from '../relationships/service.ts';
 import { findActiveOrSuspended } from '../relationships/suspended.ts';
 import { findPrivateNotes } from './queries.ts';

@@ -1,7 +1,7 @@
 import { html, type Content } from '../../../platform/html.ts';
 import { readBatches } from '../../model/export/batches.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { fullAddress } from '../../../text/addresses.ts';
 

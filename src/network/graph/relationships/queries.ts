@@ -1,9 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { hasRequested } from '../follow-requests/queries.ts';
-import { sharedStatement } from '../../model/shared-statement.ts';
-import type { Relation } from '../../model/viewer-state.ts';
+import { sharedStatement } from '../../model/sql/shared-statement.ts';
+import type { Relation } from '../../model/rows/viewer-state.ts';
 
 /** The viewer's relationship with each of `others`, in the same order. */
 export function findRelations(db: Queryable, viewer: UserId | null, others: readonly UserId[]): Promise<Relation[]> {

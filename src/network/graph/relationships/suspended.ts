@@ -3,7 +3,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { findUserId, parseUserInput } from '../../model/lookups.ts';
 import type { Context } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { hasRequested } from '../follow-requests/queries.ts';
 import { doesFollow } from '../../visibility/accounts-sql.ts';
 

@@ -1,12 +1,12 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { unpackPosition, type Position } from '../../../events/position.ts';
 import { readPages, type List, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive, isBlocked } from '../../visibility/accounts-sql.ts';
-import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
-import { live } from '../../model/live-schema.ts';
-import { isChannel } from '../../model/channel.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { isChannel } from '../../model/values/channel.ts';
 import { isShutOutOfChannel } from '../../visibility/sql.ts';
 
 /** The lists of users that belong to a user, a post or a channel. */

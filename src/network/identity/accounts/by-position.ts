@@ -1,8 +1,8 @@
 import { positionParameter, type Position } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Context } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
-import type { UserRow } from '../../model/user-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { UserRow } from '../../model/rows/user-row.ts';
 
 // These lookups serve APIs that identify users by the log position of their registration, as the Mastodon API does.
 

@@ -11,11 +11,11 @@ import {
 } from '../../../actors/decider.ts';
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import { hasValidDetails, profileDetailsOf, type ProfileDetails } from './profile-details.ts';
-import { operatorOnly, type OperatorFlag } from '../../model/operator-flag.ts';
+import { operatorOnly, type OperatorFlag } from '../../model/values/operator-flag.ts';
 import { areProfileImages, type ProfileImages } from './events.ts';
 import { parseExternalId } from '../external-users/external-id.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
-import { isDataJson } from '../../model/data.ts';
+import { isDataJson } from '../../model/values/data.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
 import { everyoneTag } from '../../../text/tags.ts';
 

@@ -1,5 +1,5 @@
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 /**
  * SQL condition on a `starling.sessions` row: an event has revoked the session. Deleting rows is not enough, because a process may crash

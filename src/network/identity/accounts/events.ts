@@ -1,12 +1,12 @@
 import { defineEvent, isText } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { isOperatorField, operatorField, type OperatorFlag } from '../../model/operator-flag.ts';
+import { isOperatorField, operatorField, type OperatorFlag } from '../../model/values/operator-flag.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { hasValidDetails, profileDetailsOf, type ProfileDetails } from './profile-details.ts';
-import { eraseImage, isImage, isErasedImage, type Image } from '../../model/image.ts';
+import { eraseImage, isImage, isErasedImage, type Image } from '../../model/values/image.ts';
 import { wholeStream, type RedactionRule } from '../../../events/redaction-rules.ts';
 import { parseHandle } from '../../../events/ids.ts';
-import { inChannel } from '../../model/undo-rule.ts';
+import { inChannel } from '../../model/declarations/undo-rule.ts';
 import { keepChannelClosed } from './recovery.ts';
 
 /** Omitted fields are unchanged. */

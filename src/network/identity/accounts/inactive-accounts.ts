@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 /** Suspended and deleted accounts, which are hidden from other users. */
 export const inactiveAccounts = readModelTable({

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf, type GatewayServices } from '../../../gateway/context.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { isCommandLine, type Caller } from '../roles/caller.ts';

@@ -1,10 +1,10 @@
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible, shorten } from '../../../text/visible-text.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
-import type { ProfileField } from '../../model/user-row.ts';
+import type { ProfileField } from '../../model/rows/user-row.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
-import { checkStorable } from '../../model/storable.ts';
-import { lengthMessage } from '../../model/length-message.ts';
+import { checkStorable } from '../../model/values/storable.ts';
+import { lengthMessage } from '../../model/values/length-message.ts';
 
 /** Line breaks, control characters and bidirectional controls. A name must not affect the surrounding text. */
 const forbiddenInName = /[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u2069]/u;

@@ -1,7 +1,7 @@
 import { isStorable } from '../../../actors/decider.ts';
 import { isRecord } from '../../../platform/json.ts';
-import type { ProfileField } from '../../model/user-row.ts';
-import { isDataJson, type DataJson } from '../../model/data.ts';
+import type { ProfileField } from '../../model/rows/user-row.ts';
+import { isDataJson, type DataJson } from '../../model/values/data.ts';
 
 /** Omitted properties are unchanged. `fields` replaces the whole list. Only the product's server writes `data`, and null removes it. */
 export type ProfileDetails = { readonly fields?: readonly ProfileField[]; readonly bot?: boolean; readonly data?: DataJson | null };

@@ -1,6 +1,6 @@
-import { emptyPublicEvent, publicEvent } from '../../model/public-event.ts';
+import { emptyPublicEvent, publicEvent } from '../../model/declarations/public-event.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
-import { decodeData } from '../../model/data.ts';
+import { decodeData } from '../../model/values/data.ts';
 
 export const accountPublicEvents = [
   publicEvent({

@@ -2,8 +2,8 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
-import { live } from '../../model/live-schema.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { KeptLoginMethods } from './login-methods.ts';
 
 export interface Credentials {

@@ -1,4 +1,4 @@
-import { findStricter, switchedBy, type Restriction } from '../../model/undo-rule.ts';
+import { findStricter, switchedBy, type Restriction } from '../../model/declarations/undo-rule.ts';
 
 const suspension = switchedBy('AccountSuspended', 'AccountRestored');
 

@@ -4,7 +4,7 @@ import type { SessionSummary } from '../../../gateway/sessions/sessions.ts';
 import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { loadUserAt, waitForLogTail } from '../../model/read-your-writes.ts';
-import { profileUrl, joinedAt } from '../../model/user-row.ts';
+import { profileUrl, joinedAt } from '../../model/rows/user-row.ts';
 import type { OpenedSession } from './open-session.ts';
 import { deleteAccount } from './service/delete.ts';
 import { createLoginLink, loginByLink } from './service/login-links.ts';
@@ -12,7 +12,7 @@ import { changePassword, hasPassword, reauthenticateByPassword, removePassword }
 import { getUser, getViewer, updateProfile } from './service/profile.ts';
 import { createRecoveryCode, getRecoveryCodeDate, recoverAccount } from './service/recovery.ts';
 import { endSession, listSessions, login, logout, logoutEverywhere } from './service/sessions.ts';
-import { decodeData } from '../../model/data.ts';
+import { decodeData } from '../../model/values/data.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

@@ -1,5 +1,5 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { hostOfHandle } from '../../../text/addresses.ts';
 

@@ -1,7 +1,7 @@
 import { accept, defineCommand, type EventHandlers } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
 import { languageOfTag } from '../../../i18n/text.ts';
-import { operatorOnly } from '../../model/operator-flag.ts';
+import { operatorOnly } from '../../model/values/operator-flag.ts';
 import { isRevision } from './events.ts';
 
 /** A wire limit in UTF-16 code units. It covers everything that the gateway accepts. */

@@ -4,7 +4,7 @@ import { emailCommands } from './commands.ts';
 import { emailEvents } from './events.ts';
 import { addressMigration } from './outbox.ts';
 import { addressesTable, addressOutbox, addressTrustColumn, emailAddresses } from './table.ts';
-import { isBy } from '../../model/recovery.ts';
+import { isBy } from '../../model/declarations/recovery.ts';
 
 export const emailFeature: Feature<'email'> = {
   events: emailEvents,

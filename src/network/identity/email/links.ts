@@ -4,7 +4,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Random } from '../../../platform/random.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
 import { msFromNow } from '../../instance/mail/tables.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';

@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import { nearestLanguage } from '../../instance/mail/recipient.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { recordOrDefer, type OutboxPorts } from '../../model/outbox-relay.ts';
 import type { RowMigration } from '../../model/row-migration/row-migration.ts';
 import type { ConfirmedAddress } from './events.ts';

@@ -2,7 +2,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { ConfirmedAddress } from './events.ts';
 
 // A read model that is being rebuilt contains former addresses. Wait for the end of the log before you rely on these queries.

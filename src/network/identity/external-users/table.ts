@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 /** A deleted account keeps its row without the id, so that the event feed can still find the link in the log. */
 export const externalUsers = readModelTable({

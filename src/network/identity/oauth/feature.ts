@@ -3,7 +3,7 @@ import { appNotesTable, legacyAppNotesIndex } from './app-state-table.ts';
 import { oauthEvents, appStreamOf } from './events.ts';
 import { appMigration } from './outbox.ts';
 import { authorizedApps, oauthTables, appOutbox, idleAppColumns, codeRedemptionsTable } from './tables.ts';
-import { keepRows } from '../../model/recovery.ts';
+import { keepRows } from '../../model/declarations/recovery.ts';
 
 export const oauthFeature: Feature<'oauth'> = {
   events: oauthEvents,

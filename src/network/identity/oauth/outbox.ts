@@ -1,5 +1,5 @@
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { recordOrDefer, type OutboxPorts } from '../../model/outbox-relay.ts';
 import type { RowMigration } from '../../model/row-migration/row-migration.ts';
 import { appStreamOf, type AppAuthorized } from './events.ts';

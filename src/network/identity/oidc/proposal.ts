@@ -3,7 +3,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseName } from '../accounts/names.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { normalize } from '../../../text/normalize.ts';
 
 type Claims = Readonly<Record<string, unknown>>;

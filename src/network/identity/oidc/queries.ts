@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 /** Earlier releases could link one identity to several accounts. The first in the log owns it. */
 export async function findOwner(db: Queryable, identity: string): Promise<UserId | undefined> {

@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { matchEventUser } from '../accounts/table.ts';
 
 /** Links users to their identities at the identity provider. */

@@ -11,7 +11,7 @@ import type { Context } from '../../model/context.ts';
 import { parseHandleInput } from '../../model/lookups.ts';
 import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
 import { fail, type Result } from '../../model/result.ts';
-import { checkStorable } from '../../model/storable.ts';
+import { checkStorable } from '../../model/values/storable.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { openSession, type SessionResult } from '../accounts/open-session.ts';
 import { findCredentials, type Credentials } from '../accounts/queries.ts';

@@ -1,5 +1,5 @@
 import { accept, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
+import type { OperatorFlag } from '../../model/values/operator-flag.ts';
 import type { DefaultChosen } from './events.ts';
 import { onDefaultChosen, parseSetting, toEvent, toSetting, type Setting } from './setting.ts';
 

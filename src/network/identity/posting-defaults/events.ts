@@ -1,6 +1,6 @@
 import { defineEvent, type DomainEvent, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { keepRestriction } from '../../model/undo-rule.ts';
+import { keepRestriction } from '../../model/declarations/undo-rule.ts';
 
 const languageKey = () => 'default language';
 

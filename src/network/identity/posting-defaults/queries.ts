@@ -1,7 +1,7 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import { userStreamOf, type UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { isDefaultChosen } from './events.ts';
 import { legacyDefaults } from './legacy-rows.ts';
 import { parseSetting, toSetting, type Setting } from './setting.ts';

@@ -1,6 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { keepRestriction } from '../../model/undo-rule.ts';
+import { keepRestriction } from '../../model/declarations/undo-rule.ts';
 
 /**
  * All are off by default. `strangersApart` filters notifications from strangers, `hidesReadMarks` turns off read receipts, `localOnly` opts out of

@@ -4,7 +4,7 @@ import { parseHandleInput } from '../../model/lookups.ts';
 import { attemptKeyOf } from '../accounts/check-password.ts';
 import { noPassword } from '../accounts/login-methods.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { latestAddresses } from '../email/queries.ts';
 import { findApplication, type Application } from './applications.ts';
 

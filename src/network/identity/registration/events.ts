@@ -2,7 +2,7 @@ import { defineEvent } from '../../../events/event-types.ts';
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
 import { registrationModes, type RegistrationMode } from './mode-cache.ts';
-import { keepStricter } from '../../model/undo-rule.ts';
+import { keepStricter } from '../../model/declarations/undo-rule.ts';
 
 /** Holds nothing but changes of the registration mode, so its last event is the current mode. */
 export const registrationStream = 'registration' as StreamName;

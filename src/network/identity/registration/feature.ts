@@ -6,7 +6,7 @@ import { invitationEvents, invitationStreamOf } from './invitations/events.ts';
 import { invitationMigration } from './invitations/outbox.ts';
 import { invitationTables } from './invitations/tables.ts';
 import { registrationTables, originColumns, applicationOrder } from './tables.ts';
-import { keepIfCreatedBy, isBy } from '../../model/recovery.ts';
+import { keepIfCreatedBy, isBy } from '../../model/declarations/recovery.ts';
 import { recordedMode, type RegistrationModeStore } from './mode-store.ts';
 
 /** A refused application is kept only so that its applicant can see the refusal at login. */

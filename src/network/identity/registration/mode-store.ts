@@ -1,8 +1,8 @@
 import type { Queryable, Database } from '../../../projections/postgres/database.ts';
 import { registrationStream } from './events.ts';
 import { readCachedMode, writeCachedMode, type RegistrationMode } from './mode-cache.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
-import { SiteSetting } from '../../model/site-setting.ts';
+import type { SystemStreamPorts } from '../../model/settings/system-stream.ts';
+import { SiteSetting } from '../../model/settings/site-setting.ts';
 
 // The registration mode is the last event of its stream, and the row of `mode-cache.ts` caches it. As long as the stream is empty, the row
 // decides, because version 0.2.0 stored only the row.

@@ -1,5 +1,5 @@
 import { viewerOf } from '../../../gateway/context.ts';
-import { rethrowAsApiError } from '../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { fail } from '../../model/result.ts';

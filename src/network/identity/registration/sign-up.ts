@@ -5,7 +5,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import { parseClientCommandId, sendCommand } from '../../../gateway/send-command.ts';
 import { parseText } from '../../instance/about/text-input.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toFailure, type Result } from '../../model/result.ts';
 import type { Position } from '../../../events/position.ts';

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { FollowedSetting } from '../../model/site-setting.ts';
+import { FollowedSetting } from '../../model/settings/site-setting.ts';
 import { operatorsStream } from './events.ts';
 
 /** The operators whose role is stored in the log. */

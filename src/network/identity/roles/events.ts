@@ -1,7 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
-import { keepRestriction, type CarryOver } from '../../model/undo-rule.ts';
+import { keepRestriction, type CarryOver } from '../../model/declarations/undo-rule.ts';
 
 export const operatorsStream = 'operators' as StreamName;
 

@@ -4,7 +4,7 @@ import { apiError } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 /** Operators come from the event log or `--operators`, and appoint the moderators. `*` gives no one a role. */
 export type Role = 'OPERATOR' | 'MODERATOR';

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import type { SystemStreamPorts } from '../../model/settings/system-stream.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { deleteLinks } from '../email/links.ts';
 import { endInvitation, listInvitations } from '../registration/invitations/store.ts';

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { rethrowAsApiError } from '../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, type Failure, type Result } from '../../model/result.ts';

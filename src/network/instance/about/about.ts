@@ -1,7 +1,7 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
-import type { CurrentSettings } from '../../model/current-settings.ts';
-import type { AnyFollowedSetting } from '../../model/site-setting.ts';
+import type { CurrentSettings } from '../../model/settings/current-settings.ts';
+import type { AnyFollowedSetting } from '../../model/settings/site-setting.ts';
 import { daysUntilErased, scheduleFor, scheduleSetting } from '../erasure/schedule.ts';
 import { aboutSetting, accentSetting, coverSetting, logoSetting, type About } from './settings.ts';
 

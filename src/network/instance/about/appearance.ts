@@ -1,7 +1,7 @@
 import { badUserInput } from '../../../gateway/errors.ts';
-import { rethrowAsApiError } from '../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 import type { Context } from '../../model/context.ts';
-import type { Image } from '../../model/image.ts';
+import type { Image } from '../../model/values/image.ts';
 import { requireOperator } from '../../model/operators.ts';
 import { fail, type Result } from '../../model/result.ts';
 import { claimImage } from '../media/service/claim.ts';

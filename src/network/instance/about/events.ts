@@ -2,7 +2,7 @@ import { defineEvent, isId, isText } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName, UserId } from '../../../events/ids.ts';
 import type { Language } from '../../../i18n/text.ts';
-import { isImage } from '../../model/image.ts';
+import { isImage } from '../../model/values/image.ts';
 import { isColor } from './accent.ts';
 
 /** This stream belongs to no user, so it survives the deletion of an operator's account. */

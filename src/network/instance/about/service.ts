@@ -3,7 +3,7 @@ import { limits } from '../../../config/limits.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { languageNames, type Language } from '../../../i18n/text.ts';
-import { rethrowAsApiError } from '../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 import type { Context } from '../../model/context.ts';
 import { requireOperator } from '../../model/operators.ts';
 import { fail, type Result } from '../../model/result.ts';

@@ -1,4 +1,4 @@
-import { FollowedSetting } from '../../model/site-setting.ts';
+import { FollowedSetting } from '../../model/settings/site-setting.ts';
 import { logoStream, siteStream, type Description } from './events.ts';
 
 export interface About extends Description {

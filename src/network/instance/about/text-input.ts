@@ -1,7 +1,7 @@
 import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { isVisible } from '../../../text/visible-text.ts';
-import { checkStorable } from '../../model/storable.ts';
+import { checkStorable } from '../../model/values/storable.ts';
 
 /** Control characters other than tab and newline, and bidirectional controls that could affect surrounding text. */
 const forbiddenCharacters = /(?![\t\n])[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u2069]/u;

@@ -1,6 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import { deliveryDestinationsTable } from './table.ts';
-import { retryWait, leaseWait } from '../../model/state-table.ts';
+import { retryWait, leaseWait } from '../../model/declarations/state-table.ts';
 
 export const deliveryFeature: Feature = {
   state: {

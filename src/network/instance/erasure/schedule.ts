@@ -1,9 +1,9 @@
 import { limits } from '../../../config/limits.ts';
 import { WrongExpectedVersion, type EventLog } from '../../../events/event-log.ts';
 import type { Clock } from '../../../platform/clock.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import type { SystemStreamPorts } from '../../model/settings/system-stream.ts';
 import { erasureStreams } from './events.ts';
-import { FollowedSetting } from '../../model/site-setting.ts';
+import { FollowedSetting } from '../../model/settings/site-setting.ts';
 
 // The schedule is in the log, so that all nodes and the privacy page agree on it. A log of an earlier release has none.
 

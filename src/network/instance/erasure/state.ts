@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { EventLog } from '../../../events/event-log.ts';
 import { erasureStreams, type ErasureCompleted, type ErasureFailed, type ErasureStarted } from './events.ts';
 import { readSchedule, type ErasureSchedule } from './schedule.ts';
-import { SiteSetting } from '../../model/site-setting.ts';
+import { SiteSetting } from '../../model/settings/site-setting.ts';
 
 type Recorded<Event> = (Event & { readonly commit: number; readonly time: number }) | undefined;
 

@@ -2,7 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { mailErrors } from './errors.ts';
 import type { Mail } from './mail.ts';
 import { mailTables, linkIssuerColumns } from './tables.ts';
-import { retryWait, type StateTable } from '../../model/state-table.ts';
+import { retryWait, type StateTable } from '../../model/declarations/state-table.ts';
 
 export const mailsState: StateTable = {
   name: 'starling.mails',

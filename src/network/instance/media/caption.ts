@@ -1,9 +1,9 @@
 import { badUserInput } from '../../../gateway/errors.ts';
-import { checkStorable } from '../../model/storable.ts';
+import { checkStorable } from '../../model/values/storable.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
-import { isFocus, type Caption } from '../../model/image.ts';
-import { lengthMessage } from '../../model/length-message.ts';
+import { isFocus, type Caption } from '../../model/values/image.ts';
+import { lengthMessage } from '../../model/values/length-message.ts';
 
 export interface CaptionInput {
   readonly description?: string | null | undefined;

@@ -5,7 +5,7 @@ import { storageUseTable } from './quota.ts';
 import { uploadsTable, sweeperRestsIdentity } from './uploads.ts';
 import { transcodesTable } from './clips/transcodes.ts';
 import { limits } from '../../../config/limits.ts';
-import { leaseWait, type StateTable } from '../../model/state-table.ts';
+import { leaseWait, type StateTable } from '../../model/declarations/state-table.ts';
 
 export const uploadsState: StateTable = {
   name: 'starling.uploads',

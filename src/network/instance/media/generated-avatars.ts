@@ -3,7 +3,7 @@ import { MediaError } from '../../../media/image.ts';
 import { drawBird } from '../../../media/plumage.ts';
 import { scaledToMemory } from '../../../platform/machine-memory.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
-import { crops } from '../../model/image.ts';
+import { crops } from '../../model/values/image.ts';
 
 /** Enough for the avatars of about 400 users. */
 const cacheBytesMax = 8 * 2 ** 20;

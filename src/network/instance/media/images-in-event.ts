@@ -1,5 +1,5 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { uploadsAmong, type Image } from '../../model/image.ts';
+import { uploadsAmong, type Image } from '../../model/values/image.ts';
 
 /** The uploads that an event attaches to a post, a direct message or a profile. */
 export const imagesInEvent = (event: DomainEvent): readonly Image[] => uploadsAmong(attachedImages(event));

@@ -15,7 +15,7 @@ import type { Metrics } from '../../../platform/metrics.ts';
 import type { Random } from '../../../platform/random.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import { crops, type Caption, type Image, type Purpose } from '../../model/image.ts';
+import { crops, type Caption, type Image, type Purpose } from '../../model/values/image.ts';
 import { createTranscoder, type AdmittedClip } from './clips/transcoder.ts';
 import { createTranscodes, type PendingClip } from './clips/transcodes.ts';
 import { createQuota } from './quota.ts';

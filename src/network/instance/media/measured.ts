@@ -1,7 +1,7 @@
 import type { Measurements } from '../../../media/image.ts';
 import { all, type MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
-import { assumedSize } from '../../model/remote-file.ts';
+import { assumedSize } from '../../model/values/remote-file.ts';
 import type { Attachment } from './urls.ts';
 
 /** A longer video without sound is probably a screen recording, which needs a player's controls. */

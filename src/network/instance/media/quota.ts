@@ -4,7 +4,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import { MediaError } from '../../../media/image.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 // `storage_use` has the total size of each user's rows in `uploads`, and changes in the statement that inserts or deletes such a row.
 //

@@ -5,7 +5,7 @@ import type { Variant } from '../../../media/image.ts';
 import type { MediaStore } from '../../../media/store/media-store.ts';
 import { readFiles } from '../../../media/store/read-files.ts';
 import { plainArray, type Database } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { imagesInEvent } from './images-in-event.ts';
 import { recountStorage } from './quota.ts';
 import { insertMissingUploads } from './uploads.ts';

@@ -10,7 +10,7 @@ import type { Database, Queryable } from '../../../projections/postgres/database
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import type { Images } from './images.ts';
 import { deleteUploadRow, insertMissingUploads, newLease, wasUsed } from './uploads.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { PeriodicJob } from '../../model/jobs/job.ts';
 import { isHeldImage } from '../../visibility/holds-sql.ts';
 

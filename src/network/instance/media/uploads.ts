@@ -3,8 +3,8 @@ import { limits } from '../../../config/limits.ts';
 import type { Encoded } from '../../../media/image.ts';
 import { plainArray, type Database, type Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import type { Image, Purpose } from '../../model/image.ts';
-import { live } from '../../model/live-schema.ts';
+import type { Image, Purpose } from '../../model/values/image.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { FileName } from '../../../media/image.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import type { Image } from '../../model/image.ts';
+import type { Image } from '../../model/values/image.ts';
 import { withPoster } from './clips/playback.ts';
 
 export interface Attachment extends Image {

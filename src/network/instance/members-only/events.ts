@@ -1,6 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import type { StreamName } from '../../../events/ids.ts';
-import { keepStricter } from '../../model/undo-rule.ts';
+import { keepStricter } from '../../model/declarations/undo-rule.ts';
 
 export const membersOnlyStream = 'members-only' as StreamName;
 

@@ -1,6 +1,6 @@
-import type { CurrentSettings } from '../../model/current-settings.ts';
-import { FollowedSetting, type Stored } from '../../model/site-setting.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import type { CurrentSettings } from '../../model/settings/current-settings.ts';
+import { FollowedSetting, type Stored } from '../../model/settings/site-setting.ts';
+import type { SystemStreamPorts } from '../../model/settings/system-stream.ts';
 import { membersOnlyStream } from './events.ts';
 import type { EventLog } from '../../../events/event-log.ts';
 

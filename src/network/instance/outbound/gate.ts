@@ -1,6 +1,6 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import { outboundStream } from './events.ts';
-import { SiteSetting } from '../../model/site-setting.ts';
+import { SiteSetting } from '../../model/settings/site-setting.ts';
 
 /** Why delivery is blocked, or false. */
 export const outboundBlock = new SiteSetting({

@@ -1,6 +1,6 @@
 import { accept, defineCommand, reject, type CommandDefinition } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
-import { operatorOnly } from '../../model/operator-flag.ts';
+import { operatorOnly } from '../../model/values/operator-flag.ts';
 
 // Only the actor knows whether a command is a retry or changes nothing. The gateway therefore flags a command that exceeds a limit with
 // `overRate`, and the actor rejects it only if it would record something new.

@@ -1,7 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { StreamName } from '../../../events/ids.ts';
-import { keepRestriction } from '../../model/undo-rule.ts';
+import { keepRestriction } from '../../model/declarations/undo-rule.ts';
 
 /** Its last event is the current exemption from an upgrade. Most sites never had one, and their stream is empty. */
 export const upgradeExemptionStream = 'rate-limits' as StreamName;

@@ -1,8 +1,8 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { readModelTable } from '../../model/table.ts';
-import { live } from '../../model/live-schema.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 /** The operators' latest choice for an account. It overrides the exemption from an upgrade. */
 export const rateLimitExemptions = readModelTable({

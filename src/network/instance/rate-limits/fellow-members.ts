@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
-import { isChannel } from '../../model/channel.ts';
-import { live } from '../../model/live-schema.ts';
+import { isChannel } from '../../model/values/channel.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { doesFollow, isInactive } from '../../visibility/accounts-sql.ts';
 
 /** Those of `others` who are in a private channel with the user. Anyone can join an open one, so it says nothing about them. */

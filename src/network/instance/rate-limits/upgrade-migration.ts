@@ -1,5 +1,5 @@
 import type { RowMigration } from '../../model/row-migration/row-migration.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import type { SystemStreamPorts } from '../../model/settings/system-stream.ts';
 import { recordedExemption } from './upgrade.ts';
 
 /** The value is the key, with 0 for none, so that an exemption that ends during the migration stays pending. */

@@ -7,7 +7,7 @@ import type { Clock } from '../../../platform/clock.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Position } from '../../../events/position.ts';
 import { upgradeExemptionStream } from './events.ts';
-import { SiteSetting } from '../../model/site-setting.ts';
+import { SiteSetting } from '../../model/settings/site-setting.ts';
 
 // Bots that were written before Starling had rate limits do not expect them. An upgrade from such a release therefore exempts the existing accounts until
 // the operator sets --rates. Data does not record which release wrote it, so the first start looks for traces of a later one and stores the result.

@@ -1,4 +1,4 @@
-import { FollowedSetting, type ReadableLog } from '../../model/site-setting.ts';
+import { FollowedSetting, type ReadableLog } from '../../model/settings/site-setting.ts';
 import { NumericIds } from '../../../events/numeric-ids.ts';
 import { rewindsStream } from '../../../events/ids.ts';
 

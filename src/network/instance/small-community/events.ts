@@ -1,6 +1,6 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
-import { keepStricter } from '../../model/undo-rule.ts';
+import { keepStricter } from '../../model/declarations/undo-rule.ts';
 
 export const smallCommunityEvents = {
   SmallCommunitySet: defineEvent('SmallCommunitySet', {

@@ -1,4 +1,4 @@
-import { rethrowAsApiError } from '../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 import type { Context } from '../../model/context.ts';
 import { smallCommunity } from './setting.ts';
 import { requireOperator } from '../../model/operators.ts';

@@ -1,4 +1,4 @@
-import { FollowedSetting } from '../../model/site-setting.ts';
+import { FollowedSetting } from '../../model/settings/site-setting.ts';
 
 /** Whether the site treats its members as people who know each other. */
 export const smallCommunity = new FollowedSetting<boolean, 'SmallCommunitySet'>({

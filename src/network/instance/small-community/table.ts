@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 /** Every change of the setting. Messages and invitations depend on its value at their own time, so a change rewrites no other row. */
 export const communityChanges = readModelTable({

@@ -5,7 +5,7 @@ import { userStreamOf, type StreamName, type UserId } from '../../../events/ids.
 import type { Clock } from '../../../platform/clock.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { hint } from '../../../text/spelling-hint.ts';
-import type { PublicEvent } from '../../model/public-event.ts';
+import type { PublicEvent } from '../../model/declarations/public-event.ts';
 import { Cursors, commitNumberOf } from './cursor.ts';
 import { FeedError } from './feed-error.ts';
 import { LogReaders } from './log-readers.ts';

@@ -2,8 +2,8 @@ import type { EventLog } from '../../../events/event-log.ts';
 import { userStreamOf, type UserId } from '../../../events/ids.ts';
 import { unpackCommitNumber } from '../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 
 export interface LookupPorts {
   readonly log: EventLog;

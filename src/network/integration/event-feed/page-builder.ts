@@ -5,11 +5,11 @@ import type { LogId, StreamName } from '../../../events/ids.ts';
 import { formatPosition } from '../../../events/position.ts';
 import { isRedacted } from '../../../events/redaction.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
-import type { PublicEvent, PublicEventContext } from '../../model/public-event.ts';
+import type { PublicEvent, PublicEventContext } from '../../model/declarations/public-event.ts';
 import type { Cursors, Point } from './cursor.ts';
 import { externalIdAt, type Owner, type Owners } from './owners.ts';
 import { PageWriter } from './page.ts';
-import { isChannelId } from '../../model/channel.ts';
+import { isChannelId } from '../../model/values/channel.ts';
 
 export interface PagePorts extends Pick<PublicEventContext, 'isPostOf'> {
   readonly logId: LogId;

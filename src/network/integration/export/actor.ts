@@ -1,10 +1,10 @@
 import { findRelations } from '../../graph/relationships/queries.ts';
 import { html } from '../../../platform/html.ts';
-import { linkedText } from '../../model/linked-text.ts';
+import { linkedText } from '../../model/html/linked-text.ts';
 import { activityStreams } from '../../model/export/activity-streams.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
 import { toImageObject } from '../../model/export/images.ts';
-import { decodeData } from '../../model/data.ts';
+import { decodeData } from '../../model/values/data.ts';
 
 /** The profile in ActivityStreams. Users hand it to other networks, so it contains nothing private. */
 export async function buildActorDocument(source: ExportSource): Promise<object> {

@@ -1,4 +1,4 @@
-import type { Image } from '../../model/image.ts';
+import type { Image } from '../../model/values/image.ts';
 import type { ExportedFile, Exporter, ExportSource } from '../../model/export/exporter.ts';
 import { fileExtensions } from '../../../media/store/media-store.ts';
 

@@ -1,5 +1,5 @@
 import { html } from '../../../platform/html.ts';
-import { linkedText, renderProfileFields } from '../../model/linked-text.ts';
+import { linkedText, renderProfileFields } from '../../model/html/linked-text.ts';
 import { renderPage } from '../../model/export/pages.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { renderImage } from '../../model/export/images.ts';

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
 
 /** Unlike other user lookups, this includes suspended users, who still own their data. */
 export async function findOwner(database: Database, id: UserId): Promise<UserRow | undefined> {

@@ -1,7 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import type { ImportRunner } from './runner.ts';
 import { importsTable } from './table.ts';
-import { leaseWait } from '../../model/state-table.ts';
+import { leaseWait } from '../../model/declarations/state-table.ts';
 
 export const importFeature: Feature = {
   state: {

@@ -2,7 +2,7 @@ import { accept, defineCommand, reject, type ActorState, type EventHandlers } fr
 import { IdSet } from '../../../actors/id-set.ts';
 import { field } from '../../../events/fields.ts';
 import type { FollowState } from '../../graph/follows/commands.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 
 interface MigrationState {
   /** The users and posts that were unfollowed or unliked, or liked by a migration. They are kept forever, so that no migration revives anything. */

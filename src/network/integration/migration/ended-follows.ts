@@ -1,7 +1,7 @@
 import { streamOwner } from '../../../events/ids.ts';
 import { unpackPosition } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { Follow } from './queries.ts';
 import { forEachAtOnce, type MigrationServices } from './send.ts';
 

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import type { UserId } from '../../../events/ids.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { MigrationServices } from './send.ts';
 

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { deriveTimedId } from '../../../events/ids.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import type { CreatePost } from '../../content/posts/commands.ts';
-import { idTimestamp, type PostId } from '../../model/post-id.ts';
+import { idTimestamp, type PostId } from '../../model/values/post-id.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Author } from './authors.ts';
 import { findDeletedPosts, recordPosts } from './ledger.ts';

@@ -1,8 +1,8 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import type { DataJson } from '../../model/data.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { DataJson } from '../../model/values/data.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { Handle } from '../../../platform/handle.ts';
 

@@ -6,8 +6,8 @@ import { parsePostOptions, type PostVisibility } from '../../content/posts/input
 import { importedTextRejection } from '../../content/posts/text-rules.ts';
 import { parseBio, toValidName } from '../../identity/accounts/names.ts';
 import { externalIdRule, parseExternalId } from '../../identity/external-users/external-id.ts';
-import { encodeData } from '../../model/data-input.ts';
-import type { DataJson } from '../../model/data.ts';
+import { encodeData } from '../../model/values/data-input.ts';
+import type { DataJson } from '../../model/values/data.ts';
 import { parseHandleInput } from '../../model/lookups.ts';
 import { parseDate } from './dates.ts';
 import type { Rejected } from './outcome.ts';

@@ -3,7 +3,7 @@ import { requireServerKey } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { externalIdRule, parseExternalId } from '../../identity/external-users/external-id.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { findInvalidUsers } from './invalid-users.ts';
 import { migrateRows } from './migrate.ts';

@@ -1,6 +1,6 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
-import { keepRows } from '../../model/recovery.ts';
-import type { StateTable } from '../../model/state-table.ts';
+import { keepRows } from '../../model/declarations/recovery.ts';
+import type { StateTable } from '../../model/declarations/state-table.ts';
 
 export const ledgerTables: StateTableSql = {
   name: 'the ledger of migrations',

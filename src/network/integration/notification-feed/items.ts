@@ -10,9 +10,9 @@ import type { Candidate } from '../../feeds/notifications/recipients.ts';
 import { shouldNotify } from '../../messaging/direct-messages/policy.ts';
 import { findConversation } from '../../messaging/direct-messages/queries/conversations.ts';
 import { findMessage } from '../../messaging/direct-messages/queries/messages.ts';
-import { decodeData, type Data } from '../../model/data.ts';
-import { live } from '../../model/live-schema.ts';
-import type { UserRow } from '../../model/user-row.ts';
+import { decodeData, type Data } from '../../model/values/data.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { UserRow } from '../../model/rows/user-row.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { formatPosition, comparePositions } from '../../../events/position.ts';
 

@@ -3,8 +3,8 @@ import type { GatewayServices } from '../../../gateway/context.ts';
 import { Cursors } from '../event-feed/cursor.ts';
 import { webhookStream } from './events.ts';
 import { insertCheckpoint, markRecorded, readWebhookRow, replaceCheckpoint } from './queries.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
-import { SiteSetting } from '../../model/site-setting.ts';
+import type { SystemStreamPorts } from '../../model/settings/system-stream.ts';
+import { SiteSetting } from '../../model/settings/site-setting.ts';
 
 // The checkpoint is a row, because it moves with every request. But an empty database looks like a new webhook, which starts at the end of
 // the log. The cursor is therefore also recorded in the log: at the first start, after a seek, and occasionally during delivery. Losing the

@@ -4,7 +4,7 @@ import { webhookTable, skippedColumn } from './table.ts';
 import { parseCursor } from '../event-feed/cursor.ts';
 import { recordedCursor } from './checkpoint.ts';
 import { limits } from '../../../config/limits.ts';
-import { leaseWait } from '../../model/state-table.ts';
+import { leaseWait } from '../../model/declarations/state-table.ts';
 
 export const webhooksFeature: Feature<'webhooks'> = {
   events: webhookEvents,

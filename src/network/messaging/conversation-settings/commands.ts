@@ -1,7 +1,7 @@
 import { accept, defineCommand, type EventHandlers } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
-import { operatorOnly } from '../../model/operator-flag.ts';
+import { operatorOnly } from '../../model/values/operator-flag.ts';
 import { parseConversationId, parseMessageId, type ConversationId, type MessageId } from '../direct-messages/events.ts';
 
 // The gateway checks that the user is a member of the conversation, and that the command changes something.

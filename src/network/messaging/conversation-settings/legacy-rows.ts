@@ -1,4 +1,4 @@
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { RowMigration } from '../../model/row-migration/row-migration.ts';
 import { sendMigrationCommand } from '../../model/row-migration/send-migration-command.ts';
 import type { ConversationSettings } from './commands.ts';

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { ConversationId, MessageId } from '../direct-messages/events.ts';
 
 /** SQL for the position and id of the last archived message. `key` is SQL for a user id and a conversation id. */

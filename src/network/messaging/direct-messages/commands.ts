@@ -16,7 +16,7 @@ import { isTimedId, parseUserId, type UserId } from '../../../events/ids.ts';
 import { isLongerThan } from '../../../text/text-length.ts';
 import { isVisible } from '../../../text/visible-text.ts';
 import { createCharge, directCharge, type Charge } from '../../instance/rate-limits/charges.ts';
-import { isImage, isWithinMediaLimits } from '../../model/image.ts';
+import { isImage, isWithinMediaLimits } from '../../model/values/image.ts';
 import { changesMembers } from '../groups/change.ts';
 import {
   areMessageDetails,

@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
-import { lengthMessage } from '../../model/length-message.ts';
+import { lengthMessage } from '../../model/values/length-message.ts';
 
 export const directMessageErrors = {
   'message-empty': serverMessage('error.messageEmpty'),

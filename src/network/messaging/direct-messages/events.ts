@@ -4,11 +4,11 @@ import { field } from '../../../events/fields.ts';
 import { isTimedId, type UserId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { eraseImage, hasClips, isImage, isErasedImage, type Image } from '../../model/image.ts';
-import { postTime, type PostId } from '../../model/post-id.ts';
+import { eraseImage, hasClips, isImage, isErasedImage, type Image } from '../../model/values/image.ts';
+import { postTime, type PostId } from '../../model/values/post-id.ts';
 import { isGroupChange, changesMembers, type GroupChange } from '../groups/change.ts';
 import { keepDepartures } from '../groups/recovery.ts';
-import { isRemoteOrigin, type RemoteContent } from '../../model/remote.ts';
+import { isRemoteOrigin, type RemoteContent } from '../../model/values/remote.ts';
 
 // Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
 

@@ -1,6 +1,6 @@
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
-import type { Image } from '../../model/image.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { Image } from '../../model/values/image.ts';
 import { describeChange, type ChangeRow } from '../groups/change.ts';
 import { changeColumn } from '../groups/group-sql.ts';
 import { hadLeft } from '../groups/tables.ts';
@@ -8,7 +8,7 @@ import { messageTime, type MessageId } from './events.ts';
 import { isReadable } from './queries/rules.ts';
 import { wasSuspended } from './tables.ts';
 import { html } from '../../../platform/html.ts';
-import { linkedText } from '../../model/linked-text.ts';
+import { linkedText } from '../../model/html/linked-text.ts';
 import { createDateFormat, renderPages } from '../../model/export/pages.ts';
 import { readBatches, toLines } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';

@@ -5,7 +5,7 @@ import { messageEvents, type MessageId } from './events.ts';
 import { conversationMarksTable, legacyMarksIndex } from './state-tables.ts';
 import { messageTables } from './tables.ts';
 import type { MessageWatchers } from './watchers.ts';
-import { clampPositions } from '../../model/recovery.ts';
+import { clampPositions } from '../../model/declarations/recovery.ts';
 
 export const directMessagesFeature: Feature<'directMessages'> = {
   events: messageEvents,

@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import type { PushMessage } from '../../model/push-notifier.ts';
+import type { PushMessage } from '../../model/ports/push-notifier.ts';
 import { shouldNotify } from './policy.ts';
 import { findConversation } from './queries/conversations.ts';
 import { findMessage } from './queries/messages.ts';

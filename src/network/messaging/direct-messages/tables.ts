@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { hadLeft, isVoid } from '../groups/tables.ts';
 import { conversationOf, type ConversationId, type MessageSent } from './events.ts';

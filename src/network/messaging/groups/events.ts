@@ -1,7 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parseConversationId } from '../direct-messages/events.ts';
-import { keepRestriction } from '../../model/undo-rule.ts';
+import { keepRestriction } from '../../model/declarations/undo-rule.ts';
 
 const fields = { conversationId: field.id(parseConversationId) };
 

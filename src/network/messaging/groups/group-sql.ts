@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { isDeleted, isInactive } from '../../visibility/accounts-sql.ts';
 import type { MessageId } from '../direct-messages/events.ts';
 import { canReadFrom } from '../direct-messages/queries/rules.ts';

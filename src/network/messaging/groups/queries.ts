@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { isBlocked, isDeleted, isInactive } from '../../visibility/accounts-sql.ts';
 import { conversationIdOf, successorIdOf, type ConversationId, type MessageId } from '../direct-messages/events.ts';
 import { isVoid } from './tables.ts';

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { Restriction, UndoRuleChoice } from '../../model/undo-rule.ts';
+import type { Restriction, UndoRuleChoice } from '../../model/declarations/undo-rule.ts';
 import type { GroupChange } from './change.ts';
 
 const departures: Restriction = {

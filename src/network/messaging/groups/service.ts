@@ -8,7 +8,7 @@ import type { Context } from '../../model/context.ts';
 import { findUserId, parseUserInput } from '../../model/lookups.ts';
 import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
 import { fail, toFailure, type Failure, type IdempotentInput, type Result } from '../../model/result.ts';
-import { checkStorable } from '../../model/storable.ts';
+import { checkStorable } from '../../model/values/storable.ts';
 import type { ConversationId, MessageId } from '../direct-messages/events.ts';
 import { contactStatusOf } from '../direct-messages/policy.ts';
 import type { ConversationRow } from '../direct-messages/queries/conversations.ts';
@@ -17,7 +17,7 @@ import { recordSetting, updateMarkers, type MarkerResult } from '../direct-messa
 import { isValidName, type ChangeGroup } from './commands.ts';
 import type { GroupRow } from './group-sql.ts';
 import { findAdditionFacts, isVoidAddition, type AdditionFacts, findOwner } from './queries.ts';
-import { lengthMessage } from '../../model/length-message.ts';
+import { lengthMessage } from '../../model/values/length-message.ts';
 
 export interface GroupInput extends IdempotentInput {
   readonly id: string;

@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { conversationIdOf, conversationOf } from '../direct-messages/events.ts';
 import { subjectsOf } from './change.ts';
 

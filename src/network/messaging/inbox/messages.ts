@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { readPage, type List, type Page, type PageRange, type RangeSql } from '../../../projections/pages.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { messageRows, type MessageRow, type Reads } from '../direct-messages/queries/messages.ts';
 import { ownDeliveries } from '../direct-messages/queries/rules.ts';
 import { inboxWithMarks, isMuted, joinMarks } from './states.ts';

@@ -1,4 +1,4 @@
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { isListed } from './rows-sql.ts';
 
 // Combines rows of `inbox` with the read markers, which are not in the log. `marks.archived` and `marks.muted` are set only in legacy rows.

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { ByEvent, EventContext } from '../../../projections/tables/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import type { ConversationId } from '../direct-messages/events.ts';
 
 /**

@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { inboxWithMarks, isMuted, isShown, joinMarks } from './states.ts';
 
 // Read markers are not in the log, so no index of the read model can tell which conversations are unread. Instead, a count scans them in

@@ -3,8 +3,8 @@ import type { Database } from '../../../projections/postgres/database.ts';
 import type { translatorOf } from '../../../i18n/catalogue.ts';
 import type { Language } from '../../../i18n/text.ts';
 import type { LogId } from '../../../events/ids.ts';
-import type { Image } from '../image.ts';
-import type { UserRow } from '../user-row.ts';
+import type { Image } from '../values/image.ts';
+import type { UserRow } from '../rows/user-row.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
 
 /** The interface of a feature's `export.ts`, which adds data to a user's archive. Never export credentials. */

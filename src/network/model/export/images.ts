@@ -1,4 +1,4 @@
-import type { Image } from '../image.ts';
+import type { Image } from '../values/image.ts';
 import { html, type Content } from '../../../platform/html.ts';
 import type { ExportSource } from './exporter.ts';
 

@@ -1,6 +1,6 @@
 import type { Connection } from '../../../gateway/connections.ts';
-import type { PostRow } from '../post-row.ts';
-import type { UserRow } from '../user-row.ts';
+import type { PostRow } from '../rows/post-row.ts';
+import type { UserRow } from '../rows/user-row.ts';
 import type { UserError } from '../user-errors.ts';
 
 /**

@@ -3,7 +3,7 @@ import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { ProjectionName } from '../../../projections/projection.ts';
-import type { StateTable } from '../state-table.ts';
+import type { StateTable } from '../declarations/state-table.ts';
 import type { JobServices } from './job.ts';
 import type { Position } from '../../../events/position.ts';
 

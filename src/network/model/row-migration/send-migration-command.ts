@@ -2,7 +2,7 @@ import type { Command } from '../../../actors/decider.ts';
 import type { CommandId, UserId } from '../../../events/ids.ts';
 import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
-import type { OperatorFlag } from '../operator-flag.ts';
+import type { OperatorFlag } from '../values/operator-flag.ts';
 import type { MigrationServices } from './row-migration.ts';
 
 /**

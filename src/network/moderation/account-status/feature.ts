@@ -1,7 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { moderationStateTables } from './state-tables.ts';
 import type { AccountStatusWatchers } from './watchers.ts';
-import { clampPositions } from '../../model/recovery.ts';
+import { clampPositions } from '../../model/declarations/recovery.ts';
 
 /** Lets users see and appeal moderation decisions about them. The API calls this `standing`. */
 export const accountStatusFeature: Feature = {

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 // Suspended users get no session, so no other feature has to keep them out. Logging in gives them a *pass*, which only this feature accepts.
 

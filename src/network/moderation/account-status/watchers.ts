@@ -3,7 +3,7 @@ import { positionParameter, type Position } from '../../../events/position.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import type { FeedEvent } from '../../model/live/watchers.ts';
 import { moderationRecord } from '../record/table.ts';

@@ -1,8 +1,8 @@
 import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import { sharedStatement } from '../../model/shared-statement.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { sharedStatement } from '../../model/sql/shared-statement.ts';
 import type { AnnouncementId } from './events.ts';
 
 /** Times are in milliseconds since the epoch. */

@@ -1,5 +1,5 @@
 import type { EventContext } from '../../../projections/tables/table.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import type { AnnouncementSaved } from './events.ts';
 
 const toVersion = ({ announcementId, revision, text, endsAt }: AnnouncementSaved, { time, place }: EventContext) => ({

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { DecisionId } from '../decisions/events.ts';
 import { findStaff } from '../../identity/roles/roles.ts';
 

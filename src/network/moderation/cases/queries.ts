@@ -1,7 +1,7 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { Case } from '../decisions/case.ts';
 import { isOpenInCase } from '../reports/open-reports.ts';
 

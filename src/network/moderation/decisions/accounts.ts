@@ -2,9 +2,9 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { parseUserInput } from '../../model/lookups.ts';
-import type { Image } from '../../model/image.ts';
+import type { Image } from '../../model/values/image.ts';
 import { isLimited, isDeleted } from '../../visibility/accounts-sql.ts';
 
 /** An account as the staff sees it, even if it is suspended or deleted, or blocks them. */

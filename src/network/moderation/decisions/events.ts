@@ -3,9 +3,9 @@ import { defineEvent, type EventOf } from '../../../events/event-types.ts';
 import { field, type ValuesOf } from '../../../events/fields.ts';
 import { isTimedId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import { parseReportId } from '../../model/report-id.ts';
-import { profileMeasures, strikeMeasures } from '../../model/strikes.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
+import { parseReportId } from '../../model/values/report-id.ts';
+import { profileMeasures, strikeMeasures } from '../../model/values/strikes.ts';
 
 // These events are in the stream of the user they concern. The effects of a decision, an appeal or an expiry follow it in the same commit.
 

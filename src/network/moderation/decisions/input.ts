@@ -2,9 +2,9 @@ import { limits } from '../../../config/limits.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage, type ServerMessage } from '../../../i18n/server-message.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
-import { checkStorable } from '../../model/storable.ts';
+import { checkStorable } from '../../model/values/storable.ts';
 import { allMeasures, isStrike, type DecisionFields, type Measure } from './events.ts';
-import { lengthMessage } from '../../model/length-message.ts';
+import { lengthMessage } from '../../model/values/length-message.ts';
 
 export interface MeasuresInput {
   readonly postId?: string | null;

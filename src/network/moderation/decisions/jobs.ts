@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { DecisionId } from './events.ts';
 import { notifyUser, type NotificationServices } from './notify.ts';
 import type { Jobs, PeriodicJob } from '../../model/jobs/job.ts';

@@ -1,4 +1,4 @@
-import { emptyPublicEvent, publicEvent } from '../../model/public-event.ts';
+import { emptyPublicEvent, publicEvent } from '../../model/declarations/public-event.ts';
 import { reportOutcome } from './events.ts';
 
 export const decisionPublicEvents = [

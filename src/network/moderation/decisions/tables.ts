@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { commandLineDecisionId } from './events.ts';
 
 /** Temporary limits and suspensions that have not expired yet. */

@@ -1,5 +1,5 @@
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { Case } from '../decisions/case.ts';
 import { readContestableDecisions } from '../record/queries.ts';
 import { findEvidence, type Evidence, type EvidenceServices } from './posts.ts';

@@ -4,18 +4,18 @@ import type { UserId } from '../../../events/ids.ts';
 import { unpackPosition } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readVersions } from '../../content/edits/versions.ts';
-import type { DataJson } from '../../model/data.ts';
-import { live } from '../../model/live-schema.ts';
-import { isErasedImage, type Image } from '../../model/image.ts';
+import type { DataJson } from '../../model/values/data.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { isErasedImage, type Image } from '../../model/values/image.ts';
 import { findPreviewOfVersion } from '../../content/link-previews/read.ts';
-import type { LinkPreview } from '../../model/link-preview.ts';
+import type { LinkPreview } from '../../model/values/link-preview.ts';
 import { isPublicOrUnlisted, type PostDetails } from '../../content/posts/details.ts';
 import { isErasedPost } from '../../content/posts/redaction.ts';
-import { postTime, type PostId } from '../../model/post-id.ts';
+import { postTime, type PostId } from '../../model/values/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { isHeldPost } from '../../visibility/holds-sql.ts';
-import type { PostChannel } from '../../model/channel.ts';
+import type { PostChannel } from '../../model/values/channel.ts';
 
 // Evidence is read from the event log, so editing or deleting a post cannot destroy it. Erasure can, once no hold applies.
 

@@ -1,8 +1,8 @@
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import { live } from '../../model/live-schema.ts';
-import { isErasedImage, type Image } from '../../model/image.ts';
-import type { ProfileField } from '../../model/user-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { isErasedImage, type Image } from '../../model/values/image.ts';
+import type { ProfileField } from '../../model/rows/user-row.ts';
 import { readEventAt, type EvidenceServices } from './posts.ts';
 import type { RecordEntry } from '../record/entry.ts';
 import { isContestable } from '../../visibility/decisions-sql.ts';

@@ -1,5 +1,5 @@
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { Case } from '../decisions/case.ts';
 import type { Cutoff } from './posts.ts';
 

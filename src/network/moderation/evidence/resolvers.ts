@@ -1,9 +1,9 @@
 import { evidenceUrl } from '../../instance/media/urls.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import type { Image } from '../../model/image.ts';
+import type { Image } from '../../model/values/image.ts';
 import type { Evidence } from './posts.ts';
 import { listEvidenceVersions } from './service.ts';
-import { decodeData } from '../../model/data.ts';
+import { decodeData } from '../../model/values/data.ts';
 import { formatPlayback } from '../../instance/media/clips/playback.ts';
 
 declare module '../../model/graphql/sources.ts' {

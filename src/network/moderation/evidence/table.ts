@@ -1,5 +1,5 @@
 import { profileParts } from '../../identity/accounts/events.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 /** The log position of every profile change, so that a profile can be shown as it was when reported. It stores no text. */
 export const profileChanges = readModelTable({

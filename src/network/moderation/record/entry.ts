@@ -1,6 +1,6 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { isInAppealPeriod } from '../decisions/appeal-period.ts';
 import { isStrike, type DecisionId, type Measure } from '../decisions/events.ts';
 

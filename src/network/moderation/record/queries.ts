@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { admissionKinds } from '../../identity/registration/events.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { announcementKinds } from '../announcements/events.ts';
 import { commandLineDecisionId, type DecisionId } from '../decisions/events.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';

@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import type { EventContext, Row } from '../../../projections/tables/table.ts';
 import { commandLineDecisionId } from '../decisions/events.ts';
 

@@ -1,7 +1,7 @@
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import { isVersionRange } from './events.ts';
-import { parseReportId } from '../../model/report-id.ts';
-import { operatorOnly } from '../../model/operator-flag.ts';
+import { parseReportId } from '../../model/values/report-id.ts';
+import { operatorOnly } from '../../model/values/operator-flag.ts';
 import { limits } from '../../../config/limits.ts';
 import { accept, defineCommand, type CommandOf } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';

@@ -1,9 +1,9 @@
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { defineEvent, isId, isText, type EventOf } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { parseReportId, type ReportId } from '../../model/report-id.ts';
+import { parseReportId, type ReportId } from '../../model/values/report-id.ts';
 
 // These events are stored in the reporter's stream.
 

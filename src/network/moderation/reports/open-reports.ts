@@ -2,8 +2,8 @@ import { limits } from '../../../config/limits.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import type { ReportId } from '../../model/report-id.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { ReportId } from '../../model/values/report-id.ts';
 import type { Case } from '../decisions/case.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 

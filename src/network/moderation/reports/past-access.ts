@@ -1,12 +1,12 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { userStreamOf, type UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { VersionRange } from './events.ts';
 import type { Viewer } from '../../visibility/accounts-policy.ts';
 import { canViewPost, isInBaseAudience, type PostAccess } from '../../visibility/policy.ts';
 import { mentionedHandles } from '../../content/posts/details.ts';
-import type { PostChannel } from '../../model/channel.ts';
+import type { PostChannel } from '../../model/values/channel.ts';
 import { otherUserOf } from '../../model/live/account-events.ts';
 
 // A followers-only post must stay reportable after a block, an edit or a deletion, but a report must not reveal text that the reporter

@@ -1,10 +1,10 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { MessageId } from '../../messaging/direct-messages/events.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { ReportId } from '../../model/report-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
+import type { ReportId } from '../../model/values/report-id.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import { reportCutoff } from '../evidence/report-cutoff.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 

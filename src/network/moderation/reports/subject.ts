@@ -4,14 +4,14 @@ import { asReported, parseMessageId } from '../../messaging/direct-messages/even
 import { findSentMessage } from '../../messaging/direct-messages/queries/messages.ts';
 import type { Context } from '../../model/context.ts';
 import { findPost, parseUserInput } from '../../model/lookups.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
 import { fail, type Failure } from '../../model/result.ts';
 import { findEvidence } from '../evidence/posts.ts';
 import type { MakeReport } from './commands.ts';
 import { explainUnreportable } from './deleted-content.ts';
 import { findPastAccess } from './past-access.ts';
 import { isMessageDeleted } from './queries.ts';
-import type { PostChannel } from '../../model/channel.ts';
+import type { PostChannel } from '../../model/values/channel.ts';
 
 /** With the handle of its `author`, a post can be reported even if the reporter can no longer see it. */
 export type ReportTarget =

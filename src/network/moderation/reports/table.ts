@@ -1,4 +1,4 @@
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 import { reportOutcome } from '../decisions/events.ts';
 
 /** Reports are retained when either user deletes their account. */

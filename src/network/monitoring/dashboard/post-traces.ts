@@ -1,6 +1,6 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import { isPublicOrUnlisted } from '../../content/posts/details.ts';
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 
 /** The times at which a post passed each stage, in epoch milliseconds. */
 export interface PostTrace {

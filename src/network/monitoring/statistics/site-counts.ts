@@ -1,6 +1,6 @@
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 /** Cached because counting scans all users, and the Elk client requests the counts on every page. */
 const cacheTtlMs = 60_000;

@@ -2,7 +2,7 @@ import { accept, defineCommand, reject, type EventHandlers } from '../../../acto
 import { field } from '../../../events/fields.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
-import { operatorOnly } from '../../model/operator-flag.ts';
+import { operatorOnly } from '../../model/values/operator-flag.ts';
 import { isTrackerId, trackerFields } from './events.ts';
 
 interface TrackersState {

@@ -1,5 +1,5 @@
 import type { Database } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 /** A tracker can have millions of messages. Deleting them in batches avoids blocking other work. */
 const messagesPerStep = 10_000;

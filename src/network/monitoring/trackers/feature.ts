@@ -6,8 +6,8 @@ import { trackersMigration } from './legacy-rows.ts';
 import type { Source, SourceRef } from './message.ts';
 import type { TrackerStore } from './store.ts';
 import { inLogColumn, trackerDefinitions, trackerTables } from './tables.ts';
-import { clampPositions, isBy, keepIfCreatedBy } from '../../model/recovery.ts';
-import { leaseWait } from '../../model/state-table.ts';
+import { clampPositions, isBy, keepIfCreatedBy } from '../../model/declarations/recovery.ts';
+import { leaseWait } from '../../model/declarations/state-table.ts';
 
 export const trackersFeature: Feature<'trackers'> = {
   events: trackerEvents,

@@ -1,4 +1,4 @@
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import { storableId, storableText } from './storable.ts';
 
 export const sourceTypes = ['STARLING', 'BLUESKY_JETSTREAM', 'MASTODON_STREAMING', 'NDJSON_FILE'] as const;

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { TrackerDefinition } from './events.ts';
 import type { Source, SourceRef } from './message.ts';
 import { startCollecting, stopCollecting } from './progress.ts';

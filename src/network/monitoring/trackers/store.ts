@@ -1,4 +1,4 @@
-import type { PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/values/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import type { SourceType } from './message.ts';

@@ -1,5 +1,5 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
-import { readModelTable } from '../../model/table.ts';
+import { readModelTable } from '../../model/declarations/table.ts';
 
 // The log defines the trackers. What they have collected is in state tables, where each tracker has a row with its counters and a copy of
 // its definition (see `progress.ts`).

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { positionParameter, unpackCommitNumber, type Position } from '../../../events/position.ts';
-import { live } from '../../../network/model/live-schema.ts';
+import { live } from '../../../network/model/sql/live-schema.ts';
 import { listNeededEvidence, type NeededEvidence } from '../../../network/moderation/evidence/needed.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
 import { JobFailed } from '../../jobs/job-failed.ts';

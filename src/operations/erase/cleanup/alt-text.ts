@@ -1,8 +1,8 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import { unpackPosition } from '../../../events/position.ts';
 import { imagesInEvent } from '../../../network/instance/media/images-in-event.ts';
-import type { Image } from '../../../network/model/image.ts';
-import { live } from '../../../network/model/live-schema.ts';
+import type { Image } from '../../../network/model/values/image.ts';
+import { live } from '../../../network/model/sql/live-schema.ts';
 import type { ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
 
 const imagesPerBatch = 500;

@@ -14,7 +14,7 @@ import { findLocalCluster } from '../../cluster/local-cluster.ts';
 import { JobFailed } from '../../jobs/job-failed.ts';
 import type { ErasurePlan, ErasureScope } from '../plan.ts';
 import { markErasedImages } from './mark-images.ts';
-import { live } from '../../../network/model/live-schema.ts';
+import { live } from '../../../network/model/sql/live-schema.ts';
 import { remoteCacheFolder } from '../../../media/remote-cache.ts';
 
 const imagesPerBatch = 500;

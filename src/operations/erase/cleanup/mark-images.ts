@@ -3,7 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { packEventPosition } from '../../../events/position.ts';
 import { isInUseAt, takeSweeperLock } from '../../../network/instance/media/sweeper.ts';
 import { newLease } from '../../../network/instance/media/uploads.ts';
-import { live } from '../../../network/model/live-schema.ts';
+import { live } from '../../../network/model/sql/live-schema.ts';
 import type { Node } from '../../../node/node.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';

@@ -4,7 +4,7 @@ import { postKey } from '../../../network/content/posts/redaction.ts';
 import { eventTypes } from '../../../network/events.ts';
 import { imagesInEvent } from '../../../network/instance/media/images-in-event.ts';
 import { messageKey } from '../../../network/messaging/direct-messages/events.ts';
-import { isErasedImage } from '../../../network/model/image.ts';
+import { isErasedImage } from '../../../network/model/values/image.ts';
 import { HoldTracker, type Holds } from '../../../network/moderation/evidence/holds/tracker.ts';
 import type { PauseIfDue } from '../../../platform/throttle.ts';
 import type { JobContext } from '../../jobs/context.ts';

@@ -4,7 +4,7 @@ import { readConfig } from '../../../../src/config/config.ts';
 import { listImageIds, openStorage } from '../../../../src/media/storage.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { pauseSweeper } from '../../../../src/network/instance/media/uploads.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import type { Node } from '../../../../src/node/node.ts';
 import { eraseLeftovers } from '../../../../src/operations/erase/cleanup/erase-leftovers.ts';
 import { planErasure } from '../../../../src/operations/erase/planning/plan-erasure.ts';

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { RecordedCommit } from '../../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
 import type { StreamName } from '../../../../src/events/ids.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { describeErasure } from '../../../../src/cli/output/erasure.ts';
 import { previewErasure } from '../../../../src/operations/erase/preview.ts';
 import { replaceLog } from '../../../../src/operations/erase/replace-log.ts';

@@ -3,7 +3,7 @@ import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
-import { newPostId } from '../../../../src/network/model/post-id.ts';
+import { newPostId } from '../../../../src/network/model/values/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { Publisher } from '../../../../src/network/content/scheduled-posts/publisher.ts';
 import { measureDatabaseCost } from '../../../support/database-cost.ts';

@@ -1,7 +1,7 @@
 import { describe, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
-import type { PostId } from '../../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../../src/network/model/values/post-id.ts';
 import { annRegistered, given, post1 } from '../../../support/given.ts';
 
 const posted: UserEvent = { type: 'PostCreated', postId: post1, text: 'hello' };

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { gql, register } from '../../../support/graphql-client.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 

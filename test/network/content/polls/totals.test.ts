@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
-import type { PostId } from '../../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../../src/network/model/values/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { signUp } from '../../../support/user-client.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';

@@ -3,7 +3,7 @@ import { definitionOf, type Command } from '../../../../src/actors/decider.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { decider } from '../../../../src/network/commands.ts';
 import { eventTypes } from '../../../../src/network/events.ts';
-import { encodeData } from '../../../../src/network/model/data-input.ts';
+import { encodeData } from '../../../../src/network/model/values/data-input.ts';
 import { post1 } from '../../../support/given.ts';
 
 const nested = (depth: number): object => (depth === 1 ? {} : { a: nested(depth - 1) });

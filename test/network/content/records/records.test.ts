@@ -4,7 +4,7 @@ import { createNetworkContext } from '../../../../src/api/context.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import type { Session } from '../../../../src/gateway/sessions/sessions.ts';
 import { createRecord, deleteRecord } from '../../../../src/network/content/records/service.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import type { Result } from '../../../../src/network/model/result.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { quiet } from '../../../support/archives.ts';

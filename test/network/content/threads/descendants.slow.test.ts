@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
-import { newPostId, type PostId } from '../../../../src/network/model/post-id.ts';
+import { newPostId, type PostId } from '../../../../src/network/model/values/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { measureDatabaseCost } from '../../../support/database-cost.ts';

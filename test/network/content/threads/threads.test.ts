@@ -3,8 +3,8 @@ import { verifySystem } from '../../../../src/operations/verify/verify-system.ts
 import type { UserEvent } from '../../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf, type UserId } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
-import { newPostId, type PostId } from '../../../../src/network/model/post-id.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
+import { newPostId, type PostId } from '../../../../src/network/model/values/post-id.ts';
 import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
 import { subscribeLive } from '../../../support/live-entries.ts';
 import { eventually } from '../../../support/wait-for.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { findActor } from '../../../../src/network/federation/stores/actors/queries.ts';
 import { publicCollection } from '../../../../src/network/federation/protocol/document.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { homePosts, messageTexts, notificationKinds, readPost, relatedHandles, repliesTo } from '../../../support/federation/reads.ts';
 import { mentioning, type ScriptedUser } from '../../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../../support/federation/scripted-site.ts';

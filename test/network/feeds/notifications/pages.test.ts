@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import type { AnyData } from '../../../support/graphql-client.ts';
 import { signUp } from '../../../support/user-client.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';

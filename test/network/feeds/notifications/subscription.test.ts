@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import type { PostId } from '../../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../../src/network/model/values/post-id.ts';
 import { formatPosition, type Position } from '../../../../src/events/position.ts';
 import { subscribeLive } from '../../../support/live-entries.ts';
 import { startTestPostgres } from '../../../support/postgres.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { userStreamOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import type { Position } from '../../../../src/events/position.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { PopularityCache } from '../../../../src/network/feeds/search/popular.ts';
 import { searchPosts } from '../../../../src/network/feeds/search/queries.ts';
 import { seedWithSearch } from '../../../../bench/seeded-network.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { PostId } from '../../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../../src/network/model/values/post-id.ts';
 import { comparePositions, formatPosition, parsePosition } from '../../../../src/events/position.ts';
-import { postEdge } from '../../../../src/network/model/edges.ts';
+import { postEdge } from '../../../../src/network/model/rows/edges.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { subscribeLive, type LiveEntries } from '../../../support/live-entries.ts';

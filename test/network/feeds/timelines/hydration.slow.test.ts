@@ -4,8 +4,8 @@ import { userIdOf, userStreamOf, type UserId } from '../../../../src/events/ids.
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { formatPosition } from '../../../../src/events/position.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
-import { newPostId, type PostId } from '../../../../src/network/model/post-id.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
+import { newPostId, type PostId } from '../../../../src/network/model/values/post-id.ts';
 import type { PostCreated } from '../../../../src/network/content/posts/events.ts';
 import { isDeletionInProgress, recentReactionsMax } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
 import { IndexedHydrationCache } from '../../../../src/network/feeds/timelines/hydration/cache.ts';

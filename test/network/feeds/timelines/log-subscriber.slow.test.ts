@@ -6,7 +6,7 @@ import { silentLogger } from '../../../../src/platform/logger.ts';
 import { createMetrics } from '../../../../src/platform/metrics.ts';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
 import { eventsAffecting } from '../../../../src/network/events.ts';
-import type { PostRow } from '../../../../src/network/model/post-row.ts';
+import type { PostRow } from '../../../../src/network/model/rows/post-row.ts';
 import { indexWaitMs } from '../../../../src/network/feeds/timelines/pages.ts';
 import { lateMs } from '../../../../src/network/feeds/timelines/subscriptions/item-loader.ts';
 import { startTimelines } from '../../../../src/network/feeds/timelines/start.ts';

@@ -2,7 +2,7 @@ import { createRestAPIClient } from 'masto';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import { rankTrends } from '../../../../src/network/feeds/trends/ranking.ts';
-import { newPostId } from '../../../../src/network/model/post-id.ts';
+import { newPostId } from '../../../../src/network/model/values/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';

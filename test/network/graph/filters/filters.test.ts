@@ -4,8 +4,8 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { WebSocket } from 'ws';
 import { limits } from '../../../../src/config/limits.ts';
 import { muteExpiry } from '../../../../src/network/graph/filters/jobs.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
-import { hexToNumericId } from '../../../../src/network/model/numeric-ids.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
+import { hexToNumericId } from '../../../../src/network/model/values/numeric-ids.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import { joinWithApp, type AppUser } from '../../../support/app-users.ts';
 import { untilSubscribed } from '../../../support/oauth-app.ts';

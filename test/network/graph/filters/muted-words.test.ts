@@ -5,7 +5,7 @@ import type { Connection } from '../../../../src/gateway/connections.ts';
 import type { Context } from '../../../../src/network/model/context.ts';
 import { MutedWords, withoutMutedWords } from '../../../../src/network/graph/filters/muted-words.ts';
 import { toPattern, postPattern } from '../../../../src/network/graph/filters/patterns.ts';
-import type { PostRow } from '../../../../src/network/model/post-row.ts';
+import type { PostRow } from '../../../../src/network/model/rows/post-row.ts';
 import type { PageRange } from '../../../../src/projections/pages.ts';
 
 const regionFlag = (code: string) => String.fromCodePoint(0x1f3f4, ...Array.from(Buffer.from(code), (byte) => 0xe0000 + byte), 0xe007f);

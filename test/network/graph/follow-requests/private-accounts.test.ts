@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import type { RecordedCommit } from '../../../../src/events/event-log.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { networkProjection } from '../../../../src/network/tables.ts';
 import { tableSql } from '../../../../src/projections/projection.ts';
 import { inSchema } from '../../../../src/projections/tables/table-sql.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { createTown } from '../../../../src/operations/demo/town.ts';
 import { joinWithApp, type AppUser } from '../../../support/app-users.ts';
 import { quiet } from '../../../support/archives.ts';

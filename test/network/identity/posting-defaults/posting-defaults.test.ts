@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { appAt } from '../../../support/mastodon-app.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { register } from '../../../support/graphql-client.ts';
 
 test('a post uses the latest default visibility while the read model is behind', { tags: 'journey' }, async () => {

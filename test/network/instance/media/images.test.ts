@@ -2,7 +2,7 @@ import { rename } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { isBlurhashValid } from 'blurhash';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { newPostId } from '../../../../src/network/model/post-id.ts';
+import { newPostId } from '../../../../src/network/model/values/post-id.ts';
 import { userStreamOf, type UserId } from '../../../../src/events/ids.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { Decoder } from '../../../../src/media/decoder.ts';

@@ -3,7 +3,7 @@ import type { UserId } from '../../../../src/events/ids.ts';
 import { recountStorage } from '../../../../src/network/instance/media/quota.ts';
 import { rebuildUploadsJob } from '../../../../src/network/instance/media/rebuild-uploads.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { startMediaSystem, type MediaSystem, type MediaUser } from './system.ts';
 

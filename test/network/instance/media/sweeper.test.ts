@@ -7,7 +7,7 @@ import { eventually } from '../../../support/wait-for.ts';
 import { startMediaSystem, type MediaUser, type MediaSystem } from './system.ts';
 import { loadSavedSessions } from '../../../../src/operations/backup/saved-sessions.ts';
 import { openDataDirectory } from '../../../../src/platform/disk/data-directory.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { startJob } from '../../../support/run-job.ts';
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { loadTimelineIndex } from '../../../../src/network/feeds/timelines/memory/load.ts';
 import { gql, register } from '../../../support/graphql-client.ts';
 import { subscribeLive } from '../../../support/live-entries.ts';

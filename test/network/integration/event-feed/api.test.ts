@@ -4,7 +4,7 @@ import { WebSocket } from 'ws';
 import { limits } from '../../../../src/config/limits.ts';
 import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import { readActivity } from '../../../../src/meters/activity-reports.ts';
-import { newPostId } from '../../../../src/network/model/post-id.ts';
+import { newPostId } from '../../../../src/network/model/values/post-id.ts';
 import { EventFeed } from '../../../../src/network/integration/event-feed/feed.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { eventsSubscription, getEvents, getPage, requestEvents, subscribeToEvents } from '../../../support/event-feed.ts';

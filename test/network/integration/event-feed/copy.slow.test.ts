@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { publicEvents } from '../../../../src/network/event-feed.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { getEvents } from '../../../support/event-feed.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { gql } from '../../../support/graphql-client.ts';

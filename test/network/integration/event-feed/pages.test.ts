@@ -8,7 +8,7 @@ import { userStreamOf, type UserId } from '../../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../../src/events/memory-log.ts';
 import { openEventFeed, publicEvents } from '../../../../src/network/event-feed.ts';
 import { eventTypes } from '../../../../src/network/events.ts';
-import type { PostId } from '../../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../../src/network/model/values/post-id.ts';
 import type { FeedQuery } from '../../../../src/network/integration/event-feed/feed.ts';
 import { readerIdleMs } from '../../../../src/network/integration/event-feed/log-readers.ts';
 import { redactDeleted } from '../../../../src/operations/log-copy/forget.ts';

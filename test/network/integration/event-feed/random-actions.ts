@@ -1,7 +1,7 @@
 import type { Command } from '../../../../src/actors/decider.ts';
 import { newTimedId, type UserId } from '../../../../src/events/ids.ts';
 import type { RecordId } from '../../../../src/network/content/records/keys.ts';
-import type { PostId } from '../../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../../src/network/model/values/post-id.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { ensureUser, gqlAs, serverKey } from '../../../support/server-api.ts';
 import { gql, register } from '../../../support/graphql-client.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { outbox, postsOn, quiet, runImport, writeFolder } from '../../../support/archives.ts';
 import { type UserClient, signUp } from '../../../support/user-client.ts';

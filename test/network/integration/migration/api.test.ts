@@ -11,7 +11,7 @@ import { quietJob } from '../../../support/moderated-site.ts';
 import { toJsonLines, useProduct } from '../../../support/product.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 
 const product = useProduct({ rates: 'on' });
 const day = (number: number) => new Date(Date.UTC(2019, 0, number)).toISOString();

@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import type { PostId } from '../../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../../src/network/model/values/post-id.ts';
 import { annRegistered, bob, given } from '../../../support/given.ts';
 
 const follow = { followeeId: bob, originalTime: 0 };

@@ -6,7 +6,7 @@ import { openStorage } from '../../../../src/media/storage.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { createUploads } from '../../../../src/network/instance/media/uploads.ts';
 import type { MessageId } from '../../../../src/network/messaging/direct-messages/events.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { redactDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';

@@ -3,7 +3,7 @@ import type { Command } from '../../../../src/actors/decider.ts';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf, type UserId } from '../../../../src/events/ids.ts';
 import type { MessageId } from '../../../../src/network/messaging/direct-messages/events.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { createWriter, postIdOf, type Writer } from '../../../integration/projections/writer.ts';
 import { measureDatabaseCost, type DatabaseCost } from '../../../support/database-cost.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { isHeldImage } from '../../../../src/network/visibility/holds-sql.ts';
 import { password } from '../../../support/lived-in/people.ts';
 import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';

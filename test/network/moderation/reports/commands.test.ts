@@ -1,5 +1,5 @@
 import { describe, test } from 'vitest';
-import { parseReportId } from '../../../../src/network/model/report-id.ts';
+import { parseReportId } from '../../../../src/network/model/values/report-id.ts';
 import { annRegistered, bob, given, post1, post2 } from '../../../support/given.ts';
 
 const reportId = parseReportId(post2)!;

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import type { JobContext } from '../../../../src/operations/jobs/context.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { limits } from '../../../../src/config/limits.ts';

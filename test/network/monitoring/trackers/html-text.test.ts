@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { htmlToText } from '../../../../src/network/model/html-text.ts';
+import { htmlToText } from '../../../../src/network/model/html/html-text.ts';
 
 test.each([
   ['<h1>Plan</h1>\n<ol start="3">\n<li>a<ul><li>b</li></ul></li>\n<li><p>c</p></li></ol>', 'Plan\n\n3. a\n  - b\n4. c'],

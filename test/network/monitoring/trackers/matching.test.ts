@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { openTrackFile } from '../../../../src/cli/output/track-file.ts';
 import { Matcher, parseKeywords } from '../../../../src/network/monitoring/trackers/matcher.ts';
-import { htmlToText } from '../../../../src/network/model/html-text.ts';
+import { htmlToText } from '../../../../src/network/model/html/html-text.ts';
 import { parseExternalSources } from '../../../../src/config/addresses/sources.ts';
 import { canForwardToken } from '../../../../src/network/monitoring/trackers/sources/web-socket.ts';
 import { tempDir } from '../../../support/temp-dir.ts';

@@ -1,7 +1,7 @@
 import type { World } from './world.ts';
 import type { Context } from '../../../../src/network/model/context.ts';
 import type { MaybePromise } from '../../../../src/platform/maybe-promise.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { followUser, unfollowUser } from '../../../../src/network/graph/follows/service.ts';
 import { removeFollower, acceptFollower, setAccountLocked } from '../../../../src/network/graph/follow-requests/service.ts';
 import { deletePost } from '../../../../src/network/content/posts/service/delete.ts';

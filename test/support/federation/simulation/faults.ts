@@ -1,7 +1,7 @@
 import type { World } from './world.ts';
 import type { SimulatedSite } from './site.ts';
 import { eventually } from '../../wait-for.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { runRechecks } from '../rechecks.ts';
 import type { UserId } from '../../../../src/events/ids.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';

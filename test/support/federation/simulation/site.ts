@@ -14,7 +14,7 @@ import { userIdOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import type { JobName } from '../../../../src/operations/control/protocol.ts';
 import { quiet } from '../../archives.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { waitForLogTail } from '../../../../src/network/model/read-your-writes.ts';
 import { canViewPost } from '../../../../src/network/visibility/sql.ts';
 

@@ -2,7 +2,7 @@ import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { packEventPosition } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { doesFollow, isInactive } from '../../../visibility/accounts-sql.ts';
 
 /** Omits suspended channels, whose members a manager can neither see nor change. */

@@ -1,7 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { findChannels } from '../queries.ts';
-import type { ChannelRow } from '../../../model/channel.ts';
+import type { ChannelRow } from '../../../model/values/channel.ts';
 import type { Context } from '../../../model/context.ts';
 import { findManagedPrivateChannels } from './queries.ts';
 import { rewinds } from '../../../instance/rewinds/setting.ts';

@@ -1,6 +1,6 @@
-import { type ChannelRow, parseChannelId, type PostChannel } from '../../../model/channel.ts';
+import { type ChannelRow, parseChannelId, type PostChannel } from '../../../model/values/channel.ts';
 import type { Context } from '../../../model/context.ts';
-import type { PostRow } from '../../../model/post-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { findChannels } from '../queries.ts';

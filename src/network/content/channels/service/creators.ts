@@ -2,7 +2,7 @@ import type { Context } from '../../../model/context.ts';
 import { channelCreators, type ChannelCreators } from '../setting.ts';
 import { isStaff } from './access.ts';
 import { requireOperator } from '../../../model/operators.ts';
-import { rethrowAsApiError } from '../../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../../model/settings/append-failure.ts';
 
 export async function mayCreateChannels(context: Context): Promise<boolean> {
   if (context.hasServerKey) return true;

@@ -1,5 +1,5 @@
 import { type IdempotentInput, fail } from '../../../model/result.ts';
-import { type ChannelRules, deriveChannelId, parseChannelId } from '../../../model/channel.ts';
+import { type ChannelRules, deriveChannelId, parseChannelId } from '../../../model/values/channel.ts';
 import { type ChannelInput, type ChannelResult, managerOf, sendToChannel } from './send.ts';
 import type { Context } from '../../../model/context.ts';
 import { mayCreateChannels } from './creators.ts';

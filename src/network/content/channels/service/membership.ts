@@ -4,7 +4,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { findCurrentView } from './access.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import { sendFollow } from '../../../graph/follows/service.ts';
-import { parseChannelId } from '../../../model/channel.ts';
+import { parseChannelId } from '../../../model/values/channel.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { findAbsentManagers, findMemberships, isMember } from '../role-queries.ts';

@@ -1,18 +1,18 @@
 import type { Context } from '../../../model/context.ts';
-import type { ChannelRow } from '../../../model/channel.ts';
+import type { ChannelRow } from '../../../model/values/channel.ts';
 import { type PageArguments, type Connection, pageRange, toConnection } from '../../../../gateway/connections.ts';
-import type { PostRow } from '../../../model/post-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import { viewerCanRead } from './read.ts';
 import { findCurrentView, canRead, isProduct } from './access.ts';
 import { listPinnedPosts } from '../../pins/service.ts';
 import { type AtLeast, waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { readOwnChannelPosts, findDeletedPins, type ChannelEntry, findChannelEntry } from '../queries.ts';
-import { postEdge } from '../../../model/edges.ts';
+import { postEdge } from '../../../model/rows/edges.ts';
 import type { PostActionInput } from '../../posts/input.ts';
 import { type ChannelResult, sendToChannel, managerOf } from './send.ts';
 import { fail, type Result, toResult } from '../../../model/result.ts';
-import { type PostId, parsePostId } from '../../../model/post-id.ts';
+import { type PostId, parsePostId } from '../../../model/values/post-id.ts';
 import { parseClientCommandId, sendCommand } from '../../../../gateway/send-command.ts';
 
 export async function listChannelPins(context: Context, channel: ChannelRow): Promise<PostRow[]> {

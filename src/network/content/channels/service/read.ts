@@ -1,6 +1,6 @@
 import { type AtLeast, waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { Context } from '../../../model/context.ts';
-import type { ChannelRow } from '../../../model/channel.ts';
+import type { ChannelRow } from '../../../model/values/channel.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { findView, isProduct, isStaff, loadMembership, canRead } from './access.ts';
 import type { UserId } from '../../../../events/ids.ts';
@@ -9,7 +9,7 @@ import { parseExternalId, externalIdRule } from '../../../identity/external-user
 import { findChannelId, readChannels } from '../queries.ts';
 import { type PageArguments, type Connection, pageRange, toConnection, Edge } from '../../../../gateway/connections.ts';
 import { countPending, type ChannelRole, isMember, type Membership } from '../role-queries.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
 import { readUserLists } from '../../../graph/relationships/user-lists.ts';
 import { toUserConnection, hasRelationship } from '../../../graph/relationships/service.ts';
 import { type MaybePromise, when } from '../../../../platform/maybe-promise.ts';

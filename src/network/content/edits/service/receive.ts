@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
-import type { Poll } from '../../../model/poll.ts';
+import type { Poll } from '../../../model/values/poll.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { mentionedHandles } from '../../posts/details.ts';
 import { parsePostOptions } from '../../posts/input.ts';

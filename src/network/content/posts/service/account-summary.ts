@@ -2,7 +2,7 @@ import DataLoader from 'dataloader';
 import type { UserId } from '../../../../events/ids.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Context } from '../../../model/context.ts';
-import type { AccountSummary } from '../../../model/summaries.ts';
+import type { AccountSummary } from '../../../model/rows/summaries.ts';
 import { readAccountSummaries } from '../account-summary-queries.ts';
 
 export function getAccountSummary({ loaders, services }: Context, id: UserId): MaybePromise<AccountSummary> {

@@ -2,9 +2,9 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { claimAttachments, type MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
-import { newPostId } from '../../../model/post-id.ts';
+import { newPostId } from '../../../model/values/post-id.ts';
 import { toResult, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
-import { checkStorable } from '../../../model/storable.ts';
+import { checkStorable } from '../../../model/values/storable.ts';
 import { parsePoll, type PollInput } from '../../polls/input.ts';
 import { requestPreview } from '../../link-previews/request.ts';
 import type { ReplyRule } from '../../threads/events.ts';
@@ -14,9 +14,9 @@ import { normalizeText, parsePostOptions, type PostOptions } from '../input.ts';
 import type { PostResult } from '../result.ts';
 import { draftOfNewPost, findDefaultAudience, sendPostCommand, type PostDraft } from '../rule.ts';
 import { resolveQuoteTarget, resolveReplyTarget, resolveChannelTarget } from '../targets.ts';
-import type { QuotePolicy } from '../../../model/quote-policy.ts';
+import type { QuotePolicy } from '../../../model/values/quote-policy.ts';
 import { resolveMentions, resolveListedMentions } from '../mentions.ts';
-import { parseServerData } from '../../../model/data-input.ts';
+import { parseServerData } from '../../../model/values/data-input.ts';
 import { parseTopics } from '../topics.ts';
 
 export interface CreatePostInput extends PostOptions, IdempotentInput {

@@ -1,7 +1,7 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { parsePostId, type PostId } from '../../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../../model/values/post-id.ts';
 import { loadOrWait } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
 import type { PostActionInput } from '../input.ts';

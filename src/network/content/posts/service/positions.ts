@@ -1,8 +1,8 @@
 import { unpackPosition, type Position } from '../../../../events/position.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import { asEntry } from '../../../model/entry-row.ts';
-import type { PostRow } from '../../../model/post-row.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import { asEntry } from '../../../model/rows/entry-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import { findEntryAt, findLastPositionBefore } from '../position-queries.ts';
 import { loadPackedPositions } from '../summary-queries.ts';
 import { viewerOf } from '../../../../gateway/context.ts';

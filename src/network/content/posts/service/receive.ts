@@ -1,7 +1,7 @@
 import type { Context } from '../../../model/context.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import type { PostHistory } from '../../../model/post-row.ts';
-import type { QuotePolicy } from '../../../model/quote-policy.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import type { PostHistory } from '../../../model/rows/post-row.ts';
+import type { QuotePolicy } from '../../../model/values/quote-policy.ts';
 import { fail, toResult, type Failure, type Result } from '../../../model/result.ts';
 import { loadThreadState } from '../../threads/state.ts';
 import type { CreatePost, ImportPost } from '../commands.ts';

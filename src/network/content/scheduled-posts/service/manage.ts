@@ -4,7 +4,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import type { Context } from '../../../model/context.ts';
 import { fail, toFailure, toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
-import { checkStorable } from '../../../model/storable.ts';
+import { checkStorable } from '../../../model/values/storable.ts';
 import { normalizeText } from '../../posts/input.ts';
 import { sendPostCommand } from '../../posts/rule.ts';
 import { preparePost, type CreatePostInput, type PreparedPost } from '../../posts/service/create.ts';

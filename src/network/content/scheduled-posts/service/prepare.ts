@@ -1,5 +1,5 @@
 import type { Context } from '../../../model/context.ts';
-import { newPostId } from '../../../model/post-id.ts';
+import { newPostId } from '../../../model/values/post-id.ts';
 import type { Result } from '../../../model/result.ts';
 import { parseDuration } from '../../polls/input.ts';
 import type { CreatePost } from '../../posts/commands.ts';

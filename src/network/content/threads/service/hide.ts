@@ -4,7 +4,7 @@ import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts';
 import type { Context } from '../../../model/context.ts';
-import { parsePostId } from '../../../model/post-id.ts';
+import { parsePostId } from '../../../model/values/post-id.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
 import type { PostActionInput } from '../../posts/input.ts';

@@ -4,7 +4,7 @@ import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { findPost } from '../../../model/lookups.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import { checkMembership } from '../../channels/service/access.ts';
 import type { PostActionInput } from '../../posts/input.ts';

@@ -21,7 +21,7 @@ import type { Handle } from '../../../../platform/handle.ts';
 import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';
 import { limits } from '../../../../config/limits.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { FetchFailed } from '../../protocol/fetch-failed.ts';
 
 // Compares which local users follow a remote account with what its server counts. A follow needs both sides, so it ends if either lacks it.

@@ -12,7 +12,7 @@ import { fetchProfile } from '../fetches/backfill.ts';
 import { hasLocalFollower } from '../posts/relevance.ts';
 import { rewinds } from '../../../instance/rewinds/setting.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { limits } from '../../../../config/limits.ts';
 import type { Reaction } from '../../delivery/outbox/publisher.ts';
 import type { FederatingServices } from '../../server/services.ts';

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { toIsoTime } from '../../../../platform/iso-time.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { findActorById } from '../../stores/actors/queries.ts';
 import { findActivityUri, replaceActivity } from '../../delivery/ledger/queries.ts';
 import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
 import { profilePublisher } from '../profiles/publisher.ts';
 import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';

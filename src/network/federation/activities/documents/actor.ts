@@ -1,7 +1,7 @@
 import { toIsoTime } from '../../../../platform/iso-time.ts';
 import { findPrivacySettings } from '../../../identity/privacy/queries.ts';
-import { lineToHtml, textToHtml } from '../../../model/text-html.ts';
-import { profileUrl, type UserRow } from '../../../model/user-row.ts';
+import { lineToHtml, textToHtml } from '../../../model/html/text-html.ts';
+import { profileUrl, type UserRow } from '../../../model/rows/user-row.ts';
 import type { Document } from '../../protocol/document.ts';
 import { actorUri, keyUri, serverActorUri } from '../../protocol/local-uris.ts';
 import { contextFor, type FederatingServices, type Federation } from '../../server/services.ts';

@@ -1,5 +1,5 @@
 import { mainFileOf } from '../../../instance/media/clips/playback.ts';
-import type { Image } from '../../../model/image.ts';
+import type { Image } from '../../../model/values/image.ts';
 import type { Document } from '../../protocol/document.ts';
 import type { FederatingServices } from '../../server/services.ts';
 

@@ -1,7 +1,7 @@
 import { extractEntities } from '../../../../text/entities.ts';
-import type { PostRow } from '../../../model/post-row.ts';
-import { textToHtml } from '../../../model/text-html.ts';
-import { remoteAddressOf, type UserRow } from '../../../model/user-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
+import { textToHtml } from '../../../model/html/text-html.ts';
+import { remoteAddressOf, type UserRow } from '../../../model/rows/user-row.ts';
 import { hostOf, type Document } from '../../protocol/document.ts';
 import { uriOfUser } from '../../server/local-users.ts';
 import type { FederatingServices } from '../../server/services.ts';

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { live } from '../../../model/live-schema.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import type { PostRow } from '../../../model/post-row.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import { findActor } from '../../stores/actors/queries.ts';
 import { listOf, type Document } from '../../protocol/document.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';

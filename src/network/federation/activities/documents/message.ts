@@ -6,7 +6,7 @@ import { isLocalOnly } from '../../../identity/privacy/reach.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
 import type { MessageId } from '../../../messaging/direct-messages/events.ts';
 import { findMessage, type MessageRow } from '../../../messaging/direct-messages/queries/messages.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { writeContent } from './content.ts';
 import { keptLocal } from '../../stores/objects/kept-local.ts';
 import { findObjectUri } from '../../stores/objects/queries.ts';

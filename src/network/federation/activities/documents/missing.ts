@@ -1,6 +1,6 @@
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { isDeleted, isInactive } from '../../../visibility/accounts-sql.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
 import { keptLocal } from '../../stores/objects/kept-local.ts';

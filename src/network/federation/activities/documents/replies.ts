@@ -5,7 +5,7 @@ import { getLine } from '../../../content/threads/service/read.ts';
 import { findLocalOnly } from '../../../identity/privacy/queries.ts';
 import { isLocalOnly } from '../../../identity/privacy/reach.ts';
 import { findPost } from '../../../model/lookups.ts';
-import { parsePostId } from '../../../model/post-id.ts';
+import { parsePostId } from '../../../model/values/post-id.ts';
 import type { Document } from '../../protocol/document.ts';
 import { objectUri, repliesUri } from '../../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';

@@ -1,7 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import type { NetworkServices } from '../../../model/context.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 
 // Mastodon deletes an account 30 days after it first sees `suspended: true`, and ignores every later Update. Repeating the flag does not restart
 // that timer. Only a suspension without an end may therefore be announced for so long.

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import type { Backfill } from '../../../model/fediverse.ts';
+import type { Backfill } from '../../../model/ports/fediverse.ts';
 import type { RemoteActor } from '../../stores/actors/actor.ts';
 import { findActorById } from '../../stores/actors/queries.ts';
 import { findRemoteObjects } from '../../stores/objects/queries.ts';

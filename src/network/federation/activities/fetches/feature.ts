@@ -1,6 +1,6 @@
 import { limits } from '../../../../config/limits.ts';
 import type { Feature } from '../../../model/feature.ts';
-import { leaseWait } from '../../../model/state-table.ts';
+import { leaseWait } from '../../../model/declarations/state-table.ts';
 
 export const backfillFeature: Feature = {
   resolvers: () => import('./resolvers.ts'),

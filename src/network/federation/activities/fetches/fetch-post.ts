@@ -1,7 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { live } from '../../../model/live-schema.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
 import { resolveActor } from '../../stores/actors/resolve.ts';
 import { findObject } from '../../stores/objects/queries.ts';

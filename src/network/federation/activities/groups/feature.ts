@@ -1,7 +1,7 @@
 import type { StateTableSql } from '../../../../projections/migrate.ts';
 import type { Feature } from '../../../model/feature.ts';
-import { keepRows } from '../../../model/recovery.ts';
-import { live } from '../../../model/live-schema.ts';
+import { keepRows } from '../../../model/declarations/recovery.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 
 const postGroupsTable: StateTableSql = {
   name: 'groups of remote posts',

@@ -1,5 +1,5 @@
 import { isPublicOrUnlisted } from '../../../content/posts/details.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { findReplyGroup } from '../documents/group-audience.ts';
 import { wrap } from '../documents/content.ts';
 import { writePost } from '../documents/post.ts';

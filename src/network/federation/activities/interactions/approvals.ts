@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { findApprovalUri, findAwaitedApprover, type Interacted } from '../../../content/interaction-policies/queries.ts';
-import { live } from '../../../model/live-schema.ts';
-import { idTimestamp, undatedPostTime, type PostId } from '../../../model/post-id.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import { idTimestamp, undatedPostTime, type PostId } from '../../../model/values/post-id.ts';
 import { findAddressees } from '../documents/post.ts';
 import type { Logged, Publisher } from '../../delivery/outbox/publisher.ts';
 import { postPublisher } from '../posts/publisher.ts';

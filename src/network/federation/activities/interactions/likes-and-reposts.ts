@@ -2,7 +2,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { likePost, repost, undoRepost, unlikePost } from '../../../content/reactions/service.ts';
 import { likeMessage, unlikeMessage } from '../../../messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../model/context.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import type { ActivityHandler } from '../../stores/actors/incoming.ts';
 import { identify, perform, type Reversible, type Performed } from '../../delivery/ledger/reversible.ts';
 import { findObject } from '../../stores/objects/queries.ts';

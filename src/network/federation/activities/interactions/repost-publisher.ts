@@ -1,7 +1,7 @@
 import { toIsoTime } from '../../../../platform/iso-time.ts';
 import { isLocalOnly } from '../../../identity/privacy/reach.ts';
-import { live } from '../../../model/live-schema.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { shortHash } from '../../stores/actors/commands.ts';
 import { findObjectUri } from '../../stores/objects/queries.ts';
 import type { Publisher } from '../../delivery/outbox/publisher.ts';

@@ -1,7 +1,7 @@
 import type { Feature } from '../../../model/feature.ts';
 import { listImportErrors } from './errors.ts';
 import { listImportTable } from './table.ts';
-import { retryWait } from '../../../model/state-table.ts';
+import { retryWait } from '../../../model/declarations/state-table.ts';
 
 export const listImportFeature: Feature<'listImport'> = {
   errors: listImportErrors,

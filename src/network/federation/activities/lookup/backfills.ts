@@ -1,6 +1,6 @@
 import { limits } from '../../../../config/limits.ts';
 import type { Context } from '../../../model/context.ts';
-import type { Backfill, Fediverse } from '../../../model/fediverse.ts';
+import type { Backfill, Fediverse } from '../../../model/ports/fediverse.ts';
 import { backfillProfile, backfillThread } from '../fetches/backfill.ts';
 import { MinuteCounter } from '../../server/minute-counter.ts';
 import { isFederating, type FederatingServices } from '../../server/services.ts';

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { MessageId } from '../../../messaging/direct-messages/events.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { wrap } from '../documents/content.ts';
 import { isWrittenHere, type Publisher } from '../../delivery/outbox/publisher.ts';
 import { findObjectUri } from '../../stores/objects/queries.ts';

@@ -2,7 +2,7 @@ import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { ListId } from '../../../feeds/lists/events.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import type { AliasAdded } from './events.ts';
 
 export type AccountAlias = Pick<AliasAdded, 'handle' | 'uri'>;

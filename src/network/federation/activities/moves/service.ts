@@ -10,7 +10,7 @@ import type { Context } from '../../../model/context.ts';
 import { parseAccountInput } from '../../../model/lookups.ts';
 import { loadOrWait, waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
 import { hostOf } from '../../protocol/document.ts';
 import { FetchFailed } from '../../protocol/fetch-failed.ts';
 import { uriOfUser } from '../../server/local-users.ts';

@@ -8,7 +8,7 @@ import { getPrivateNote, setPrivateNote } from '../../../graph/private-notes/ser
 import { muteSecondsMin } from '../../../graph/relationships/mute-duration.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';
 import { enqueueTasks, type Task } from '../../delivery/tasks/task.ts';
 import { findAffectedUsers, findListsWithMember, type Move } from './queries.ts';

@@ -1,8 +1,8 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { isPublicOrUnlisted } from '../../../content/posts/details.ts';
 import { getLine } from '../../../content/threads/service/read.ts';
-import { live } from '../../../model/live-schema.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';
 import type { Publisher, Written } from '../../delivery/outbox/publisher.ts';
 import { publicCollection, hostOf, type Document } from '../../protocol/document.ts';

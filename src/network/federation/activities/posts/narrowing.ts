@@ -1,6 +1,6 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import type { Context } from '../../../model/context.ts';
-import type { PostRow } from '../../../model/post-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { findRemoteObjects } from '../../stores/objects/queries.ts';
 import type { Note } from '../../protocol/vocabulary/note.ts';

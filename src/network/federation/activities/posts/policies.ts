@@ -5,8 +5,8 @@ import type { InteractionPolicy, InteractionRule } from '../../../content/intera
 import { findInteractionPolicy } from '../../../content/interaction-policies/queries.ts';
 import { setQuotePolicy } from '../../../content/quotes/policy-service.ts';
 import { quotePolicyOf } from '../../../content/quotes/policy.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import type { PostRow } from '../../../model/post-row.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { RemoteActor } from '../../stores/actors/actor.ts';
 import { findActor } from '../../stores/actors/queries.ts';

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { toIsoTime } from '../../../../platform/iso-time.ts';
-import { live } from '../../../model/live-schema.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { findAuthor } from '../../../moderation/administration/queries.ts';
 import { wrap } from '../documents/content.ts';
 import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';

@@ -4,7 +4,7 @@ import { beginFetch, cachePage, findCachedPage, type PagePreview } from '../../.
 import { findPreviewLink, type Content } from '../../../content/link-previews/link.ts';
 import { findWaitingPost } from '../../../content/link-previews/queue.ts';
 import { areLinkPreviewsEnabled } from '../../../content/link-previews/setting.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { FetchFailed } from '../../protocol/fetch-failed.ts';
 import { isUri } from '../../protocol/document.ts';
 import type { FederatingServices } from '../../server/services.ts';

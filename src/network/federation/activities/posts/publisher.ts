@@ -6,10 +6,10 @@ import { isWrittenHere, type Outgoing, type Publisher } from '../../delivery/out
 import { publicCollection } from '../../protocol/document.ts';
 import { objectUri } from '../../protocol/local-uris.ts';
 import { readAudience } from '../../protocol/vocabulary/audience.ts';
-import type { PostRow } from '../../../model/post-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import { readQuietUntil } from '../../delivery/outbox/checkpoint.ts';
 import type { FederatingServices } from '../../server/services.ts';
-import { idTimestamp, clockSkewMsMax, type PostId } from '../../../model/post-id.ts';
+import { idTimestamp, clockSkewMsMax, type PostId } from '../../../model/values/post-id.ts';
 import { isKeptLocal } from '../../stores/objects/kept-local.ts';
 import { isSilent } from '../../../content/posts/details.ts';
 import { addresseesOf } from '../../../feeds/notifications/recipients.ts';

@@ -1,8 +1,8 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { isRetracted } from '../../delivery/ledger/queries.ts';
 import { hostOf } from '../../protocol/document.ts';

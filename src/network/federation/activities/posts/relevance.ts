@@ -1,7 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import type { RemoteActor } from '../../stores/actors/actor.ts';
 import { findObject } from '../../stores/objects/queries.ts';
 import { isLocalUri } from '../../protocol/local-uris.ts';

@@ -1,7 +1,7 @@
 import { findAwaitedApprover, type Interacted } from '../../../content/interaction-policies/queries.ts';
 import { approveInteraction } from '../../../content/interaction-policies/service.ts';
 import type { ReceivedPost } from '../../../content/posts/service/receive.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { RemoteActor } from '../../stores/actors/actor.ts';
 import { findActorById } from '../../stores/actors/queries.ts';

@@ -18,13 +18,13 @@ import { remoteContext, type FederatingServices } from '../../server/services.ts
 import type { Note } from '../../protocol/vocabulary/note.ts';
 import { withAddressDomain } from '../../protocol/vocabulary/split-domain.ts';
 import { findLocalAddressees, findMentions } from '../../stores/actors/mentions.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { hasExpired } from '../../stores/expiry/queries.ts';
 import { forwardDeletion } from './forwarding.ts';
 import { endFormerPost, endIfNarrowed, hasBecomeMessage } from './narrowing.ts';
 import { updateRemotePoll } from './poll.ts';
 import { linkQuote, textWithQuote } from './quote.ts';
-import type { PostRow } from '../../../model/post-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import { storeInteractionPolicy, updatePolicies } from './policies.ts';
 import { updateQuoteApproval } from './quote-approvals.ts';
 import { answerReply, checkReplyApproval } from './reply-approvals.ts';

@@ -1,5 +1,5 @@
 import { revokeQuote } from '../../../content/quotes/service.ts';
-import { parsePostId, type PostId } from '../../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../../model/values/post-id.ts';
 import type { RemoteActor } from '../../stores/actors/actor.ts';
 import { createBudget, fetchReferences } from '../fetches/fetch-post.ts';
 import type { ActivityHandler } from '../../stores/actors/incoming.ts';

@@ -1,4 +1,4 @@
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { findAuthor } from '../../../moderation/administration/queries.ts';
 import { audienceOf, writePost } from '../documents/post.ts';
 import { isKeptLocal } from '../../stores/objects/kept-local.ts';
@@ -6,8 +6,8 @@ import { isWrittenHere, type Publisher } from '../../delivery/outbox/publisher.t
 import { haveSameOrigin, uriOf, urisOf, type Document } from '../../protocol/document.ts';
 import { objectUri } from '../../protocol/local-uris.ts';
 import { authorizationUri, findQuoteRow, type QuoteRow } from '../documents/quote.ts';
-import { live } from '../../../model/live-schema.ts';
-import { renderQuoteLink } from '../../../model/text-html.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import { renderQuoteLink } from '../../../model/html/text-html.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import { ignoreFetchFailure, isTemporary } from '../../delivery/tasks/task.ts';
 import { statesQuotePolicy } from '../../protocol/vocabulary/interaction-policy.ts';

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { excludesAccount } from '../../../graph/domain-blocks/queries.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { Reaction } from '../../delivery/outbox/publisher.ts';
 import { federationJobs, type FederatingServices } from '../../server/services.ts';

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { followUser, unfollowUser } from '../../../graph/follows/service.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { endFollows } from '../../stores/actors/end-follows.ts';
 import { findActorById } from '../../stores/actors/queries.ts';

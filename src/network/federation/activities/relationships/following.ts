@@ -1,6 +1,6 @@
 import { userIdOf, type UserId } from '../../../../events/ids.ts';
 import { acceptFollower, removeFollower } from '../../../graph/follow-requests/service.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { findActorById } from '../../stores/actors/queries.ts';
 import { fetchProfile } from '../fetches/backfill.ts';

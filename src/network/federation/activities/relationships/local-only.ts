@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { isLocalOnly } from '../../../identity/privacy/reach.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import type { Reaction } from '../../delivery/outbox/publisher.ts';
 import { enqueueTasks, type Task } from '../../delivery/tasks/task.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';

@@ -1,5 +1,5 @@
-import { live } from '../../../model/live-schema.ts';
-import type { ReportId } from '../../../model/report-id.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { ReportId } from '../../../model/values/report-id.ts';
 import type { Publisher } from '../../delivery/outbox/publisher.ts';
 
 /** The server's own actor forwards a report, so that the other server does not learn who filed it. */

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { profilePublisher } from '../profiles/publisher.ts';
 import { profileTopic, type Outgoing, type Publisher } from '../../delivery/outbox/publisher.ts';
 

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import { isAnnounced } from '../documents/suspension-flag.ts';

@@ -1,6 +1,6 @@
 import type { Feature } from '../../../model/feature.ts';
 import { ledgerTable } from './table.ts';
-import { keepIfCreatedBy } from '../../../model/recovery.ts';
+import { keepIfCreatedBy } from '../../../model/declarations/recovery.ts';
 
 export const ledgerFeature: Feature = {
   state: {

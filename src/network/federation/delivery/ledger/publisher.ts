@@ -3,7 +3,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { toIsoTime } from '../../../../platform/iso-time.ts';
 import { isLocalOnly } from '../../../identity/privacy/reach.ts';
 import type { Context } from '../../../model/context.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { findActorById } from '../../stores/actors/queries.ts';
 import { findObjectUri } from '../../stores/objects/queries.ts';
 import { expireAll, findActivityUri, isRetracted, replaceActivity } from './queries.ts';

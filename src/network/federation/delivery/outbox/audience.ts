@@ -1,6 +1,6 @@
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import { live } from '../../../model/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
 import { canViewPost } from '../../../visibility/sql.ts';
 import type { FederatingServices } from '../../server/services.ts';

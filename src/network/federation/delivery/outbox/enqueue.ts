@@ -2,7 +2,7 @@ import { limits } from '../../../../config/limits.ts';
 import { packEventPosition } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import type { Logged, Outgoing, Publisher } from './publisher.ts';

@@ -1,11 +1,11 @@
 import type { Feature } from '../../../model/feature.ts';
 import { outboxTables, retractionColumns, stateColumns } from './tables.ts';
-import { keepRows } from '../../../model/recovery.ts';
-import { retryWait, leaseWait } from '../../../model/state-table.ts';
+import { keepRows } from '../../../model/declarations/recovery.ts';
+import { retryWait, leaseWait } from '../../../model/declarations/state-table.ts';
 import { outboxEvents } from './events.ts';
 import { progressSetting } from './progress.ts';
 import { limits } from '../../../../config/limits.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 
 const queue = {
   notInLogBecause: 'a restored system must send only retractions and changes of state again, which it finds in the log',

@@ -2,7 +2,7 @@ import type { EventLog } from '../../../../events/event-log.ts';
 import { unpackCommitNumber } from '../../../../events/position.ts';
 import { membersOnlyStream } from '../../../instance/members-only/events.ts';
 import type { NetworkServices } from '../../../model/context.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { domainRulesStream } from '../../stores/domains/events.ts';
 import { DomainRules, type RuleEvent } from '../../stores/domains/rules.ts';
 import type { Queued } from './enqueue.ts';

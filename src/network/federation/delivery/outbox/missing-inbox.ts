@@ -1,5 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { findActorById } from '../../stores/actors/queries.ts';
 import { refreshActor } from '../../stores/actors/resolve.ts';
 import type { FederatingServices } from '../../server/services.ts';

@@ -1,4 +1,4 @@
-import { SiteSetting } from '../../../model/site-setting.ts';
+import { SiteSetting } from '../../../model/settings/site-setting.ts';
 import { deliveryProgressStream, type RetractionsDelivered } from './events.ts';
 import type { FederatingJobServices } from '../../server/services.ts';
 import { packEventPosition, unpackPosition } from '../../../../events/position.ts';

@@ -2,7 +2,7 @@ import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Context } from '../../../model/context.ts';
-import { clockSkewMsMax, idTimestamp, type PostId } from '../../../model/post-id.ts';
+import { clockSkewMsMax, idTimestamp, type PostId } from '../../../model/values/post-id.ts';
 import type { Document } from '../../protocol/document.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import type { MessageId } from '../../../messaging/direct-messages/events.ts';

@@ -3,7 +3,7 @@ import { packEventPosition } from '../../../../events/position.ts';
 import { Semaphore } from '../../../../platform/semaphore.ts';
 import { textArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { printableReason } from '../../../instance/health/describe.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { isPeerFailing } from '../../stores/peers/queries.ts';
 
 // The outbox differs from the delivery queue of email and Web Push in that order matters. A node therefore leases a whole host, and sends each

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { limits } from '../../../../config/limits.ts';
 import { hostOf } from '../../protocol/document.ts';
 import type { Logged } from './publisher.ts';

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import { enqueueTasks, type Task } from '../tasks/task.ts';

@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import { hasChosen } from '../../../identity/privacy/table.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
 import { withContext } from '../../protocol/vocabulary/context.ts';

@@ -1,5 +1,5 @@
 import { limits } from '../../../../config/limits.ts';
-import type { Image } from '../../../model/image.ts';
+import type { Image } from '../../../model/values/image.ts';
 import { documentsOf, hasType, type Document } from '../document.ts';
 import { readClip } from './clips.ts';
 import { readFileUrl, readImage } from './images.ts';

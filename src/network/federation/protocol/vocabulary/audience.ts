@@ -1,5 +1,5 @@
 import { isRecord } from '../../../../platform/json.ts';
-import type { QuotePolicy } from '../../../model/quote-policy.ts';
+import type { QuotePolicy } from '../../../model/values/quote-policy.ts';
 import { documentOf, listOf, publicCollection, type Document } from '../document.ts';
 
 export type Audience = 'public' | 'unlisted' | 'followers' | 'direct';

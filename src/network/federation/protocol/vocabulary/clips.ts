@@ -1,7 +1,7 @@
 import { playableExtensions, playableMediaType } from '../../../../media/clips/playable.ts';
 import type { Playback } from '../../../../media/image.ts';
-import type { Image } from '../../../model/image.ts';
-import { joinSource } from '../../../model/remote-file.ts';
+import type { Image } from '../../../model/values/image.ts';
+import { joinSource } from '../../../model/values/remote-file.ts';
 import { documentOf, stringOf, uriOf, type Document } from '../document.ts';
 import { describeFile, mediaTypeOf, readFileUrl } from './images.ts';
 

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import { limits } from '../../../../config/limits.ts';
-import { isFocus, remoteImageIdPrefix, type Image } from '../../../model/image.ts';
-import { assumedSize } from '../../../model/remote-file.ts';
-import type { CustomEmoji } from '../../../model/remote.ts';
+import { isFocus, remoteImageIdPrefix, type Image } from '../../../model/values/image.ts';
+import { assumedSize } from '../../../model/values/remote-file.ts';
+import type { CustomEmoji } from '../../../model/values/remote.ts';
 import { documentOf, documentsOf, hasType, listOf, stringOf, uriOf, type Document } from '../document.ts';
 import { cleanText } from './text.ts';
 

@@ -3,7 +3,7 @@ import { normalizeAddress } from '../../../../text/addresses.ts';
 import { extractEntities, parseHashtag } from '../../../../text/entities.ts';
 import { parseUrl } from '../../../../text/parse-url.ts';
 import { textParts } from '../../../../text/text-parts.ts';
-import type { HtmlOptions } from '../../../model/html-inline.ts';
+import type { HtmlOptions } from '../../../model/html/html-inline.ts';
 import { documentOf, documentsOf, hasType, stringOf, uriOf, type Document } from '../document.ts';
 import { readSummary } from './content-warning.ts';
 import { readEventText } from './event-text.ts';

@@ -1,8 +1,8 @@
 import { limits } from '../../../../config/limits.ts';
 import { isVisible } from '../../../../text/visible-text.ts';
 import type { PostDetails } from '../../../content/posts/details.ts';
-import type { QuotePolicy } from '../../../model/quote-policy.ts';
-import type { RemoteContent } from '../../../model/remote.ts';
+import type { QuotePolicy } from '../../../model/values/quote-policy.ts';
+import type { RemoteContent } from '../../../model/values/remote.ts';
 import { documentOf, hasType, haveSameOrigin, listOf, uriOf, urisOf, type Document } from '../document.ts';
 import { readAttachments } from './attachments.ts';
 import { readAudience, readQuotePolicy, type Audience } from './audience.ts';

@@ -1,5 +1,5 @@
 import { limits } from '../../../../config/limits.ts';
-import { endlessPollTime, type Poll } from '../../../model/poll.ts';
+import { endlessPollTime, type Poll } from '../../../model/values/poll.ts';
 import { documentOf, documentsOf, type Document } from '../document.ts';
 import { readOptionName } from './poll-options.ts';
 import { cleanText, readTime } from './text.ts';

@@ -1,8 +1,8 @@
 import { limits } from '../../../../config/limits.ts';
 import { isRecord } from '../../../../platform/json.ts';
 import { combiningMark } from '../../../../text/normalize.ts';
-import type { HtmlOptions } from '../../../model/html-inline.ts';
-import { htmlToText } from '../../../model/html-text.ts';
+import type { HtmlOptions } from '../../../model/html/html-inline.ts';
+import { htmlToText } from '../../../model/html/html-text.ts';
 import { listOf, stringOf, uriOf, type Document } from '../document.ts';
 
 const longRunOfMarks = new RegExp(`(${combiningMark}{${limits.remoteCombiningMarksMax}})${combiningMark}+`, 'gu');

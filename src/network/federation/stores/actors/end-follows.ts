@@ -3,7 +3,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { hasCode } from '../../../../gateway/errors.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { Semaphore } from '../../../../platform/semaphore.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
 import { shortHash } from './commands.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';

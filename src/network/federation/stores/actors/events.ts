@@ -1,7 +1,7 @@
 import { defineEvent, isText } from '../../../../events/event-types.ts';
 import { field, type Typed } from '../../../../events/fields.ts';
 import { isRecord } from '../../../../platform/json.ts';
-import { isRemoteOrigin, type RemoteProfile } from '../../../model/remote.ts';
+import { isRemoteOrigin, type RemoteProfile } from '../../../model/values/remote.ts';
 import type { ActorUpdate, RemoteActor } from './actor.ts';
 
 export type ActorDetails = Pick<RemoteActor, 'inbox' | 'sharedInbox' | 'followersUri' | 'featuredUri' | 'keys'> & {

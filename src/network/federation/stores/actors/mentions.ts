@@ -1,4 +1,4 @@
-import type { UserRow } from '../../../model/user-row.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
 import { findOrFetchActors } from './strangers.ts';
 import { isLocalUri } from '../../protocol/local-uris.ts';
 import { findFederatedUserByUri } from '../../server/local-users.ts';

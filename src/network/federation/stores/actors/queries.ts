@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
 import { sharedLookup } from '../../server/shared-lookup.ts';
 import type { RemoteActor } from './actor.ts';

@@ -1,5 +1,5 @@
 import { matchEventUser } from '../../../identity/accounts/table.ts';
-import { readModelTable } from '../../../model/table.ts';
+import { readModelTable } from '../../../model/declarations/table.ts';
 import { hostOf } from '../../protocol/document.ts';
 
 /** Remote accounts that have not been deleted. */

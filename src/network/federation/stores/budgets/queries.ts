@@ -1,7 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { sharedLookup } from '../../server/shared-lookup.ts';
 
 /** Their units are bytes, reports and seconds. */

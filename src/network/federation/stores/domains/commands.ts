@@ -3,7 +3,7 @@ import { field } from '../../../../events/fields.ts';
 import type { AccountState } from '../../../identity/accounts/commands.ts';
 import type { ModerationState } from '../../../moderation/decisions/commands.ts';
 import type { DomainMeasure } from './events.ts';
-import { operatorOnly } from '../../../model/operator-flag.ts';
+import { operatorOnly } from '../../../model/values/operator-flag.ts';
 
 export interface HomeSuspensionState {
   /** The account's own server has suspended it. */

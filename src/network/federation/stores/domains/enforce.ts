@@ -1,7 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { contextFor, federationJobs, type FederatingServices } from '../../server/services.ts';
 import type { DomainMeasure } from './events.ts';

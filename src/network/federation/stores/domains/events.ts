@@ -2,7 +2,7 @@ import type { StreamName } from '../../../../events/ids.ts';
 import { defineEvent, defineIdEvent } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
 import type { Severity } from '../../../../text/domain-rule.ts';
-import type { CarryOver } from '../../../model/undo-rule.ts';
+import type { CarryOver } from '../../../model/declarations/undo-rule.ts';
 
 export const domainRulesStream = 'domain-rules' as StreamName;
 

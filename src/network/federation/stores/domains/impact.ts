@@ -1,7 +1,7 @@
 import type { DomainRules } from './rules.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { isStricter } from '../../../../text/domain-rule.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 
 /** The known accounts that a change suspends or limits, and their follows from and to local users. */
 export interface Impact {

@@ -1,7 +1,7 @@
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import { domainRulesStream, type DomainMeasure } from './events.ts';
 import type { DomainRule } from '../../../../text/domain-rule.ts';
-import { FollowedSetting } from '../../../model/site-setting.ts';
+import { FollowedSetting } from '../../../model/settings/site-setting.ts';
 
 export type RuleEvent = Extract<DomainEvent, { type: (typeof events)[number] }>;
 

@@ -1,13 +1,13 @@
 import { catchUp, authorizeOperator, isCommandLine, type Caller } from '../../../identity/roles/caller.ts';
 import { limits } from '../../../../config/limits.ts';
 import { toDomainSearch, type DomainRule } from '../../../../text/domain-rule.ts';
-import { rethrowAsApiError } from '../../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../../model/settings/append-failure.ts';
 import type { Result } from '../../../model/result.ts';
 import { domainEventsPerCommit } from './events.ts';
 import { measureImpact, type Impact } from './impact.ts';
 import { planChange, type RuleChange } from './plan.ts';
 import { domainRulesSetting, type DomainRules } from './rules.ts';
-import type { Stored } from '../../../model/site-setting.ts';
+import type { Stored } from '../../../model/settings/site-setting.ts';
 
 export interface DomainPolicy {
   readonly allowList: boolean;

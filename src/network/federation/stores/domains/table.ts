@@ -1,5 +1,5 @@
 import { matchEventUser } from '../../../identity/accounts/table.ts';
-import { readModelTable } from '../../../model/table.ts';
+import { readModelTable } from '../../../model/declarations/table.ts';
 
 /** The accounts that are suspended or limited only because of a domain rule, or because their own server has suspended them. */
 export const domainMeasures = readModelTable({

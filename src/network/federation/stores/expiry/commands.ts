@@ -2,7 +2,7 @@ import { accept, defineCommand } from '../../../../actors/decider.ts';
 import { field } from '../../../../events/fields.ts';
 import type { PostsState } from '../../../content/posts/commands.ts';
 import type { AccountState } from '../../../identity/accounts/commands.ts';
-import { parsePostId } from '../../../model/post-id.ts';
+import { parsePostId } from '../../../model/values/post-id.ts';
 
 const expirePost = defineCommand('ExpirePost', {
   rateLimit: 'unlimited',

@@ -1,6 +1,6 @@
 import { defineEvent } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
-import { parsePostId } from '../../../model/post-id.ts';
+import { parsePostId } from '../../../model/values/post-id.ts';
 
 export const expiryEvents = {
   /** Follows a `PostDeleted` that removed only this server's copy of a remote post, which may therefore be fetched again. */

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
 
 // Both scans return a fixed number of rows, whether or not they are due, so that a statement stays short however much is kept. `$1` is the

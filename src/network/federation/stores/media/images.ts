@@ -3,7 +3,7 @@ import { limits } from '../../../../config/limits.ts';
 import type { Decoder } from '../../../../media/decoder.ts';
 import { variants, type Encoded, type Size } from '../../../../media/image.ts';
 import type { RemoteMediaCache } from '../../../../media/remote-cache.ts';
-import { crops } from '../../../model/image.ts';
+import { crops } from '../../../model/values/image.ts';
 import type { FileFetcher } from './file-fetcher.ts';
 import type { RemoteImage } from './queries.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Encoded, Measurements } from '../../../../media/image.ts';
-import { splitSource } from '../../../model/remote-file.ts';
+import { splitSource } from '../../../model/values/remote-file.ts';
 import { sampleVideo } from './clips.ts';
 import { ignoreBadFile, ignoreLastingFailure } from './failures.ts';
 import { fetchImage, type Download } from './images.ts';

@@ -12,7 +12,7 @@ import { parseUrl } from '../../../../text/parse-url.ts';
 import type { RemoteMedia } from '../../../instance/media/remote-media.ts';
 import type { NetworkServices } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { splitSource } from '../../../model/remote-file.ts';
+import { splitSource } from '../../../model/values/remote-file.ts';
 import { chargeDownload } from '../budgets/media.ts';
 import { hostOf } from '../../protocol/document.ts';
 import { isFederating, type FederatingServices } from '../../server/services.ts';

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import type { Access } from '../../../instance/media/uploads.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
 import type { RemoteClip, RemoteImagePurpose } from './table.ts';
 

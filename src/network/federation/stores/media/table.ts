@@ -3,9 +3,9 @@ import type { EventContext } from '../../../../projections/tables/table.ts';
 import { isPublicOrUnlisted } from '../../../content/posts/details.ts';
 import type { PostContent } from '../../../content/posts/events.ts';
 import { profileImageKinds } from '../../../identity/accounts/events.ts';
-import type { Image } from '../../../model/image.ts';
-import type { RemoteOrigin } from '../../../model/remote.ts';
-import { readModelTable } from '../../../model/table.ts';
+import type { Image } from '../../../model/values/image.ts';
+import type { RemoteOrigin } from '../../../model/values/remote.ts';
+import { readModelTable } from '../../../model/declarations/table.ts';
 
 export type RemoteImagePurpose = 'attachment' | 'avatar' | 'emoji' | 'header';
 

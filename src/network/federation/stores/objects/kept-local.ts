@@ -1,5 +1,5 @@
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 
 /**
  * SQL condition: the post or message is in a channel, or its author has kept their account local from before it until now. No other server

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import { deriveTimedId, type UserId } from '../../../../events/ids.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
-import { undatedPostTime, type PostId } from '../../../model/post-id.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import { undatedPostTime, type PostId } from '../../../model/values/post-id.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { shortHash } from '../actors/commands.ts';
 import { objectUri, parseObjectUri } from '../../protocol/local-uris.ts';

@@ -1,6 +1,6 @@
 import type { EventContext } from '../../../../projections/tables/table.ts';
-import type { RemoteContent } from '../../../model/remote.ts';
-import { readModelTable } from '../../../model/table.ts';
+import type { RemoteContent } from '../../../model/values/remote.ts';
+import { readModelTable } from '../../../model/declarations/table.ts';
 import { shortHash } from '../actors/commands.ts';
 
 const toRow = (id: string, remote: RemoteContent | undefined, { user, time }: EventContext, isMessage: boolean) =>

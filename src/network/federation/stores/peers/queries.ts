@@ -1,6 +1,6 @@
 import { limits } from '../../../../config/limits.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 
 /** Times are in milliseconds since the epoch. */
 export interface PeerRow {

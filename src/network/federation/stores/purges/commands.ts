@@ -3,8 +3,8 @@ import { field } from '../../../../events/fields.ts';
 import type { AccountState } from '../../../identity/accounts/commands.ts';
 import type { MessagesState } from '../../../messaging/direct-messages/commands.ts';
 import { parseMessageId } from '../../../messaging/direct-messages/events.ts';
-import { parsePostId } from '../../../model/post-id.ts';
-import { parseReportId } from '../../../model/report-id.ts';
+import { parsePostId } from '../../../model/values/post-id.ts';
+import { parseReportId } from '../../../model/values/report-id.ts';
 import { isProfile, shortHash, type RemoteActorState } from '../actors/commands.ts';
 import { isActorDetails } from '../actors/events.ts';
 

@@ -1,7 +1,7 @@
 import type { StateTableSql } from '../../../../projections/migrate.ts';
 import type { Feature } from '../../../model/feature.ts';
-import type { RecoveryRule } from '../../../model/recovery.ts';
-import { leaseWait } from '../../../model/state-table.ts';
+import type { RecoveryRule } from '../../../model/declarations/recovery.ts';
+import { leaseWait } from '../../../model/declarations/state-table.ts';
 import { purgeCommands } from './commands.ts';
 
 const purgesTable: StateTableSql = {

@@ -13,8 +13,8 @@ import { contextFor, federationJobs, type FederatingServices } from '../../serve
 import { advancePurge, claimPurge, finishPurge, type ClaimedPurge } from './progress.ts';
 import { findAccounts, findItems, forgetActivities, type Item } from './queries.ts';
 import type { MessageId } from '../../../messaging/direct-messages/events.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import type { ReportId } from '../../../model/report-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import type { ReportId } from '../../../model/values/report-id.ts';
 
 // A purge removes what a domain's accounts have stored here. The accounts themselves remain, so that their server can still be told about the
 // follows that ended, and members' blocks of them hold. Every step is safe to repeat.

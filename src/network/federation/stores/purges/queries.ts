@@ -1,7 +1,7 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { isHeldReport } from '../../../visibility/holds-sql.ts';
 import { allPairs } from '../actors/end-follows.ts';
 

@@ -2,8 +2,8 @@ import DataLoader from 'dataloader';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
 import type { Context } from '../../../model/context.ts';
-import type { PostCounts, PostRow } from '../../../model/post-row.ts';
-import type { UserCounts, UserRow } from '../../../model/user-row.ts';
+import type { PostCounts, PostRow } from '../../../model/rows/post-row.ts';
+import type { UserCounts, UserRow } from '../../../model/rows/user-row.ts';
 
 // Nobody can check the counts that another server states. Only the APIs add them, as their last step, so rows never contain them and no
 // ranking or limit can depend on them. A shown count is never lower than what this site knows.

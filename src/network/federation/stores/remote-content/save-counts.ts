@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import type { KnownObject } from '../objects/queries.ts';
 import { documentOf, type Document } from '../../protocol/document.ts';
 

@@ -3,7 +3,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
 import { revealsMembers } from '../access.ts';
 import { readDirectory, type DirectoryOrder } from '../queries.ts';
 

@@ -3,8 +3,8 @@ import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { getAccountSummary } from '../../../content/posts/service/account-summary.ts';
 import { findStaff, type Role } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
-import type { AccountSummary } from '../../../model/summaries.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import type { AccountSummary } from '../../../model/rows/summaries.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
 import { revealsMembers } from '../access.ts';
 
 /** Operators come before moderators, and older accounts before newer ones. */

@@ -7,7 +7,7 @@ import type { Context } from '../../../model/context.ts';
 import { findUserId, parseUserInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
-import { checkStorable } from '../../../model/storable.ts';
+import { checkStorable } from '../../../model/values/storable.ts';
 import { parseListId, parseListTitle, type ListId, type ReplyPolicy } from '../events.ts';
 import { countOtherMembers } from '../queries.ts';
 

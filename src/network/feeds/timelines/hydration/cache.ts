@@ -3,12 +3,12 @@ import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import type { Relation, ViewerReactions } from '../../../model/viewer-state.ts';
-import { isJustWritten, type PostId } from '../../../model/post-id.ts';
+import type { Relation, ViewerReactions } from '../../../model/rows/viewer-state.ts';
+import { isJustWritten, type PostId } from '../../../model/values/post-id.ts';
 import type { PostCreated } from '../../../content/posts/events.ts';
 import type { QuoteState } from '../../../content/quotes/queries.ts';
-import { rowWithCounts, type PostCounts, type PostRow } from '../../../model/post-row.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import { rowWithCounts, type PostCounts, type PostRow } from '../../../model/rows/post-row.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
 import { toNewPostRow } from '../../../content/posts/new-row.ts';
 import {
   isDeletionInProgress,
@@ -20,20 +20,20 @@ import {
   type CachedUser,
   type RecentReactions,
 } from './queries.ts';
-import type { CachedPost, HydrationCache } from '../../../model/hydration.ts';
+import type { CachedPost, HydrationCache } from '../../../model/ports/hydration.ts';
 import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import { all, when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { AccountDeletions } from './deletions.ts';
 import { RowCache } from './row-cache.ts';
-import { noMentions, type ResolvedPost } from '../../../model/resolved-post.ts';
+import { noMentions, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { isBlocked, isHidden } from '../../../visibility/accounts-policy.ts';
 import { canViewPost, isMeantFor, passesFeedRules } from '../../../visibility/policy.ts';
-import type { AccountSummary, PostSummary } from '../../../model/summaries.ts';
+import type { AccountSummary, PostSummary } from '../../../model/rows/summaries.ts';
 import { ListCache } from '../../lists/cache.ts';
 import { SummaryCache } from './summaries.ts';
 import { mentionedHandles } from '../../../content/posts/details.ts';
-import { type ChannelRow, isChannelId } from '../../../model/channel.ts';
+import { type ChannelRow, isChannelId } from '../../../model/values/channel.ts';
 import { findChannels } from '../../../content/channels/queries.ts';
 
 const noCounts: CachedCounts = { replyCount: 0, repostCount: 0, likeCount: 0, quoteCount: 0 };

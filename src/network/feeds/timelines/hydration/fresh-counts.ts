@@ -1,5 +1,5 @@
-import type { PostId } from '../../../model/post-id.ts';
-import type { PostAndAuthorCounts, PostRow } from '../../../model/post-row.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import type { PostAndAuthorCounts, PostRow } from '../../../model/rows/post-row.ts';
 import { withCounts, type Entry } from '../entry.ts';
 import { SharedRead } from '../shared-read.ts';
 import type { TimelineReads } from '../reads.ts';

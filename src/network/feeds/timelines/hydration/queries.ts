@@ -1,8 +1,8 @@
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import type { ViewerReactions } from '../../../model/viewer-state.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import type { ViewerReactions } from '../../../model/rows/viewer-state.ts';
 import {
   postColumns,
   postCountColumns,
@@ -11,10 +11,10 @@ import {
   type PostColumns,
   type PostCountColumns,
   type PostCounts,
-} from '../../../model/post-row.ts';
-import { userColumns, userRow, type UserColumns, type UserRow } from '../../../model/user-row.ts';
-import type { CachedPost } from '../../../model/hydration.ts';
-import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/resolved-post.ts';
+} from '../../../model/rows/post-row.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../../model/rows/user-row.ts';
+import type { CachedPost } from '../../../model/ports/hydration.ts';
+import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 
 // For each column that is read here, `IndexedHydrationCache.apply` must handle the events that change it.
 

@@ -3,7 +3,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { readAccountSummaries } from '../../../content/posts/account-summary-queries.ts';
-import type { AccountSummary } from '../../../model/summaries.ts';
+import type { AccountSummary } from '../../../model/rows/summaries.ts';
 import type { AccountDeletions } from './deletions.ts';
 import { readViewerSummaries, type ViewerSummary } from './queries.ts';
 import { RowCache } from './row-cache.ts';

@@ -11,7 +11,7 @@ import type { EnrichedEvent } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
 import type { RetryingReader } from './retrying-reader.ts';
-import { noMentions, type ResolvedPost } from '../../../model/resolved-post.ts';
+import { noMentions, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { mentionedHandles, ownerOf } from '../../../content/posts/details.ts';
 import type { PostContent } from '../../../content/posts/events.ts';
 

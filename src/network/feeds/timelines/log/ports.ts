@@ -3,7 +3,7 @@ import type { EventLog, RecordedCommit } from '../../../../events/event-log.ts';
 import type { Throughput } from '../../../../gateway/live/throughput.ts';
 import type { Sessions } from '../../../../gateway/sessions/sessions.ts';
 import type { Logger } from '../../../../platform/logger.ts';
-import type { EventsAffecting } from '../../../model/event-effects.ts';
+import type { EventsAffecting } from '../../../model/declarations/event-effects.ts';
 import type { MutedWords } from '../../../graph/filters/muted-words.ts';
 import type { Database } from '../../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';

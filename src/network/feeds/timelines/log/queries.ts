@@ -1,11 +1,11 @@
 import type { LogId } from '../../../../events/ids.ts';
 import { positionOrNull, type Position } from '../../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import { postColumns, postRow, type PostColumns } from '../../../model/post-row.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import { postColumns, postRow, type PostColumns } from '../../../model/rows/post-row.ts';
 import { isInactive, isLimited } from '../../../visibility/accounts-sql.ts';
-import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/resolved-post.ts';
+import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 
 // These posts are read once for all viewers. The caller applies visibility/policy.ts for each of them.
 

@@ -1,11 +1,11 @@
 import type { Position } from '../../../../events/position.ts';
 import { limits } from '../../../../config/limits.ts';
-import { asEntry } from '../../../model/entry-row.ts';
+import { asEntry } from '../../../model/rows/entry-row.ts';
 import type { EntryRef } from '../entry.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
-import type { ResolvedPost } from '../../../model/resolved-post.ts';
+import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
 
 /** The bounds of the exponential backoff. */
 const backoffMsMin = 50;

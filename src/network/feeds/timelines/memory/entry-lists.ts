@@ -2,7 +2,7 @@ import { packEventPosition, type Position } from '../../../../events/position.ts
 import type { Entry } from '../entry.ts';
 import { LinkedLists } from '../../../../platform/collections/linked-lists.ts';
 import { NumberArray, none } from '../../../../platform/collections/number-array.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import type { EntryStore } from './entry-store.ts';
 import { OwnerHeap } from './owner-heap.ts';
 

@@ -1,10 +1,10 @@
 import type { LogId, UserId } from '../../../../events/ids.ts';
-import type { PostRow } from '../../../model/post-row.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
 import { Entry } from '../entry.ts';
 import { NumberArray, none } from '../../../../platform/collections/number-array.ts';
 import { Records } from '../../../../platform/collections/records.ts';
-import { noMentions } from '../../../model/resolved-post.ts';
+import { noMentions } from '../../../model/rows/resolved-post.ts';
 
 /**
  * The most entries and authors that are cached as objects, about 25 MB. At the limit the whole cache is cleared, and entries that are still

@@ -1,13 +1,13 @@
 import { positionOrNull } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
-import { entryRows, type EntryColumns } from '../../../model/entry-row.ts';
+import { entryRows, type EntryColumns } from '../../../model/rows/entry-row.ts';
 import { Entry } from '../entry.ts';
 import { TimelineIndex } from './timeline-index.ts';
 import { bytesPerEntryMin, entriesPerOwnerMax } from './entry-lists.ts';
 import { findCheckpoint } from '../../../../projections/runner/checkpoints.ts';
-import { live } from '../../../model/live-schema.ts';
-import { mentionsColumn, noMentions, type MentionsColumn } from '../../../model/resolved-post.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import { mentionsColumn, noMentions, type MentionsColumn } from '../../../model/rows/resolved-post.ts';
 import type { FollowOption } from '../../../graph/follow-options/events.ts';
 
 /** Small enough that processing one fetch barely delays requests. */

@@ -8,7 +8,7 @@ import { positionToNumber, entryPlace, type EntryLists, type EntryFilter } from 
 import type { AccountState } from '../../../visibility/accounts-policy.ts';
 import { isListedFor } from '../../../visibility/policy.ts';
 import type { CachedList } from '../../lists/cache.ts';
-import { isChannelId } from '../../../model/channel.ts';
+import { isChannelId } from '../../../model/values/channel.ts';
 
 // Builds timeline pages from the index, by merging the newest entries of the timeline's owners and filtering them with ../rules.ts.
 // A function returns undefined if the index lacks entries that the page may need. The caller then queries PostgreSQL.

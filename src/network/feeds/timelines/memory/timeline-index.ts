@@ -1,8 +1,8 @@
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions, type Position } from '../../../../events/position.ts';
-import type { PostRow } from '../../../model/post-row.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
 import { rowAfterEdit, type PostEdited } from '../../../content/edits/events.ts';
 import type { LinkPreviewAttached } from '../../../content/link-previews/events.ts';
 import { Entry, profileChanges } from '../entry.ts';
@@ -10,8 +10,8 @@ import { EntryStore } from './entry-store.ts';
 import { FetchedDates } from './fetched-dates.ts';
 import { Relations } from './relations.ts';
 import { positionToNumber, EntryLists } from './entry-lists.ts';
-import { noMentions, type ResolvedPost } from '../../../model/resolved-post.ts';
-import { asEntry } from '../../../model/entry-row.ts';
+import { noMentions, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
+import { asEntry } from '../../../model/rows/entry-row.ts';
 import { rowAfterPolicyChange } from '../../../content/quotes/events.ts';
 
 /** The owner under which all public posts are listed. */

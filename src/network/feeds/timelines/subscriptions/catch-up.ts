@@ -16,7 +16,7 @@ import { otherUserOf } from '../../../model/live/account-events.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 import { readSnapshot, type Snapshot } from './snapshot.ts';
 import type { TimelineReads } from '../reads.ts';
-import type { ResolvedPost } from '../../../model/resolved-post.ts';
+import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
 
 // Takes a new subscriber from its cursor to the live feed, without gaps or duplicates.
 //

@@ -9,7 +9,7 @@ import { NotificationItem, toRemovals } from './items.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 import type { RetryingReader } from '../log/retrying-reader.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 
 /**
  * A post that arrives later than this may have been deleted or hidden by events that are still unprocessed, so it is loaded from the read

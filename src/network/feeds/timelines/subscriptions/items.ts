@@ -1,10 +1,10 @@
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { formatPosition, packPosition, unpackPosition, type Position } from '../../../../events/position.ts';
 import { formatCursor } from '../../../../gateway/cursors.ts';
 import { notificationEdge, type NotificationRow } from '../../notifications/notification.ts';
 import type { RemovedEntry } from './queries.ts';
-import { MemoizedEdge } from '../../../model/edges.ts';
+import { MemoizedEdge } from '../../../model/rows/edges.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
 
 // The items other than posts: notifications, and changes to a home timeline.

@@ -21,7 +21,7 @@ import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 import { ItemLoader } from './item-loader.ts';
 import type { TimelineScope } from '../scope.ts';
-import { isChannelId } from '../../../model/channel.ts';
+import { isChannelId } from '../../../model/values/channel.ts';
 
 // The subscriptions of one gateway. For each batch from the log, the feed:
 //

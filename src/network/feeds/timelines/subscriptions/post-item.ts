@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import type { Position } from '../../../../events/position.ts';
-import { postEdge } from '../../../model/edges.ts';
+import { postEdge } from '../../../model/rows/edges.ts';
 import type { Invalidations, FeedItem } from '../../../model/live/feed-item.ts';
 import type { Entry, Repost, EntryRef } from '../entry.ts';
 import { parseTag } from '../../../../text/tags.ts';

@@ -1,18 +1,18 @@
 import type { LogId, UserId } from '../../../../events/ids.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import { positionParameter, unpackPosition, positionOrNull, type Position } from '../../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { hiddenFrom, isMutedOrBlocked, isBlocked } from '../../../visibility/accounts-sql.ts';
 import { selectTaggedEntries } from '../../../content/posts/tagged-sql.ts';
 import { homeEntries, homeCtes } from '../home.ts';
-import { entryRows, type EntryColumns } from '../../../model/entry-row.ts';
-import { live } from '../../../model/live-schema.ts';
+import { entryRows, type EntryColumns } from '../../../model/rows/entry-row.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { isMeantFor, canViewPost, isListedFor } from '../../../visibility/sql.ts';
-import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/resolved-post.ts';
+import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { publicEntriesSql, type TimelineScope } from '../scope.ts';
 import { timelineOwner } from '../tables.ts';
 import { channelEntriesSql } from '../queries.ts';
-import { isChannelId } from '../../../model/channel.ts';
+import { isChannelId } from '../../../model/values/channel.ts';
 
 /** A deleted post or an undone repost. */
 export interface RemovedEntry {

@@ -7,7 +7,7 @@ import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { NotificationItem, Reset, toRemovals } from './items.ts';
 import type { AudienceView, Timeline } from './timeline.ts';
 import type { TimelineReads } from '../reads.ts';
-import type { ResolvedPost } from '../../../model/resolved-post.ts';
+import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
 
 /** A new subscriber's initial state, from one snapshot of the read model. */
 export interface Snapshot {

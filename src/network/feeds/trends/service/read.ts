@@ -3,7 +3,7 @@ import { badUserInput } from '../../../../gateway/errors.ts';
 import { toPattern } from '../../../graph/filters/patterns.ts';
 import { hidesIn, matchRules } from '../../../graph/filters/rules.ts';
 import type { Context } from '../../../model/context.ts';
-import type { PostRow } from '../../../model/post-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { filterHashtags, filterPosts, type TrendingHashtag } from '../queries.ts';
 

@@ -1,6 +1,6 @@
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import type { PostRow } from '../../../model/post-row.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Filter } from '../filter.ts';
 import { listFilters } from '../list-filters.ts';

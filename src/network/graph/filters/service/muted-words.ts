@@ -4,7 +4,7 @@ import type { Context } from '../../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
 import { migrateKeyNow } from '../../../model/row-migration/migrate-keys.ts';
-import { checkStorable } from '../../../model/storable.ts';
+import { checkStorable } from '../../../model/values/storable.ts';
 import { parseDuration } from '../../relationships/mute-duration.ts';
 import { actsAsMutedWord, isActive } from '../filter.ts';
 import { wordGroupsMigration } from '../migration.ts';

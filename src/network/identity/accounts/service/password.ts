@@ -4,7 +4,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
 import type { Context } from '../../../model/context.ts';
 import { fail, toFailure, toResult, type Result } from '../../../model/result.ts';
-import { checkStorable } from '../../../model/storable.ts';
+import { checkStorable } from '../../../model/values/storable.ts';
 import { unlinkDuplicateIdentity } from '../../oidc/ownership.ts';
 import { confirmPassword } from '../check-password.ts';
 import type { SessionResult } from '../open-session.ts';

@@ -6,11 +6,11 @@ import type { Context } from '../../../model/context.ts';
 import { parseUserInput } from '../../../model/lookups.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
-import type { ProfileField, UserRow } from '../../../model/user-row.ts';
+import type { ProfileField, UserRow } from '../../../model/rows/user-row.ts';
 import { loadViewer } from '../../../model/viewer.ts';
 import { profileImageKinds, profileImagesOf, type ProfileImages } from '../events.ts';
 import { parseBio, parseName, parseProfileFields } from '../names.ts';
-import { parseServerData } from '../../../model/data-input.ts';
+import { parseServerData } from '../../../model/values/data-input.ts';
 import { limits } from '../../../../config/limits.ts';
 
 interface UpdateProfileInput {

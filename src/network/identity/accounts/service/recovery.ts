@@ -8,7 +8,7 @@ import type { Context } from '../../../model/context.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
-import { checkStorable } from '../../../model/storable.ts';
+import { checkStorable } from '../../../model/values/storable.ts';
 import { attemptKeyOf, withLoginLimit } from '../check-password.ts';
 import { completeLogin, openSession, type SessionResult } from '../open-session.ts';
 import { requireReauthentication } from '../reauthentication.ts';

@@ -4,7 +4,7 @@ import { requireServerKey } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import { loadUserAt, waitForLogTail } from '../../../model/read-your-writes.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
 import { externalIdRule, parseExternalId } from '../external-id.ts';
 import { findExternalIds, findExternalUser, type ExternalUser } from '../queries.ts';
 

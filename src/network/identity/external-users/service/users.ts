@@ -11,7 +11,7 @@ import { findApplication } from '../../registration/applications.ts';
 import { findRole } from '../../roles/roles.ts';
 import { isDeleted } from '../queries.ts';
 import { assign, findAssigned, type AssignedUser, assignerOf } from './assign.ts';
-import { parseServerData } from '../../../model/data-input.ts';
+import { parseServerData } from '../../../model/values/data-input.ts';
 import { limits } from '../../../../config/limits.ts';
 
 interface EnsureUserInput {

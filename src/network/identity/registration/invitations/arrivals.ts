@@ -1,7 +1,7 @@
 import DataLoader from 'dataloader';
 import type { UserId } from '../../../../events/ids.ts';
 import type { Context } from '../../../model/context.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { type Position, unpackPosition } from '../../../../events/position.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
 

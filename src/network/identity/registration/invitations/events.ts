@@ -2,7 +2,7 @@ import { defineEvent, isId, isText, type EventOf } from '../../../../events/even
 import { field } from '../../../../events/fields.ts';
 import type { StreamName } from '../../../../events/ids.ts';
 import type { Issuer } from '../../accounts/issuers.ts';
-import type { CarryOver } from '../../../model/undo-rule.ts';
+import type { CarryOver } from '../../../model/declarations/undo-rule.ts';
 
 export const invitationStreamOf = (invitationId: string): StreamName => `invitation-${invitationId}` as StreamName;
 

@@ -2,7 +2,7 @@ import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import type { OutboxPorts } from '../../../model/outbox-relay.ts';
 import type { RowMigration } from '../../../model/row-migration/row-migration.ts';
 import { invitationIdOf, invitationIdSql } from './codes.ts';

@@ -1,10 +1,10 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { GatewayServices } from '../../../../gateway/context.ts';
-import { rethrowAsApiError } from '../../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../../model/settings/append-failure.ts';
 import type { NetworkServices } from '../../../model/context.ts';
 import { recordOrDefer, type OutboxPorts } from '../../../model/outbox-relay.ts';
 import type { Handle } from '../../../../platform/handle.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { isDeleted, isLimited } from '../../../visibility/accounts-sql.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { hasValidIssuer, type Issuer } from '../../accounts/issuers.ts';

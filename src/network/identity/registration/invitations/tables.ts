@@ -1,4 +1,4 @@
-import { readModelTable } from '../../../model/table.ts';
+import { readModelTable } from '../../../model/declarations/table.ts';
 import { wasDeleted } from '../../accounts/inactive-accounts.ts';
 
 /** Invitations that have not ended, including those that are used up. Times are in milliseconds since the epoch. */

@@ -5,7 +5,7 @@ import { sendCommand } from '../../../../gateway/send-command.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
 import { fail, type Result } from '../../../model/result.ts';
-import { checkStorable } from '../../../model/storable.ts';
+import { checkStorable } from '../../../model/values/storable.ts';
 import { commonErrors } from '../../../model/user-errors.ts';
 import { withIdentity } from '../../oidc/ownership.ts';
 import { requireModerator } from '../../roles/roles.ts';

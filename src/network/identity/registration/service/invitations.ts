@@ -21,7 +21,7 @@ import {
 } from '../invitations/store.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import { smallCommunity } from '../../../instance/small-community/setting.ts';
-import { rethrowAsApiError } from '../../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../../model/settings/append-failure.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { findRole } from '../../roles/roles.ts';
 import type { UserId } from '../../../../events/ids.ts';

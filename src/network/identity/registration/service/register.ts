@@ -6,7 +6,7 @@ import type { Context } from '../../../model/context.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForPosition } from '../../../model/read-your-writes.ts';
 import { fail } from '../../../model/result.ts';
-import { checkStorable } from '../../../model/storable.ts';
+import { checkStorable } from '../../../model/values/storable.ts';
 import { attemptKeyOf, enforceAttemptLimit, checkPassword } from '../../accounts/check-password.ts';
 import { parseName } from '../../accounts/names.ts';
 import { openSession, type SessionResult } from '../../accounts/open-session.ts';

@@ -1,7 +1,7 @@
 import { playableExtensions } from '../../../../media/clips/playable.ts';
 import type { FileName } from '../../../../media/image.ts';
-import type { Image } from '../../../model/image.ts';
-import { splitSource } from '../../../model/remote-file.ts';
+import type { Image } from '../../../model/values/image.ts';
+import { splitSource } from '../../../model/values/remote-file.ts';
 
 /** The file to show or play: the full-size image, or the clip. An upload is always an MP4. */
 export function mainFileOf({ playback, source = '' }: Image): FileName {

@@ -4,7 +4,7 @@ import { clipInterrupted } from '../../../../media/clips/errors.ts';
 import { MediaError, type Playback } from '../../../../media/image.ts';
 import type { StateTableSql } from '../../../../projections/migrate.ts';
 import type { Database } from '../../../../projections/postgres/database.ts';
-import type { Caption, Image } from '../../../model/image.ts';
+import type { Caption, Image } from '../../../model/values/image.ts';
 import { newLease } from '../uploads.ts';
 
 /** The clips that are being transcoded or have failed, so that any gateway can report on them. Deleting a row cancels the work. */

@@ -4,7 +4,7 @@ import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { MediaError } from '../../../../media/image.ts';
 import type { Context } from '../../../model/context.ts';
-import { isImageId, type Image, type Purpose } from '../../../model/image.ts';
+import { isImageId, type Image, type Purpose } from '../../../model/values/image.ts';
 import { fail, type Result } from '../../../model/result.ts';
 import { parseCaption, type CaptionInput } from '../caption.ts';
 

@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 import type { NetworkServices } from '../../../model/context.ts';
-import { isImageId, isRemoteImage } from '../../../model/image.ts';
+import { isImageId, isRemoteImage } from '../../../model/values/image.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { evidenceSigningInput, memberSigningInput, redraftSigningInput } from '../urls.ts';
 

@@ -1,6 +1,6 @@
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import type { Image } from '../../../model/image.ts';
+import type { Image } from '../../../model/values/image.ts';
 import type { UploadSource } from '../intake.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { parseCaption, type CaptionInput } from '../caption.ts';

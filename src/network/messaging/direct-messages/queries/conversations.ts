@@ -3,7 +3,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { readPage, type List, type Page, type PageRange } from '../../../../projections/pages.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
 import { joinMembership, type GroupRow } from '../../groups/group-sql.ts';
 import { resolveConversationId } from '../../groups/queries.ts';

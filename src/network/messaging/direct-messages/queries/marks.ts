@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
 import type { ConversationRow } from './conversations.ts';
 

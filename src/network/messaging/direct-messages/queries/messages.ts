@@ -3,15 +3,15 @@ import { positionParameter, unpackPosition, type Position } from '../../../../ev
 import { readPages, type List, type Page, type PageRange, type Rows } from '../../../../projections/pages.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
-import { live } from '../../../model/live-schema.ts';
-import type { Image } from '../../../model/image.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import { userColumns, userRow, type UserColumns, type UserRow } from '../../../model/user-row.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { Image } from '../../../model/values/image.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../../model/rows/user-row.ts';
 import { describeChange, type ChangeRow } from '../../groups/change.ts';
 import { changeColumn } from '../../groups/group-sql.ts';
 import { messageTime, type ConversationId, type MessageId } from '../events.ts';
 import { isReadable, wasDelivered } from './rules.ts';
-import type { RemoteContent } from '../../../model/remote.ts';
+import type { RemoteContent } from '../../../model/values/remote.ts';
 
 export interface Reads {
   readonly database: Queryable;

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { positionParameter } from '../../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { canViewPost } from '../../../visibility/sql.ts';
 import type { MessageRow } from './messages.ts';
 import { isReadable } from './rules.ts';

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { joinMembership } from '../../groups/group-sql.ts';
 import type { ConversationId, MessageId } from '../events.ts';
 import { acceptsMessagesFrom, wasDelivered } from './rules.ts';

@@ -1,5 +1,5 @@
 import { blocksDomainOf, doesFollow, isInactive, isLimited, type UserSql } from '../../../visibility/accounts-sql.ts';
-import { live } from '../../../model/live-schema.ts';
+import { live } from '../../../model/sql/live-schema.ts';
 import { deliveryObstacles } from '../tables.ts';
 
 // The delivery rules, as SQL. `delivery` is a row of `deliveries`, and `mine` is a row of `conversations`.

@@ -9,7 +9,7 @@ import type { Page, PageRange } from '../../../../projections/pages.ts';
 import type { Context } from '../../../model/context.ts';
 import { findOrFetchUserId } from '../../../model/lookups.ts';
 import { waitForAtLeast, waitForLogTail, type AtLeast } from '../../../model/read-your-writes.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
 import { countUnread } from '../../inbox/unread.ts';
 import { parseConversationId, type ConversationId } from '../events.ts';
 import {

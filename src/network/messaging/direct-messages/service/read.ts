@@ -7,7 +7,7 @@ import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import type { Page, PageRange } from '../../../../projections/pages.ts';
 import type { Context } from '../../../model/context.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
-import { createPageLoader } from '../../../model/page-loader.ts';
+import { createPageLoader } from '../../../model/loaders/page-loader.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { conversationOf, parseMessageId, type ConversationId, type MessageId } from '../events.ts';
 import { shouldNotify } from '../policy.ts';

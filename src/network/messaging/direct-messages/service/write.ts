@@ -10,8 +10,8 @@ import type { Context } from '../../../model/context.ts';
 import { parseUserInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
-import type { PostRow } from '../../../model/post-row.ts';
-import { checkStorable } from '../../../model/storable.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
+import { checkStorable } from '../../../model/values/storable.ts';
 import type { SendMessage } from '../commands.ts';
 import { conversationIdOf, parseMessageId, type MessageDetails, type MessageId, type MessageSent } from '../events.ts';
 import { canWrite, contactStatusOf } from '../policy.ts';
@@ -22,7 +22,7 @@ import { claimAttachments, type MediaInput } from '../../../instance/media/servi
 import { all } from '../../../../platform/maybe-promise.ts';
 import { checkReach } from '../../../identity/privacy/reach.ts';
 import { findContinuedGroup } from './continued-group.ts';
-import { lengthMessage } from '../../../model/length-message.ts';
+import { lengthMessage } from '../../../model/values/length-message.ts';
 
 /** Needs either `to` or `conversationId`. */
 export interface SendMessageInput extends IdempotentInput {

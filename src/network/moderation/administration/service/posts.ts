@@ -1,6 +1,6 @@
 import type { Handle } from '../../../../platform/handle.ts';
 import type { CommandLine } from '../../../identity/roles/caller.ts';
-import { parsePostId, type PostId } from '../../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../../model/values/post-id.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
 import { findAuthor } from '../queries.ts';
 import { findPostIdAt } from '../../../content/posts/position-queries.ts';

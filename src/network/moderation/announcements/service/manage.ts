@@ -5,11 +5,11 @@ import { apiError, retryAfterMs } from '../../../../gateway/errors.ts';
 import { parseClientCommandId } from '../../../../gateway/send-command.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { parseText } from '../../../instance/about/text-input.ts';
-import { rethrowAsApiError } from '../../../model/append-failure.ts';
+import { rethrowAsApiError } from '../../../model/settings/append-failure.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForPosition } from '../../../model/read-your-writes.ts';
 import { fail, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
-import { appendSystemEvent } from '../../../model/system-stream.ts';
+import { appendSystemEvent } from '../../../model/settings/system-stream.ts';
 import { requireCurrentModerator } from '../../cases/service/access.ts';
 import {
   announcementStream,

@@ -4,7 +4,7 @@ import type { CommandResult } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { findRole, findStaff } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
-import { parsePostId } from '../../../model/post-id.ts';
+import { parsePostId } from '../../../model/values/post-id.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { findAccountByHandle } from '../../decisions/accounts.ts';

@@ -2,7 +2,7 @@ import type { Handle } from '../../../../platform/handle.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { findRole, type Role } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
-import { parsePostId } from '../../../model/post-id.ts';
+import { parsePostId } from '../../../model/values/post-id.ts';
 import { findAccount, findAccountByHandle, type ModeratedAccount } from '../../decisions/accounts.ts';
 import type { Case } from '../../decisions/case.ts';
 import type { DecisionId } from '../../decisions/events.ts';

@@ -1,8 +1,8 @@
 import type { EventLog, RecordedCommit } from '../../../../events/event-log.ts';
 import { streamOwner, userStreamOf, type StreamName } from '../../../../events/ids.ts';
 import { groupBy } from '../../../../platform/group-by.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import type { ReportId } from '../../../model/report-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import type { ReportId } from '../../../model/values/report-id.ts';
 import { appealDeadline, isInAppealPeriod } from '../../decisions/appeal-period.ts';
 import { changesProfile, isStrike, type DecisionId, type ModerationDecided } from '../../decisions/events.ts';
 import type { ReportMade } from '../../reports/events.ts';

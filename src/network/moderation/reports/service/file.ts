@@ -6,15 +6,15 @@ import { badUserInput } from '../../../../gateway/errors.ts';
 import { hasMoreGraphemes, isVisible } from '../../../../text/visible-text.ts';
 import { enforceAttemptLimit } from '../../../identity/accounts/check-password.ts';
 import type { Context } from '../../../model/context.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import { newReportId } from '../../../model/report-id.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import { newReportId } from '../../../model/values/report-id.ts';
 import { toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
-import { checkStorable } from '../../../model/storable.ts';
+import { checkStorable } from '../../../model/values/storable.ts';
 import { notifyStaff } from '../../decisions/notify.ts';
 import { readOpenReports } from '../open-reports.ts';
 import { findSubject, type ReportTarget } from '../subject.ts';
-import { isSiteFederating } from '../../../model/fediverse.ts';
-import { lengthMessage } from '../../../model/length-message.ts';
+import { isSiteFederating } from '../../../model/ports/fediverse.ts';
+import { lengthMessage } from '../../../model/values/length-message.ts';
 
 /** Needs exactly one of `postId`, `messageId` and `handle`. */
 export interface ReportInput extends IdempotentInput {

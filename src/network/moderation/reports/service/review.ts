@@ -1,9 +1,9 @@
 import type { CommandLine } from '../../../identity/roles/caller.ts';
-import { parseReportId, type ReportId } from '../../../model/report-id.ts';
+import { parseReportId, type ReportId } from '../../../model/values/report-id.ts';
 import { toResult, type Result } from '../../../model/result.ts';
 import { isErasedContent, readEventAt } from '../../evidence/posts.ts';
 import { findReport, readReports, type ReportRow } from '../queries.ts';
-import { decodeData, type Data } from '../../../model/data.ts';
+import { decodeData, type Data } from '../../../model/values/data.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 
 // The command line handles reports one by one. Moderators handle them as cases.

@@ -5,7 +5,7 @@ import { parseClientCommandId, sendCommand } from '../../../../gateway/send-comm
 import type { Context } from '../../../model/context.ts';
 import { fail, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { migrateKeyNow } from '../../../model/row-migration/migrate-keys.ts';
-import { checkStorable } from '../../../model/storable.ts';
+import { checkStorable } from '../../../model/values/storable.ts';
 import type { TrackerDefinition } from '../events.ts';
 import { trackersMigration } from '../legacy-rows.ts';
 import { parseKeywords } from '../matcher.ts';

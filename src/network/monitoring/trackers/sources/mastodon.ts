@@ -3,7 +3,7 @@ import { isRecord, parseRecord } from '../../../../platform/json.ts';
 import { BatchBuilder, StreamRefused, type Message, type Source } from '../message.ts';
 import { storableTime } from '../storable.ts';
 import { isPermanentFailure, readFrames } from './web-socket.ts';
-import { htmlToText } from '../../../model/html-text.ts';
+import { htmlToText } from '../../../model/html/html-text.ts';
 
 /** Servers ping every 30 seconds. */
 const idleTimeoutMs = 90_000;

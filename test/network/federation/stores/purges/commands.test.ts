@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import type { ReportId } from '../../../../../src/network/model/report-id.ts';
+import type { ReportId } from '../../../../../src/network/model/values/report-id.ts';
 import { annRegistered, bob as authorId, given, post1 as postId } from '../../../../support/given.ts';
 
 const registered = { ...annRegistered, handle: 'ann@remote.example' } as typeof annRegistered;

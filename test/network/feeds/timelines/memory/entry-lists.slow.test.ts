@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Handle } from '../../../../../src/platform/handle.ts';
 import type { LogId, UserId } from '../../../../../src/events/ids.ts';
-import type { PostId } from '../../../../../src/network/model/post-id.ts';
-import type { PostRow } from '../../../../../src/network/model/post-row.ts';
-import type { UserRow } from '../../../../../src/network/model/user-row.ts';
+import type { PostId } from '../../../../../src/network/model/values/post-id.ts';
+import type { PostRow } from '../../../../../src/network/model/rows/post-row.ts';
+import type { UserRow } from '../../../../../src/network/model/rows/user-row.ts';
 import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
 import { toNewPostRow } from '../../../../../src/network/content/posts/new-row.ts';
 import { unpackedCache } from '../../../../../src/network/feeds/timelines/memory/entry-store.ts';

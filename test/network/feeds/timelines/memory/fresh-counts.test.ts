@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { PostId } from '../../../../../src/network/model/post-id.ts';
-import type { PostRow } from '../../../../../src/network/model/post-row.ts';
+import type { PostId } from '../../../../../src/network/model/values/post-id.ts';
+import type { PostRow } from '../../../../../src/network/model/rows/post-row.ts';
 import type { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
 import { FreshCounts } from '../../../../../src/network/feeds/timelines/hydration/fresh-counts.ts';
 

@@ -5,7 +5,7 @@ import type { LogId, UserId } from '../../../../../src/events/ids.ts';
 import { part } from '../../../../../src/platform/collections/large-collections.ts';
 import { defaultTimelineMemoryMb } from '../../../../../src/platform/machine-memory.ts';
 import { MutedWords } from '../../../../../src/network/graph/filters/muted-words.ts';
-import type { PostId } from '../../../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../../../src/network/model/values/post-id.ts';
 import { SlidingWindowCounters } from '../../../../../src/network/instance/rate-limits/sliding-window.ts';
 import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
 import { toNewPostRow } from '../../../../../src/network/content/posts/new-row.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { PostWatchers } from '../../../../../src/network/content/edits/watchers.ts';
 import { createMetrics } from '../../../../../src/platform/metrics.ts';
-import type { PostId } from '../../../../../src/network/model/post-id.ts';
-import type { PostRow } from '../../../../../src/network/model/post-row.ts';
+import type { PostId } from '../../../../../src/network/model/values/post-id.ts';
+import type { PostRow } from '../../../../../src/network/model/rows/post-row.ts';
 import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
 import { PostItem } from '../../../../../src/network/feeds/timelines/subscriptions/post-item.ts';
 import { collectInvalidations } from '../../../../../src/network/feeds/timelines/subscriptions/invalidations.ts';

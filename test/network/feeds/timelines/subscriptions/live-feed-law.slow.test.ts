@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import type { PostId } from '../../../../../src/network/model/post-id.ts';
+import type { PostId } from '../../../../../src/network/model/values/post-id.ts';
 import type { UserId } from '../../../../../src/events/ids.ts';
 import { comparePositions, type Position } from '../../../../../src/events/position.ts';
 import type { PostStream } from '../../../../../src/network/feeds/timelines/subscriptions/live-feed.ts';

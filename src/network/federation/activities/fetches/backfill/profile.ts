@@ -1,7 +1,7 @@
 import { limits } from '../../../../../config/limits.ts';
 import { addGroupPost, setGroupPins } from '../../../../content/group-posts/queries.ts';
 import { listPinnedPosts, pinPost, unpinPost } from '../../../../content/pins/service.ts';
-import type { PostId } from '../../../../model/post-id.ts';
+import type { PostId } from '../../../../model/values/post-id.ts';
 import type { RemoteActor } from '../../../stores/actors/actor.ts';
 import { refreshActor } from '../../../stores/actors/resolve.ts';
 import { documentOf, documentsOf, hasType, haveSameOrigin, hostOf, uriOf, urisOf, type Document } from '../../../protocol/document.ts';

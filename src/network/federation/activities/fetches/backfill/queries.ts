@@ -3,8 +3,8 @@ import type { UserId } from '../../../../../events/ids.ts';
 import { viewerOf } from '../../../../../gateway/context.ts';
 import type { Queryable } from '../../../../../projections/postgres/database.ts';
 import type { Context } from '../../../../model/context.ts';
-import type { Backfill } from '../../../../model/fediverse.ts';
-import { live } from '../../../../model/live-schema.ts';
+import type { Backfill } from '../../../../model/ports/fediverse.ts';
+import { live } from '../../../../model/sql/live-schema.ts';
 import type { BackfillKind, OutboxStep, Plan } from './plan.ts';
 
 export interface Subject {

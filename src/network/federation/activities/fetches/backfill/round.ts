@@ -1,5 +1,5 @@
 import { limits } from '../../../../../config/limits.ts';
-import type { PostId } from '../../../../model/post-id.ts';
+import type { PostId } from '../../../../model/values/post-id.ts';
 import { findRemoteObjects } from '../../../stores/objects/queries.ts';
 import { documentOf, haveSameOrigin, hostOf, listOf, uriOf, type Document } from '../../../protocol/document.ts';
 import { Throttled } from '../../../protocol/fetch-failed.ts';

@@ -1,6 +1,6 @@
 import { limits } from '../../../../../config/limits.ts';
 import type { Queryable } from '../../../../../projections/postgres/database.ts';
-import { live } from '../../../../model/live-schema.ts';
+import { live } from '../../../../model/sql/live-schema.ts';
 import { shortHash } from '../../../stores/actors/commands.ts';
 import { findRemoteObjects } from '../../../stores/objects/queries.ts';
 import { documentOf, urisOf } from '../../../protocol/document.ts';

@@ -1,0 +1,95 @@
+import type { UserId } from '../../../events/ids.ts';
+import { isChannelId } from '../values/channel.ts';
+
+/**
+ * What it means that `starling recover` undoes an event.
+ *
+ * - `harmless`: something that was added is missing, and nobody is more exposed than before.
+ * - `warn`: a protection is gone, or something that was taken back returns. The command counts these events under that noun.
+ * - `CarryOver`: the copy would publish or open something by itself, so the recovery appends events that prevent it.
+ * - `Restriction`: someone would regain access, so the recovery appends events that prevent it, unless the operator objects.
+ */
+export type UndoRule = 'harmless' | { readonly warn: string } | CarryOver | Restriction;
+
+/** The events of a stream that have the same rule object are decided together. */
+interface Carrying {
+  /** Set if a commit cannot hold the usual number of these events. */
+  readonly eventsPerCommit?: number;
+  /** Returns the events to append. `kept` is the whole stream as the copy has it. */
+  carryOver(undone: readonly AnyEvent[], kept: readonly AnyEvent[], others: OtherStreams): readonly AnyEvent[];
+}
+
+export interface CarryOver extends Carrying {
+  /** Completes the sentence "Kept from after the point: …". */
+  readonly keeps: string;
+}
+
+export interface Restriction extends Carrying {
+  /** Returns undefined for an appended event that only accompanies another. */
+  describe(event: AnyEvent, isChannel: boolean): RestrictionLabel | undefined;
+}
+
+export interface RestrictionLabel {
+  /** It must take a plural "s". */
+  readonly noun: string;
+  /** The user who is shut out. */
+  readonly userId?: UserId;
+}
+
+/** What a rule may know beyond its own stream. */
+export interface OtherStreams {
+  /** Whether the copy has this account. Someone else could register the handle of one that it lacks, and get the same id. */
+  hasAccount(userId: UserId): boolean;
+  /** The members that a group has in the copy, if this message permanently ended one of their memberships. */
+  membersBefore(messageId: string): ReadonlySet<UserId> | undefined;
+}
+
+/** An event's definition cannot name the type of all events, which is derived from it. */
+export type AnyEvent = { readonly type: string } & Readonly<Record<string, unknown>>;
+
+/** `owner` is the user or channel in whose stream the event is. */
+export type UndoRuleChoice = (event: AnyEvent, owner: UserId | undefined) => UndoRule;
+
+/** Every event of the network declares this beside its fields. */
+export interface Undoable {
+  readonly ifUndone: UndoRule | UndoRuleChoice;
+}
+
+/** For an event of accounts that channels reuse. */
+export function inChannel(rule: UndoRule, otherwise: UndoRule): UndoRuleChoice {
+  return (_, owner) => (owner !== undefined && isChannelId(owner) ? rule : otherwise);
+}
+
+/** Gets undefined while a setting has its default. */
+type Strictness = (event: AnyEvent | undefined) => number;
+
+/** For a setting whose last event holds its value. */
+export function keepStricter(keeps: string, strictness: Strictness): CarryOver {
+  return { keeps, carryOver: (undone, kept) => (strictness(undone.at(-1)) > strictness(kept.at(-1)) ? undone.slice(-1) : []) };
+}
+
+interface Setting {
+  /** The events that change it. */
+  readonly types: readonly string[];
+  /** The field that tells apart several such settings in one stream. */
+  readonly per?: string;
+  readonly strictness: Strictness;
+}
+
+/** Returns the last change of each setting that ended up stricter than the copy has it. */
+export function findStricter({ types, per, strictness }: Setting, undone: readonly AnyEvent[], kept: readonly AnyEvent[]): AnyEvent[] {
+  const lastOf = (events: readonly AnyEvent[]) =>
+    new Map(events.filter(({ type }) => types.includes(type)).map((event) => [per && event[per], event]));
+  const before = lastOf(kept);
+  return [...lastOf(undone)].filter(([key, event]) => strictness(event) > strictness(before.get(key))).map(([, event]) => event);
+}
+
+/** For a setting in the stream of a user or a channel. */
+export function keepRestriction(noun: string, setting: Setting): Restriction {
+  return { describe: () => ({ noun }), carryOver: (undone, kept) => findStricter(setting, undone, kept) };
+}
+
+/** A setting that one event turns on and another turns off. It is off by default. */
+export function switchedBy(on: string, off: string): Setting {
+  return { types: [on, off], strictness: (event) => Number(event?.type === on) };
+}

@@ -1,0 +1,49 @@
+import type { TextPart } from '../../../text/text-parts.ts';
+import { html } from '../../../platform/html.ts';
+import { hrefOf } from './linked-text.ts';
+import { addressOfHandle, textPartsWithAddresses } from '../../../text/addresses.ts';
+import type { UserRow } from '../rows/user-row.ts';
+
+/** The number of characters of a URL that apps display. */
+const linkShownMax = 30;
+
+const escape = (text: string) => (/[&<>"']/.test(text) ? html`${text}`.markup : text);
+
+/**
+ * Converts plain text to HTML, with the classes that apps use to find mentions, hashtags and links. If `mentioned` is given, only
+ * those users are linked.
+ */
+export function textToHtml(text: string, root: string, mentioned?: readonly UserRow[]): string {
+  if (text === '') return '';
+  const find = (handle: string): UserRow | undefined => mentioned?.find((user) => user.handle === handle);
+  const parts = textPartsWithAddresses(text.trim(), (handle) => find(handle) !== undefined).map((part) => {
+    if (part.type !== 'mention') return part.type === 'text' ? escape(part.text) : renderAnchor(part, root);
+    const user = find(part.handle);
+    return mentioned && !user ? escape(part.text) : renderAnchor(part, root, user?.remote?.url);
+  });
+  return `<p>${parts.join('').replaceAll(/\r?\n((?:\r?\n)*)/g, (_, more) => (more ? '</p><p>' : '<br />'))}</p>`;
+}
+
+/** Like `textToHtml`, for a single line without a paragraph around it. */
+export function lineToHtml(line: string, root: string, mentioned?: readonly UserRow[]): string {
+  return textToHtml(line, root, mentioned).slice('<p>'.length, -'</p>'.length);
+}
+
+/** A fallback link for apps without quote support. Other apps hide it by its class. */
+export function renderQuoteLink(url: string): string {
+  return `<p class="quote-inline">RE: ${renderAnchor({ type: 'link', text: url, href: url }, '')}</p>`;
+}
+
+function renderAnchor(part: Exclude<TextPart, { type: 'text' }>, root: string, url = hrefOf(part, root)): string {
+  const href = escape(url);
+  if (part.type === 'mention')
+    return `<span class="h-card" translate="no"><a href="${href}" class="u-url mention">@<span>${addressOfHandle(part.handle)}</span></a></span>`;
+  if (part.type === 'hashtag') return `<a href="${href}" class="mention hashtag" rel="tag">#<span>${escape(part.text.slice(1))}</span></a>`;
+  const [scheme = ''] = /^https?:\/\/(?:www\.)?/i.exec(part.text) ?? [];
+  const characters = Array.from(part.text.slice(scheme.length));
+  const [shown, rest] = [characters.slice(0, linkShownMax).join(''), characters.slice(linkShownMax).join('')];
+  const spans = span('invisible', scheme) + span(rest ? 'ellipsis' : '', shown) + span('invisible', rest);
+  return `<a href="${href}" target="_blank" rel="nofollow noopener" translate="no">${spans}</a>`;
+}
+
+const span = (name: string, text: string) => `<span class="${name}">${escape(text)}</span>`;

@@ -1,0 +1,62 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Position } from '../../../events/position.ts';
+import type { MaybePromise } from '../../../platform/maybe-promise.ts';
+import type { PostId } from '../values/post-id.ts';
+import type { PostRow } from '../rows/post-row.ts';
+import type { UserRow } from '../rows/user-row.ts';
+import type { ViewerReactions, Relation } from '../rows/viewer-state.ts';
+import type { ResolvedPost } from '../rows/resolved-post.ts';
+import type { AccountSummary, PostSummary } from '../rows/summaries.ts';
+import type { ChannelRow } from '../values/channel.ts';
+
+/**
+ * The gateway's cache of what is displayed with a post: its counts, its author, the viewer's reactions, and the posts that it replies to or quotes.
+ * Methods return synchronously on a hit. Use it only for display: the checks before a command read the database.
+ */
+export interface HydrationCache {
+  /** Null if the account does not exist or is inactive. */
+  user(id: UserId): MaybePromise<UserRow | null>;
+  /** Does not check visibility. */
+  channel(id: UserId): MaybePromise<ChannelRow | null>;
+  /** Null if the post does not exist or the viewer may not see it. */
+  post(viewer: UserId | null, id: PostId): MaybePromise<PostRow | null>;
+  /** The post with its current counts and author. Null if it was deleted. */
+  withCounts(row: PostRow): MaybePromise<PostRow | null>;
+  /** Does not check visibility. */
+  uncheckedPost(id: PostId): MaybePromise<CachedPost | null>;
+  /** Like `uncheckedPost`, with everything up to date that this viewer's access depends on. */
+  postToCheck(viewerId: UserId | null, id: PostId): MaybePromise<CachedPost | null>;
+  /** Whether a feed may show the post as the ancestor of a reply. */
+  showsAsAncestor(viewer: UserId | null, post: CachedPost): boolean;
+  /** `id` is the quoting post. */
+  quoteState(viewer: UserId | null, id: PostId): MaybePromise<'SHOWN' | 'REVOKED' | 'UNAVAILABLE'>;
+  /** Undefined if the caller has to query the database. */
+  reaction(viewer: UserId, post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined>;
+  /** Undefined if the caller has to query the database. */
+  relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined>;
+  /** The mentioned users whom the viewer may see, in the order of the text. */
+  mentionedUsers(viewer: UserId | null, id: PostId): MaybePromise<UserRow[]>;
+  /** In milliseconds since the epoch. Undefined if the caller has to query the database. */
+  repostTime(reposter: UserId, position: Position): number | undefined;
+  accountSummary(id: UserId): MaybePromise<AccountSummary>;
+  /** Undefined if the caller has to query the database. */
+  postSummary(viewer: UserId | null, post: PostRow): MaybePromise<PostSummary | undefined>;
+}
+
+/** The row's counts and its author's profile may be stale. */
+export interface CachedPost extends ResolvedPost {
+  readonly isHiddenReply: boolean;
+  /** Null if the post has no quote, or the quote was revoked. */
+  readonly quotedAuthorId: UserId | null;
+}
+
+/** The loaders of a request. */
+export interface CacheConsumer {
+  /** The cache reflects every event up to `position`. */
+  useCache(cache: HydrationCache, position: Position): void;
+}
+
+export interface Hydration {
+  /** Lets a request read from the cache. Waits briefly for the cache to catch up with the read model, and does nothing if it cannot. */
+  attachCache(loaders: CacheConsumer): Promise<void>;
+}
