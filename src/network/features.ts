@@ -37,7 +37,7 @@ export { relationshipsFeature } from './graph/relationships/feature.ts';
 
 export { channelsFeature } from './content/channels/feature.ts';
 export { editsFeature } from './content/edits/feature.ts';
-export { groupPostsFeature } from './content/group-posts/feature.ts';
+export { remoteCommunityPostsFeature } from './content/remote-community-posts/feature.ts';
 export { linkPreviewsFeature } from './content/link-previews/feature.ts';
 export { pinsFeature } from './content/pins/feature.ts';
 export { pollsFeature } from './content/polls/feature.ts';

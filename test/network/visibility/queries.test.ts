@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 const exemptions = {
   'content/channels/queries.ts': 'the viewer’s own posts, and which pinned posts are gone',
   'content/edits/queries.ts': 'returns ids; the posts are then loaded for each viewer',
-  'content/group-posts/queries.ts': 'lists only posts that are not followers-only, and its callers apply the viewer’s rules',
+  'content/remote-community-posts/queries.ts': 'lists only posts that are not followers-only, and its callers apply the viewer’s rules',
   'content/interaction-policies/queries.ts': 'finds who must approve an interaction, and returns no post',
   'content/interaction-policies/rules.ts': 'conditions about posts that the caller has selected',
   'content/link-previews/queue.ts': 'finds the link to fetch, and shows nothing to a viewer',

@@ -3,7 +3,7 @@ import { positionParameter } from '../../../events/position.ts';
 import { toConnection, type Connection } from '../../../gateway/connections.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import { selectGroupPosts } from '../../content/group-posts/queries.ts';
+import { selectCommunityPosts } from '../../content/remote-community-posts/queries.ts';
 import { lastPositionBefore } from '../../content/posts/service/positions.ts';
 import { getRepostTime } from '../../content/reactions/service.ts';
 import type { Context } from '../../model/context.ts';
@@ -122,7 +122,7 @@ async function readFetched(
           (select id, created_at, place from ${live}.posts
             where author_id = owner.id and owner.id <> $1 and history and remote is not null and ${isWantedInHome('$1')} and ${within} ${nearest})
           union all
-          (select id, created_at, place from (${selectGroupPosts('owner.id', within)}) posts
+          (select id, created_at, place from (${selectCommunityPosts('owner.id', within)}) posts
             where not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters)
               and ${passesFeedRules('$1')} and not ${isWithheld('$1', 'posts.author_id')} ${nearest})
         ) fetched ${nearest})

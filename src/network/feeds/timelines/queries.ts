@@ -6,7 +6,7 @@ import { postColumns, postRow, type PostColumns, type PostRow } from '../../mode
 import { live } from '../../model/sql/live-schema.ts';
 import { isMeantFor, canViewPost, passesMutesAndBlocks, canReadChannel } from '../../visibility/sql.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { selectGroupPosts } from '../../content/group-posts/queries.ts';
+import { selectCommunityPosts } from '../../content/remote-community-posts/queries.ts';
 import { hasMedia } from '../../content/posts/tables.ts';
 import { postTagKeys } from '../../content/posts/tagged-sql.ts';
 import { readPagesWithHistory } from './history-pages.ts';
@@ -91,7 +91,7 @@ export function readUserTimelines(
           from (select distinct unnest($3::uuid[]) as id) owner cross join lateral (
             (select * from ${live}.posts where history and ${isOnProfile(filter)} and ${within} order by ${orderBy} limit ${limit})
             union all
-            (select * from (${selectGroupPosts('owner.id', within)}) posts
+            (select * from (${selectCommunityPosts('owner.id', within)}) posts
               where author_id <> owner.id and ${filter.reposts} and ${canViewPost('$4::uuid')} order by ${orderBy} limit ${limit})
           ) post join ${live}.users on users.id = post.author_id
           where not ${isBlocked('$4::uuid', 'owner.id')} order by ${orderBy}`,

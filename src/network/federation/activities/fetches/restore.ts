@@ -1,4 +1,4 @@
-import { addGroupPost } from '../../../content/group-posts/queries.ts';
+import { addCommunityPost } from '../../../content/remote-community-posts/queries.ts';
 import { shortHash } from '../../stores/actors/commands.ts';
 import type { ActivityHandler } from '../../stores/actors/incoming.ts';
 import { findActor } from '../../stores/actors/queries.ts';
@@ -20,7 +20,7 @@ export const restorePostTask: Task<{ readonly uri: string; readonly by: string }
     await database.query({ text, values: [shortHash(author), shortHash(uri)] });
     const id = await storeFetched(services, document, createBudget(true));
     const group = by !== author && !document['inReplyTo'] ? await findActor(database, by) : undefined;
-    if (id && group) await addGroupPost(database, group.userId, id);
+    if (id && group) await addCommunityPost(database, group.userId, id);
   },
 };
 

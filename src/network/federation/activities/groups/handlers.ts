@@ -1,4 +1,4 @@
-import { removeGroupPost } from '../../../content/group-posts/queries.ts';
+import { removeCommunityPost } from '../../../content/remote-community-posts/queries.ts';
 import type { ActivityHandler } from '../../stores/actors/incoming.ts';
 import { refreshActor } from '../../stores/actors/resolve.ts';
 import { fetchProfile } from '../fetches/backfill.ts';
@@ -31,7 +31,7 @@ export const handleGroupAnnounce: ActivityHandler = async ({ services, activity,
     const subject = { userId: group.userId, kind: announce.kind, target: post.id };
     await retractAll(services.database, subject, commandId);
     await announce.set(remoteContext(services, group), post.id, false);
-    await removeGroupPost(services.database, group.userId, post.id);
+    await removeCommunityPost(services.database, group.userId, post.id);
     return false;
   }
   if (!hasType(inner, 'Update', 'Add', 'Remove', 'Undo') || !(await hasLocalFollower(services.database, group.userId))) return false;

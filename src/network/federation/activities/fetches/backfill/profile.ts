@@ -1,5 +1,5 @@
 import { limits } from '../../../../../config/limits.ts';
-import { addGroupPost, setGroupPins } from '../../../../content/group-posts/queries.ts';
+import { addCommunityPost, setCommunityPins } from '../../../../content/remote-community-posts/queries.ts';
 import { listPinnedPosts, pinPost, unpinPost } from '../../../../content/pins/service.ts';
 import type { PostId } from '../../../../model/values/post-id.ts';
 import type { RemoteActor } from '../../../stores/actors/actor.ts';
@@ -49,7 +49,7 @@ export async function readOutbox(round: Round, actor: RemoteActor, step: OutboxS
   }
   const known = await round.findKnown(uri);
   const id = known ?? (await round.store(uri));
-  const isListed = group && id !== undefined && (await addGroupPost(services.database, actor.userId, id));
+  const isListed = group && id !== undefined && (await addCommunityPost(services.database, actor.userId, id));
   if (isListed && known) round.found += 1;
   const isSkipped = known !== undefined && !isListed && step.skipsKnown;
   plan.steps.unshift({ ...step, uris: rest, wanted: isSkipped ? wanted : wanted - 1, depth: depth + 1 });
@@ -79,7 +79,7 @@ export async function syncPins(round: Round, actor: RemoteActor): Promise<void> 
     const id = (await round.findKnown(uri)) ?? (await round.store(uri));
     if (id) wanted.push(id);
   }
-  if (await isGroup(round, actor)) return setGroupPins(round.services.database, actor.userId, wanted);
+  if (await isGroup(round, actor)) return setCommunityPins(round.services.database, actor.userId, wanted);
   const context = remoteContext(round.services, actor);
   for (const { id } of await listPinnedPosts(context, actor.userId)) if (!wanted.includes(id)) await unpinPost(context, { id });
   for (const id of wanted.toReversed()) await pinPost(context, { id });

@@ -1,6 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 
-export const groupPostsFeature: Feature = {
+export const remoteCommunityPostsFeature: Feature = {
   state: {
     migrations: [
       {
