@@ -4,7 +4,7 @@ import { LogEndLost, type EventLog } from '../../src/events/event-log.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { eventTypes } from '../../src/network/events.ts';
-import { Channel } from '../../src/node/cores/channel.ts';
+import { Pipe } from '../../src/node/cores/pipe.ts';
 import { openRemoteLog, serveLog } from '../../src/node/cores/remote-log.ts';
 import { openRemoteTransport, serveTransport } from '../../src/node/cores/remote-transport.ts';
 import { systemRandom } from '../../src/platform/random.ts';
@@ -12,10 +12,10 @@ import { createLocalTransport } from '../../src/transport/local-transport.ts';
 import { eventLogContract } from './event-log-contract.ts';
 import { transportContract } from './transport-contract.ts';
 
-/** Connects two channels through JSON, as between processes. */
+/** Connects two pipes through JSON, as between processes. */
 function connect() {
-  const main: Channel = new Channel((frames) => worker.receive(JSON.parse(JSON.stringify(frames))));
-  const worker: Channel = new Channel((frames) => main.receive(JSON.parse(JSON.stringify(frames))));
+  const main: Pipe = new Pipe((frames) => worker.receive(JSON.parse(JSON.stringify(frames))));
+  const worker: Pipe = new Pipe((frames) => main.receive(JSON.parse(JSON.stringify(frames))));
   return { main, worker };
 }
 
@@ -57,7 +57,7 @@ test("reads only the batches that a worker requests, and closes the reader when 
   expect([reader.next.mock.calls.length, reader.return.mock.calls.length]).toEqual([1, 1]);
 });
 
-test('preserves the exact class of an error across the channel', async () => {
+test('preserves the exact class of an error across the pipe', async () => {
   const log = await logOfWorker({ tail: () => Promise.reject(new LogEndLost(2, 1)) });
   await expect(log.tail()).rejects.toBeInstanceOf(LogEndLost);
 });

@@ -3,7 +3,7 @@ import { noteFederationOn } from './delivery/outbox/checkpoint.ts';
 import { collectorSteps, type Collected } from './delivery/outbox/collector.ts';
 import { OutboxSender } from './delivery/outbox/sender.ts';
 import { measureBacklog } from './stores/peers/monitoring.ts';
-import { publishers, reactions, tasks } from './registry.ts';
+import { publishers, triggers, tasks } from './registry.ts';
 import { federationJobs, type FederatingJobServices } from './server/services.ts';
 import { startTaskWorker } from './delivery/tasks/worker.ts';
 import { recordProgress } from './delivery/outbox/progress.ts';
@@ -12,7 +12,7 @@ import { withdrawLongSuspensions } from './activities/suspensions/withdraw.ts';
 
 export const steps: CreateSteps<Collected> = async (services) => {
   await noteFederationOn(services);
-  return collectorSteps(services as FederatingJobServices, publishers, reactions);
+  return collectorSteps(services as FederatingJobServices, publishers, triggers);
 };
 
 export const jobs = federationJobs((services) => [

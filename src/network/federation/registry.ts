@@ -1,5 +1,5 @@
 import { profilePublisher } from './activities/profiles/publisher.ts';
-import type { Publisher, Reaction } from './delivery/outbox/publisher.ts';
+import type { Publisher, Trigger } from './delivery/outbox/publisher.ts';
 import { postPublisher } from './activities/posts/publisher.ts';
 import { repostPublisher } from './activities/interactions/repost-publisher.ts';
 import { answerPublisher } from './activities/relationships/followers.ts';
@@ -62,7 +62,7 @@ export const publishers: readonly Publisher<unknown>[] = [
   reportPublisher,
 ];
 
-export const reactions: readonly Reaction[] = [
+export const triggers: readonly Trigger[] = [
   catchUpWhenRestored,
   recheckWhenRestored,
   endFollowsWhenSuspended,

@@ -1,13 +1,13 @@
 import cluster from 'node:cluster';
 import { fileURLToPath } from 'node:url';
 import { settlesWithin, type Clock } from '../../platform/clock.ts';
-import { Channel, type Frame, type Remote } from './channel.ts';
+import { Pipe, type Frame, type Remote } from './pipe.ts';
 import type { WorkerRole, WorkerService } from './worker.ts';
 import { ConfigError } from '../../config/config.ts';
 
 /** The main process's handle to a worker process. */
 export interface Forked {
-  readonly channel: Channel;
+  readonly pipe: Pipe;
   readonly worker: Remote<WorkerService>;
   /** Resolves when the worker accepts calls, or has exited. */
   readonly loaded: Promise<unknown>;
@@ -38,9 +38,9 @@ export function forkWorker(program: URL, role: WorkerRole, clock: Clock): Forked
   const forked = cluster.fork();
   const child = forked.process;
   // A write fails only if the process has exited, which is handled below.
-  const channel = new Channel((frames) => child.send(frames, () => undefined));
-  child.on('message', (frames: Frame[]) => channel.receive(frames));
-  const worker = channel.remote<WorkerService>('worker');
+  const pipe = new Pipe((frames) => child.send(frames, () => undefined));
+  child.on('message', (frames: Frame[]) => pipe.receive(frames));
+  const worker = pipe.remote<WorkerService>('worker');
   const kill = () => void child.kill('SIGKILL');
   let isHung = false;
   let isOnline = false;
@@ -53,26 +53,26 @@ export function forkWorker(program: URL, role: WorkerRole, clock: Clock): Forked
     forked.on('error', (error) => child.pid === undefined && resolve(`could not be started: ${error.message}`));
   }).then((reason) => {
     const error = new WorkerEnded(`${role === 'gateway' ? 'a gateway' : 'the projection'} worker ${reason}`);
-    channel.close(error);
+    pipe.close(error);
     return error;
   });
-  const loaded = Promise.race([ended, new Promise((resolve) => channel.serve('fork', { loaded: resolve }))]);
+  const loaded = Promise.race([ended, new Promise((resolve) => pipe.serve('fork', { loaded: resolve }))]);
 
   async function watch(): Promise<void> {
-    while (!channel.closed.aborted) {
+    while (!pipe.closed.aborted) {
       const pong = worker.ping();
       // Count in one-second steps, so that time during which the whole node was suspended is ignored.
       for (let seconds = 1; !(await settlesWithin(1_000, pong, clock)); seconds++) {
         isHung = seconds >= pingTimeoutSeconds;
         if (isHung) return kill();
       }
-      await clock.sleep(pingIntervalMs, channel.closed);
+      await clock.sleep(pingIntervalMs, pipe.closed);
     }
   }
   void loaded.then(watch);
 
   return {
-    channel,
+    pipe,
     worker,
     loaded,
     ended,

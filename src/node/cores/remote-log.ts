@@ -4,7 +4,7 @@ import type { EventTypes } from '../../events/event-types.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
-import type { Channel } from './channel.ts';
+import type { Pipe } from './pipe.ts';
 
 // Gives workers access to the main process's event log. Readers pull one batch at a time, so a slow reader causes no buffering on either
 // side.
@@ -12,7 +12,7 @@ import type { Channel } from './channel.ts';
 type Source = { readonly after: Position | 'start' } | { readonly stream: StreamName; readonly fromVersion: number | undefined };
 type SerializedCommit = readonly [commit: number, envelope: unknown];
 
-export function serveLog(channel: Channel, log: EventLog, eventTypes: EventTypes) {
+export function serveLog(pipe: Pipe, log: EventLog, eventTypes: EventTypes) {
   const readers = new Map<number, { readonly batches: AsyncIterator<readonly RecordedCommit[]>; readonly ending: AbortController }>();
   const encode = (commit: RecordedCommit): SerializedCommit => [commit.commit, toEnvelope(commit, eventTypes)];
 
@@ -22,9 +22,9 @@ export function serveLog(channel: Channel, log: EventLog, eventTypes: EventTypes
     reader?.ending.abort();
     await reader?.batches.return?.().catch(() => undefined);
   }
-  channel.closed.addEventListener('abort', () => readers.forEach((_, id) => void end(id)));
+  pipe.closed.addEventListener('abort', () => readers.forEach((_, id) => void end(id)));
 
-  return channel.serve('log', {
+  return pipe.serve('log', {
     about: () => ({ id: log.id, namespace: log.namespace, dense: log.dense }),
     append: (args: Parameters<EventLog['append']>) => log.append(...args),
     head: (stream: StreamName) => log.head(stream),
@@ -44,9 +44,9 @@ export function serveLog(channel: Channel, log: EventLog, eventTypes: EventTypes
 }
 
 /** Closing the returned proxy does not close the underlying log. */
-export async function openRemoteLog(channel: Channel, eventTypes: EventTypes): Promise<EventLog> {
-  const remote = channel.remote<ReturnType<typeof serveLog>>('log');
-  const oneWay = channel.oneWay<ReturnType<typeof serveLog>>('log');
+export async function openRemoteLog(pipe: Pipe, eventTypes: EventTypes): Promise<EventLog> {
+  const remote = pipe.remote<ReturnType<typeof serveLog>>('log');
+  const oneWay = pipe.oneWay<ReturnType<typeof serveLog>>('log');
   const decode = ([commit, envelope]: SerializedCommit) => decodeEnvelope(envelope, commit, eventTypes);
   const appends = createInFlight();
   const readers = new Set<() => void>();

@@ -3,7 +3,7 @@ import type { Logger } from '../../platform/logger.ts';
 import { createPendingReplies } from '../../transport/local-transport.ts';
 import { assertPattern, assertSubject } from '../../transport/subject-pattern.ts';
 import { TransportClosed, transportDrainMs, type Message, type Stop, type Transport } from '../../transport/transport.ts';
-import type { Channel } from './channel.ts';
+import type { Pipe } from './pipe.ts';
 
 // Gives workers access to the main process's transport. Each of a worker's responders and subscribers has a proxy in the main process.
 
@@ -16,11 +16,11 @@ interface Receiver {
   readonly queue?: string | undefined;
 }
 
-export function serveTransport(channel: Channel, transport: Transport) {
-  const [{ ask }, { tell }] = [channel.remote<Receivers>('receivers'), channel.oneWay<Receivers>('receivers')];
+export function serveTransport(pipe: Pipe, transport: Transport) {
+  const [{ ask }, { tell }] = [pipe.remote<Receivers>('receivers'), pipe.oneWay<Receivers>('receivers')];
   const stops = new Map<number, Stop>();
-  channel.closed.addEventListener('abort', () => stops.forEach((stop) => void stop()));
-  return channel.serve('transport', {
+  pipe.closed.addEventListener('abort', () => stops.forEach((stop) => void stop()));
+  return pipe.serve('transport', {
     request: (args: Parameters<Transport['request']>) => transport.request(...args),
     publish: (args: Parameters<Transport['publish']>) => transport.publish(...args),
     async respond({ id, subject, queue }: Receiver) {
@@ -36,16 +36,16 @@ export function serveTransport(channel: Channel, transport: Transport) {
   });
 }
 
-export function openRemoteTransport(channel: Channel, { clock, logger }: { readonly clock: Clock; readonly logger: Logger }): Transport {
-  const remote = channel.remote<ReturnType<typeof serveTransport>>('transport');
-  const oneWay = channel.oneWay<ReturnType<typeof serveTransport>>('transport');
+export function openRemoteTransport(pipe: Pipe, { clock, logger }: { readonly clock: Clock; readonly logger: Logger }): Transport {
+  const remote = pipe.remote<ReturnType<typeof serveTransport>>('transport');
+  const oneWay = pipe.oneWay<ReturnType<typeof serveTransport>>('transport');
   const handlers = new Map<number, (message: Message, subject: string) => unknown>();
   // Track timeouts locally, so that they fire even if the main process is blocked.
   const pending = createPendingReplies(clock);
   let lastId = 0;
   let closing: Promise<void> | undefined;
 
-  channel.serve<Receivers>('receivers', {
+  pipe.serve<Receivers>('receivers', {
     ask: async ([id, ...received]) => (await handlers.get(id)!(...received)) as Message,
     tell([id, message, subject]) {
       try {

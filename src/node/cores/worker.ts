@@ -18,7 +18,7 @@ import type { Application } from '../application.ts';
 import { loadGateway } from '../load-gateway.ts';
 import { openReadSide, type ReadSide } from '../read-side.ts';
 import { createShutdownStack, type ShutdownStack } from '../shutdown-stack.ts';
-import { Channel, type Frame } from './channel.ts';
+import { Pipe, type Frame } from './pipe.ts';
 import { mirrorMembership } from './mirror-membership.ts';
 import { openRemoteLog } from './remote-log.ts';
 import { joinSiblings } from './remote-siblings.ts';
@@ -60,21 +60,21 @@ interface Assignment {
 
 /** Runs this process as a worker of the process that forked it. */
 export async function runWorker(loadApplication: (config: Config) => Promise<Application>, role: WorkerRole): Promise<void> {
-  const channel = new Channel((frames) => process.send!(frames, () => undefined));
-  process.on('message', (frames: Frame[]) => channel.receive(frames));
-  const node = channel.remote<NodeService>('node');
+  const pipe = new Pipe((frames) => process.send!(frames, () => undefined));
+  process.on('message', (frames: Frame[]) => pipe.receive(frames));
+  const node = pipe.remote<NodeService>('node');
   const metrics = { ...createMetrics({ process: true }), text: () => node.metrics() };
   let stack: ShutdownStack | undefined;
   let running: ReadSide['running'] = [];
 
-  channel.serve<WorkerService>('worker', {
+  pipe.serve<WorkerService>('worker', {
     async start(assignment) {
       const { config, number, gateways } = assignment;
       const application = await loadApplication(config);
       const startGateway = role === 'gateway' ? await loadGateway(application) : undefined;
       stack = createShutdownStack(createLogger(config.logLevel));
-      const siblings = joinSiblings(channel, { count: gateways, isFirst: number === 1 });
-      const ports = await openPorts(application, assignment, { role, channel, metrics }, stack);
+      const siblings = joinSiblings(pipe, { count: gateways, isFirst: number === 1 });
+      const ports = await openPorts(application, assignment, { role, pipe, metrics }, stack);
       running = ports.running;
       if (startGateway === undefined) return void (await application.startBackgroundTasks?.(ports, config, stack));
 
@@ -89,21 +89,21 @@ export async function runWorker(loadApplication: (config: Config) => Promise<App
     ping: () => undefined,
     stop: async () => stack?.stop(),
   });
-  channel.oneWay<{ loaded(): void }>('fork').loaded();
+  pipe.oneWay<{ loaded(): void }>('fork').loaded();
 }
 
 /** Opens the dependencies that both kinds of worker need. */
 async function openPorts(
   { eventTypes, projections, stateMigrations = [] }: Application,
   { config, target, connections, nodeId, space, number }: Assignment,
-  { role, channel, metrics }: { readonly role: WorkerRole; readonly channel: Channel; readonly metrics: Metrics },
+  { role, pipe, metrics }: { readonly role: WorkerRole; readonly pipe: Pipe; readonly metrics: Metrics },
   stack: ShutdownStack,
 ) {
   const logger = createLogger(config.logLevel);
   const tracer = await startTracing({ nodeId, roles: [role], worker: number, clock, logger }, stack);
-  const log = await openRemoteLog(channel, eventTypes);
+  const log = await openRemoteLog(pipe, eventTypes);
   stack.push('event log', () => log.close());
-  const transport = traceTransport(measureTransport(openRemoteTransport(channel, { clock, logger }), clock, metrics), tracer);
+  const transport = traceTransport(measureTransport(openRemoteTransport(pipe, { clock, logger }), clock, metrics), tracer);
   stack.push('transport', () => transport.close());
   const ports = { nodeId, space, log, transport, clock, random, logger, metrics, tracer };
   const meters = startMeters(ports);

@@ -17,7 +17,7 @@ import { serveTransport } from './remote-transport.ts';
 import type { NodeService } from './worker.ts';
 
 // Runs one node on several cores. The main process runs the log, the actors and the jobs. Workers (see `worker.ts`) run the projections and
-// the gateways, and access the log and the transport over an RPC channel. The main process accepts client connections and distributes them
+// the gateways, and access the log and the transport over an RPC pipe. The main process accepts client connections and distributes them
 // round-robin.
 //
 // From the outside, this is a single node with one id, one port and one metrics endpoint. It also fails as a unit. If a worker dies, the
@@ -50,10 +50,10 @@ export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clo
   stack.push('worker processes', () => Promise.all(all.map((each) => each.end())));
 
   async function start(forked: Forked, target: DatabaseTarget, connections: number, ports: Ports) {
-    const { channel, worker } = forked;
+    const { pipe, worker } = forked;
     const { nodeId, space } = ports;
-    serveLog(channel, ports.log, ports.eventTypes);
-    serveTransport(channel, ports.bareTransport);
+    serveLog(pipe, ports.log, ports.eventTypes);
+    serveTransport(pipe, ports.bareTransport);
     // If a worker is slow, reuse its previous values. A counter that decreased would look like a restart.
     let values: MetricValues = [];
     const refresh = async () => (values = await worker.metrics());
@@ -94,10 +94,10 @@ export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clo
     async startGateways(target: DatabaseTarget, node: NodeService, ports: Ports): Promise<{ readonly url: string } | undefined> {
       await Promise.all(gateways.map(({ loaded }) => loaded));
       stack.push('gateways', () => Promise.all(gateways.map((each) => stop(each, config.stopDelayMs + stopMs))));
-      const channels = gateways.map(({ channel }) => channel);
-      for (const channel of channels) {
-        channel.serve('node', node);
-        serveSiblings(channel, channels, clock);
+      const pipes = gateways.map(({ pipe }) => pipe);
+      for (const pipe of pipes) {
+        pipe.serve('node', node);
+        serveSiblings(pipe, pipes, clock);
       }
       const [first] = await Promise.all(gateways.map((each) => start(each, target, plan.connections.gateway, ports)));
       return first;

@@ -4,7 +4,7 @@ import { domainMeasureOf } from '../stores/actors/store.ts';
 import { applyMeasure } from '../stores/domains/enforce.ts';
 import { listRestrictions } from '../delivery/ledger/queries.ts';
 import { endIfUndone } from '../delivery/ledger/reversible.ts';
-import type { Reaction } from '../delivery/outbox/publisher.ts';
+import type { Trigger } from '../delivery/outbox/publisher.ts';
 import { remoteContext } from '../server/services.ts';
 import { enqueueTasks, type Task } from '../delivery/tasks/task.ts';
 import { reversibles } from './handlers.ts';
@@ -24,7 +24,7 @@ export const catchUpAccountTask: Task<UserId> = {
   },
 };
 
-export const catchUpWhenRestored: Reaction = ({ event, user }, services) =>
+export const catchUpWhenRestored: Trigger = ({ event, user }, services) =>
   event.type === 'AccountRestored'
     ? findActorById(services.database, user).then(
         (actor) => actor && enqueueTasks(services, catchUpAccountTask, [{ input: user, host: user, userId: user }]),

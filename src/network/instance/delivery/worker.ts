@@ -5,7 +5,7 @@ import type { AttemptResult, DeliveryQueue, Lease } from './queue.ts';
 import type { OutboundGate } from '../outbound/gate.ts';
 
 /** How one kind of job is sent. */
-export interface Channel<Payload> {
+export interface Sender<Payload> {
   readonly queue: DeliveryQueue<Payload>;
   /** The most jobs that one gateway sends at the same time. */
   readonly concurrency: number;
@@ -36,9 +36,9 @@ const stopGraceMs = 2_000;
 
 export function startDeliveryWorker<Payload>(
   { clock, logger, outbound }: Pick<GatewayServices, 'clock' | 'logger'> & { readonly outbound: OutboundGate },
-  channel: Channel<Payload>,
+  sender: Sender<Payload>,
 ): DeliveryWorker {
-  const { queue, concurrency, timeoutMs } = channel;
+  const { queue, concurrency, timeoutMs } = sender;
   const leaseMs = timeoutMs + leaseMarginMs;
   const stopping = new AbortController();
   const lanes = new Map<string, { readonly done: Promise<void>; readonly controller: AbortController }>();
@@ -54,7 +54,7 @@ export function startDeliveryWorker<Payload>(
     while (!stopping.signal.aborted) {
       woken = new AbortController();
       try {
-        isActive = await channel.prepare(stopping.signal);
+        isActive = await sender.prepare(stopping.signal);
         if (isActive && (await outbound.isOpen())) await startDueJobs();
       } catch (error) {
         if (isActive) logError(error);
@@ -79,7 +79,7 @@ export function startDeliveryWorker<Payload>(
   async function deliver(job: Payload & Lease, controller: AbortController): Promise<void> {
     const leaseEndsAt = clock.monotonicMs() + leaseMs;
     const cancelTimeout = clock.after(timeoutMs, () => controller.abort(new Error(`no response within ${timeoutMs / 1_000} s`)));
-    const result = await channel.attempt(job, controller.signal).catch((error: unknown): AttemptResult => {
+    const result = await sender.attempt(job, controller.signal).catch((error: unknown): AttemptResult => {
       logError(error);
       return { type: 'retry' };
     });

@@ -2,7 +2,7 @@ import type { GatewayServices } from '../../../gateway/context.ts';
 import type { MailServer } from '../../../config/addresses/mail-server.ts';
 import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import { createDeliveryQueue, type AttemptResult, type Lease } from '../delivery/queue.ts';
-import { startDeliveryWorker, WorkerStopping, type Channel, type DeliveryWorker } from '../delivery/worker.ts';
+import { startDeliveryWorker, WorkerStopping, type Sender, type DeliveryWorker } from '../delivery/worker.ts';
 import type { DependencyHealth } from '../health/health.ts';
 import { countWaiting, defineMailQueue, markAddress, type QueuedMail } from './queue.ts';
 import type { AddressBook } from './recipient.ts';
@@ -37,7 +37,7 @@ export function startSender(ports: SenderPorts, server: MailServer, publicUrl: s
 }
 
 /** Returns a function that submits one email, and records the outcome for metrics, `starling status` and the recipient's settings. */
-export function createMailAttempt(ports: SenderPorts, server: MailServer, publicUrl: string): Channel<QueuedMail>['attempt'] {
+export function createMailAttempt(ports: SenderPorts, server: MailServer, publicUrl: string): Sender<QueuedMail>['attempt'] {
   const { database, clock, logger, metrics } = ports;
   const health = ports.health.of('mail');
   const logRateLimited = createLogLimiter(clock);

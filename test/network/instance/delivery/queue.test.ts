@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'v
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { createDeliveryQueue, type DeliveryQueue, type Lease } from '../../../../src/network/instance/delivery/queue.ts';
 import { deliveryDestinationsTable } from '../../../../src/network/instance/delivery/table.ts';
-import { startDeliveryWorker, type Channel } from '../../../../src/network/instance/delivery/worker.ts';
+import { startDeliveryWorker, type Sender } from '../../../../src/network/instance/delivery/worker.ts';
 import { migrate } from '../../../../src/projections/migrate.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 import { startTestPostgres, type TestPostgres } from '../../../support/postgres.ts';
@@ -111,11 +111,11 @@ test('a probe that is discarded lets the next job probe', async () => {
 });
 
 /** Runs a worker on a manual clock until a query returns a row. */
-async function workUntil(query: string, channel: Pick<Channel<object>, 'queue' | 'attempt'>): Promise<void> {
+async function workUntil(query: string, sender: Pick<Sender<object>, 'queue' | 'attempt'>): Promise<void> {
   const clock = createManualClock();
   const worker = startDeliveryWorker(
     { clock, logger: silentLogger, outbound: { isOpen: async () => true } },
-    { concurrency: 1, timeoutMs: 5_000, prepare: async () => true, ...channel },
+    { concurrency: 1, timeoutMs: 5_000, prepare: async () => true, ...sender },
   );
   onTestFinished(() => worker.stop());
   await eventually(async () => (await clock.advance(500).then(() => sql(query))).length, query);

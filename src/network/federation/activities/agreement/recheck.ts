@@ -14,7 +14,7 @@ import { rewinds } from '../../../instance/rewinds/setting.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { limits } from '../../../../config/limits.ts';
-import type { Reaction } from '../../delivery/outbox/publisher.ts';
+import type { Trigger } from '../../delivery/outbox/publisher.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
@@ -82,7 +82,7 @@ async function listLatestPosts(db: Queryable, userId: UserId): Promise<string[]>
   return (await db.query<{ uri: string }>({ text, values: [userId] })).map(({ uri }) => uri);
 }
 
-export const recheckWhenRestored: Reaction = ({ event, user: userId }, services) =>
+export const recheckWhenRestored: Trigger = ({ event, user: userId }, services) =>
   event.type === 'AccountRestored'
     ? findActorById(services.database, userId).then(
         (actor) =>

@@ -2,7 +2,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { findActorById } from '../../stores/actors/queries.ts';
 import { startTransfers } from './transfer.ts';
-import { profileTopic, type Publisher, type Reaction } from '../../delivery/outbox/publisher.ts';
+import { profileTopic, type Publisher, type Trigger } from '../../delivery/outbox/publisher.ts';
 
 /** Servers without a follower get the Move too, so that they can carry over blocks and mutes. */
 export const movePublisher: Publisher<UserId> = {
@@ -19,7 +19,7 @@ export const movePublisher: Publisher<UserId> = {
 };
 
 /** Moves the local followers of a local user. Those of a remote user wait for a Move. */
-export const transferAfterMove: Reaction = ({ event, user }, services) => {
+export const transferAfterMove: Trigger = ({ event, user }, services) => {
   if (event.type !== 'AccountMoved') return undefined;
   return findActorById(services.database, user).then((remote) =>
     remote ? undefined : startTransfers(services, { sourceId: user, targetId: event.targetId }),

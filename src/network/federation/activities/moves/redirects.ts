@@ -4,7 +4,7 @@ import { sendCommand } from '../../../../gateway/send-command.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { findActor } from '../../stores/actors/queries.ts';
 import { storeActor } from '../../stores/actors/store.ts';
-import type { Reaction } from '../../delivery/outbox/publisher.ts';
+import type { Trigger } from '../../delivery/outbox/publisher.ts';
 import { hostOf, uriOf } from '../../protocol/document.ts';
 import { isLocalUri } from '../../protocol/local-uris.ts';
 import { findFederatedUserByUri } from '../../server/local-users.ts';
@@ -14,7 +14,7 @@ import { hasRedirect } from './queries.ts';
 
 // The `movedTo` of a remote profile only shows a notice. Mastodon lets users set it without moving their followers.
 
-export const watchRedirect: Reaction = ({ event, user, place }, services) => {
+export const watchRedirect: Trigger = ({ event, user, place }, services) => {
   if (event.type !== 'RemoteActorChanged' || event.actor === undefined) return undefined;
   const { uri, movedTo } = event.actor.shown;
   // With a delay, a crowded queue cannot refuse the task and stop the collector.

@@ -5,7 +5,7 @@ import type { PostId } from '../../../model/values/post-id.ts';
 import { findAuthor } from '../../../moderation/administration/queries.ts';
 import { wrap } from '../documents/content.ts';
 import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';
-import type { Publisher, Reaction } from '../../delivery/outbox/publisher.ts';
+import type { Publisher, Trigger } from '../../delivery/outbox/publisher.ts';
 import { postPublisher, postRefresh } from './publisher.ts';
 import { enqueueTasks, type Task } from '../../delivery/tasks/task.ts';
 import { writeOptionName } from '../../protocol/vocabulary/poll-options.ts';
@@ -57,7 +57,7 @@ export const sendTotalsTask: Task<PostId> = {
   },
 };
 
-export const sendTotalsAfterVote: Reaction = ({ event }, services) =>
+export const sendTotalsAfterVote: Trigger = ({ event }, services) =>
   event.type === 'PollVoted'
     ? enqueueTasks(services, sendTotalsTask, [{ input: event.postId, host: event.postId, delayMs: totalsDelayMs }])
     : undefined;

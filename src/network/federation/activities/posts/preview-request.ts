@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { limits } from '../../../../config/limits.ts';
 import { areLinkPreviewsEnabled } from '../../../content/link-previews/setting.ts';
 import { budgetDomainOf } from '../../stores/budgets/domain.ts';
-import type { Reaction } from '../../delivery/outbox/publisher.ts';
+import type { Trigger } from '../../delivery/outbox/publisher.ts';
 import { hostOf } from '../../protocol/document.ts';
 import { MinuteCounter } from '../../server/minute-counter.ts';
 import type { FederatingServices, Federation } from '../../server/services.ts';
@@ -16,7 +16,7 @@ const serverShare = 1 / 4;
 const counters = new WeakMap<Federation, { readonly all: MinuteCounter; readonly byServer: MinuteCounter }>();
 
 /** Queues a preview for a remote post with a link. Any other post, and one beyond the limits, costs no query. */
-export const requestRemotePreview: Reaction = ({ event, user, place, time }, services) => {
+export const requestRemotePreview: Trigger = ({ event, user, place, time }, services) => {
   if ((event.type !== 'PostCreated' && event.type !== 'PostEdited') || event.details?.remote === undefined) return undefined;
   if (!findRemoteLink(event, services.federation.origin)) return undefined;
   const server = budgetDomainOf(hostOf(event.details.remote.uri));

@@ -2,7 +2,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { excludesAccount } from '../../../graph/domain-blocks/queries.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import type { Reaction } from '../../delivery/outbox/publisher.ts';
+import type { Trigger } from '../../delivery/outbox/publisher.ts';
 import { federationJobs, type FederatingServices } from '../../server/services.ts';
 import { enqueueTasks, type Task } from '../../delivery/tasks/task.ts';
 import { endFollows } from '../../stores/actors/end-follows.ts';
@@ -15,7 +15,7 @@ export const endBlockedFollowsTask: Task<UserId> = {
   },
 };
 
-export const endFollowsWhenDomainBlocked: Reaction = ({ event, user }, services) =>
+export const endFollowsWhenDomainBlocked: Trigger = ({ event, user }, services) =>
   event.type === 'DomainBlocked' ? enqueueTasks(services, endBlockedFollowsTask, [{ input: user, host: user, userId: user }]) : undefined;
 
 /** Catches a follow that raced with the block, and a block whose task a restore has lost. */

@@ -8,7 +8,7 @@ import type { ActivityHandler } from '../../stores/actors/incoming.ts';
 import { followChange, relationPublisher } from '../../delivery/ledger/publisher.ts';
 import { isAbout, isRetracted, retractAll } from '../../delivery/ledger/queries.ts';
 import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';
-import type { Reaction } from '../../delivery/outbox/publisher.ts';
+import type { Trigger } from '../../delivery/outbox/publisher.ts';
 import { documentOf, hasType, uriOf } from '../../protocol/document.ts';
 import { parseActorUri } from '../../protocol/local-uris.ts';
 import { contextFor, remoteContext, type FederatingServices } from '../../server/services.ts';
@@ -85,7 +85,7 @@ export const repeatFollowTask: Task<PendingFollow> = {
   },
 };
 
-export const watchPendingFollow: Reaction = ({ event, user, place }, services) => {
+export const watchPendingFollow: Trigger = ({ event, user, place }, services) => {
   if (event.type !== 'UserFollowed') return undefined;
   const pending = { follower: user, followee: event.followeeId, place, round: 0 };
   return findActorById(services.database, pending.followee).then((actor) => actor && scheduleRepeat(services, pending));

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { isLocalOnly } from '../../../identity/privacy/reach.ts';
 import { live } from '../../../model/sql/live-schema.ts';
-import type { Reaction } from '../../delivery/outbox/publisher.ts';
+import type { Trigger } from '../../delivery/outbox/publisher.ts';
 import { enqueueTasks, type Task } from '../../delivery/tasks/task.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { endFollows } from '../../stores/actors/end-follows.ts';
@@ -16,7 +16,7 @@ export const leaveFediverseTask: Task<UserId> = {
   },
 };
 
-export const leaveWhenLocalOnly: Reaction = ({ event, user }, services) =>
+export const leaveWhenLocalOnly: Trigger = ({ event, user }, services) =>
   event.type === 'PrivacyChosen' && event.choice === 'localOnly' && event.on
     ? enqueueTasks(services, leaveFediverseTask, [{ input: user, host: user, userId: user }])
     : undefined;

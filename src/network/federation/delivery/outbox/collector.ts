@@ -6,7 +6,7 @@ import type { FederatingJobServices } from '../../server/services.ts';
 import { noteCollected, readQuietUntil, readResending, type Resending } from './checkpoint.ts';
 import { insertDeliveries, type Queued } from './enqueue.ts';
 import { limitToCopies } from './interruptions.ts';
-import type { Logged, Publisher, Reaction } from './publisher.ts';
+import type { Logged, Publisher, Trigger } from './publisher.ts';
 import type { ConsumerSteps } from '../../../model/jobs/log-consumer.ts';
 import { readProgress, type Progress } from './progress.ts';
 import { contactsOf, restoreReach, forgetReach, type Contact } from './reach.ts';
@@ -23,7 +23,7 @@ export interface Collected {
 export function collectorSteps(
   services: FederatingJobServices,
   publishers: readonly Publisher<unknown>[],
-  reactions: readonly Reaction[],
+  triggers: readonly Trigger[],
 ): ConsumerSteps<Collected> {
   async function findOutgoing(logged: Logged): Promise<Queued[]> {
     const queued: Queued[] = [];
@@ -37,7 +37,7 @@ export function collectorSteps(
   async function collectNew(events: readonly Logged[]): Promise<Queued[]> {
     const outgoing: Queued[] = [];
     for (const logged of events) {
-      for (const react of reactions) await react(logged, services);
+      for (const trigger of triggers) await trigger(logged, services);
       outgoing.push(...(await findOutgoing(logged)));
     }
     const firstSent = outgoing.length > 0 ? packEventPosition((await readQuietUntil(services)) + 1, 0) : 0;
@@ -55,7 +55,7 @@ export function collectorSteps(
     for (const logged of events) {
       if (lacksLedger) for (const publisher of publishers) await publisher.remember?.(logged, services);
       // The tasks that they had queued were lost too.
-      if (logged.time >= progress.until) for (const react of reactions) await react(logged, services);
+      if (logged.time >= progress.until) for (const trigger of triggers) await trigger(logged, services);
       if (logged.time >= earliest) outgoing.push(...(await findOutgoing(logged)));
     }
     const queued = (await limitToCopies(services, outgoing.filter(outlastsInterruptions))).map((each) => ({ ...each, isRepeated: true }));

@@ -99,7 +99,7 @@ export function activityKey({
 }
 
 /** Queues tasks for an event. The collector calls it like `Publisher.collect`. */
-export type Reaction = (logged: Logged, services: FederatingServices) => Promise<void> | undefined;
+export type Trigger = (logged: Logged, services: FederatingServices) => Promise<void> | undefined;
 
 /** The id of an imported or remote post carries an older time than its commit. */
 export const isWrittenHere = (id: string, committedAt: number): boolean => committedAt - idTimestamp(id as PostId) < clockSkewMsMax;

@@ -4,7 +4,7 @@ import { live } from '../../../model/sql/live-schema.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import { enqueueTasks, type Task } from '../tasks/task.ts';
-import type { Reaction } from './publisher.ts';
+import type { Trigger } from './publisher.ts';
 import { endFollows } from '../../stores/actors/end-follows.ts';
 
 /** A suspended account's server would go on showing it followers-only posts, so its follows end, which sends each Reject. */
@@ -20,7 +20,7 @@ export async function endFollowsIfShutOut(services: FederatingServices, userId: 
   if (await isShutOut(services, userId)) await enqueueTasks(services, endFollowsTask, [{ input: userId, host: userId, userId }]);
 }
 
-export const endFollowsWhenSuspended: Reaction = ({ event, user }, services) =>
+export const endFollowsWhenSuspended: Trigger = ({ event, user }, services) =>
   event.type === 'AccountSuspended' || (event.type === 'ModerationDecided' && event.measures.includes('SUSPEND'))
     ? endFollowsIfShutOut(services, user)
     : undefined;

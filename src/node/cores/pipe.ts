@@ -15,8 +15,8 @@ export type Frame =
   | { readonly id?: number; readonly service: string; readonly name: string; readonly given: unknown }
   | { readonly id: number; readonly result?: unknown; readonly failure?: Failure };
 
-/** One end of a bidirectional RPC channel between two processes of a node. Calls start in the order in which they were made. */
-export class Channel {
+/** One end of a bidirectional RPC pipe between two processes of a node. Calls start in the order in which they were made. */
+export class Pipe {
   readonly #send: (frames: readonly Frame[]) => void;
   readonly #services = new Map<string, Service>();
   readonly #pending = new Map<number, { resolve(result: unknown): void; reject(error: Error): void }>();
