@@ -66,7 +66,7 @@ export const costlyFiles: readonly (readonly string[])[] = [
     'network/messaging/groups/model.slow',
     'network/messaging/inbox/cost.slow',
     'network/privacy-canary.slow',
-    'network/row-migrations.slow',
+    'network/legacy-rows.slow',
     'simulation/graphql',
     'system/backup-read-models',
     'system/cli-data',

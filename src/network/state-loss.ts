@@ -1,7 +1,7 @@
 import { LogCorrupt, type EventLog } from '../events/event-log.ts';
 import { runsStream } from '../events/ids.ts';
 import type { Logger } from '../platform/logger.ts';
-import type { StateTableSql } from '../projections/migrate.ts';
+import type { StateTableSql } from '../projections/migrate-schema.ts';
 import type { Queryable } from '../projections/postgres/database.ts';
 import { erasureStreams } from './instance/erasure/events.ts';
 

@@ -7,10 +7,10 @@ import type { NonEmpty } from '../events/event-log.ts';
 import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { consumers, features } from './registry.ts';
 import { inWriteOrder } from '../projections/tables/write-order.ts';
-import type { StateTableSql } from '../projections/migrate.ts';
-import { rowMigrationTable } from './model/row-migration/table.ts';
+import type { StateTableSql } from '../projections/migrate-schema.ts';
+import { legacyRowsTable } from './model/legacy-rows/table.ts';
 import { searchProjection } from './feeds/search/projection.ts';
-import { checkpointMigrationOf } from './model/jobs/log-consumer.ts';
+import { checkpointTableSqlOf } from './model/jobs/log-consumer.ts';
 
 const tables = inWriteOrder(features.flatMap((feature) => feature.tables ?? []));
 
@@ -30,9 +30,9 @@ export const networkProjection = createProjection({
 export const projections: NonEmpty<Projection> = [networkProjection, statisticsProjection, searchProjection];
 
 /** The SQL that creates the tables outside the log. */
-export const stateMigrations: readonly StateTableSql[] = [
+export const stateTableSql: readonly StateTableSql[] = [
   stateOriginTable,
-  rowMigrationTable,
+  legacyRowsTable,
   ...features.flatMap(({ state }) => state?.migrations ?? []),
-  ...consumers.map(checkpointMigrationOf),
+  ...consumers.map(checkpointTableSqlOf),
 ];

@@ -18,7 +18,7 @@ import type { Clock } from '../platform/clock.ts';
 import type { CommandClient } from '../actors/command-client.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import type { Siblings } from '../gateway/siblings.ts';
-import type { StateTableSql } from '../projections/migrate.ts';
+import type { StateTableSql } from '../projections/migrate-schema.ts';
 import type { Tracer } from '../platform/tracing/tracer.ts';
 import type { IsBuilt } from '../projections/runner/initial-build.ts';
 
@@ -30,7 +30,7 @@ export interface Application {
   readonly projections: NonEmpty<Projection>;
   /** The name of the extension module that the application includes. Nodes advertise it in their heartbeats. */
   readonly extension?: string;
-  readonly stateMigrations?: readonly StateTableSql[];
+  readonly stateTableSql?: readonly StateTableSql[];
   /** Lets the application write its defaults to a new log. A node calls it before its first append. */
   initializeLog?(log: EventLog, clock: Clock): Promise<void>;
   /** Starts background tasks on the nodes that have the `projections` role. */

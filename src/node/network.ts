@@ -2,7 +2,7 @@ import type { Config } from '../config/config.ts';
 import { eventTypes } from '../network/events.ts';
 import { decider } from '../network/commands.ts';
 import type { Application } from './application.ts';
-import { stateMigrations, projections } from '../network/tables.ts';
+import { stateTableSql, projections } from '../network/tables.ts';
 import { scheduleNewLog } from '../network/instance/erasure/schedule.ts';
 import { startJobs } from './start-jobs.ts';
 import { loadProjectionNodeJobs } from '../network/jobs.ts';
@@ -12,7 +12,7 @@ const network: Application = {
   eventTypes,
   decider,
   projections,
-  stateMigrations,
+  stateTableSql,
   initializeLog: scheduleNewLog,
   async startBackgroundTasks(ports, config, stack) {
     await startJobs(await loadProjectionNodeJobs(ports, config), ports, stack);

@@ -219,7 +219,7 @@ export async function startNode(application: Application, config: Config, option
       ...ports,
       roles: ownRoles,
       beforeServing: options.beforeServing,
-      stateMigrations: application.stateMigrations ?? [],
+      stateTableSql: application.stateTableSql ?? [],
       databaseConnections: workers?.plan.connections.main ?? databaseConnections,
       snapshotDirectory: directory.inside(snapshotFolder),
       onApplied,

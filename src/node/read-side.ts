@@ -19,7 +19,7 @@ import { watchDatabase } from '../projections/runner/database-watch.ts';
 import { recreateMissingTables } from '../projections/runner/missing-tables.ts';
 import { leaseIdleInTransactionMs, connectionName, endAbandonedLeases } from '../projections/runner/lease.ts';
 import { startBalancer } from '../projections/balancing/balancer.ts';
-import { migrate, type StateTableSql } from '../projections/migrate.ts';
+import { migrateSchema, type StateTableSql } from '../projections/migrate-schema.ts';
 import { openDatabase } from '../projections/postgres/pg-database.ts';
 import type { DatabaseTarget } from '../config/addresses/database.ts';
 import { isRequired, type Projection } from '../projections/projection.ts';
@@ -70,7 +70,7 @@ export interface ReadSidePorts {
   readonly nodeId: string;
   readonly log: EventLog;
   readonly projections: readonly Projection[];
-  readonly stateMigrations?: readonly StateTableSql[];
+  readonly stateTableSql?: readonly StateTableSql[];
   readonly roles: readonly Role[];
   /** The maximum number of PostgreSQL connections. */
   readonly databaseConnections: number;
@@ -101,11 +101,11 @@ export interface ReadSidePorts {
  * @throws {DatabaseUnavailable} with a suggested fix.
  */
 export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts, stack: ShutdownStack): Promise<ReadSide> {
-  const { log, projections, stateMigrations = [], roles, clock, logger } = ports;
+  const { log, projections, stateTableSql = [], roles, clock, logger } = ports;
   const share = shareConnections(ports);
   const database = await openDatabase(target, { logger, clock, poolSize: share.requests });
   stack.push('database', () => database.close());
-  await migrate(database, stateMigrations).catch((cause: unknown) => {
+  await migrateSchema(database, stateTableSql).catch((cause: unknown) => {
     throw 'url' in target ? explainDatabaseUrlError(cause) : cause;
   });
   // A node that only runs a job accepts read models that are ahead of the log, because a replay is how they are repaired.
@@ -125,7 +125,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
     ? await startProjections(target, { ...ports, caughtUp, poolSize: share.projections }, stack)
     : [];
   const restore = async () =>
-    roles.length > 0 && recreateMissingTables(database, { projections: created, stateMigrations, logId: log.id, logger });
+    roles.length > 0 && recreateMissingTables(database, { projections: created, stateTableSql, logId: log.id, logger });
   const watch = await watchDatabase({ database, clock, logger, caughtUp, projections: running, restore });
   stack.push('watch of the database', () => watch.stop());
   return {

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openLmdbLog } from '../../src/events/lmdb/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { createReadModel } from '../../src/network/read-model.ts';
-import { migrate } from '../../src/projections/migrate.ts';
+import { migrateSchema } from '../../src/projections/migrate-schema.ts';
 import { readProjectionStatuses } from '../../src/projections/runner/statuses.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { endWithRunner } from '../support/end-with-runner.ts';
@@ -31,7 +31,7 @@ afterAll(() => postgres.stop());
 async function startTwoNodes() {
   const directory = await createTempDir('lease');
   const { database, target } = await postgres.createDatabase();
-  await migrate(database);
+  await migrateSchema(database);
   const log = await openLmdbLog({ eventTypes, directory: join(directory.path, 'log'), random: systemRandom, logger: silentLogger });
   const writer = createWriter(log);
   await writer.register(1);

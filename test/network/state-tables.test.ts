@@ -4,8 +4,8 @@ import { loadSavedSessions, saveSessions, savedSessionsName } from '../../src/op
 import { openDataDirectory } from '../../src/platform/disk/data-directory.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { bookkeepingTables, stateTables } from '../../src/network/state-tables.ts';
-import { projections, stateMigrations } from '../../src/network/tables.ts';
-import { migrate } from '../../src/projections/migrate.ts';
+import { projections, stateTableSql } from '../../src/network/tables.ts';
+import { migrateSchema } from '../../src/projections/migrate-schema.ts';
 import type { Database } from '../../src/projections/postgres/database.ts';
 import { startTestPostgres, type TestPostgres } from '../support/postgres.ts';
 import { tempDir } from '../support/temp-dir.ts';
@@ -24,7 +24,7 @@ const declared = stateTables.map(({ name }) => name);
 beforeAll(async () => {
   postgres = await startTestPostgres();
   ({ database } = await postgres.createDatabase());
-  await migrate(database, stateMigrations);
+  await migrateSchema(database, stateTableSql);
 });
 afterAll(() => postgres.stop());
 

@@ -14,8 +14,8 @@ interface Owner {
 }
 
 /** Holds up the migration during `work`, on every gateway in this process. */
-export async function withMigrationPaused<Result>(work: () => Promise<Result>): Promise<Result> {
-  const migrations = features.flatMap(({ rowMigrations = [] }) => rowMigrations);
+export async function withLegacyRowsHeld<Result>(work: () => Promise<Result>): Promise<Result> {
+  const migrations = features.flatMap(({ legacyRows = [] }) => legacyRows);
   const originals = migrations.map(({ record }) => record);
   const working = Promise.resolve().then(work);
   for (const [index, migration] of migrations.entries()) {

@@ -12,7 +12,7 @@ import { quietJob } from '../support/moderated-site.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { loseDatabase } from '../support/user-settings.ts';
-import { pendingRowMigrations } from '../../src/network/row-migrations.ts';
+import { pendingLegacyRows } from '../../src/network/legacy-rows.ts';
 
 const pathOf = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 const starling = async (...words: string[]) =>
@@ -31,7 +31,7 @@ async function withSystem<Result>(
   const system = await startWholeSystem({ ...settings, publicUrl: 'https://starling.example' });
   try {
     await system.caughtUp();
-    await expect.poll(() => pendingRowMigrations(system.services.database), { timeout: 30_000 }).toEqual([]);
+    await expect.poll(() => pendingLegacyRows(system.services.database), { timeout: 30_000 }).toEqual([]);
     return await use(system);
   } finally {
     await system.stop();

@@ -80,7 +80,7 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
       `erased content cannot come back, and stays deleted or is reset: ${list([...erased])}. An earlier backup may have it.`,
     withoutPassword.length > 0 &&
       `these users need a password reset, because their password of that time was erased: ${withoutPassword.join(', ')}.`,
-    omitted.hasMigration &&
+    omitted.hasLegacyRows &&
       'the point is before an upgrade that moved email addresses, invitations and privacy settings into the log, so these may be lost. Recover from a backup that was made before that upgrade instead.',
     !hasTables &&
       'the database of the source was not found, so sessions and the other state tables are empty. If it still exists, set DATABASE_URL and recover again.',

@@ -1,12 +1,12 @@
 import type { EventOf, DomainEvent } from '../../events/event-types.ts';
 import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
-import type { StateTableSql } from '../../projections/migrate.ts';
+import type { StateTableSql } from '../../projections/migrate-schema.ts';
 import type { AfterBatchHook } from '../../projections/tables/create-projection.ts';
 import type { NetworkServices } from './context.ts';
 import type { EventEffects } from './declarations/event-effects.ts';
 import type { Exporter } from './export/exporter.ts';
 import type { PublicEvent } from './declarations/public-event.ts';
-import type { RowMigration } from './row-migration/row-migration.ts';
+import type { LegacyRows } from './legacy-rows/legacy-rows.ts';
 import type { StateTable } from './declarations/state-table.ts';
 import type { ReadModelTable } from './declarations/table.ts';
 import type { AnyFollowedSetting, AnySiteSetting } from './settings/site-setting.ts';
@@ -36,7 +36,7 @@ export interface FeatureParts {
   /** Tables outside the log, for secrets and for state that is not worth an event. List a table after the tables that it references. */
   readonly state?: { readonly migrations: readonly StateTableSql[]; readonly tables: readonly StateTable[] };
   /** Moves the settings that earlier versions kept in state tables into the log. */
-  readonly rowMigrations?: readonly RowMigration<NetworkServices>[];
+  readonly legacyRows?: readonly LegacyRows<NetworkServices>[];
   readonly settings?: readonly (AnySiteSetting | (AnySiteSetting & AnyFollowedSetting))[];
   /** Returns the stream of an event that belongs to neither a user nor a setting. */
   readonly systemStreamOf?: (event: DomainEvent) => StreamName | false;

@@ -94,7 +94,7 @@ export async function runWorker(loadApplication: (config: Config) => Promise<App
 
 /** Opens the dependencies that both kinds of worker need. */
 async function openPorts(
-  { eventTypes, projections, stateMigrations = [] }: Application,
+  { eventTypes, projections, stateTableSql = [] }: Application,
   { config, target, connections, nodeId, space, number }: Assignment,
   { role, pipe, metrics }: { readonly role: WorkerRole; readonly pipe: Pipe; readonly metrics: Metrics },
   stack: ShutdownStack,
@@ -118,7 +118,7 @@ async function openPorts(
     {
       ...ports,
       projections,
-      stateMigrations,
+      stateTableSql,
       throttle,
       roles: [role],
       databaseConnections: connections,

@@ -4,7 +4,7 @@ import { loadNetwork } from '../../node/network.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { createMetrics } from '../../platform/metrics.ts';
 import { fullSpeed } from '../../platform/throttle.ts';
-import { compareMigrations, type StateTableSql } from '../../projections/migrate.ts';
+import { compareSchemaVersion, type StateTableSql } from '../../projections/migrate-schema.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import type { JobContext } from '../jobs/context.ts';
@@ -25,14 +25,14 @@ export async function backUpCluster(
   ports: LogPorts,
   job: JobContext,
 ): Promise<CreatedBackup> {
-  const { projections, stateMigrations = [] } = await loadNetwork(config);
+  const { projections, stateTableSql = [] } = await loadNetwork(config);
   const stack = createShutdownStack(ports.logger);
   try {
     const { log } = await openLogToRead(configuredLog(config), ports);
     stack.push('event log', () => log.close());
     const database = await openDatabase({ url: config.databaseUrl }, { ...ports, applicationName: 'starling backup' });
     stack.push('database', () => database.close());
-    await requireDatabaseOf(log, database, stateMigrations);
+    await requireDatabaseOf(log, database, stateTableSql);
     const parts = { log, embeddedLog: undefined, database, projections, media: config.media, siteKeySource: config.siteKey };
     return await createBackup({ ...ports, ...parts, throttle: fullSpeed, metrics: createMetrics() }, options, job);
   } finally {
@@ -40,14 +40,14 @@ export async function backUpCluster(
   }
 }
 
-async function requireDatabaseOf(log: EventLog, database: Database, stateMigrations: readonly StateTableSql[]): Promise<void> {
+async function requireDatabaseOf(log: EventLog, database: Database, stateTableSql: readonly StateTableSql[]): Promise<void> {
   if ((await readDatabaseLogId(database)) !== log.id)
     throw new JobFailed(
       'BACKUP_REFUSED',
       "DATABASE_URL is not the database of this event log: use the same DATABASE_URL, STARLING_SPACE and servers as the cluster's gateways",
     );
   // Another version has other state tables, and would leave some out.
-  const version = await compareMigrations(database, stateMigrations);
+  const version = await compareSchemaVersion(database, stateTableSql);
   if (version === 'same') return;
   throw new JobFailed(
     'BACKUP_REFUSED',

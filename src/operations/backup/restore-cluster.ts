@@ -13,7 +13,7 @@ import { loadNetwork } from '../../node/network.ts';
 import { createShutdownStack, type ShutdownStack } from '../../node/shutdown-stack.ts';
 import { readSiteKey } from '../../platform/disk/site-key-file.ts';
 import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.ts';
-import { migrate } from '../../projections/migrate.ts';
+import { migrateSchema } from '../../projections/migrate-schema.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import type { JobContext } from '../jobs/context.ts';
@@ -121,7 +121,7 @@ async function addRewind(log: EventLog & { readonly commitCount: number }, copy:
 async function restoreState(unpacked: UnpackedBackup, log: EventLog, copy: LogImport, context: Restore): Promise<CheckedSnapshots> {
   const { config, application, database, folder, hasNewPositions, ports, job } = context;
   job.report({ phase: 'restoring the state tables', done: 0, total: 0, unit: 'rows' });
-  await migrate(database, application.stateMigrations);
+  await migrateSchema(database, application.stateTableSql);
   const rows = readRows(join(folder, savedSessionsName));
   await replaceTables(database, hasNewPositions ? omitPositions(rows) : rows);
   const { projections } = application;

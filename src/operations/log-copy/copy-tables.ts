@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { describeState, stateTables } from '../../network/state-tables.ts';
-import { stateMigrations } from '../../network/tables.ts';
-import { migrate } from '../../projections/migrate.ts';
+import { stateTableSql } from '../../network/tables.ts';
+import { migrateSchema } from '../../projections/migrate-schema.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { omitPositions, readRows, type SavedRow } from '../backup/saved-tables.ts';
 import { counted } from '../../text/counted.ts';
@@ -25,7 +25,7 @@ export async function copyTables(plan: CopyPlan, snapshot: TableSnapshot | undef
   try {
     const databaseLogId = await readDatabaseLogId(database);
     if (databaseLogId === undefined) {
-      await migrate(database, stateMigrations);
+      await migrateSchema(database, stateTableSql);
       return await transfer(plan, snapshot, 'DATABASE_URL', (rows) => replaceTables(database, rows));
     }
     if (databaseLogId !== plan.sourceLogId) return skipped('DATABASE_URL belongs to another log: set it to an empty database.');

@@ -2,7 +2,7 @@ import { limits } from '../../config/limits.ts';
 import { migrateRows } from '../../network/integration/migration/migrate.ts';
 import { addOutcomes, type MigrationResult, type Rejected } from '../../network/integration/migration/outcome.ts';
 import { rowTypes, type MigrationRow } from '../../network/integration/migration/rows.ts';
-import type { MigrationServices } from '../../network/integration/migration/send.ts';
+import type { LegacyRowServices } from '../../network/integration/migration/send.ts';
 import { createSorter, type SortContext, type Sorter } from '../sort/sorter.ts';
 import { examplesMax, readRows } from './read-rows.ts';
 
@@ -20,7 +20,7 @@ interface MigrationContext extends SortContext {
  * Checks the whole file, and then writes its rows by type and date, whatever their order in the file. It sorts them on disk.
  * @throws {ImportFileError}, and the errors of `migrateRows`.
  */
-export async function migrateFile(services: MigrationServices, path: string, context: MigrationContext): Promise<MigrationSummary> {
+export async function migrateFile(services: LegacyRowServices, path: string, context: MigrationContext): Promise<MigrationSummary> {
   let queue = new RowQueue(context);
   await readRows(path, services.clock.now(), context, (row) => queue.add(row));
   const total = queue.size;

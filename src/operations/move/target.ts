@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { nameOfStore, type StoreAddress } from '../../config/addresses/media-store.ts';
 import type { LogImport } from '../../events/copy/log-import.ts';
 import { listImageIds, openStorage } from '../../media/storage.ts';
-import { stateMigrations } from '../../network/tables.ts';
+import { stateTableSql } from '../../network/tables.ts';
 import { logFolder, postgresFolder } from '../../platform/disk/data-directory.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
-import { migrate } from '../../projections/migrate.ts';
+import { migrateSchema } from '../../projections/migrate-schema.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { startClusterServers } from '../log-copy/cluster-servers.ts';
@@ -58,7 +58,7 @@ async function openEmptyDatabase(url: string, { ports, stack }: MoveContext): Pr
   stack.push('target database', () => database.close());
   if ((await readDatabaseLogId(database)) !== undefined)
     refuse('Starling has already run on the target database, and a move never overwrites data: set DATABASE_URL to an empty database');
-  await migrate(database, stateMigrations);
+  await migrateSchema(database, stateTableSql);
   return { database };
 }
 

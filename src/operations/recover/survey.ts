@@ -7,7 +7,7 @@ import type { Position } from '../../events/position.ts';
 import { isRedacted } from '../../events/redaction.ts';
 import { generationOf } from '../../events/codec.ts';
 import { eventsAffecting, eventTypes, undoRuleOf } from '../../network/events.ts';
-import { migrationGeneration } from '../../network/model/row-migration/row-migration.ts';
+import { legacyRowsGeneration } from '../../network/model/legacy-rows/legacy-rows.ts';
 import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
 import { isErasedImage } from '../../network/model/values/image.ts';
 import type { Handle } from '../../platform/handle.ts';
@@ -54,11 +54,11 @@ interface Omitted {
   /** The trackers that were started or stopped after the point. */
   readonly trackers: Set<string>;
   /** True if an upgrade moved settings from the state tables into these commits. */
-  hasMigration: boolean;
+  hasLegacyRows: boolean;
 }
 
-/** Their migration has no command id by which to recognize it. */
-const migratedSettings = new Set<EventType>(['EmailAddressSet', 'InvitationCreated']);
+/** Their legacy rows are recorded without a command id by which to recognize them. */
+const legacySettings = new Set<EventType>(['EmailAddressSet', 'InvitationCreated']);
 
 /** @throws {JobFailed} if no commit is within the bounds. */
 export async function surveyLog(
@@ -81,7 +81,7 @@ export async function surveyLog(
     closedAccounts: new Map(),
     loggedOut: new Set(),
     trackers: new Set(),
-    hasMigration: false,
+    hasLegacyRows: false,
   };
   const digest = createRedactionDigest();
   let isUpgraded = false;
@@ -94,7 +94,7 @@ export async function surveyLog(
     digest.add(commit);
     for (const event of commit.events) {
       isUpgraded ||=
-        generationOf(event, eventTypes) >= migrationGeneration && event.type !== 'EventErased' && commit.stream !== rewindsStream;
+        generationOf(event, eventTypes) >= legacyRowsGeneration && event.type !== 'EventErased' && commit.stream !== rewindsStream;
       if (event.type === 'UserRegistered') accounts.set(commit.stream, event.handle);
       if (event.type === 'ChannelCreated') accounts.set(commit.stream, 'channel' as Handle);
       if (event.type === 'ProfileChanged' && event.name !== undefined && isChannelId(streamOwner(commit.stream)!))
@@ -108,8 +108,8 @@ export async function surveyLog(
     omitted.first ??= commit;
     omitted.commits += 1;
     if (!exceeds(commit, bounds)) omitted.backdated += 1;
-    if (commit.metadata?.commandId.startsWith('Migrate') || (!isUpgraded && migratedSettings.has(commit.events[0].type)))
-      omitted.hasMigration = true;
+    if (commit.metadata?.commandId.startsWith('Migrate') || (!isUpgraded && legacySettings.has(commit.events[0].type)))
+      omitted.hasLegacyRows = true;
     erased.omit(commit);
     carryOvers.omit(commit);
     if (streamOwner(commit.stream) !== undefined && !accounts.has(commit.stream)) return;

@@ -4,7 +4,7 @@ import type { Config } from '../../config/config.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { outboundWarnings } from '../../network/instance/outbound/gate.ts';
 import { missingExtensionWarnings } from '../../network/extension/rule/requirement.ts';
-import { rowMigrationWarnings } from '../../network/row-migrations.ts';
+import { legacyRowWarnings } from '../../network/legacy-rows.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { readProjectionStatuses } from '../../projections/runner/statuses.ts';
@@ -106,7 +106,7 @@ export async function readClusterStatus(
         ...dependencyFailures.map(describeFailure),
         ...(database ? await federationWarnings(database, log) : []),
         ...(database ? await stateLossWarnings(database) : []),
-        ...(database ? await rowMigrationWarnings(database) : []),
+        ...(database ? await legacyRowWarnings(database) : []),
       ],
       log: logStatus,
       nodes,

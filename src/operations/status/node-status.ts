@@ -7,7 +7,7 @@ import { readDependencyFailures, type DependencyFailure } from '../../network/in
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { outboundWarnings } from '../../network/instance/outbound/gate.ts';
 import { missingExtensionWarnings } from '../../network/extension/rule/requirement.ts';
-import { rowMigrationWarnings } from '../../network/row-migrations.ts';
+import { legacyRowWarnings } from '../../network/legacy-rows.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
 import type { Node } from '../../node/node.ts';
 import { readStatuses, withoutOptional } from '../../node/read-side.ts';
@@ -143,7 +143,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
       ...dependencyFailures.map(describeFailure),
       ...(node.readSide ? await federationWarnings(node.readSide.database, node.log) : []),
       ...(node.readSide ? await stateLossWarnings(node.readSide.database) : []),
-      ...(node.readSide ? await rowMigrationWarnings(node.readSide.database) : []),
+      ...(node.readSide ? await legacyRowWarnings(node.readSide.database) : []),
     ],
     node: {
       id: node.id,

@@ -3,7 +3,7 @@ import { readProgramSearch, type Config } from '../../config/config.ts';
 import { openDataDirectory, postgresFolder } from '../../platform/disk/data-directory.ts';
 import { DirectoryInUse } from '../../platform/disk/directory-lock.ts';
 import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.ts';
-import { migrate } from '../../projections/migrate.ts';
+import { migrateSchema } from '../../projections/migrate-schema.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { findEmbeddedPostgres, startEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
@@ -55,7 +55,7 @@ async function scratchDatabase(ports: LogPorts, stack: ShutdownStack): Promise<D
   const database = await openDatabase(postgres.connection, { logger: ports.logger });
   stack.push('scratch database', () => database.close());
   // Page queries read the checkpoints table.
-  await migrate(database);
+  await migrateSchema(database);
   return database;
 }
 

@@ -8,7 +8,7 @@ import { advanceCheckpoint, rethrowFenceError, findCheckpoint, takeReplayLock } 
 import { waitUntilClean } from '../runner/until-clean.ts';
 import { DatabaseUnavailable, withoutTimeouts, type Database, type Queryable } from '../postgres/database.ts';
 import { limitConnections } from '../postgres/limit-connections.ts';
-import { migrate } from '../migrate.ts';
+import { migrateSchema } from '../migrate-schema.ts';
 import { unpackCommitNumber, packEventPosition } from '../../events/position.ts';
 import { isRequired, type Projection, type ProjectionName } from '../projection.ts';
 import { findMissingPart } from './catalog.ts';
@@ -86,7 +86,7 @@ export function replay(options: ReplayOptions): Promise<ReplayReport> {
   const database = withoutTimeouts(options.database);
   return withReplayLock(database, async (assertLockHeld) => {
     // If the database was dropped while the node was running, the shared schema is missing too.
-    await migrate(database);
+    await migrateSchema(database);
     return rebuild({ ...options, database }, assertLockHeld);
   });
 }

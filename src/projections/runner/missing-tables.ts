@@ -1,6 +1,6 @@
 import type { LogId } from '../../events/ids.ts';
 import type { Logger } from '../../platform/logger.ts';
-import { migrate, type StateTableSql } from '../migrate.ts';
+import { migrateSchema, type StateTableSql } from '../migrate-schema.ts';
 import type { Database } from '../postgres/database.ts';
 import type { Projection } from '../projection.ts';
 import { ensureLive } from './checkpoints.ts';
@@ -10,12 +10,12 @@ export async function recreateMissingTables(
   database: Database,
   {
     projections,
-    stateMigrations = [],
+    stateTableSql = [],
     logId,
     logger,
   }: {
     readonly projections: readonly Projection[];
-    readonly stateMigrations?: readonly StateTableSql[];
+    readonly stateTableSql?: readonly StateTableSql[];
     readonly logId: LogId;
     readonly logger: Logger;
   },
@@ -24,11 +24,11 @@ export async function recreateMissingTables(
     name: 'find missing tables',
     text: `select to_regclass('starling.checkpoints') is null
              or exists (select from unnest($1::text[]) as live (name) where to_regnamespace(name) is null) as missing`,
-    values: [[...projections, ...stateMigrations].map(({ schema }) => schema)],
+    values: [[...projections, ...stateTableSql].map(({ schema }) => schema)],
   });
   if (!found!.missing) return false;
   logger.warn({}, 'the database has lost its tables; recreating them and rebuilding the read models from the log');
-  await migrate(database, stateMigrations);
+  await migrateSchema(database, stateTableSql);
   for (const projection of projections) await ensureLive(database, projection, logId);
   return true;
 }

@@ -30,8 +30,8 @@ import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createCaughtUp, type CaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import type { Database, Statement } from '../../../src/projections/postgres/database.ts';
-import { migrate } from '../../../src/projections/migrate.ts';
-import { stateMigrations, projections } from '../../../src/network/tables.ts';
+import { migrateSchema } from '../../../src/projections/migrate-schema.ts';
+import { stateTableSql, projections } from '../../../src/network/tables.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import { readProjectionStatuses } from '../../../src/projections/runner/statuses.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
@@ -76,7 +76,7 @@ export async function startSystem(
 ) {
   const postgres = await startTestPostgres({ own: options.ownPostgres });
   const { database } = await postgres.createDatabase();
-  await migrate(database, stateMigrations);
+  await migrateSchema(database, stateTableSql);
   const membership = fixedMembership(systemClock);
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: createMetrics(), membership };
   const log = createMemoryLog({ ...ports, eventTypes });

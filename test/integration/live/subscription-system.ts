@@ -21,8 +21,8 @@ import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { createQueries } from '../../support/queries.ts';
-import { migrate } from '../../../src/projections/migrate.ts';
-import { stateMigrations, networkProjection } from '../../../src/network/tables.ts';
+import { migrateSchema } from '../../../src/projections/migrate-schema.ts';
+import { stateTableSql, networkProjection } from '../../../src/network/tables.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
@@ -46,7 +46,7 @@ export type SubscriptionGateway = Awaited<ReturnType<SubscriptionSystem['startGa
  */
 export async function startSubscriptionSystem(postgres: TestPostgres) {
   const { database } = await postgres.createDatabase();
-  await migrate(database, stateMigrations);
+  await migrateSchema(database, stateTableSql);
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: createMetrics() };
   const log = createMemoryLog({ ...ports, eventTypes });
   const transport = createLocalTransport(ports);

@@ -8,8 +8,8 @@ import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { createQueries, type Queries } from '../../support/queries.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
-import { migrate } from '../../../src/projections/migrate.ts';
-import { stateMigrations, networkProjection } from '../../../src/network/tables.ts';
+import { migrateSchema } from '../../../src/projections/migrate-schema.ts';
+import { stateTableSql, networkProjection } from '../../../src/network/tables.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
 import { startProjection, type RunningProjection } from '../../../src/projections/runner/runner.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
@@ -33,7 +33,7 @@ export function usePostgres({ own = false } = {}) {
   const createDatabaseAt = async () => {
     const created = await postgres.createDatabase();
     cleanUps.push(() => created.database.close());
-    await migrate(created.database, stateMigrations);
+    await migrateSchema(created.database, stateTableSql);
     return created;
   };
   const createDatabase = async () => (await createDatabaseAt()).database;
@@ -73,7 +73,7 @@ export function usePostgres({ own = false } = {}) {
     const createTemplate = async () => {
       const log = await write();
       const { database, target } = await postgres.createDatabase();
-      await migrate(database, stateMigrations);
+      await migrateSchema(database, stateTableSql);
       const { reach, running } = await fixture.project(log, allProjections, database);
       await reach((await log.tail())!.position);
       for (const each of running) await each.stop();

@@ -17,7 +17,7 @@ export function findReusedNumbers(released: Formats, current: Formats, fieldForm
     ...compareEvents(released.events, current.events),
     ...compareCommands(released.commands, current.commands, fieldFormats),
     ...compareReadModels(released.readModels, current.readModels),
-    ...compareMigrations(released, current),
+    ...compareSchemaVersion(released, current),
   ];
 }
 
@@ -83,7 +83,7 @@ function* compareReadModels(released: Formats['readModels'], current: Formats['r
 }
 
 /** A new named migration is always allowed: it is the way to add or change a state table. */
-function* compareMigrations(released: Formats, current: Formats): Iterable<string> {
+function* compareSchemaVersion(released: Formats, current: Formats): Iterable<string> {
   for (const [name, before] of differences(released.namedMigrations, current.namedMigrations))
     if (before)
       yield (

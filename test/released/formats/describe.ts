@@ -2,8 +2,8 @@ import { hash } from 'node:crypto';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import { layOutTables, layoutVersion } from '../../../src/network/extension/tables/layout.ts';
-import { projections, stateMigrations } from '../../../src/network/tables.ts';
-import { migrate } from '../../../src/projections/migrate.ts';
+import { projections, stateTableSql } from '../../../src/network/tables.ts';
+import { migrateSchema } from '../../../src/projections/migrate-schema.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { tableSql, type TableSql } from '../../../src/projections/projection.ts';
 import { readFieldTypes } from './field-types.ts';
@@ -74,7 +74,10 @@ async function describeMigrations(): Promise<Pick<Formats, 'numberedMigrations' 
       return Promise.resolve([]);
     },
   };
-  await migrate({ transaction: (_: unknown, work: (session: typeof db) => unknown) => work(db) } as unknown as Database, stateMigrations);
+  await migrateSchema(
+    { transaction: (_: unknown, work: (session: typeof db) => unknown) => work(db) } as unknown as Database,
+    stateTableSql,
+  );
   return { numberedMigrations: byName(numbered), namedMigrations: byName(named) };
 }
 

@@ -1,7 +1,7 @@
 import pg from 'pg';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import { migrate } from '../../../src/projections/migrate.ts';
+import { migrateSchema } from '../../../src/projections/migrate-schema.ts';
 import { runAll, type Queryable } from '../../../src/projections/postgres/database.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { startCuttableProxy } from '../../support/cuttable-proxy.ts';
@@ -221,12 +221,12 @@ describe('the database', () => {
 
   it('applies concurrent migrations once, and rejects changed or newer ones', async () => {
     const database = await postgres.createDatabase();
-    await Promise.all([migrate(database), migrate(database), migrate(database)]);
+    await Promise.all([migrateSchema(database), migrateSchema(database), migrateSchema(database)]);
     const done = await database.query<{ name: string }>({ text: 'select name from starling.migrations' });
     expect(done.map(({ name }) => name)).toEqual(['001-starling.sql', '002-leases.sql']);
     await database.query({ text: `update starling.migrations set checksum = 'x'` });
-    await expect(migrate(database)).rejects.toThrow('differs from the one that was applied to this database');
+    await expect(migrateSchema(database)).rejects.toThrow('differs from the one that was applied to this database');
     await database.query({ text: `insert into starling.migrations values (999, '999-later.sql', 'x')` });
-    await expect(migrate(database)).rejects.toThrow('written by a newer Starling (migration 999, but this version supports up to 2)');
+    await expect(migrateSchema(database)).rejects.toThrow('written by a newer Starling (migration 999, but this version supports up to 2)');
   });
 });

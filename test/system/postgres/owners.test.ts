@@ -3,7 +3,7 @@ import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { silentLogger, type Logger } from '../../../src/platform/logger.ts';
 import { createReadiness } from '../../../src/node/readiness.ts';
-import { migrate } from '../../../src/projections/migrate.ts';
+import { migrateSchema } from '../../../src/projections/migrate-schema.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { networkProjection, projections } from '../../../src/network/tables.ts';
@@ -26,7 +26,7 @@ async function startAs(app: string) {
     return opened;
   };
   const own = await openAs(app);
-  await migrate(own);
+  await migrateSchema(own);
   const writer = createWriter();
   const projected = await postgres.project(writer.log, undefined, own);
   const lastPost = async (post: number) => {

@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 
 /** Where the log has the preview of each version of a post. It stores no text: the current preview is a column of `posts`. */

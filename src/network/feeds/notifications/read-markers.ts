@@ -1,6 +1,6 @@
 import type { UserId, LogId } from '../../../events/ids.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import { type Position, unpackPosition, positionParameter, comparePositions } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
 

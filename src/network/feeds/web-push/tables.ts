@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /**
  * Backups contain only the keys and the subscriptions of apps. A restore must not resend notifications, and the web client resubscribes on

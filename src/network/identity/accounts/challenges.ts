@@ -3,7 +3,7 @@ import { clientSubnet } from '../../../gateway/attempts/client-network.ts';
 import type { GatewayContext } from '../../../gateway/context.ts';
 import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /**
  * State between the steps of a login, which may reach different gateways. Excluded from backups, because a restore must not make used

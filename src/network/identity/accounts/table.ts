@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { hostOfHandle } from '../../../text/addresses.ts';

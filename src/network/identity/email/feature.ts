@@ -2,7 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { emailErrors } from './errors.ts';
 import { emailCommands } from './commands.ts';
 import { emailEvents } from './events.ts';
-import { addressMigration } from './outbox.ts';
+import { unrecordedAddresses } from './outbox.ts';
 import { addressesTable, addressOutbox, addressTrustColumn, emailAddresses } from './table.ts';
 import { isBy } from '../../model/declarations/recovery.ts';
 
@@ -11,7 +11,7 @@ export const emailFeature: Feature<'email'> = {
   commands: [emailCommands],
   errors: emailErrors,
   tables: [emailAddresses],
-  rowMigrations: [addressMigration],
+  legacyRows: [unrecordedAddresses],
   state: {
     migrations: [addressesTable, addressTrustColumn, addressOutbox],
     tables: [

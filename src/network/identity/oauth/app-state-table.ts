@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /**
  * State that only Mastodon apps use: the home timeline's read marker and dismissed notifications. Earlier versions also stored posting

@@ -1,14 +1,14 @@
 import type { Feature } from '../../model/feature.ts';
 import { appNotesTable, legacyAppNotesIndex } from './app-state-table.ts';
 import { oauthEvents, appStreamOf } from './events.ts';
-import { appMigration } from './outbox.ts';
+import { unrecordedApps } from './outbox.ts';
 import { authorizedApps, oauthTables, appOutbox, idleAppColumns, codeRedemptionsTable } from './tables.ts';
 import { keepRows } from '../../model/declarations/recovery.ts';
 
 export const oauthFeature: Feature<'oauth'> = {
   events: oauthEvents,
   tables: [authorizedApps],
-  rowMigrations: [appMigration],
+  legacyRows: [unrecordedApps],
   state: {
     migrations: [oauthTables, idleAppColumns, appOutbox, codeRedemptionsTable, appNotesTable, legacyAppNotesIndex],
     tables: [

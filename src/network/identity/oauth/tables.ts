@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 
 export const authorizedApps = readModelTable({

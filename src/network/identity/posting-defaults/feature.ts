@@ -1,14 +1,14 @@
 import type { Feature } from '../../model/feature.ts';
 import { postingDefaultCommands } from './commands.ts';
 import { postingDefaultEvents } from './events.ts';
-import { postingDefaultsMigration } from './legacy-rows.ts';
+import { legacyPostingDefaults } from './legacy-rows.ts';
 import { postingDefaults } from './table.ts';
 
 export const postingDefaultsFeature: Feature<'postingDefaults'> = {
   events: postingDefaultEvents,
   commands: [postingDefaultCommands],
   tables: [postingDefaults],
-  rowMigrations: [postingDefaultsMigration],
+  legacyRows: [legacyPostingDefaults],
   export: { noneBecause: 'other networks cannot import these settings' },
 };
 

@@ -1,10 +1,10 @@
-import type { RowMigration } from '../../model/row-migration/row-migration.ts';
-import { sendMigrationCommand } from '../../model/row-migration/send-migration-command.ts';
+import type { LegacyRows } from '../../model/legacy-rows/legacy-rows.ts';
+import { sendLegacyRowCommand } from '../../model/legacy-rows/send-command.ts';
 import { parseSetting } from './setting.ts';
 
 export const legacyDefaults = `starling.app_notes where kind = 'posting'`;
 
-export const postingDefaultsMigration: RowMigration = {
+export const legacyPostingDefaults: LegacyRows = {
   description: 'posting defaults',
   selectKeys: `select user_id as key from ${legacyDefaults}`,
   async record(services, userId) {
@@ -13,7 +13,7 @@ export const postingDefaultsMigration: RowMigration = {
       values: [userId],
     });
     for (const setting of rows.flatMap((row) => parseSetting(row) ?? []))
-      await sendMigrationCommand(services, userId, { type: 'MigratePostingDefault', ...setting, byOperator: true }, setting.name);
+      await sendLegacyRowCommand(services, userId, { type: 'MigratePostingDefault', ...setting, byOperator: true }, setting.name);
   },
   clear: `delete from ${legacyDefaults} and user_id = any($1)`,
 };

@@ -3,7 +3,7 @@ import { admissionCommands } from './commands.ts';
 import { registrationErrors } from './errors.ts';
 import { admissionEvents, registrationEvents } from './events.ts';
 import { invitationEvents, invitationStreamOf } from './invitations/events.ts';
-import { invitationMigration } from './invitations/outbox.ts';
+import { unrecordedInvitations } from './invitations/outbox.ts';
 import { invitationTables } from './invitations/tables.ts';
 import { registrationTables, originColumns, applicationOrder } from './tables.ts';
 import { keepIfCreatedBy, isBy } from '../../model/declarations/recovery.ts';
@@ -17,7 +17,7 @@ export const registrationFeature: Feature<'registration'> = {
   commands: [admissionCommands],
   errors: registrationErrors,
   tables: invitationTables,
-  rowMigrations: [invitationMigration],
+  legacyRows: [unrecordedInvitations],
   state: {
     migrations: [registrationTables, originColumns, applicationOrder],
     tables: [

@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /** Times are in epoch milliseconds. A row is valid until `expires_at`. For invitations, see `invitations/outbox.ts`. */
 export const registrationTables: StateTableSql = {

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { limits } from '../../../config/limits.ts';
 import type { EventLog } from '../../../events/event-log.ts';
 import type { Random } from '../../../platform/random.ts';
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import { msFromNow } from '../../instance/mail/tables.ts';
 import { appointments } from '../roles/appointments.ts';

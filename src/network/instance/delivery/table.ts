@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /** A destination has a row only while it is failing: its next success deletes the row. */
 export const deliveryDestinationsTable: StateTableSql = {

@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 
 /** The external systems whose health is tracked. These names are also metric labels. */

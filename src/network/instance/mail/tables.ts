@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /** Excluded from backups, because a restore must not resend old emails or make used links valid again. */
 export const mailTables: StateTableSql = {

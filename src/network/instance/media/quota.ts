@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { MediaError } from '../../../media/image.ts';
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 

@@ -5,7 +5,7 @@ import { plainArray, type Database, type Queryable } from '../../../projections/
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import type { Image, Purpose } from '../../model/values/image.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /**
  * One row for each image that may have stored files. Uploads are not events, because they affect no other user. Leases use PostgreSQL's

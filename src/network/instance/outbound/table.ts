@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /** The NATS namespaces that `starling move` has left behind. It describes one database, so it is never copied. */
 export const movedSpacesTable: StateTableSql = {

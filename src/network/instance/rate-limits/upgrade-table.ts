@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 export const rateLimitUpgradeTable: StateTableSql = {
   name: 'rate limits after an upgrade',

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { FailureCode } from './failures.ts';
 import type { ImportReport } from './importer.ts';

@@ -3,7 +3,7 @@ import { findUserEntries, recordUsers, type UserFacts } from './ledger.ts';
 import type { Outcome } from './outcome.ts';
 import { findKnownUsers, type KnownUser } from './queries.ts';
 import type { MigratedUser } from './rows.ts';
-import type { MigrationServices } from './send.ts';
+import type { LegacyRowServices } from './send.ts';
 
 /** A user whom the rows of a batch refer to. */
 export interface Author extends KnownUser {
@@ -17,7 +17,7 @@ export interface Author extends KnownUser {
 
 /** Records what has become of the users' rows, and returns the users that exist, by external id. */
 export async function resolveAuthors(
-  services: MigrationServices,
+  services: LegacyRowServices,
   referenced: readonly string[],
   outcomes: ReadonlyMap<MigratedUser, Outcome>,
   invalid: InvalidUsers | undefined,

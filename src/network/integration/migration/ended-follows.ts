@@ -3,14 +3,14 @@ import { unpackPosition } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { Follow } from './queries.ts';
-import { forEachAtOnce, type MigrationServices } from './send.ts';
+import { forEachAtOnce, type LegacyRowServices } from './send.ts';
 
 /**
  * Returns a test for whether a removal or a block has ended one of these follows. The follower's actor cannot tell: the event is in the
  * other user's stream, and a recovery keeps it even if it drops the follow.
  */
 export async function findEndedFollows(
-  { database, evidenceLog }: MigrationServices,
+  { database, evidenceLog }: LegacyRowServices,
   follows: readonly Follow[],
 ): Promise<(follow: Follow) => boolean> {
   const ended = new Set<string>();

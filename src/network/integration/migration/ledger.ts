@@ -3,7 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
-import type { MigrationServices } from './send.ts';
+import type { LegacyRowServices } from './send.ts';
 
 // The ledger is what one request tells later ones about an external id, and which the read model cannot: that it belongs to something
 // deleted, or that its row was rejected. All maps and sets here are by external id.
@@ -23,7 +23,7 @@ export interface UserFacts {
   readonly isPrivate: boolean | undefined;
 }
 
-export async function findUserEntries(services: MigrationServices, externalIds: readonly string[]): Promise<Map<string, UserEntry>> {
+export async function findUserEntries(services: LegacyRowServices, externalIds: readonly string[]): Promise<Map<string, UserEntry>> {
   if (externalIds.length === 0) return new Map();
   const ids = [...new Set(externalIds)];
   const rows = await services.database.query<UserEntry & { id: string }>({
@@ -34,7 +34,7 @@ export async function findUserEntries(services: MigrationServices, externalIds: 
   return new Map(rows.map(({ id, ...entry }) => [id, entry]));
 }
 
-export async function recordUsers(services: MigrationServices, users: ReadonlyMap<string, UserFacts>): Promise<void> {
+export async function recordUsers(services: LegacyRowServices, users: ReadonlyMap<string, UserFacts>): Promise<void> {
   if (users.size === 0) return;
   const column = (name: keyof UserFacts) => [...users.values()].map((facts) => facts[name]?.toString() ?? '');
   const next = `(case when ${isDeleted('entry.user_id')} then entry.user_id else coalesce(excluded.user_id, entry.user_id) end,
@@ -50,7 +50,7 @@ export async function recordUsers(services: MigrationServices, users: ReadonlyMa
   });
 }
 
-export async function findDeletedPosts(services: MigrationServices, externalIds: readonly string[]): Promise<Set<string>> {
+export async function findDeletedPosts(services: LegacyRowServices, externalIds: readonly string[]): Promise<Set<string>> {
   if (externalIds.length === 0) return new Set();
   const rows = await services.database.query<{ id: string }>({
     text: `select wanted.id from unnest($1::text[], $2::text[]) as wanted (id, key) join starling.migrated_posts recorded using (key)
@@ -62,7 +62,7 @@ export async function findDeletedPosts(services: MigrationServices, externalIds:
 }
 
 /** Call this before the posts are written. An entry has no effect unless its post is written and then deleted. */
-export async function recordPosts(services: MigrationServices, posts: ReadonlyMap<string, PostId>): Promise<void> {
+export async function recordPosts(services: LegacyRowServices, posts: ReadonlyMap<string, PostId>): Promise<void> {
   if (posts.size === 0) return;
   await services.database.query({
     text: `insert into starling.migrated_posts as entry select * from unnest($1::text[], $2::uuid[]) order by 1
@@ -72,7 +72,7 @@ export async function recordPosts(services: MigrationServices, posts: ReadonlyMa
 }
 
 /** Entries outlive an erasure, so they must not reveal the id. These hashes are stored, and must never change. */
-function keysOf({ siteKey, namespace }: MigrationServices, type: 'user' | 'post', externalIds: readonly string[]): string[] {
+function keysOf({ siteKey, namespace }: LegacyRowServices, type: 'user' | 'post', externalIds: readonly string[]): string[] {
   const purpose = `ledger of migrated ${type}s`;
   return externalIds.map((id) => (siteKey?.digest(purpose, id) ?? hash('sha256', `${purpose} ${namespace} ${id}`)).slice(0, 32));
 }

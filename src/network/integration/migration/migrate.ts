@@ -5,7 +5,7 @@ import type { Outcome, Rejected } from './outcome.ts';
 import { migratePosts } from './posts.ts';
 import { migrateFollows, migrateLikes } from './relations.ts';
 import { referencesOf, type MigrationRow } from './rows.ts';
-import type { MigrationServices } from './send.ts';
+import type { LegacyRowServices } from './send.ts';
 import { migrateUsers } from './users.ts';
 
 /**
@@ -13,7 +13,7 @@ import { migrateUsers } from './users.ts';
  * point. The outcomes are in no particular order.
  * @throws OVERLOADED, TIMEOUT, NOT_CAUGHT_UP
  */
-export async function migrateRows(services: MigrationServices, rows: readonly MigrationRow[], invalid?: InvalidUsers): Promise<Outcome[]> {
+export async function migrateRows(services: LegacyRowServices, rows: readonly MigrationRow[], invalid?: InvalidUsers): Promise<Outcome[]> {
   await waitForLogTail(services);
   const ofUsers = await migrateUsers(services, ofType(rows, 'user'));
   const referenced = rows.flatMap((row) => referencesOf(row).users);

@@ -9,7 +9,7 @@ import { findDeletedPosts, recordPosts } from './ledger.ts';
 import { compare, notFound, type Outcome } from './outcome.ts';
 import { findMigratedPosts, type KnownPost } from './queries.ts';
 import type { MigratedPost } from './rows.ts';
-import { sendWrites, toOutcome, usersAtOnce, type MigrationServices } from './send.ts';
+import { sendWrites, toOutcome, usersAtOnce, type LegacyRowServices } from './send.ts';
 
 // Timelines follow the order of the log, and a reply must follow its parent there. Writing one post at a time would take a disk sync for
 // each. Posts are therefore written in groups, within which the order of different authors is not guaranteed.
@@ -21,7 +21,7 @@ type Users = ReadonlyMap<string, Author>;
 type Parent = Pick<KnownPost, 'postId' | 'authorId'> & { readonly isFollowersOnly: boolean };
 
 /** Returns once the read model shows the posts. */
-export async function migratePosts(services: MigrationServices, rows: readonly MigratedPost[], users: Users): Promise<Outcome[]> {
+export async function migratePosts(services: LegacyRowServices, rows: readonly MigratedPost[], users: Users): Promise<Outcome[]> {
   const findAll = () =>
     findMigratedPosts(
       services.database,
@@ -86,7 +86,7 @@ function explainUnwritten(row: MigratedPost, users: Users, posts: ReadonlyMap<st
 
 /** Leaves out the replies whose parent is missing. */
 async function writeInOrder(
-  services: MigrationServices,
+  services: LegacyRowServices,
   rows: readonly MigratedPost[],
   users: Users,
   known: ReadonlyMap<string, KnownPost>,

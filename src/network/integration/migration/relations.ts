@@ -3,7 +3,7 @@ import { findEndedFollows } from './ended-follows.ts';
 import { notFound, type Outcome, type Rejected } from './outcome.ts';
 import { findMigratedPosts, findMigratedRequests, type KnownUser } from './queries.ts';
 import type { MigratedFollow, MigratedLike } from './rows.ts';
-import { sendWrites, toOutcome, type MigrationServices, type Write } from './send.ts';
+import { sendWrites, toOutcome, type LegacyRowServices, type Write } from './send.ts';
 
 type Users = ReadonlyMap<string, KnownUser>;
 
@@ -11,7 +11,7 @@ type Users = ReadonlyMap<string, KnownUser>;
 type Planned = Rejected | (Write & { readonly line: number; readonly user: string });
 
 /** The follows of a private account are accepted in a second step. If that is interrupted, repeating the rows completes it. */
-export async function migrateFollows(services: MigrationServices, all: readonly MigratedFollow[], users: Users): Promise<Outcome[]> {
+export async function migrateFollows(services: LegacyRowServices, all: readonly MigratedFollow[], users: Users): Promise<Outcome[]> {
   const followOf = ({ follower, followee }: MigratedFollow) => {
     const [followerId, followeeId] = [users.get(follower)?.userId, users.get(followee)?.userId];
     return followerId && followeeId ? [{ followerId, followeeId }] : [];
@@ -42,7 +42,7 @@ export async function migrateFollows(services: MigrationServices, all: readonly 
 }
 
 /** The read model must show the posts. */
-export async function migrateLikes(services: MigrationServices, rows: readonly MigratedLike[], users: Users): Promise<Outcome[]> {
+export async function migrateLikes(services: LegacyRowServices, rows: readonly MigratedLike[], users: Users): Promise<Outcome[]> {
   const posts = await findMigratedPosts(
     services.database,
     rows.map(({ post }) => post),
@@ -58,9 +58,9 @@ export async function migrateLikes(services: MigrationServices, rows: readonly M
   );
 }
 
-const timeOf = ({ clock }: MigrationServices, createdAt = Infinity): number => Math.min(createdAt, Math.floor(clock.now()));
+const timeOf = ({ clock }: LegacyRowServices, createdAt = Infinity): number => Math.min(createdAt, Math.floor(clock.now()));
 
-async function send(services: MigrationServices, planned: readonly Planned[]): Promise<Outcome[]> {
+async function send(services: LegacyRowServices, planned: readonly Planned[]): Promise<Outcome[]> {
   const writes = planned.filter((each) => 'command' in each);
   const results = await sendWrites(services, writes);
   return [...planned.filter((each) => 'code' in each), ...writes.map(({ line, user }, index) => toOutcome(results[index]!, line, user))];

@@ -8,7 +8,7 @@ import type { NetworkServices } from '../../model/context.ts';
 import type { Outcome } from './outcome.ts';
 
 /** What a migration needs, which both a gateway and `starling import` have. */
-export type MigrationServices = Pick<
+export type LegacyRowServices = Pick<
   NetworkServices,
   'database' | 'namespace' | 'logId' | 'logTail' | 'evidenceLog' | 'caughtUp' | 'commands' | 'clock' | 'random' | 'siteKey'
 > &
@@ -26,7 +26,7 @@ export const usersAtOnce = 64;
  * Sends each user's commands in order. They need no stable command ids, because the actors' state makes them idempotent.
  * @throws TIMEOUT, OVERLOADED
  */
-export async function sendWrites({ commands, random }: MigrationServices, writes: readonly Write[]): Promise<CommandResult[]> {
+export async function sendWrites({ commands, random }: LegacyRowServices, writes: readonly Write[]): Promise<CommandResult[]> {
   const byUser = new Map<UserId, number[]>();
   for (const [index, { userId }] of writes.entries()) (byUser.get(userId) ?? byUser.set(userId, []).get(userId)!).push(index);
   const results: CommandResult[] = [];

@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import { keepRows } from '../../model/declarations/recovery.ts';
 import type { StateTable } from '../../model/declarations/state-table.ts';
 

@@ -7,12 +7,12 @@ import { findUserEntries } from './ledger.ts';
 import { compare, type Outcome } from './outcome.ts';
 import { countOpenMigratedPosts, findKnownUsers, type KnownUser } from './queries.ts';
 import type { MigratedUser } from './rows.ts';
-import { forEachAtOnce, sendWrites, type MigrationServices, toOutcome } from './send.ts';
+import { forEachAtOnce, sendWrites, type LegacyRowServices, toOutcome } from './send.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 
 /** Returns once the read model shows the users. */
-export async function migrateUsers(services: MigrationServices, rows: readonly MigratedUser[]): Promise<Map<MigratedUser, Outcome>> {
+export async function migrateUsers(services: LegacyRowServices, rows: readonly MigratedUser[]): Promise<Map<MigratedUser, Outcome>> {
   const findAll = () =>
     findKnownUsers(
       services.database,
@@ -64,7 +64,7 @@ function notRevived({ line, id }: MigratedUser): Outcome {
  * An account that `ensureUser` or an earlier row created must not publish the private posts that follow. A user who has made it public
  * themselves keeps that choice. Returns the outcome for each row that had an account to make private.
  */
-async function lockExisting(services: MigrationServices, rows: readonly MigratedUser[], users: ReadonlyMap<string, KnownUser>) {
+async function lockExisting(services: LegacyRowServices, rows: readonly MigratedUser[], users: ReadonlyMap<string, KnownUser>) {
   const wanted = rows.filter(({ id, locked }) => locked && users.get(id)?.wasLocked === false);
   const results = await sendWrites(
     services,
@@ -76,7 +76,7 @@ async function lockExisting(services: MigrationServices, rows: readonly Migrated
 
 /** A row that makes an account private comes too late for the posts that earlier requests have published. */
 async function checkEarlierPosts(
-  services: MigrationServices,
+  services: LegacyRowServices,
   { line }: MigratedUser,
   { userId }: KnownUser,
   outcome: Outcome,
@@ -88,7 +88,7 @@ async function checkEarlierPosts(
 }
 
 /** Returns undefined if another request was faster. */
-async function createUser(services: MigrationServices, row: MigratedUser): Promise<Outcome | undefined> {
+async function createUser(services: LegacyRowServices, row: MigratedUser): Promise<Outcome | undefined> {
   const { line, id, name, bio, data, locked, createdAt, handle = generateHandle(services, id) } = row;
   if (await isDeleted(services.database, userIdOf(handle, services.namespace)))
     return { line, code: 'account-deleted', message: `The account "${handle}" was deleted, and a migration does not bring it back.` };
@@ -106,7 +106,7 @@ async function createUser(services: MigrationServices, row: MigratedUser): Promi
  * Starling forgets the external id of a deleted account, but not its handle. Deriving one from the other keeps a repeated migration from
  * reviving an account that the ledger lacks. Handles are public and external ids are not, so that needs a secret.
  */
-function generateHandle({ siteKey, random }: MigrationServices, externalId: string): Handle {
+function generateHandle({ siteKey, random }: LegacyRowServices, externalId: string): Handle {
   const digits = siteKey?.digest('handle of a migrated user', externalId) ?? Buffer.from(random.bytes(8)).toString('hex');
   return `user_${digits.slice(0, 16)}` as Handle;
 }

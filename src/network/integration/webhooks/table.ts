@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /** The lease shares a row with the checkpoint, so that one statement can check the first and move the second. */
 export const webhookTable: StateTableSql = {

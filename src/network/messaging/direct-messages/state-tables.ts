@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /** Read markers. Earlier versions also stored here which conversations are archived and muted. */
 export const conversationMarksTable: StateTableSql = {

@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /** A cache, which `unread.ts` explains. */
 export const unreadScansTable: StateTableSql = {

@@ -1,6 +1,6 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { ProjectionName } from '../../../projections/projection.ts';
 import type { StateTable } from '../declarations/state-table.ts';
@@ -66,7 +66,7 @@ export function checkpointTableOf({ name, checkpoints }: LogConsumer): StateTabl
 }
 
 /** Runs after the features' own migrations, which may have created the table with more columns. */
-export function checkpointMigrationOf({ checkpoints }: LogConsumer): StateTableSql {
+export function checkpointTableSqlOf({ checkpoints }: LogConsumer): StateTableSql {
   const sql = `create table if not exists ${checkpoints} (log_id text primary key, place bigint not null);`;
   return { name: checkpoints, schema: 'starling', sql };
 }

@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 
 /** Also creates `case_looks` of the cases feature, because a released migration cannot be split. */
 export const moderationStateTables: StateTableSql = {

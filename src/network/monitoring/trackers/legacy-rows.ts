@@ -1,10 +1,10 @@
-import type { RowMigration } from '../../model/row-migration/row-migration.ts';
-import { sendMigrationCommand } from '../../model/row-migration/send-migration-command.ts';
+import type { LegacyRows } from '../../model/legacy-rows/legacy-rows.ts';
+import { sendLegacyRowCommand } from '../../model/legacy-rows/send-command.ts';
 import type { TrackerDefinition } from './events.ts';
 
 const milliseconds = (time: string) => `floor(extract(epoch from ${time}) * 1000)::float8`;
 
-export const trackersMigration: RowMigration = {
+export const legacyTrackers: LegacyRows = {
   description: 'trackers',
   selectKeys: 'select owner as key from trackers.trackers where not in_log',
   async record(services, owner) {
@@ -15,7 +15,7 @@ export const trackersMigration: RowMigration = {
       values: [owner],
     });
     for (const { stoppedAt, ...tracker } of rows)
-      await sendMigrationCommand(services, owner, { type: 'MigrateTracker', tracker, stoppedAt, byOperator: true }, tracker.trackerId);
+      await sendLegacyRowCommand(services, owner, { type: 'MigrateTracker', tracker, stoppedAt, byOperator: true }, tracker.trackerId);
   },
   clear: 'update trackers.trackers set in_log = true where owner = any($1) and not in_log',
 };

@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 
 // The log defines the trackers. What they have collected is in state tables, where each tracker has a row with its counters and a copy of

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stateTables } from '../../../../src/network/state-tables.ts';
-import { stateMigrations } from '../../../../src/network/tables.ts';
+import { stateTableSql } from '../../../../src/network/tables.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
-import { migrate } from '../../../../src/projections/migrate.ts';
+import { migrateSchema } from '../../../../src/projections/migrate-schema.ts';
 import { withoutTimeouts } from '../../../../src/projections/postgres/database.ts';
 import { dropUnfinishedRewrite, rewriteOnline } from '../../../../src/projections/postgres/scrub/rewrite-online.ts';
 import type { ScrubPorts } from '../../../../src/projections/postgres/scrub/waiting.ts';
@@ -32,7 +32,7 @@ beforeAll(async () => {
     signal: new AbortController().signal,
     pauseIfDue: () => undefined,
   };
-  await migrate(ports.database, stateMigrations);
+  await migrateSchema(ports.database, stateTableSql);
   await sql(`${insertMessages(10_000)};
     insert into starling.sessions select sha256(n::text::bytea), gen_random_uuid(), 0, 0 from generate_series(1, 2500) n;
     insert into starling.push_subscriptions select token_hash, '{}' from starling.sessions;

@@ -4,7 +4,7 @@ import { silentLogger } from '../../../../src/platform/logger.ts';
 import { createDeliveryQueue, type DeliveryQueue, type Lease } from '../../../../src/network/instance/delivery/queue.ts';
 import { deliveryDestinationsTable } from '../../../../src/network/instance/delivery/table.ts';
 import { startDeliveryWorker, type Sender } from '../../../../src/network/instance/delivery/worker.ts';
-import { migrate } from '../../../../src/projections/migrate.ts';
+import { migrateSchema } from '../../../../src/projections/migrate-schema.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 import { startTestPostgres, type TestPostgres } from '../../../support/postgres.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -16,7 +16,7 @@ const sql = (text: string) => postgres.database.query<Record<string, unknown>>({
 
 beforeAll(async () => {
   postgres = await startTestPostgres();
-  await migrate(postgres.database, [deliveryDestinationsTable]);
+  await migrateSchema(postgres.database, [deliveryDestinationsTable]);
   await sql('create table jobs (id bigserial primary key, host text, attempts integer default 0, due_at timestamptz default now())');
   queue = createDeliveryQueue(postgres.database, {
     name: 'test',

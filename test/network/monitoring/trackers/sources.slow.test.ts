@@ -16,8 +16,8 @@ import { startMastodonDouble } from '../../../support/mastodon-double.ts';
 import { startTestPostgres, type TestPostgres } from '../../../support/postgres.ts';
 import { createTempDir, tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { migrate } from '../../../../src/projections/migrate.ts';
-import { stateMigrations } from '../../../../src/network/tables.ts';
+import { migrateSchema } from '../../../../src/projections/migrate-schema.ts';
+import { stateTableSql } from '../../../../src/network/tables.ts';
 import { startCollecting } from '../../../../src/network/monitoring/trackers/progress.ts';
 
 const owner = '00000000-0000-5000-8000-000000000001' as UserId;
@@ -30,7 +30,7 @@ beforeAll(async () => {
 });
 beforeEach(async () => {
   ({ database } = await postgres.createDatabase());
-  await migrate(database, stateMigrations);
+  await migrateSchema(database, stateTableSql);
   store = createTrackerStore(database);
 });
 afterAll(() => postgres?.stop());

@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../../projections/migrate-schema.ts';
 import type { Feature } from '../../../model/feature.ts';
 import { keepRows } from '../../../model/declarations/recovery.ts';
 import { live } from '../../../model/sql/live-schema.ts';

@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../../projections/migrate-schema.ts';
 
 export const listImportTable: StateTableSql = {
   name: 'list import entries',

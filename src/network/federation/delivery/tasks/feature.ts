@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../../projections/migrate-schema.ts';
 import type { Feature } from '../../../model/feature.ts';
 import { limits } from '../../../../config/limits.ts';
 

@@ -1,4 +1,4 @@
-import type { StateTableSql } from '../../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../../projections/migrate-schema.ts';
 import type { Feature } from '../../../model/feature.ts';
 import type { RecoveryRule } from '../../../model/declarations/recovery.ts';
 import { leaseWait } from '../../../model/declarations/state-table.ts';

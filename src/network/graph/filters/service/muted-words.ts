@@ -3,11 +3,11 @@ import { asOneAction, viewerOf, type CommandResult } from '../../../../gateway/c
 import type { Context } from '../../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult, type Result } from '../../../model/result.ts';
-import { migrateKeyNow } from '../../../model/row-migration/migrate-keys.ts';
+import { recordKeyNow } from '../../../model/legacy-rows/record-keys.ts';
 import { checkStorable } from '../../../model/values/storable.ts';
 import { parseDuration } from '../../relationships/mute-duration.ts';
 import { actsAsMutedWord, isActive } from '../filter.ts';
-import { wordGroupsMigration } from '../migration.ts';
+import { legacyWordGroups } from '../legacy-rows.ts';
 import { parseMutedWord } from '../parse-word.ts';
 import { toPattern } from '../patterns.ts';
 import { findPatternPositions, findRules } from '../queries.ts';
@@ -40,8 +40,8 @@ async function changeMutedWord(context: Context, type: 'MuteWord' | 'UnmuteWord'
   const valid = parseMutedWord(input.word);
   if (typeof valid === 'string') return fail(valid, 'word');
   const command = { type, word: valid.word, ...parseDuration(input.seconds, context.services.clock) };
-  // Otherwise, a concurrent migration could copy the word into a filter after this change.
-  await migrateKeyNow(context.services, wordGroupsMigration, viewerId);
+  // Otherwise, the job that records legacy rows could copy the word into a filter after this change.
+  await recordKeyNow(context.services, legacyWordGroups, viewerId);
   const action = asOneAction(context);
   const rejected = type === 'UnmuteWord' ? await removeFromFilters(action, valid.word) : undefined;
   return toResult(rejected ?? (await sendCommand(action, command, input.commandId)), 'word');

@@ -2,7 +2,7 @@ import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { clipInterrupted } from '../../../../media/clips/errors.ts';
 import { MediaError, type Playback } from '../../../../media/image.ts';
-import type { StateTableSql } from '../../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../../projections/migrate-schema.ts';
 import type { Database } from '../../../../projections/postgres/database.ts';
 import type { Caption, Image } from '../../../model/values/image.ts';
 import { newLease } from '../uploads.ts';

@@ -1,11 +1,11 @@
-import type { RowMigration } from '../../model/row-migration/row-migration.ts';
+import type { LegacyRows } from '../../model/legacy-rows/legacy-rows.ts';
 import type { SystemStreamPorts } from '../../model/settings/system-stream.ts';
 import { recordedExemption } from './upgrade.ts';
 
-/** The value is the key, with 0 for none, so that an exemption that ends during the migration stays pending. */
+/** The value is the key, with 0 for none, so that an exemption that ends while it is being recorded stays pending. */
 const key = 'coalesce(exempt_before, 0)';
 
-export const upgradeExemptionMigration: RowMigration<{ readonly systemStreams: SystemStreamPorts }> = {
+export const legacyExemption: LegacyRows<{ readonly systemStreams: SystemStreamPorts }> = {
   description: 'the rate limit exemption of accounts that predate rate limits',
   selectKeys: `select ${key} as key from starling.rate_limit_upgrade where not in_log`,
   async record({ systemStreams }, value) {

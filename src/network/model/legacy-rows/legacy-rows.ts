@@ -1,21 +1,21 @@
 import type { GatewayServices } from '../../../gateway/context.ts';
 
 // Version 0.2.0 kept some settings only in state tables. Each of these legacy rows is recorded as events, and removed when the read model
-// has them. Code that changes such a setting first calls `migrateKeyNow`, so a row is never newer than an event.
+// has them. Code that changes such a setting first calls `recordKeyNow`, so a row is never newer than an event.
 //
-// The remaining rows are the only record of progress, so the migration resumes after a crash, and starts again after an old backup is
+// The remaining rows are the only record of progress, so the work resumes after a crash, and starts again after an old backup is
 // restored. A query must read the read model and the legacy rows in one statement, or else read the rows first.
 
 /** The generation of the events that replace legacy rows. */
-export const migrationGeneration = 5;
+export const legacyRowsGeneration = 5;
 
-export type MigrationServices = Pick<GatewayServices, 'database' | 'commands' | 'caughtUp' | 'logId' | 'logTail' | 'clock'>;
+export type LegacyRowServices = Pick<GatewayServices, 'database' | 'commands' | 'caughtUp' | 'logId' | 'logTail' | 'clock'>;
 
-/** Moves one kind of legacy rows into the log. List it under `rowMigrations` in `feature.ts`. */
-export interface RowMigration<Services = MigrationServices> {
+/** Moves one kind of legacy rows into the log. List it under `legacyRows` in `feature.ts`. */
+export interface LegacyRows<Services = LegacyRowServices> {
   /** A noun phrase for `starling status`. */
   readonly description: string;
-  /** SQL that selects an indexed column `key` from the remaining rows. Rows with the same key, such as a user id, migrate together. */
+  /** SQL that selects an indexed column `key` from the remaining rows. Rows with the same key, such as a user id, are recorded together. */
   readonly selectKeys: string;
   /**
    * Reads the rows of a key and appends their events. It may run repeatedly and on several nodes at once, and the rows may be gone.

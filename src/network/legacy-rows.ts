@@ -1,13 +1,13 @@
 import type { Queryable } from '../projections/postgres/database.ts';
 import type { NetworkServices } from './model/context.ts';
-import { migrateKeys } from './model/row-migration/migrate-keys.ts';
-import type { RowMigration } from './model/row-migration/row-migration.ts';
+import { recordKeys } from './model/legacy-rows/record-keys.ts';
+import type { LegacyRows } from './model/legacy-rows/legacy-rows.ts';
 import { features } from './registry.ts';
 import type { PeriodicJob } from './model/jobs/job.ts';
 
-// Runs the migrations of all features. `model/row-migration/row-migration.ts` describes how they work.
+// Moves the legacy rows of all features into the log. `model/legacy-rows/legacy-rows.ts` describes how.
 
-const migrations = features.flatMap(({ rowMigrations = [] }) => rowMigrations);
+const kinds = features.flatMap(({ legacyRows = [] }) => legacyRows);
 
 /** The keys of a batch are recorded concurrently, and share the database pool with requests. */
 const keysPerBatch = 50;
@@ -16,21 +16,21 @@ const retryMs = 5_000;
 /** An outbox (see `model/outbox-relay.ts`) can be left with a row at any time, for example by a gateway that crashed. */
 const idleMs = 60_000;
 
-/** Describes the settings that exist only in the database so far. The list is empty once the migration is complete. */
-export async function pendingRowMigrations(db: Queryable): Promise<string[]> {
+/** Describes the settings that exist only in the database so far. The list is empty once all of them are in the log. */
+export async function pendingLegacyRows(db: Queryable): Promise<string[]> {
   // No node of this version has opened the database yet, so it may lack the tables and columns.
   if ((await db.query({ text: `select where to_regclass('starling.row_migration') is null` })).length > 0) {
     const isEmpty = (await db.query({ text: `select where to_regnamespace('starling') is null` })).length > 0;
-    return isEmpty ? [] : migrations.map(({ description }) => description);
+    return isEmpty ? [] : kinds.map(({ description }) => description);
   }
   const pending: string[] = [];
-  for (const { description, selectKeys } of migrations)
+  for (const { description, selectKeys } of kinds)
     if ((await db.query({ text: `select from (${selectKeys}) legacy limit 1` })).length > 0) pending.push(description);
   return pending;
 }
 
-export async function rowMigrationWarnings(db: Queryable): Promise<string[]> {
-  const pending = await pendingRowMigrations(db);
+export async function legacyRowWarnings(db: Queryable): Promise<string[]> {
+  const pending = await pendingLegacyRows(db);
   if (pending.length === 0) return [];
   return [
     `some settings are not in the event log yet, and would be lost with the database: ${pending.join('; ')}. ` +
@@ -38,7 +38,7 @@ export async function rowMigrationWarnings(db: Queryable): Promise<string[]> {
   ];
 }
 
-export function rowMigrationJob(services: NetworkServices): PeriodicJob {
+export function legacyRowsJob(services: NetworkServices): PeriodicJob {
   const failure = 'could not migrate settings from the database to the event log; retrying every few seconds';
   return {
     name: 'migration of legacy rows',
@@ -46,36 +46,36 @@ export function rowMigrationJob(services: NetworkServices): PeriodicJob {
     firstMs: 0,
     intervalMs: retryMs,
     failure,
-    run: (signal) => migrate(services, signal),
+    run: (signal) => recordPending(services, signal),
   };
 }
 
 /** Returns the milliseconds until the next round. */
-async function migrate(services: NetworkServices, signal: AbortSignal): Promise<number> {
-  const pending = await pendingRowMigrations(services.database);
+async function recordPending(services: NetworkServices, signal: AbortSignal): Promise<number> {
+  const pending = await pendingLegacyRows(services.database);
   if (pending.length === 0) return services.clock.sleep(idleMs, signal).then(() => 0);
   // After an upgrade, the read models are rebuilt first.
   const tail = await services.logTail();
   if (tail && !(await services.caughtUp.waitFor(['network'], tail, pollMs, true))) return pollMs;
   const failures: unknown[] = [];
-  for (const migration of migrations) failures.push(...(await migrateAll(services, migration, signal)));
+  for (const kind of kinds) failures.push(...(await recordKind(services, kind, signal)));
   if (failures.length > 0) throw failures[0];
   if (!signal.aborted) services.logger.info({ settings: pending }, 'migrated settings from the database to the event log');
   return pollMs;
 }
 
 /** Returns the failures instead of throwing them, so that one bad row cannot hold up the others. */
-async function migrateAll(services: NetworkServices, migration: RowMigration<NetworkServices>, signal: AbortSignal): Promise<unknown[]> {
+async function recordKind(services: NetworkServices, kind: LegacyRows<NetworkServices>, signal: AbortSignal): Promise<unknown[]> {
   const failures: unknown[] = [];
   let after: string[] = [];
   while (!signal.aborted) {
     const rows = await services.database.query<{ key: string }>({
-      text: `select distinct key from (${migration.selectKeys}) legacy ${after.length > 0 ? 'where key > $1' : ''} order by key limit ${keysPerBatch}`,
+      text: `select distinct key from (${kind.selectKeys}) legacy ${after.length > 0 ? 'where key > $1' : ''} order by key limit ${keysPerBatch}`,
       values: after,
     });
     if (rows.length === 0) break;
     const keys = rows.map(({ key }) => key);
-    await migrateKeys(services, migration, keys).catch((error: unknown) => failures.push(error));
+    await recordKeys(services, kind, keys).catch((error: unknown) => failures.push(error));
     after = keys.slice(-1);
   }
   return failures;

@@ -1,23 +1,23 @@
 import { waitForLogTail } from '../read-your-writes.ts';
-import type { MigrationServices, RowMigration } from './row-migration.ts';
+import type { LegacyRowServices, LegacyRows } from './legacy-rows.ts';
 
-/** Migrates the rows of one key ahead of the background task. Afterwards the key has no legacy rows, and the read model has their events. */
-export async function migrateKeyNow<Services extends MigrationServices>(
+/** Records the rows of one key ahead of the background task. Afterwards the key has no legacy rows, and the read model has their events. */
+export async function recordKeyNow<Services extends LegacyRowServices>(
   services: Services,
-  migration: RowMigration<Services>,
+  kind: LegacyRows<Services>,
   key: string,
 ): Promise<void> {
-  const text = `select from (${migration.selectKeys}) legacy where key = $1 limit 1`;
-  if ((await services.database.query({ text, values: [key] })).length > 0) await migrateKeys(services, migration, [key]);
+  const text = `select from (${kind.selectKeys}) legacy where key = $1 limit 1`;
+  if ((await services.database.query({ text, values: [key] })).length > 0) await recordKeys(services, kind, [key]);
 }
 
 /**
  * Moves the rows of some keys into the log.
- * @throws the first failure, after migrating the other keys. The rows of a failed key remain.
+ * @throws the first failure, after recording the other keys. The rows of a failed key remain.
  */
-export async function migrateKeys<Services extends MigrationServices>(
+export async function recordKeys<Services extends LegacyRowServices>(
   services: Services,
-  { record, clear }: RowMigration<Services>,
+  { record, clear }: LegacyRows<Services>,
   keys: readonly string[],
 ): Promise<void> {
   // `record` may consult the read model.

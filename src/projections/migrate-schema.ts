@@ -66,7 +66,7 @@ const engineMigrations = [sessionDetails, sessionApps, initialBuilds, projection
  * Migrates the shared `starling` schema in one transaction, one process at a time.
  * @throws {Error} if a newer Starling has migrated the database, or an applied migration has a different checksum.
  */
-export async function migrate(database: Database, stateMigrations: readonly StateTableSql[] = []): Promise<void> {
+export async function migrateSchema(database: Database, stateTableSql: readonly StateTableSql[] = []): Promise<void> {
   const migrations = await readMigrations();
   // Disable timeouts, because indexing a large table can take a long time.
   await database.transaction({ noTimeout: true }, async (db) => {
@@ -97,27 +97,27 @@ export async function migrate(database: Database, stateMigrations: readonly Stat
         );
       }
     }
-    await applyStateMigrations(db, [...engineMigrations, ...stateMigrations]);
+    await applyStateMigrations(db, [...engineMigrations, ...stateTableSql]);
     if (newest < known) await transferOwnership(db, 'starling');
   });
 }
 
 /** Tells from its named migrations whether the newest version that has migrated a database is older or newer than this one. */
-export async function compareMigrations(db: Queryable, stateMigrations: readonly StateTableSql[]): Promise<'older' | 'same' | 'newer'> {
+export async function compareSchemaVersion(db: Queryable, stateTableSql: readonly StateTableSql[]): Promise<'older' | 'same' | 'newer'> {
   if ((await db.query({ text: `select where to_regclass('starling.additions') is null` })).length > 0) return 'older';
   const applied = await db.query<{ name: string }>({ text: 'select name from starling.additions' });
-  const known = new Set([...engineMigrations, ...stateMigrations].map(({ name }) => name));
+  const known = new Set([...engineMigrations, ...stateTableSql].map(({ name }) => name));
   if (applied.some(({ name }) => !known.has(name))) return 'newer';
   return applied.length < known.size ? 'older' : 'same';
 }
 
-async function applyStateMigrations(db: Queryable, stateMigrations: readonly StateTableSql[]): Promise<void> {
+async function applyStateMigrations(db: Queryable, stateTableSql: readonly StateTableSql[]): Promise<void> {
   await db.query({ text: 'create table if not exists starling.additions (name text primary key, schema text not null)' });
   // If a schema was dropped, its migrations run again.
   const applied = await db.query<{ name: string }>({
     text: 'select name from starling.additions where to_regnamespace(schema) is not null',
   });
-  for (const { name, schema, sql } of stateMigrations) {
+  for (const { name, schema, sql } of stateTableSql) {
     if (applied.some((addition) => addition.name === name)) continue;
     await db.query({ text: sql });
     await db.query({ text: 'insert into starling.additions values ($1, $2) on conflict do nothing', values: [name, schema] });

@@ -2,13 +2,13 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { limits } from '../../src/config/limits.ts';
 import { userStreamOf, type UserId } from '../../src/events/ids.ts';
-import { migrateKeys } from '../../src/network/model/row-migration/migrate-keys.ts';
+import { recordKeys } from '../../src/network/model/legacy-rows/record-keys.ts';
 import { features } from '../../src/network/registry.ts';
-import { pendingRowMigrations, rowMigrationJob } from '../../src/network/row-migrations.ts';
+import { pendingLegacyRows, legacyRowsJob } from '../../src/network/legacy-rows.ts';
 import type { StatusReport } from '../../src/operations/status/node-status.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import { storeLegacySettings, storeTracker, withMigrationPaused } from '../support/legacy-rows.ts';
+import { storeLegacySettings, storeTracker, withLegacyRowsHeld } from '../support/legacy-rows.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
 import { appAt } from '../support/mastodon-app.ts';
@@ -42,17 +42,17 @@ async function newUser(handle: string, storedAs: 'events' | 'rows' = 'events') {
   return { ...userClient(system.urls[0], handle, token), token, userId, ...ids, settings: await settingsOf({ token }) };
 }
 
-const legacyUser = (handle: string) => withMigrationPaused(() => newUser(handle, 'rows'));
+const legacyUser = (handle: string) => withLegacyRowsHeld(() => newUser(handle, 'rows'));
 
 /** Runs the migration three times concurrently, as the gateways of a cluster do. Its command ids are dropped, as erasure drops them. */
 async function migrate(): Promise<void> {
   const { commands, database } = system.services;
   const send: typeof commands.send = (userId, command) => commands.send(userId, command);
   const stops = [1, 2, 3].map(() =>
-    startJob(rowMigrationJob({ ...system.services, commands: { ...commands, send } }), system.services.clock),
+    startJob(legacyRowsJob({ ...system.services, commands: { ...commands, send } }), system.services.clock),
   );
   onTestFinished(async () => void (await Promise.all(stops.map((stop) => stop()))));
-  await expect.poll(() => pendingRowMigrations(database), patient).toEqual([]);
+  await expect.poll(() => pendingLegacyRows(database), patient).toEqual([]);
   await Promise.all(stops.map((stop) => stop()));
 }
 
@@ -70,11 +70,11 @@ afterAll(async () => {
 
 test('a new system has nothing to migrate', async () => {
   await newUser('nia');
-  expect(await pendingRowMigrations(system.services.database)).toEqual([]);
+  expect(await pendingLegacyRows(system.services.database)).toEqual([]);
 });
 
 test('rows become events once, and status warns until then', async () => {
-  const ada = await withMigrationPaused(async () => {
+  const ada = await withLegacyRowsHeld(async () => {
     const user = await newUser('ada', 'rows');
     expect(await warnings()).toMatch(/not in the event log yet.*conversations; filters.*posting defaults; trackers/);
     expect((await eventsOf(user)).join()).not.toMatch(/Default|Filter|Conversation|Tracker/);
@@ -98,7 +98,7 @@ test('rows become events once, and status warns until then', async () => {
 
 test('resumes after a crash between appending the events and removing the rows', async () => {
   const ben = await legacyUser('ben');
-  for (const { selectKeys, record } of features.flatMap(({ rowMigrations = [] }) => rowMigrations))
+  for (const { selectKeys, record } of features.flatMap(({ legacyRows = [] }) => legacyRows))
     for (const { key } of await system.services.database.query<{ key: string }>({ text: selectKeys })) await record(system.services, key);
   await system.caughtUp();
   const recorded = await eventsOf(ben);
@@ -109,7 +109,7 @@ test('resumes after a crash between appending the events and removing the rows',
 
 test('a later change wins, even over rows from an old database dump', async () => {
   const tables = ['starling.app_notes', 'starling.conversation_marks', 'trackers.trackers'];
-  const cyd = await withMigrationPaused(async () => {
+  const cyd = await withLegacyRowsHeld(async () => {
     const user = await newUser('cyd', 'rows');
     for (const table of tables) await sql(`create table ${table}_dump as table ${table}`);
     return user;
@@ -152,7 +152,7 @@ test('keeps only the rows that could not be recorded', async () => {
   await sql(`create table pending as select unnest(array['bad', 'good']) as key`);
   const record = async (_: unknown, key: string) => (key === 'bad' ? Promise.reject(new Error('disk full')) : undefined);
   const migration = { description: '', selectKeys: 'table pending', record, clear: 'delete from pending where key = any($1)' };
-  await expect(migrateKeys(system.services, migration, ['bad', 'good'])).rejects.toThrow('disk full');
+  await expect(recordKeys(system.services, migration, ['bad', 'good'])).rejects.toThrow('disk full');
   expect(await sql(migration.selectKeys)).toEqual([{ key: 'bad' }]);
   await sql('drop table pending');
 });
