@@ -73,7 +73,7 @@ const handlers = {
   async importFiles(input: { follows: string; posts?: string; inFlight: number }): Promise<{ commands: number; seconds: number }> {
     let startedAt = 0;
     let finishedAt = 0;
-    const summary = (await running().runJob(
+    const summary = (await running().runOperation(
       { job: 'import', arguments: { follows: input.follows, posts: input.posts, inFlight: input.inFlight } },
       {
         signal: new AbortController().signal,
@@ -215,7 +215,7 @@ const handlers = {
   /** The job behind `starling replay`, for all projections. */
   async replay(): Promise<{ seconds: number; summary: unknown }> {
     const startedAt = performance.now();
-    const summary = await running().runJob(
+    const summary = await running().runOperation(
       { job: 'replay', arguments: {} },
       { signal: new AbortController().signal, report: ({ phase, done }) => (done === 0 ? reportProgress(`replay: ${phase}`) : undefined) },
     );

@@ -20,7 +20,7 @@ export async function timeErasure(node: LocalNode): Promise<TimedErasure> {
   }
 
   const job = { signal: new AbortController().signal, report: ({ phase }: { phase: string }) => enter(phase) };
-  const report = (await node.runJob({ job: 'erase', arguments: { graceMs: 0 } }, job)) as ErasureReport;
+  const report = (await node.runOperation({ job: 'erase', arguments: { graceMs: 0 } }, job)) as ErasureReport;
   enter('done');
   return { ...report, phases };
 }

@@ -61,7 +61,7 @@ export async function* measureSmallSite(testbed: Pick<Testbed, 'folder' | 'progr
       if (error) throw new Error(`the upload was rejected: ${error.message}`);
     });
     /** A member keeps the site in use, so that the job runs as it does by day. */
-    async function runJob(...args: string[]): Promise<void> {
+    async function runOperation(...args: string[]): Promise<void> {
       await everyone[0]!.visit();
       const command = startProgram([...args, '--data', data], `${data}-${args[0]}.log`, {}, limit);
       const visits = async () => {
@@ -69,9 +69,9 @@ export async function* measureSmallSite(testbed: Pick<Testbed, 'folder' | 'progr
       };
       await Promise.all([command.succeeds(stepWithinMs), visits()]);
     }
-    yield step('backup', () => runJob('backup', `${data}.tar.gz`));
-    yield step('replay', () => runJob('replay'));
-    yield step('erasure', () => runJob('erase', '--grace', '0'));
+    yield step('backup', () => runOperation('backup', `${data}.tar.gz`));
+    yield step('replay', () => runOperation('replay'));
+    yield step('erasure', () => runOperation('erase', '--grace', '0'));
     yield step('browsing after the jobs', browse, 300);
   } finally {
     await node.stop();

@@ -94,9 +94,9 @@ export async function runCommandLine(argv: readonly string[]): Promise<number> {
       terminal,
       clock: systemClock,
       interrupts,
-      // Injected rather than imported by each command, so that the code is loaded only when a command runs a job.
-      doJob: async ({ name }, args, where) =>
-        (await import('./run-job.ts')).runJob({ job: name, arguments: args }, where, context) as never,
+      // Injected rather than imported by each command, so that the code is loaded only when a command runs an operation.
+      doOperation: async ({ name }, args, where) =>
+        (await import('./run-operation.ts')).runOperation({ job: name, arguments: args }, where, context) as never,
     };
     try {
       return await module.run(given, context);

@@ -2,7 +2,7 @@ import type { Clock } from '../platform/clock.ts';
 import { readConfig, type Config } from '../config/config.ts';
 import { requireDataDirectory } from '../platform/disk/data-directory.ts';
 import { serverSettings, type Role } from '../config/settings.ts';
-import type { Job } from '../operations/jobs/job.ts';
+import type { Operation } from '../operations/common/operation.ts';
 import type { ControlRequest } from '../operations/control/protocol.ts';
 import type { Arguments, CommandSpec } from './terminal/arguments.ts';
 import type { Interrupts } from './terminal/interrupts.ts';
@@ -14,15 +14,15 @@ export interface CommandContext {
   readonly clock: Clock;
   readonly interrupts: Interrupts;
   /**
-   * Runs a job in the node that owns the data directory.
-   * @throws {JobFailed}, or a startup error if a temporary node cannot start.
+   * Runs an operation in the node that owns the data directory.
+   * @throws {OperationFailed}, or a startup error if a temporary node cannot start.
    */
-  doJob<Result>(job: Job<Result>, args: ControlRequest['arguments'], where: JobTarget): Promise<Result>;
+  doOperation<Result>(operation: Operation<Result>, args: ControlRequest['arguments'], where: OperationTarget): Promise<Result>;
 }
 
-export interface JobTarget {
+export interface OperationTarget {
   readonly config: Config;
-  /** If no node is running, a temporary node with these roles runs the job. */
+  /** If no node is running, a temporary node with these roles runs the operation. */
   readonly roles?: readonly Role[];
   /** Called before the temporary node starts. It can throw to prevent the start. */
   readonly beforeTemporaryNode?: (config: Config) => Promise<void>;
@@ -48,14 +48,14 @@ export const systemSettings = { settings: ['data', 'log', 'space', 'logLevel'], 
 export const jsonOption = { json: { description: 'print the result as JSON' } } as const;
 
 /** Resolves the system that the arguments select. A local data directory is required only for an embedded log. */
-export async function existingSystem({ flags }: Arguments, defaults?: { readonly logLevel: string }): Promise<JobTarget> {
+export async function existingSystem({ flags }: Arguments, defaults?: { readonly logLevel: string }): Promise<OperationTarget> {
   const config = readConfig(flags, undefined, undefined, defaults);
   if (config.logEngine === 'lmdb') await requireDataDirectory(config.dataDirectory);
   return { config };
 }
 
-/** Like `existingSystem`, for jobs that manage users, posts and reports. Only warnings are logged, so that the result stands out. */
-export async function adminJobTarget(args: Arguments): Promise<JobTarget> {
+/** Like `existingSystem`, for operations that manage users, posts and reports. Only warnings are logged, so that the result stands out. */
+export async function adminOperationTarget(args: Arguments): Promise<OperationTarget> {
   return { ...(await existingSystem(args, { logLevel: 'warn' })), roles: ['actors', 'projections'] };
 }
 

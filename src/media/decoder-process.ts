@@ -3,12 +3,12 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { systemClock } from '../platform/clock.ts';
 import { lowerPriority } from '../platform/disk/process-priority.ts';
-import type { Drawing, Job, Outcome, Reply, Request } from './decoder.ts';
+import type { Drawing, ImageInput, Outcome, Reply, Request } from './decoder.ts';
 import { drawBlurhash, drawSvg, encode, measure } from './encode.ts';
 import { MediaError } from './image.ts';
 import { needsTooMuchMemory } from './memory.ts';
 
-// The child process started by `decoder.ts`. It sends one result for each job.
+// The child process started by `decoder.ts`. It sends one result for each request.
 
 const watchIntervalMs = 10;
 /** Nothing is reserved for an idle process, so it ends if it has kept much more than this. */
@@ -42,7 +42,7 @@ process.on('message', ({ task, bytesMax }: Request) => {
 
 async function perform(task: Request['task']): Promise<Outcome> {
   if ('svg' in task) return draw(task);
-  if (!('measure' in task)) return runJob(task);
+  if (!('measure' in task)) return encodeToFiles(task);
   const { path, crop, pixelsPerByteMax } = task.measure;
   return { encoded: await measure(path, crop, pixelsPerByteMax) };
 }
@@ -51,7 +51,7 @@ function toOutcome(error: unknown): Outcome {
   return error instanceof MediaError ? { rejected: error.code, message: error.reason } : { failed: String(error) };
 }
 
-async function runJob({ path, folder, crop, pixelsPerByteMax, placeholder }: Job): Promise<Outcome> {
+async function encodeToFiles({ path, folder, crop, pixelsPerByteMax, placeholder }: ImageInput): Promise<Outcome> {
   if (placeholder) await writeFile(path, await drawBlurhash(placeholder.blurhash, placeholder), { mode: 0o600 });
   const { original, small, ...metadata } = await encode(path, crop, pixelsPerByteMax);
   const files = { original: await write(join(folder, 'original'), original), small: await write(join(folder, 'small'), small) };

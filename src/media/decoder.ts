@@ -12,7 +12,7 @@ const program = new URL('../../dist/bundle/decoder.js', import.meta.url);
 /** The process is stopped after this much idle time, to free its memory. */
 const idleMs = 60_000;
 
-export interface Job {
+export interface ImageInput {
   /** The uploaded file. */
   readonly path: string;
   /** The output directory for the files `original` and `small`. */
@@ -29,7 +29,7 @@ export interface Drawing {
   readonly svg: string;
 }
 export interface Request {
-  readonly task: Job | Drawing | { readonly measure: Job };
+  readonly task: ImageInput | Drawing | { readonly measure: ImageInput };
   /** The process gives up if it grows by more. */
   readonly bytesMax: number;
 }
@@ -59,22 +59,22 @@ export class Decoder {
     this.#memory = memory;
   }
 
-  /** The number of queued and running jobs. */
+  /** The number of queued and running requests. */
   get waiting(): number {
     return this.#semaphore.size;
   }
 
   /**
-   * `isWanted` is checked just before the job starts.
+   * `isWanted` is checked just before the work starts.
    * @throws {MediaError}
    */
-  encode(job: Job, isWanted = () => true): Promise<Encoded> {
+  encode(input: ImageInput, isWanted = () => true): Promise<Encoded> {
     const wait = { deadlineMs: this.#clock.monotonicMs() + limits.mediaMemoryWaitMs, signal: this.#closing.signal };
     return this.#enqueue(async () => {
-      const decode = () => this.#run<Encoded>(job, isWanted);
+      const decode = () => this.#run<Encoded>(input, isWanted);
       // A placeholder is small, and has no file yet.
-      if (job.hasMemory || job.placeholder) return decode();
-      return this.#memory.use(await this.#run<number>({ measure: job }, isWanted), wait, decode);
+      if (input.hasMemory || input.placeholder) return decode();
+      return this.#memory.use(await this.#run<number>({ measure: input }, isWanted), wait, decode);
     });
   }
 

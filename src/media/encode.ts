@@ -58,7 +58,7 @@ export function drawBlurhash(blurhash: string, size: Size): Promise<Buffer> {
     .toBuffer();
 }
 
-/** Renders an SVG that Starling wrote as a PNG. No other job may run meanwhile, because an upload must never reach the SVG loader. */
+/** Renders an SVG that Starling wrote as a PNG. No other image may be decoded meanwhile, because an upload must never reach the SVG loader. */
 export async function drawSvg(svg: string): Promise<Buffer> {
   const loader = { operation: ['VipsForeignLoadSvg'] };
   sharp.unblock(loader);

@@ -8,7 +8,7 @@ import { limits } from '../config/limits.ts';
 import type { StoreAddress } from '../config/addresses/media-store.ts';
 import { toStoreError, fileStoreAt, openFileStore } from './store/file-store.ts';
 import { openS3Store } from './store/s3-store.ts';
-import { MediaStoreUnavailable, type MediaStore, type StoreJob } from './store/media-store.ts';
+import { MediaStoreUnavailable, type MediaStore, type LongOperation } from './store/media-store.ts';
 
 /** Longer than any upload takes. Newer folders may still be in use by another gateway. */
 const abandonedMs = 3_600_000;
@@ -27,13 +27,13 @@ export interface Storage {
   removeAbandoned(): Promise<void>;
 }
 
-export async function openStorage(address: StoreAddress, clock: Clock, job?: StoreJob): Promise<Storage> {
+export async function openStorage(address: StoreAddress, clock: Clock, operation?: LongOperation): Promise<Storage> {
   const isLocal = 'folder' in address;
   const incoming = isLocal ? join(address.folder, 'incoming') : tmpdir();
   await mkdir(incoming, { recursive: true, mode: 0o700 }).catch((cause: Error) => {
     throw new MediaStoreUnavailable(`cannot store images (${cause.message}); set STARLING_MEDIA to a writable directory`);
   });
-  const store = isLocal ? await openFileStore(filesFolder(address)) : openS3Store(address, clock, job);
+  const store = isLocal ? await openFileStore(filesFolder(address)) : openS3Store(address, clock, operation);
 
   async function createFolder(): Promise<string> {
     if (isLocal && (await freeBytes(incoming)) < limits.mediaFreeBytesMin) throw new MediaStoreUnavailable('the media disk is nearly full');
@@ -57,8 +57,8 @@ export async function openStorage(address: StoreAddress, clock: Clock, job?: Sto
 }
 
 /** Opens a store for reading. It does not create the folder, which would hide an unmounted disk. */
-export function storeAt(address: StoreAddress, clock: Clock, job?: StoreJob): MediaStore {
-  return 'folder' in address ? fileStoreAt(filesFolder(address)) : openS3Store(address, clock, job);
+export function storeAt(address: StoreAddress, clock: Clock, operation?: LongOperation): MediaStore {
+  return 'folder' in address ? fileStoreAt(filesFolder(address)) : openS3Store(address, clock, operation);
 }
 
 /**

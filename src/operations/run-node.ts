@@ -12,7 +12,7 @@ import { checkWebhookTypes } from './check-webhook-types.ts';
 import { loadCopiedTables } from './log-copy/copied-tables.ts';
 import { serveControl } from './control/server.ts';
 import { launchNode } from '../node/launch.ts';
-import { createJobs } from './control/jobs.ts';
+import { createOperations } from './control/operations.ts';
 import { systemClock } from '../platform/clock.ts';
 import { exists } from '../platform/disk/exists.ts';
 import { eventTypes } from '../network/events.ts';
@@ -26,7 +26,7 @@ import { startSnapshotBuilder } from './snapshots/build-if-missing.ts';
 /** A node in this process, with its data directory and control socket. */
 export interface LocalNode {
   readonly node: Node;
-  readonly runJob: ReturnType<typeof createJobs>;
+  readonly runOperation: ReturnType<typeof createOperations>;
   /** Stops the parts in reverse order, and releases the data directory last. */
   stop(): Promise<void>;
 }
@@ -45,7 +45,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
   const { node, directory, stack } = await launchNode(loadNetwork, config, {
     roles,
     logger,
-    // A node that only runs a job has no gateway.
+    // A node that only runs an operation has no gateway.
     workerProgram: roles.includes('gateway') ? workerProgram : undefined,
     async beforeServing(opened, database, log) {
       await loadSavedSessions(opened, database, logger);
@@ -69,14 +69,14 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
   try {
     if (roles.includes('gateway') && node.readSide)
       await removeUnusedSnapshots(directory.inside(snapshotFolder), node.readSide.projections, logger);
-    // A node without roles runs its job at once.
+    // A node without roles runs its operation at once.
     if (roles.length === 0) await waitForCompleteView(node.membership, node.clock);
-    const runJob = createJobs(node);
-    const control = await serveControl(directory.controlSocket, runJob, { logger });
+    const runOperation = createOperations(node);
+    const control = await serveControl(directory.controlSocket, runOperation, { logger });
     stack.push('control socket', () => control.close());
     if (roles.includes('gateway') && node.log.editions) stack.push('erasure schedule', startErasureScheduler(node));
     if (roles.includes('actors')) stack.push('builder of actor snapshots', startSnapshotBuilder(node));
-    return { node, runJob, stop: () => stack.stop() };
+    return { node, runOperation, stop: () => stack.stop() };
   } catch (error) {
     await stack.stop();
     throw error;

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { startScriptedPeer, type ScriptedPeer } from '../support/federation/scripted-peer.ts';
 import { startFederatedSystem, type FederatedSystem } from '../support/federation/system.ts';
-import { quietJob } from '../support/moderated-site.ts';
+import { quietOperation } from '../support/moderated-site.ts';
 import { signUp, type UserClient } from '../support/user-client.ts';
 import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 import { inspect } from '../support/inspect-screen.ts';
@@ -20,7 +20,7 @@ describe.skipIf((await findBrowser()) === undefined)("the operator's federation 
     peer = await startScriptedPeer();
     system = await startFederatedSystem([peer.origin]);
     [root] = await signUp(system.origin, 'root');
-    await system.runJob({ job: 'set-operator', arguments: { handle: 'root' } }, quietJob);
+    await system.runOperation({ job: 'set-operator', arguments: { handle: 'root' } }, quietOperation);
     await peer.user('bob').send(system, 'Follow', `${system.origin}/users/root`);
     await system.settled();
     windows = await openWindows();

@@ -45,7 +45,7 @@ let env: Environment;
 let nodes: StarlingProcess[] = [];
 const at = (...names: string[]) => join(folder.path, ...names);
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
-const job = { signal: new AbortController().signal, report: () => undefined };
+const operation = { signal: new AbortController().signal, report: () => undefined };
 const allLoaded = 'Loaded the snapshots of these read models: network, statistics, search.';
 
 beforeAll(async () => {
@@ -90,17 +90,17 @@ const stopNodes = () => Promise.all(nodes.splice(0).map((node) => node.stop()));
 const configWith = (changes: Environment) => readConfig({}, { ...env, ...changes }, false);
 
 const restore = (name: string, changes: Environment = {}) =>
-  restoreCluster({ file: at(name), config: configWith(changes), withoutReadModels: false, ports, job });
+  restoreCluster({ file: at(name), config: configWith(changes), withoutReadModels: false, ports, operation });
 
 interface BackupChoices {
   readonly withoutMedia?: boolean;
   readonly report?: (progress: { readonly phase: string }) => void;
 }
 
-function backUp(changes: Environment, { withoutMedia = false, report = job.report }: BackupChoices = {}) {
+function backUp(changes: Environment, { withoutMedia = false, report = operation.report }: BackupChoices = {}) {
   const config = configWith(changes);
   const options = { file: at('other.tar.gz'), force: true, withoutMedia, withoutReadModels: false };
-  return backUpCluster({ ...config, databaseUrl: config.databaseUrl! }, options, ports, { ...job, report });
+  return backUpCluster({ ...config, databaseUrl: config.databaseUrl! }, options, ports, { ...operation, report });
 }
 
 async function withLog<T>(work: (log: EventLog) => Promise<T>, changes: Environment = {}): Promise<T> {

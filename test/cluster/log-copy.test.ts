@@ -3,7 +3,7 @@ import { compareLogs } from '../../src/operations/log-copy/compare-logs.ts';
 import { copyLog } from '../../src/operations/log-copy/copy-log.ts';
 import { formatLogAddress, parseLogAddress } from '../../src/operations/log-copy/log-address.ts';
 import { readCommits } from '../../src/operations/log-copy/read-commits.ts';
-import type { JobContext } from '../../src/operations/jobs/context.ts';
+import type { OperationContext } from '../../src/operations/common/context.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { readConfig } from '../../src/config/config.ts';
 import { openEventStoreDbImport, openEventStoreDbLog } from '../../src/events/eventstoredb/log.ts';
@@ -24,7 +24,7 @@ import type { SourceLog } from '../../src/events/copy/log-import.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
 const ports = { random: systemRandom, logger: silentLogger };
-const quiet: JobContext = { signal: new AbortController().signal, report: () => undefined };
+const quiet: OperationContext = { signal: new AbortController().signal, report: () => undefined };
 
 const opened: { close(): Promise<void> }[] = [];
 afterEach(async () => {

@@ -134,7 +134,7 @@ test('health checks, background work and a replay record nothing', async () => {
   await flush();
   const before = collector.spans.length;
   for (const path of ['healthz', 'readyz', 'metrics']) await (await fetch(`${url}/${path}`)).text();
-  await system.runJob({ job: 'replay', arguments: {} }, { signal: new AbortController().signal, report: () => undefined });
+  await system.runOperation({ job: 'replay', arguments: {} }, { signal: new AbortController().signal, report: () => undefined });
   await system.caughtUp();
   await collector.pathTo(await postTraced(`${url}/graphql`, { query: '{ __typename }' }), 'query');
   expect(namesOf(collector.spans.slice(before))).toEqual(['query', 'POST /graphql']);

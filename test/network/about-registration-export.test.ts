@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import type { JobName } from '../../src/operations/control/protocol.ts';
+import type { OperationName } from '../../src/operations/control/protocol.ts';
 import { limits } from '../../src/config/limits.ts';
 import { batchSize } from '../../src/network/model/export/batches.ts';
 import { gql, gqlResponse, register } from '../support/graphql-client.ts';
@@ -49,8 +49,8 @@ const inputOf = (fields: object) =>
 const signUp = (handle: string, more = {}, at = url) => outcome(`register(${inputOf({ handle, password, ...more })})`, undefined, at);
 const logIn = (handle: string, more = {}) => outcome(`login(${inputOf({ handle, password, ...more })})`);
 const sql = (text: string) => system.node.readSide!.database.query({ text });
-const run = (job: JobName, given: Record<string, unknown>) =>
-  system.runJob({ job, arguments: given }, { signal: new AbortController().signal, report: () => undefined });
+const run = (job: OperationName, given: Record<string, unknown>) =>
+  system.runOperation({ job, arguments: given }, { signal: new AbortController().signal, report: () => undefined });
 
 describe('the site description', () => {
   const texts = {

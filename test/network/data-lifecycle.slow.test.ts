@@ -30,7 +30,7 @@ import { storeRemoteActor } from '../support/federation/remote-account.ts';
 import { userIdOf, rewindsStream, type StreamName } from '../../src/events/ids.ts';
 import { domainRulesStream } from '../../src/network/federation/stores/domains/events.ts';
 import { serverIdentityStream } from '../../src/network/federation/server/events.ts';
-import { systemStreamsOf } from '../../src/operations/jobs/system-streams.ts';
+import { systemStreamsOf } from '../../src/operations/common/system-streams.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
 import { deliveryProgressStream } from '../../src/network/federation/delivery/outbox/events.ts';
 import { channelCreators } from '../../src/network/content/channels/setting.ts';
@@ -77,24 +77,26 @@ test('data from every feature stays consistent through a backup, a restore and l
   for (const handle of handles) await doEverything(system, handle);
   await addRemoteData(system);
   await system.setRegistration('INVITED');
-  await system.runJob({ job: 'set-operator', arguments: { handle: handles[0] } }, quiet);
+  await system.runOperation({ job: 'set-operator', arguments: { handle: handles[0] } }, quiet);
   await eventually(async () => (await gql(system!.urls[0], '{ viewerRole }', {}, token)).viewerRole, 'the role arrives');
   await gql(system.urls[0], 'mutation { setSiteLogo(mediaId: null) { userErrors { code } } }', {}, token);
   await (await newApp(system.urls[0])).allow(token!);
-  const { code } = (await system.runJob({ job: 'create-invitation', arguments: { note: 'private_note' } }, quiet)) as { code: string };
+  const { code } = (await system.runOperation({ job: 'create-invitation', arguments: { note: 'private_note' } }, quiet)) as {
+    code: string;
+  };
   await gql(
     system.urls[0],
     `mutation { register(input: { handle: "guest", password: "correct horse", invitation: "${code}" }) { token } }`,
   );
-  await system.runJob({ job: 'end-invitation', arguments: { code } }, quiet);
-  for (const enabled of [true, false]) await system.runJob({ job: 'members-only', arguments: { enabled } }, quiet);
-  await system.runJob({ job: 'seek-webhook', arguments: { to: 'now' } }, quiet);
+  await system.runOperation({ job: 'end-invitation', arguments: { code } }, quiet);
+  for (const enabled of [true, false]) await system.runOperation({ job: 'members-only', arguments: { enabled } }, quiet);
+  await system.runOperation({ job: 'seek-webhook', arguments: { to: 'now' } }, quiet);
   for (const [name, event] of otherSystemEvents) {
     const { log } = system.node;
     await log.append(name as StreamName, await log.head(name as StreamName), { time: Date.now(), events: [event] });
   }
   await recordAttempt(system.node, 0, quiet, () => Promise.reject(new Error('no space'))).catch(() => undefined);
-  await system.runJob({ job: 'erase', arguments: {} }, quiet);
+  await system.runOperation({ job: 'erase', arguments: {} }, quiet);
   const used = new Set<string>((await readAll(system.node.log)).flatMap(({ events }) => events.map(({ type }) => type)));
   // Only redaction writes this event.
   used.add('EventErased');
@@ -103,7 +105,7 @@ test('data from every feature stays consistent through a backup, a restore and l
   expect(before.faults).toEqual([]);
   expect(before.seen.user.privateNote).toBe('private_june_moves');
   expect(before.seen.channels.edges).toMatchObject([{ node: { viewerRole: 'MANAGER', pinnedPosts: [{ text: 'private_june_moves' }] } }]);
-  await system.runJob({ job: 'backup', arguments: { file } }, quiet);
+  await system.runOperation({ job: 'backup', arguments: { file } }, quiet);
   await stop();
 
   expect(await runCommand(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);

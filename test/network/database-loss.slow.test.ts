@@ -28,14 +28,14 @@ const logged: string[] = [];
 const logger: Logger = Object.assign(silentLogger.child({}), { warn: (_: object, message: string) => void logged.push(message) });
 
 const sql = (text: string) => system.node.readSide!.database.query({ text });
-const status = () => system.runJob({ job: 'status', arguments: {} }, quiet) as Promise<StatusReport>;
+const status = () => system.runOperation({ job: 'status', arguments: {} }, quiet) as Promise<StatusReport>;
 const logIn = async (handle: string): Promise<string> =>
   (await gql(system.urls[0], `mutation { login(input: { handle: "${handle}", password: "correct horse battery" }) { token } }`)).login
     .token;
 
 async function inviteGuestAndAnnounce(url: string): Promise<void> {
   const password = 'correct horse battery';
-  await system.runJob({ job: 'create-user', arguments: { handle: 'host', password } }, quiet);
+  await system.runOperation({ job: 'create-user', arguments: { handle: 'host', password } }, quiet);
   const { invite, announce } = await gql(
     url,
     'mutation { invite: createInvitation(input: {}) { invitation { code } } announce: publishAnnouncement(input: { text: "Hi" }) { id } }',
@@ -60,7 +60,7 @@ beforeAll(async () => {
   await userClient(url, 'ada', token).act('deletePost', `id: "${post.id}"`);
   for (const handle of ['ben', 'cyd'])
     await sql(`insert into starling.app_notes values ('${(await register(url, handle)).userId}', 'posting', 'privacy', '"private"')`);
-  await system.runJob({ job: 'suspend-user', arguments: { handle: 'cyd' } }, quiet);
+  await system.runOperation({ job: 'suspend-user', arguments: { handle: 'cyd' } }, quiet);
   await closeRegistration(system.node.readSide!.database, 1);
   await sql(`drop table if exists starling.state_origin; delete from starling.additions where name like 'origin%'`);
   await system.stop();
@@ -76,7 +76,7 @@ beforeAll(async () => {
   await rm(join(data, postgresFolder), { recursive: true });
   await rename(join(await createFreshData(join(folder.path, 'empty')), postgresFolder), join(data, postgresFolder));
   system = await startWholeSystem({ data, logger });
-  await system.runJob({ job: 'restore-user', arguments: { handle: 'cyd' } }, quiet);
+  await system.runOperation({ job: 'restore-user', arguments: { handle: 'cyd' } }, quiet);
 });
 
 afterAll(async () => {

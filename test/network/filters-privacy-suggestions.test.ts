@@ -271,7 +271,7 @@ test(
 
 test('a limited account notifies only its followers, and is omitted from search and suggestions', async () => {
   const [troll, fan, other] = await createUsers('trollkin', 'fan', 'bystander');
-  await system.runJob({ job: 'create-user', arguments: { handle: 'warden', password } }, quiet);
+  await system.runOperation({ job: 'create-user', arguments: { handle: 'warden', password } }, quiet);
   const warden = await tokenOf(system.urls[0], 'warden');
   await fan.mutate('follow', 'handle: "trollkin"');
   await other.mutate('follow', 'handle: "fan"');
@@ -305,7 +305,7 @@ test('a limited account notifies only its followers, and is omitted from search 
 
 test('mutes and privacy settings are deleted with their account, and a replay builds the same rows', async () => {
   for (const handle of ['picky', 'seeker', 'no_shy', 'tired', 'wary'])
-    await system.runJob({ job: 'delete-user', arguments: { handle } }, quiet);
+    await system.runOperation({ job: 'delete-user', arguments: { handle } }, quiet);
   const text = ['muted_words', 'mute_ends', 'privacy'].map((table) => `select from ${live}.${table}`).join(' union all ');
   await eventually(async () => (await system.node.readSide!.database.query({ text })).length === 0, 'no row is left');
   const { mutate } = await createUser('stays');
@@ -314,7 +314,7 @@ test('mutes and privacy settings are deleted with their account, and a replay bu
     await mutate('mute', `handle: "pal" seconds: ${seconds}`);
     await mutate('changePrivacy', 'strangersApart: true');
   }
-  expect(await system.runJob({ job: 'replay', arguments: {} }, quiet)).toMatchObject({
+  expect(await system.runOperation({ job: 'replay', arguments: {} }, quiet)).toMatchObject({
     projections: [{ outcome: 'equal' }, { outcome: 'equal' }, { outcome: 'equal' }],
   });
 });

@@ -12,7 +12,7 @@ import { storeLegacySettings, storeTracker, withLegacyRowsHeld } from '../suppor
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
 import { appAt } from '../support/mastodon-app.ts';
-import { quietJob } from '../support/moderated-site.ts';
+import { quietOperation } from '../support/moderated-site.ts';
 import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { userClient } from '../support/user-client.ts';
 import { chooseSettings, loseDatabase, readSettings } from '../support/user-settings.ts';
@@ -27,7 +27,8 @@ const partners = ['pam', 'pat', 'pia'];
 const patient = { timeout: 30_000 };
 
 const sql = (text: string) => system.services.database.query({ text });
-const warnings = async () => ((await system.runJob({ job: 'status', arguments: {} }, quietJob)) as StatusReport).warnings.join('\n');
+const warnings = async () =>
+  ((await system.runOperation({ job: 'status', arguments: {} }, quietOperation)) as StatusReport).warnings.join('\n');
 const settingsOf = ({ token }: { token: string }) => readSettings(system.urls[1], token);
 const eventsOf = async ({ userId }: { userId: string }) =>
   (await readAll(system.node.log)).flatMap(({ stream, events }) =>
@@ -159,13 +160,13 @@ test('keeps only the rows that could not be recorded', async () => {
 
 test('new and migrated settings survive the loss of the database, including those of a suspended user', async () => {
   const users = [await newUser('fay'), await legacyUser('gus')] as const;
-  await system.runJob({ job: 'suspend-user', arguments: { handle: 'gus' } }, quietJob);
+  await system.runOperation({ job: 'suspend-user', arguments: { handle: 'gus' } }, quietOperation);
   await migrate();
   await system.stop();
   await loseDatabase(data);
   system = await startWholeSystem({ secondGateway: true, data });
   await system.caughtUp();
-  await system.runJob({ job: 'restore-user', arguments: { handle: 'gus' } }, quietJob);
+  await system.runOperation({ job: 'restore-user', arguments: { handle: 'gus' } }, quietOperation);
   const [url] = system.urls;
   for (const { handle, settings } of users) {
     const token = await tokenOf(url, handle);

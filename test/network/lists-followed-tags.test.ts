@@ -60,7 +60,7 @@ test('a list is private to its owner, contains only followed users, and has limi
   await owner.act('followTag', 'tag: "#Möwen"');
   expect(await readLatest(owner, 'followsTag(tag: "MÖWEN")')).toBe(true);
   const file = join(await tempDir('lists'), 'keeper.zip');
-  await system.runJob({ job: 'export-user', arguments: { handle: 'keeper', file } }, context);
+  await system.runOperation({ job: 'export-user', arguments: { handle: 'keeper', file } }, context);
   const exported = (name: string) => readZip(file, name);
   expect(exported('lists.csv')).toMatch(/^"Fish, ""chips""",kept@.+\n$/);
   expect(JSON.parse(exported('private.json')).followedTags).toEqual(['möwen']);

@@ -57,7 +57,7 @@ beforeAll(async () => {
   const [url] = system.urls;
   [ada, fellow, ...readers] = await signUp(url, 'ada', 'fellow', 'member', 'outsider', 'expelled', 'staff');
   readers.push(userClient(url, 'nobody'));
-  await system.runJob({ job: 'set-operator', arguments: { handle: 'staff' } }, quiet);
+  await system.runOperation({ job: 'set-operator', arguments: { handle: 'staff' } }, quiet);
   await eventually(async () => (await readerOf('staff').ask('{ viewerRole }')).viewerRole, 'the role arrives');
   await readerOf('staff').ask('mutation { setChannelCreators(creators: EVERYONE) { __typename } }');
   await act(readerOf('outsider'), 'follow', 'handle: "ada"');

@@ -35,7 +35,7 @@ test(
     const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 12, seed } }, quiet);
     expect(faults.filter(({ count }) => count > 0)).toEqual([]);
     await compareGateway({ users: users.filter((user) => user !== suspended && user !== deleted), channelIds });
-    const replayed = await system.runJob({ job: 'replay', arguments: {} }, quiet);
+    const replayed = await system.runOperation({ job: 'replay', arguments: {} }, quiet);
     expect(replayed).toMatchObject({ projections: [{ outcome: 'equal' }, { outcome: 'equal' }, { outcome: 'equal' }] });
   },
   operations * 400 + 400_000,

@@ -14,7 +14,7 @@ export type Files = Readonly<Record<string, string | Buffer>>;
 export const quiet = { signal: new AbortController().signal, report: () => undefined };
 
 export function runImport(system: WholeSystem, options: Record<string, unknown>): Promise<ImportSummary> {
-  return system.runJob({ job: 'import', arguments: options }, quiet) as Promise<ImportSummary>;
+  return system.runOperation({ job: 'import', arguments: options }, quiet) as Promise<ImportSummary>;
 }
 
 /** The posts and replies on a profile, oldest first. */

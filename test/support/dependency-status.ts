@@ -3,7 +3,7 @@ import { eventually } from './wait-for.ts';
 import type { WholeSystem } from './whole-system.ts';
 
 export function statusOf(system: WholeSystem): Promise<StatusReport> {
-  return system.runJob(
+  return system.runOperation(
     { job: 'status', arguments: {} },
     { signal: new AbortController().signal, report: () => undefined },
   ) as Promise<StatusReport>;

@@ -7,7 +7,7 @@ import { userClient } from './user-client.ts';
 import { formOf, sample, upload } from './images.ts';
 import { startWholeSystem, type WholeSystem } from './whole-system.ts';
 
-export const quietJob = { signal: new AbortController().signal, report: () => undefined };
+export const quietOperation = { signal: new AbortController().signal, report: () => undefined };
 
 export type Member = ReturnType<typeof memberOf>;
 
@@ -59,7 +59,7 @@ export function useModeratedSite(settings: Parameters<typeof startWholeSystem>[0
 
   beforeAll(async () => {
     site.system = await startWholeSystem({ ...settings, operators: 'root' });
-    await site.system.runJob({ job: 'create-user', arguments: { handle: 'root', password } }, quietJob);
+    await site.system.runOperation({ job: 'create-user', arguments: { handle: 'root', password } }, quietOperation);
     site.root = memberOf(site.system, 'root', await tokenOf(site.system.urls[0], 'root'));
     for (const handle of ['mod', 'mod2'] as const) {
       site[handle] = await join(handle);

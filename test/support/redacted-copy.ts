@@ -5,7 +5,7 @@ import { compareLiveData } from '../../src/operations/erase/checks/compare-live-
 import { planErasure } from '../../src/operations/erase/planning/plan-erasure.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { allCommits } from './editions.ts';
-import { quietJob as job } from './moderated-site.ts';
+import { quietOperation as operation } from './moderated-site.ts';
 import type { WholeSystem } from './whole-system.ts';
 
 export const dayMs = 86_400_000;
@@ -26,14 +26,14 @@ export async function draftOf(
   const draft = await original.editions!.begin();
   await draft.append(commits);
   await system.caughtUp();
-  const comparison = { original, copy: draft.log, cutoff, now, database: readSide!.database, job, pauseIfDue: async () => undefined };
+  const comparison = { original, copy: draft.log, cutoff, now, database: readSide!.database, operation, pauseIfDue: async () => undefined };
   return { draft, check: () => compareLiveData(comparison) };
 }
 
 /** Plans an erasure without a grace period, and checks its draft. `now` moves only the appeal deadlines. */
 export async function checkedErasure(system: WholeSystem, now = Date.now()) {
   const original = await allCommits(system.node.log);
-  const plan = await planErasure(system.node.log, { cutoff: original.length, deletedBy: Date.now(), now }, { job });
+  const plan = await planErasure(system.node.log, { cutoff: original.length, deletedBy: Date.now(), now }, { operation });
   const commits = original.map((commit) => plan.redact(commit));
   const { draft, check } = await draftOf(system, commits, { now });
   await check();

@@ -14,8 +14,8 @@ export function clientOf(system: () => WholeSystem) {
     return { ...data?.result, outcome: errors[0]?.extensions?.code ?? data.result.userErrors[0]?.code ?? 'ok' };
   }
 
-  const job = (name: Parameters<WholeSystem['runJob']>[0]['job'], given: Record<string, unknown> = {}) =>
-    system().runJob({ job: name, arguments: given }, { signal: new AbortController().signal, report: () => undefined });
+  const job = (name: Parameters<WholeSystem['runOperation']>[0]['job'], given: Record<string, unknown> = {}) =>
+    system().runOperation({ job: name, arguments: given }, { signal: new AbortController().signal, report: () => undefined });
   const logIn = async (handle: string): Promise<string> =>
     (await mutate(`login(${input({ handle, password })})`, undefined, 'token')).token;
 

@@ -20,7 +20,7 @@ export interface WholeSystem {
   /** The last gateway's services, for calling use cases directly. */
   readonly services: JobServices;
   /** Runs a CLI job, such as `replay`. */
-  readonly runJob: Awaited<ReturnType<typeof runNode>>['runJob'];
+  readonly runOperation: Awaited<ReturnType<typeof runNode>>['runOperation'];
   setRegistration(way: RegistrationMode): Promise<unknown>;
   /** Waits until the read models have caught up with the log. */
   caughtUp(): Promise<void>;
@@ -51,7 +51,7 @@ export async function startWholeSystem({
   const createData = livedIn ? createLivedInData : firstStart ? createFreshData : createEmptySite;
   const data = settings.data ?? (await createData(join(folder.path, 'data')));
   const config = readConfig({ internetAccess: 'none', port: '0', ...settings, data }, {}, false);
-  const { node, runJob, stop } = await runNode(config, config.roles, logger);
+  const { node, runOperation, stop } = await runNode(config, config.roles, logger);
   const readSide = node.readSide!;
   const stack = createShutdownStack(silentLogger);
   const second = secondGateway ? await startSecondGateway(node, config, stack) : undefined;
@@ -59,9 +59,9 @@ export async function startWholeSystem({
     node,
     urls: second ? [node.url!, second.url] : withoutSecond(node.url!),
     services: (second?.services ?? node.gatewayServices) as JobServices,
-    runJob,
+    runOperation,
     setRegistration: (way) =>
-      runJob({ job: 'registration', arguments: { way } }, { signal: new AbortController().signal, report: () => undefined }),
+      runOperation({ job: 'registration', arguments: { way } }, { signal: new AbortController().signal, report: () => undefined }),
     async caughtUp() {
       const names = readSide.projections.map(({ name }) => name);
       const tail = await node.log.tail();

@@ -3,7 +3,7 @@ import { Agent, request } from 'node:http';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { requestJob } from '../../src/operations/control/client.ts';
+import { requestOperation } from '../../src/operations/control/client.ts';
 import { controlSocketOf } from '../../src/platform/disk/data-directory.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { gql, register, type gqlResponse } from '../support/graphql-client.ts';
@@ -34,7 +34,11 @@ async function send(agent: Agent | false, query: string, token?: string) {
 
 const post = 'mutation { createPost(input: { text: "Hello" }) { position } }';
 const job = async (name: 'status' | 'replay') =>
-  requestJob(await controlSocketOf(dataDirectory), { job: name, arguments: {} }, { signal: new AbortController().signal, report() {} });
+  requestOperation(
+    await controlSocketOf(dataDirectory),
+    { job: name, arguments: {} },
+    { signal: new AbortController().signal, report() {} },
+  );
 const haveWorkersExited = async () => !(await Promise.all(workers.map(isRunning))).includes(true);
 
 beforeAll(async () => {

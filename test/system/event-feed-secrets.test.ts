@@ -4,7 +4,7 @@ import { serverKey } from '../support/server-api.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password as operatorPassword } from '../support/lived-in/people.ts';
-import { quietJob } from '../support/moderated-site.ts';
+import { quietOperation } from '../support/moderated-site.ts';
 import { startSmtpServer } from '../support/smtp-server.ts';
 import { runScripted } from '../support/starling-process.ts';
 import { password } from '../support/system-client.ts';
@@ -19,7 +19,7 @@ it('never publishes secrets or direct messages, over HTTP, GraphQL or the comman
   const system = await startWholeSystem({ data, serverKeys: serverKey, operators: 'root', ...smtp.settings });
   onTestFinished(() => system.stop());
   const [url] = system.urls;
-  await system.runJob({ job: 'create-user', arguments: { handle: 'root', password: operatorPassword } }, quietJob);
+  await system.runOperation({ job: 'create-user', arguments: { handle: 'root', password: operatorPassword } }, quietOperation);
   const root = userClient(url, 'root', await tokenOf(url, 'root'));
   const [ann, bob] = await signUp(url, 'ann', 'bob');
   const post = await ann.post('Public');

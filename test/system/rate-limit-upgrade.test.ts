@@ -8,7 +8,7 @@ import { freshData } from '../support/fresh-data.ts';
 import { gqlResponse, register } from '../support/graphql-client.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
-import { quietJob } from '../support/moderated-site.ts';
+import { quietOperation } from '../support/moderated-site.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { loseDatabase } from '../support/user-settings.ts';
@@ -50,7 +50,7 @@ test('accounts that predate rate limits stay exempt through a backup and the los
   const upgraded = await restore(pathOf('../released/backup-v2.tar.gz'));
   const backup = join(await tempDir('rates-backup'), 'backup.tar.gz');
   await withSystem({ data: upgraded }, async (system) => {
-    await system.runJob({ job: 'password', arguments: { handle: 'ada', password } }, quietJob);
+    await system.runOperation({ job: 'password', arguments: { handle: 'ada', password } }, quietOperation);
     for (const handle of ['newcomer', 'bot']) await register(system.urls[0], handle, password);
     expect([await isLimited(system, 'ada'), await isLimited(system, 'newcomer')]).toEqual([false, true]);
     await starling('user', 'exempt', 'bot', '--data', upgraded);
@@ -70,7 +70,7 @@ test('accounts that predate rate limits stay exempt through a backup and the los
 test('data of a release with rate limits exempts nobody', async () => {
   const data = await restore(pathOf('../released/backup-v4.tar.gz'));
   await rm(join(data, 'media'), { recursive: true });
-  const status = await withSystem({ data }, (system) => system.runJob({ job: 'status', arguments: {} }, quietJob));
+  const status = await withSystem({ data }, (system) => system.runOperation({ job: 'status', arguments: {} }, quietOperation));
   expect(status).toMatchObject({ rateLimitExemptions: { createdBefore: null } });
 });
 

@@ -2,8 +2,8 @@ import { resolve } from 'node:path';
 import { existingSystem, type CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { counted } from '../../text/counted.ts';
-import { backupJob } from '../../operations/backup/job.ts';
-import { JobFailed } from '../../operations/jobs/job-failed.ts';
+import { backupOperation } from '../../operations/backup/operation.ts';
+import { OperationFailed } from '../../operations/common/operation-failed.ts';
 import { requireDatabase } from '../../operations/backup/require-database.ts';
 import type { CreatedBackup } from '../../operations/backup/create-backup.ts';
 import { ConfigError, type Config } from '../../config/config.ts';
@@ -64,7 +64,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   return 0;
 }
 
-async function backUp(file: string, args: Arguments, { doJob, terminal, clock, interrupts }: CommandContext): Promise<CreatedBackup> {
+async function backUp(file: string, args: Arguments, { doOperation, terminal, clock, interrupts }: CommandContext): Promise<CreatedBackup> {
   const { config } = await existingSystem(args);
   const [force, withoutMedia] = [args.switches.has('force'), args.switches.has('without-media')];
   const withoutReadModels = args.switches.has('without-read-models');
@@ -73,18 +73,20 @@ async function backUp(file: string, args: Arguments, { doJob, terminal, clock, i
     // These arguments are omitted unless they are set, because a running node of an older version would reject them.
     const omitted = { ...(withoutMedia && { withoutMedia }), ...(withoutReadModels && { withoutReadModels }) };
     const beforeTemporaryNode = args.switches.has('require-running') ? refuseTemporaryNode : checkTemporaryNode;
-    return doJob(backupJob, { file, force, ...omitted }, { config, beforeTemporaryNode });
+    return doOperation(backupOperation, { file, force, ...omitted }, { config, beforeTemporaryNode });
   }
   const { backUpCluster } = await import('../../operations/backup/back-up-cluster.ts');
   const display = createProgressDisplay(terminal, clock);
   const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
-  const job = { signal: interrupts.signal, report: display.show };
-  return backUpCluster({ ...config, databaseUrl }, { file, force, withoutMedia, withoutReadModels }, ports, job).finally(display.finish);
+  const operation = { signal: interrupts.signal, report: display.show };
+  return backUpCluster({ ...config, databaseUrl }, { file, force, withoutMedia, withoutReadModels }, ports, operation).finally(
+    display.finish,
+  );
 }
 
 /** A server that a sandbox hides would share its files with the temporary one, and a server that is about to start would find them locked. */
 async function refuseTemporaryNode({ dataDirectory }: Config): Promise<void> {
-  throw new JobFailed(
+  throw new OperationFailed(
     'NOT_RUNNING',
     `no running Starling was found on ${dataDirectory}: start it, or back up a stopped site without --require-running`,
   );

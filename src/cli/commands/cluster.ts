@@ -138,8 +138,9 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
     await writeLocalCluster(directory.path, { url: address, natsUrl: servers.natsUrl, databaseUrl: servers.databaseUrl });
 
     if (await waitUntilReady(gatewayPorts, clock, interrupts.signal)) {
-      const runJob = (request: ControlRequest) => requestFromGateway(directory.inside('gateway-1'), request, clock, interrupts.signal);
-      const setup = demo ? [] : await describeSetup(config, runJob);
+      const runOperation = (request: ControlRequest) =>
+        requestFromGateway(directory.inside('gateway-1'), request, clock, interrupts.signal);
+      const setup = demo ? [] : await describeSetup(config, runOperation);
       const lines = [
         '',
         terminal.bold('The cluster is ready'),

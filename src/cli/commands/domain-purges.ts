@@ -1,9 +1,9 @@
 import { UsageError } from '../../config/usage-error.ts';
 import type { PurgeOutcome } from '../../network/federation/stores/purges/service.ts';
-import { listPurgesJob, purgeDomainJob } from '../../operations/federation/jobs.ts';
+import { listPurgesOperation, purgeDomainOperation } from '../../operations/federation/operations.ts';
 import { counted } from '../../text/counted.ts';
 import { formatMinute } from '../../text/minute.ts';
-import { adminJobTarget, jsonOption, printResult, systemSettings, type CommandModule } from '../command.ts';
+import { adminOperationTarget, jsonOption, printResult, systemSettings, type CommandModule } from '../command.ts';
 import { askOnTerminal, isInteractive } from '../terminal/prompts.ts';
 
 const purge: CommandModule = {
@@ -25,8 +25,9 @@ const purge: CommandModule = {
   async run(args, context) {
     const [dryRun, isConfirmed] = [args.switches.has('dry-run'), args.switches.has('yes')];
     if (!dryRun && !isConfirmed && !isInteractive()) throw new UsageError('a purge cannot be undone: add --yes, or try it with --dry-run');
-    const target = await adminJobTarget(args);
-    const run = (isPreview: boolean) => context.doJob(purgeDomainJob, { domain: args.positionals[0], dryRun: isPreview }, target);
+    const target = await adminOperationTarget(args);
+    const run = (isPreview: boolean) =>
+      context.doOperation(purgeDomainOperation, { domain: args.positionals[0], dryRun: isPreview }, target);
     if (!dryRun && !isConfirmed) {
       const preview = await run(true);
       context.terminal.notice(describeOutcome('This will purge', preview));
@@ -59,7 +60,7 @@ function describeOutcome(verb: string, { domain, impact, suspended }: PurgeOutco
 const purges: CommandModule = {
   spec: { ...systemSettings, name: 'federation purges', summary: 'Show the progress of recent purges.', options: jsonOption },
   async run(args, context) {
-    const found = (await context.doJob(listPurgesJob, {}, await adminJobTarget(args))).purges;
+    const found = (await context.doOperation(listPurgesOperation, {}, await adminOperationTarget(args))).purges;
     const lines = found.map(({ domain, accounts, purgedAccounts, finishedAt }) =>
       finishedAt === null
         ? `${domain}  ${purgedAccounts} of ${counted(accounts, 'account')} done`

@@ -1,19 +1,19 @@
 import { resolve } from 'node:path';
-import type { Job } from '../../operations/jobs/job.ts';
+import type { Operation } from '../../operations/common/operation.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { writeDomainList } from '../../network/federation/stores/domains/csv.ts';
 import type { RuleChangeOutcome } from '../../network/federation/stores/domains/service.ts';
 import {
-  allowListJob,
-  domainPolicyJob,
-  importDomainRulesJob,
-  removeDomainRuleJob,
-  setDomainRuleJob,
+  allowListOperation,
+  domainPolicyOperation,
+  importDomainRulesOperation,
+  removeDomainRuleOperation,
+  setDomainRuleOperation,
 } from '../../operations/admin/domain-rules.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 import { counted } from '../../text/counted.ts';
 import { severities, type Severity } from '../../text/domain-rule.ts';
-import { adminJobTarget, jsonOption, printResult, systemSettings, type CommandContext, type CommandModule } from '../command.ts';
+import { adminOperationTarget, jsonOption, printResult, systemSettings, type CommandContext, type CommandModule } from '../command.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 
 const changeOptions = { 'dry-run': { description: 'show the affected accounts and follows, and change nothing' }, ...jsonOption };
@@ -23,7 +23,7 @@ const skippedShownMax = 10;
 const rules: CommandModule = {
   spec: { ...systemSettings, name: 'federation rules', summary: 'List the rules for other servers.', options: jsonOption },
   async run(args, context) {
-    const policy = await context.doJob(domainPolicyJob, {}, await adminJobTarget(args));
+    const policy = await context.doOperation(domainPolicyOperation, {}, await adminOperationTarget(args));
     const lines = policy.rules.map(({ domain, severity, rejectMedia, rejectReports, comment }) =>
       [severity.padEnd(7), domain, rejectMedia && '[no media]', rejectReports && '[no reports]', sanitizeLine(comment)]
         .filter(Boolean)
@@ -59,7 +59,7 @@ const set: CommandModule = {
     },
   },
   run: (args, context) =>
-    change(args, context, setDomainRuleJob, {
+    change(args, context, setDomainRuleOperation, {
       domain: args.positionals[0],
       severity: parseSeverity(args.positionals[1]),
       rejectMedia: args.switches.has('reject-media'),
@@ -76,7 +76,7 @@ const remove: CommandModule = {
     positionals: [domainArgument],
     options: changeOptions,
   },
-  run: (args, context) => change(args, context, removeDomainRuleJob, { domain: args.positionals[0] }),
+  run: (args, context) => change(args, context, removeDomainRuleOperation, { domain: args.positionals[0] }),
 };
 
 const allowList: CommandModule = {
@@ -90,7 +90,7 @@ const allowList: CommandModule = {
   run(args, context) {
     const [state] = args.positionals;
     if (state !== 'on' && state !== 'off') throw new UsageError(`unknown state "${state}": use on or off`);
-    return change(args, context, allowListJob, { allowList: state === 'on' });
+    return change(args, context, allowListOperation, { allowList: state === 'on' });
   },
 };
 
@@ -107,7 +107,7 @@ const importList: CommandModule = {
   },
   run(args, context) {
     const input = { file: resolve(args.positionals[0]!), severity: parseSeverity(args.text['severity']) };
-    return change(args, context, importDomainRulesJob, input, ({ covered, skipped, unusedColumns }) => [
+    return change(args, context, importDomainRulesOperation, input, ({ covered, skipped, unusedColumns }) => [
       ...(unusedColumns ? [`Ignored these columns: ${sanitizeLine(unusedColumns.join(', '))}.`] : []),
       ...(covered > 0 ? [`Skipped ${counted(covered, 'domain')} that another rule already covers.`] : []),
       ...(skipped.length > 0 ? [`Skipped ${counted(skipped.length, 'invalid or obfuscated row')}, starting with:`] : []),
@@ -124,7 +124,7 @@ const exportList: CommandModule = {
     options: { allowed: { description: 'print the allowed domains instead' } },
   },
   async run(args, context) {
-    const policy = await context.doJob(domainPolicyJob, {}, await adminJobTarget(args));
+    const policy = await context.doOperation(domainPolicyOperation, {}, await adminOperationTarget(args));
     context.terminal.print(writeDomainList(policy.rules, args.switches.has('allowed') ? 'allowed' : 'blocked').trimEnd());
     return 0;
   },
@@ -141,12 +141,12 @@ function parseSeverity(input: string | undefined): Severity | undefined {
 async function change<Outcome extends RuleChangeOutcome>(
   args: Arguments,
   context: CommandContext,
-  job: Job<Outcome>,
+  operation: Operation<Outcome>,
   input: object,
   describeMore: (outcome: Outcome) => string[] = () => [],
 ): Promise<number> {
   const dryRun = args.switches.has('dry-run');
-  const outcome = await context.doJob(job, { ...input, dryRun }, await adminJobTarget(args));
+  const outcome = await context.doOperation(operation, { ...input, dryRun }, await adminOperationTarget(args));
   const { accounts, incomingFollows, outgoingFollows } = outcome.impact;
   const lines = [`${dryRun ? 'Would make' : 'Made'} ${counted(outcome.changes, 'change')} to the domain rules.`];
   if (dryRun || accounts > 0)

@@ -1,8 +1,8 @@
 import { limits } from '../../config/limits.ts';
 import { UsageError } from '../../config/usage-error.ts';
-import { eraseJob, previewErasureJob, scheduleErasureJob } from '../../operations/erase/jobs.ts';
+import { eraseOperation, previewErasureOperation, scheduleErasureOperation } from '../../operations/erase/operations.ts';
 import { formatPeriod, parsePeriod } from '../../text/period.ts';
-import { adminJobTarget, jsonOption, printResult, systemSettings, type CommandContext, type JobTarget } from '../command.ts';
+import { adminOperationTarget, jsonOption, printResult, systemSettings, type CommandContext, type OperationTarget } from '../command.ts';
 import { describeErasure, describePreview, describeSchedule } from '../output/erasure.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { requireDatabase } from '../../operations/backup/require-database.ts';
@@ -35,23 +35,23 @@ export const spec: CommandSpec = {
 export async function run(args: Arguments, context: CommandContext): Promise<number> {
   const { grace, every } = args.text;
   const graceMs = grace === undefined ? undefined : periodOption('grace', grace, 0, '0');
-  const findTarget = async (): Promise<JobTarget> => ({
-    ...(await adminJobTarget(args)),
+  const findTarget = async (): Promise<OperationTarget> => ({
+    ...(await adminOperationTarget(args)),
     beforeTemporaryNode: (config) => requireDatabase(config, 'its files cannot be erased'),
   });
   const isDryRun = args.switches.has('dry-run');
   if (every !== undefined) {
     if (isDryRun) throw new UsageError('--every and --dry-run cannot be used together');
     const intervalMs = every === 'never' ? undefined : periodOption('every', every, limits.erasureIntervalMsMin, '"never"');
-    const status = await context.doJob(scheduleErasureJob, { intervalMs, graceMs }, await findTarget());
+    const status = await context.doOperation(scheduleErasureOperation, { intervalMs, graceMs }, await findTarget());
     return printResult(args, context, status, `Erasure schedule: ${describeSchedule(status)}.`);
   }
   const target = await findTarget();
   if (isDryRun) {
-    const preview = await context.doJob(previewErasureJob, { graceMs }, target);
+    const preview = await context.doOperation(previewErasureOperation, { graceMs }, target);
     return printResult(args, context, preview, describePreview(preview).join('\n'));
   }
-  const report = await context.doJob(eraseJob, { graceMs }, target);
+  const report = await context.doOperation(eraseOperation, { graceMs }, target);
   return printResult(args, context, report, describeErasure(report).join('\n'));
 }
 

@@ -1,5 +1,5 @@
-import { removeExtensionJob } from '../../operations/admin/extension.ts';
-import { adminJobTarget, jsonOption, printResult, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
+import { removeExtensionOperation } from '../../operations/admin/extension.ts';
+import { adminOperationTarget, jsonOption, printResult, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 
 const remove: CommandModule = {
   spec: {
@@ -13,9 +13,13 @@ const remove: CommandModule = {
     ],
   },
   async run(args, context) {
-    const target = await adminJobTarget(args);
+    const target = await adminOperationTarget(args);
     // STARLING_EXTENSION may still be set, but a temporary node must not load the module.
-    const result = await context.doJob(removeExtensionJob, {}, { ...target, config: { ...target.config, extension: undefined } });
+    const result = await context.doOperation(
+      removeExtensionOperation,
+      {},
+      { ...target, config: { ...target.config, extension: undefined } },
+    );
     const sentences = [
       ...(result.required === null ? [] : [`Posts no longer require the extension "${result.required}".`]),
       ...(result.droppedVersions === 0 ? [] : ['Dropped the tables of the extension.']),

@@ -3,17 +3,17 @@ import type { Peer } from '../../network/federation/stores/peers/service.ts';
 import { limits } from '../../config/limits.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import {
-  checkFederationJob,
-  listBudgetsJob,
-  listPeersJob,
-  replaceServerKeyJob,
-  retryDeliveriesJob,
-} from '../../operations/federation/jobs.ts';
+  checkFederationOperation,
+  listBudgetsOperation,
+  listPeersOperation,
+  replaceServerKeyOperation,
+  retryDeliveriesOperation,
+} from '../../operations/federation/operations.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 import { counted } from '../../text/counted.ts';
 import { formatMinute } from '../../text/minute.ts';
 import {
-  adminJobTarget,
+  adminOperationTarget,
   existingSystem,
   jsonOption,
   printResult,
@@ -41,7 +41,7 @@ const check: CommandModule = {
   },
   async run(args, context) {
     const [address] = args.positionals;
-    const result = await context.doJob(checkFederationJob, { address }, await existingSystem(args, { logLevel: 'warn' }));
+    const result = await context.doOperation(checkFederationOperation, { address }, await existingSystem(args, { logLevel: 'warn' }));
     const hint =
       result.ok && !address
         ? ['', 'To test outgoing requests too, add an account on another server: starling federation check name@host']
@@ -65,7 +65,7 @@ const peers: CommandModule = {
     options: jsonOption,
   },
   async run(args, context) {
-    const found = (await context.doJob(listPeersJob, { search: args.positionals[0] }, await adminJobTarget(args))).peers;
+    const found = (await context.doOperation(listPeersOperation, { search: args.positionals[0] }, await adminOperationTarget(args))).peers;
     const dated = found.map((peer) => ({
       ...peer,
       lastErrorAt: toDate(peer.lastErrorAt),
@@ -98,7 +98,7 @@ const budgets: CommandModule = {
     notes: ['To change their size, start the site with --federation-budget.'],
   },
   async run(args, context) {
-    const found = (await context.doJob(listBudgetsJob, {}, await adminJobTarget(args))).budgets;
+    const found = (await context.doOperation(listBudgetsOperation, {}, await adminOperationTarget(args))).budgets;
     const lines = found.map(({ domain, kind, used, size, usedUp, resetsAt }) => {
       const state = usedUp ? `USED UP until ${formatMinute(resetsAt)} UTC` : `${Math.floor((100 * used) / size)}% used`;
       return `${domain}  ${kind.toLowerCase()}: ${state}`;
@@ -117,7 +117,7 @@ const retry: CommandModule = {
     options: jsonOption,
   },
   async run(args, context) {
-    const result = await context.doJob(retryDeliveriesJob, { host: args.positionals[0] }, await adminJobTarget(args));
+    const result = await context.doOperation(retryDeliveriesOperation, { host: args.positionals[0] }, await adminOperationTarget(args));
     return printResult(
       args,
       context,
@@ -140,7 +140,7 @@ const replaceKey: CommandModule = {
   },
   async run(args, context) {
     if (!args.switches.has('yes')) throw new UsageError(`add --yes to replace the key. ${keyWarning}`);
-    const result = await context.doJob(replaceServerKeyJob, {}, await existingSystem(args, { logLevel: 'warn' }));
+    const result = await context.doOperation(replaceServerKeyOperation, {}, await existingSystem(args, { logLevel: 'warn' }));
     return printResult(args, context, result, `${result.origin} has a new signing key. Restart all gateways, and make a new backup.`);
   },
 };

@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
-import { migrateJob } from '../../operations/migrate/job.ts';
+import { migrateOperation } from '../../operations/migrate/operation.ts';
 import { previewMigration } from '../../operations/migrate/preview.ts';
 import { describeRejected } from '../../operations/migrate/read-rows.ts';
 import { createSpill } from '../../operations/sort/spill.ts';
@@ -35,7 +35,7 @@ export async function importRows(given: Arguments, context: CommandContext, conf
   // Starting a node creates the data directory, which an import that cannot succeed should not leave behind.
   const beforeTemporaryNode = async () => void (isNewSystem && (await preview()));
   const args = { rows: path, report: report && resolve(report) };
-  const summary = await context.doJob(migrateJob, args, { config, roles: ['actors', 'projections'], beforeTemporaryNode });
+  const summary = await context.doOperation(migrateOperation, args, { config, roles: ['actors', 'projections'], beforeTemporaryNode });
   const { created, unchanged, rejected, rejectedCount, elapsedMs } = summary;
   print([`Imported ${counted(created, 'row')} in ${(elapsedMs / 1_000).toFixed(1)} s.`]);
   if (unchanged > 0) print([`Skipped ${counted(unchanged, 'row')} that ${unchanged === 1 ? 'was' : 'were'} imported before.`]);

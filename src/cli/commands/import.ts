@@ -9,7 +9,7 @@ import type { CommandContext } from '../command.ts';
 import { postsFormats } from '../../import/posts-format.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { previewLines, summaryLines } from '../output/import-summary.ts';
-import { importJob, parseImportArguments } from '../../operations/import/job.ts';
+import { importOperation, parseImportArguments } from '../../operations/import/operation.ts';
 import { previewImport } from '../../import/import-network.ts';
 import { importRows } from './import-rows.ts';
 
@@ -129,7 +129,10 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const beforeTemporaryNode = async () => void ((await isEmpty(config.dataDirectory)) && (await preview()));
   const lines = isDryRun
     ? previewLines(await preview(), given.text)
-    : summaryLines(await context.doJob(importJob, args, { config, roles: ['actors', 'projections'], beforeTemporaryNode }), given.text);
+    : summaryLines(
+        await context.doOperation(importOperation, args, { config, roles: ['actors', 'projections'], beforeTemporaryNode }),
+        given.text,
+      );
   for (const line of lines) context.terminal.print(line);
   return 0;
 }

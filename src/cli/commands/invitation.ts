@@ -1,9 +1,9 @@
 import { limits } from '../../config/limits.ts';
-import { printResult, jsonOption, adminJobTarget, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
+import { printResult, jsonOption, adminOperationTarget, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 import { formatMinute } from '../../text/minute.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
-import { createInvitationJob, listInvitationsJob, revokeInvitationJob } from '../../operations/admin/registration.ts';
+import { createInvitationOperation, listInvitationsOperation, revokeInvitationOperation } from '../../operations/admin/registration.ts';
 
 const create: CommandModule = {
   spec: {
@@ -21,9 +21,9 @@ const create: CommandModule = {
   async run(args, context) {
     const uses = wholeNumber(args, 'uses', 1, 1, limits.invitationUsesMax);
     const days = wholeNumber(args, 'days', 7, 1, limits.invitationDaysMax);
-    const target = await adminJobTarget(args);
-    const { isClosed, ...invitation } = await context.doJob(
-      createInvitationJob,
+    const target = await adminOperationTarget(args);
+    const { isClosed, ...invitation } = await context.doOperation(
+      createInvitationOperation,
       { uses, days, note: args.text['note'], publicUrl: target.config.publicUrl },
       target,
     );
@@ -36,7 +36,7 @@ const create: CommandModule = {
 const list: CommandModule = {
   spec: { ...systemSettings, name: 'invitation list', summary: 'List the active invitations.', options: jsonOption },
   async run(args, context) {
-    const found = await context.doJob(listInvitationsJob, {}, await adminJobTarget(args));
+    const found = await context.doOperation(listInvitationsOperation, {}, await adminOperationTarget(args));
     const lines = found.invitations.map(
       (each) =>
         `${each.code}  until ${formatMinute(each.expiresAt)} UTC  ${each.used} of ${each.uses} used  ${sanitizeLine(each.note)}${each.createdBy ? `  by ${each.createdBy}` : ''}`,
@@ -57,7 +57,7 @@ const end: CommandModule = {
     printResult(
       args,
       context,
-      await context.doJob(revokeInvitationJob, { code: args.positionals[0] }, await adminJobTarget(args)),
+      await context.doOperation(revokeInvitationOperation, { code: args.positionals[0] }, await adminOperationTarget(args)),
       'Revoked the invitation.',
     ),
 };

@@ -19,7 +19,7 @@ import {
   type LogAddress,
   type LogPorts,
 } from '../../operations/log-copy/log-address.ts';
-import type { JobContext } from '../../operations/jobs/context.ts';
+import type { OperationContext } from '../../operations/common/context.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 import { counted } from '../../text/counted.ts';
 import { givenSettings } from '../../operations/log-copy/system-location.ts';
@@ -76,10 +76,10 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   const { terminal, clock, interrupts } = context;
   const ports: LogPorts = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
   const display = createProgressDisplay(terminal, clock);
-  const job: JobContext = { signal: interrupts.signal, report: display.show };
+  const operation: OperationContext = { signal: interrupts.signal, report: display.show };
   const { log: original, dense } = await openLogToRead(source, ports);
   try {
-    const redacted = args.switches.has('forget') ? await redactDeleted(original, job, clock.now()) : undefined;
+    const redacted = args.switches.has('forget') ? await redactDeleted(original, operation, clock.now()) : undefined;
     const log = redacted ?? original;
     let upTo = (await log.tail())?.position;
     if (!args.switches.has('verify-only')) {
@@ -90,7 +90,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
         redactions: redacted?.redactions,
         ...givenSettings(config),
         ports,
-        job,
+        operation,
       };
       const copied = await copySystem(log, plan, { dense, logOnly: args.switches.has('log-only') });
       display.finish();
@@ -102,7 +102,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
       if (!args.switches.has('verify')) return 0;
       upTo = copied.upTo;
     }
-    const comparison = await compareWith(target, log, upTo, ports, job);
+    const comparison = await compareWith(target, log, upTo, ports, operation);
     display.finish();
     for (const line of describeComparison(comparison)) terminal.print(line);
     return comparison.different + comparison.missing === 0 ? 0 : 1;
@@ -117,11 +117,11 @@ async function compareWith(
   from: EventLog,
   upTo: Position | undefined,
   ports: LogPorts,
-  job: JobContext,
+  operation: OperationContext,
 ): Promise<LogComparison> {
   const { log: to } = await openLogToRead(address, ports);
   try {
-    return await compareLogs(from, to, upTo, job);
+    return await compareLogs(from, to, upTo, operation);
   } finally {
     await to.close();
   }

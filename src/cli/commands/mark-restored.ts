@@ -1,4 +1,4 @@
-import { markRestoredJob } from '../../operations/backup/mark-restored.ts';
+import { markRestoredOperation } from '../../operations/backup/mark-restored.ts';
 import { existingSystem, systemSettings, type CommandContext } from '../command.ts';
 import { restoreWarnings } from '../output/recovery-summary.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
@@ -14,7 +14,7 @@ export const spec: CommandSpec = {
 };
 
 export async function run(args: Arguments, context: CommandContext): Promise<number> {
-  await context.doJob(markRestoredJob, {}, await existingSystem(args, { logLevel: 'warn' }));
+  await context.doOperation(markRestoredOperation, {}, await existingSystem(args, { logLevel: 'warn' }));
   context.terminal.print('Recorded that the system was restored. You can start it now.');
   for (const warning of restoreWarnings('the backup')) context.terminal.notice(warning);
   return 0;

@@ -1,5 +1,5 @@
 import { UsageError } from '../../config/usage-error.ts';
-import { membersOnlyJob } from '../../operations/admin/members-only.ts';
+import { membersOnlyOperation } from '../../operations/admin/members-only.ts';
 import { existingSystem, jsonOption, printResult, systemSettings, type CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
@@ -16,7 +16,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   const [state = ''] = args.positionals;
   if (!['on', 'off', 'status'].includes(state)) throw new UsageError(`unknown state "${state}": use on, off or status`);
   const request = state === 'status' ? {} : { enabled: state === 'on' };
-  const result = await context.doJob(membersOnlyJob, request, await existingSystem(args, { logLevel: 'warn' }));
+  const result = await context.doOperation(membersOnlyOperation, request, await existingSystem(args, { logLevel: 'warn' }));
   const warning =
     result.registration === 'OPEN'
       ? '\nRegistration is open, so anyone can become a member. To change that, run "starling registration invited".'

@@ -53,12 +53,15 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
   const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
   const display = createProgressDisplay(terminal, clock);
   const stack = createShutdownStack(ports.logger);
-  const moved = await moveSystem(from, to, { config, ports, stack, job: { signal: interrupts.signal, report: display.show } }).finally(
-    () => {
-      display.finish();
-      return stack.stop();
-    },
-  );
+  const moved = await moveSystem(from, to, {
+    config,
+    ports,
+    stack,
+    operation: { signal: interrupts.signal, report: display.show },
+  }).finally(() => {
+    display.finish();
+    return stack.stop();
+  });
   const extension = config.extension === undefined ? '' : ` --extension ${shellWord(config.extension)}`;
   const lines = [
     `Moved ${nameOfSystem(from)} to ${nameOfSystem(to)}, and verified the result:`,

@@ -1,10 +1,10 @@
-import { listOperatorsJob, setOperatorJob } from '../../operations/admin/operators.ts';
-import { adminJobTarget, jsonOption, printResult, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
+import { listOperatorsOperation, setOperatorOperation } from '../../operations/admin/operators.ts';
+import { adminOperationTarget, jsonOption, printResult, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 
 const list: CommandModule = {
   spec: { ...systemSettings, name: 'operator list', summary: 'List the operators, apart from those in --operators.', options: jsonOption },
   async run(args, context) {
-    const found = await context.doJob(listOperatorsJob, {}, await adminJobTarget(args));
+    const found = await context.doOperation(listOperatorsOperation, {}, await adminOperationTarget(args));
     return printResult(args, context, found, found.operators.join('\n') || 'There are no operators, apart from any in --operators.');
   },
 };
@@ -18,7 +18,7 @@ const add: CommandModule = {
     options: jsonOption,
   },
   async run(args, context) {
-    const user = await context.doJob(setOperatorJob, { handle: args.positionals[0] }, await adminJobTarget(args));
+    const user = await context.doOperation(setOperatorOperation, { handle: args.positionals[0] }, await adminOperationTarget(args));
     const warning = user.externalId
       ? `\nThis account belongs to your product's user ${JSON.stringify(user.externalId)}, whose user tokens now have the role too. If that is a mistake, run: starling operator remove ${user.handle}`
       : '';
@@ -35,7 +35,11 @@ const remove: CommandModule = {
     options: jsonOption,
   },
   async run(args, context) {
-    const user = await context.doJob(setOperatorJob, { handle: args.positionals[0], remove: true }, await adminJobTarget(args));
+    const user = await context.doOperation(
+      setOperatorOperation,
+      { handle: args.positionals[0], remove: true },
+      await adminOperationTarget(args),
+    );
     return printResult(args, context, user, `${user.handle} is no longer an operator, unless --operators lists them.`);
   },
 };

@@ -1,4 +1,4 @@
-import { allowOutboundJob } from '../../operations/admin/outbound.ts';
+import { allowOutboundOperation } from '../../operations/admin/outbound.ts';
 import { counted } from '../../text/counted.ts';
 import { existingSystem, jsonOption, printResult, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 
@@ -17,7 +17,7 @@ const allow: CommandModule = {
     ],
   },
   async run(args, context) {
-    const result = await context.doJob(allowOutboundJob, {}, await existingSystem(args, { logLevel: 'warn' }));
+    const result = await context.doOperation(allowOutboundOperation, {}, await existingSystem(args, { logLevel: 'warn' }));
     const sentence = result.wasBlocked
       ? `Email, Web Push and webhooks are now allowed. Discarded ${counted(result.discardedEmails, 'waiting email')} and all waiting Web Push notifications.`
       : 'Email, Web Push and webhooks are already allowed.';

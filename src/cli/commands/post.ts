@@ -1,5 +1,5 @@
-import { printResult, jsonOption, adminJobTarget, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
-import { deletePostJob } from '../../operations/admin/moderation.ts';
+import { printResult, jsonOption, adminOperationTarget, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
+import { deletePostOperation } from '../../operations/admin/moderation.ts';
 
 const remove: CommandModule = {
   spec: {
@@ -11,7 +11,7 @@ const remove: CommandModule = {
     notes: ['The text remains in the event log until the next erasure. To erase it now, use "starling erase --grace 0".'],
   },
   async run(args, context) {
-    const post = await context.doJob(deletePostJob, { id: args.positionals[0] }, await adminJobTarget(args));
+    const post = await context.doOperation(deletePostOperation, { id: args.positionals[0] }, await adminOperationTarget(args));
     return printResult(args, context, post, `Deleted the post by ${post.author}.`);
   },
 };

@@ -58,7 +58,7 @@ export async function run(
   };
   const display = createProgressDisplay(terminal, clock);
   const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
-  const context = { config, ports, job: { signal: interrupts.signal, report: display.show } };
+  const context = { config, ports, operation: { signal: interrupts.signal, report: display.show } };
 
   if (switches.has('dry-run')) {
     const preview = await previewRecovery(from, request, context).finally(display.finish);

@@ -1,7 +1,7 @@
 import { existingSystem, systemSettings, type CommandContext } from '../command.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
-import { registrationJob } from '../../operations/admin/registration.ts';
+import { registrationOperation } from '../../operations/admin/registration.ts';
 
 export const spec: CommandSpec = {
   name: 'registration',
@@ -40,7 +40,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   const [mode = ''] = args.positionals;
   const state = states.get(mode === 'closed' ? 'close' : mode);
   if (state === undefined) throw new UsageError(`unknown registration mode "${mode}": use open, invited, approval or close`);
-  await context.doJob(registrationJob, state.request, await existingSystem(args));
+  await context.doOperation(registrationOperation, state.request, await existingSystem(args));
   context.terminal.print(state.description);
   return 0;
 }

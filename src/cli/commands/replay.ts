@@ -4,7 +4,7 @@ import { hint } from '../../text/spelling-hint.ts';
 import { duration } from '../terminal/progress.ts';
 import type { ProjectionReplay } from '../../projections/replay/replay.ts';
 import { existingSystem, systemSettings, type CommandContext } from '../command.ts';
-import { projectionNames, replayJob, rollbackJob } from '../../operations/replay/jobs.ts';
+import { projectionNames, replayOperation, rollbackOperation } from '../../operations/replay/operations.ts';
 import { counted } from '../../text/counted.ts';
 
 export const spec: CommandSpec = {
@@ -42,11 +42,11 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   const system = await existingSystem(args);
   const { terminal } = context;
   if (args.switches.has('rollback')) {
-    const done = await context.doJob(rollbackJob, { projection }, system);
+    const done = await context.doOperation(rollbackOperation, { projection }, system);
     terminal.print(`Rolled back: ${done.projections.join(', ')}.`);
     return 0;
   }
-  const report = await context.doJob(replayJob, { projection, force: args.switches.has('force') }, system);
+  const report = await context.doOperation(replayOperation, { projection, force: args.switches.has('force') }, system);
   const count = (value: number): string => Math.round(value).toLocaleString('en-US');
   terminal.print(
     `${counted(report.events, 'event')} in ${duration(report.seconds)}, ${count(report.events / Math.max(report.seconds, 0.001))} events/s`,

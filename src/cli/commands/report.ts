@@ -1,10 +1,10 @@
 import type { ListedReport } from '../../network/moderation/reports/service/review.ts';
-import { printResult, jsonOption, adminJobTarget, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
+import { printResult, jsonOption, adminOperationTarget, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 import { counted } from '../../text/counted.ts';
 import { jsonDocument, sanitizeLine } from '../../text/control-characters.ts';
 import { formatMinute } from '../../text/minute.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
-import { defaultPageSize, pageSizeMax, listReportsJob, closeReportJob } from '../../operations/admin/moderation.ts';
+import { defaultPageSize, pageSizeMax, listReportsOperation, closeReportOperation } from '../../operations/admin/moderation.ts';
 
 const list: CommandModule = {
   spec: {
@@ -21,7 +21,7 @@ const list: CommandModule = {
   async run(args, context) {
     const count = wholeNumber(args, 'count', defaultPageSize, 1, pageSizeMax);
     const request = { count, onlyOpen: args.switches.has('open'), after: args.text['after'] };
-    const page = await context.doJob(listReportsJob, request, await adminJobTarget(args));
+    const page = await context.doOperation(listReportsOperation, request, await adminOperationTarget(args));
     const { terminal } = context;
     if (args.switches.has('json')) {
       terminal.print(jsonDocument({ ...page, reports: page.reports.map(toJson) }));
@@ -42,7 +42,7 @@ const close: CommandModule = {
     options: jsonOption,
   },
   async run(args, context) {
-    const result = await context.doJob(closeReportJob, { id: args.positionals[0] }, await adminJobTarget(args));
+    const result = await context.doOperation(closeReportOperation, { id: args.positionals[0] }, await adminOperationTarget(args));
     return printResult(args, context, result, result.changed ? 'Closed the report.' : 'The report was already closed.');
   },
 };

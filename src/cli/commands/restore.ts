@@ -67,8 +67,8 @@ async function restoreToCluster(request: Request, { terminal, clock, interrupts 
   const { restoreCluster } = await import('../../operations/backup/restore-cluster.ts');
   const display = createProgressDisplay(terminal, clock);
   const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
-  const job = { signal: interrupts.signal, report: display.show };
-  const restored = await restoreCluster({ ...request, ports, job }).finally(display.finish);
+  const operation = { signal: interrupts.signal, report: display.show };
+  const restored = await restoreCluster({ ...request, ports, operation }).finally(display.finish);
   const { manifest, siteKeyProblem, hasNewPositions } = restored;
   const target = `${config.logEngine}:${config.space ?? 'starling'}`;
   const parts = hasNewPositions ? { ...restored, manifest: { ...manifest, sessions: 0 } } : restored;

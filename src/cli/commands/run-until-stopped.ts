@@ -115,11 +115,11 @@ function printBanner(
   for (const line of lines) terminal.print(line);
 }
 
-async function offerSetup({ node, runJob }: LocalNode, config: Config, signal: AbortSignal): Promise<string[]> {
+async function offerSetup({ node, runOperation }: LocalNode, config: Config, signal: AbortSignal): Promise<string[]> {
   // `starling cluster` prints one link for all its gateways.
   if (node.url === undefined || signal.aborted || (await findLocalCluster(config.dataDirectory))) return [];
   return describeSetup({ ...config, dataDirectory: node.directory.path }, (request) =>
-    runJob(request, { signal, report: () => undefined }),
+    runOperation(request, { signal, report: () => undefined }),
   );
 }
 

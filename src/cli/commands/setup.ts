@@ -1,5 +1,5 @@
-import { setupLinkJob } from '../../operations/admin/setup.ts';
-import { adminJobTarget, jsonOption, printResult, systemSettings, type CommandContext } from '../command.ts';
+import { setupLinkOperation } from '../../operations/admin/setup.ts';
+import { adminOperationTarget, jsonOption, printResult, systemSettings, type CommandContext } from '../command.ts';
 import { setupLinkNotice } from '../output/setup.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
@@ -13,8 +13,8 @@ export const spec: CommandSpec = {
 };
 
 export async function run(args: Arguments, context: CommandContext): Promise<number> {
-  const target = await adminJobTarget(args);
-  const link = await context.doJob(setupLinkJob, { publicUrl: target.config.publicUrl }, target);
+  const target = await adminOperationTarget(args);
+  const link = await context.doOperation(setupLinkOperation, { publicUrl: target.config.publicUrl }, target);
   context.terminal.notice(setupLinkNotice);
   return printResult(args, context, link, link.url);
 }

@@ -9,7 +9,7 @@ import { section, type Arguments, type CommandSpec } from '../terminal/arguments
 import { UsageError } from '../../config/usage-error.ts';
 import type { ClusterReport } from '../../operations/status/cluster-status.ts';
 import type { CommandContext } from '../command.ts';
-import { NotRunning, requestJob } from '../../operations/control/client.ts';
+import { NotRunning, requestOperation } from '../../operations/control/client.ts';
 import { duration } from '../terminal/progress.ts';
 import type { LogStatus, NodeStatus, StatusReport } from '../../operations/status/node-status.ts';
 import type { MediaStatus } from '../../network/monitoring/dashboard/media-status.ts';
@@ -51,7 +51,7 @@ async function show(args: Arguments, context: CommandContext, onNodes: (nodes: r
   let report: StatusReport;
   try {
     const request = { job: 'status', arguments: {} } as const;
-    report = (await requestJob(await controlSocketOf(config.dataDirectory), request, {
+    report = (await requestOperation(await controlSocketOf(config.dataDirectory), request, {
       signal: interrupts.signal,
       report: () => undefined,
       idleTimeoutMs: statusTimeoutMs,

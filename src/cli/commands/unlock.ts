@@ -1,6 +1,6 @@
 import { existingSystem, systemSettings, type CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
-import { unlockJob } from '../../operations/admin/login.ts';
+import { unlockOperation } from '../../operations/admin/login.ts';
 
 export const spec: CommandSpec = {
   name: 'unlock',
@@ -10,7 +10,7 @@ export const spec: CommandSpec = {
 };
 
 export async function run(args: Arguments, context: CommandContext): Promise<number> {
-  const { anybody } = await context.doJob(unlockJob, {}, await existingSystem(args));
+  const { anybody } = await context.doOperation(unlockOperation, {}, await existingSystem(args));
   context.terminal.print(anybody === false ? 'Nobody was locked out.' : 'Cleared all login lockouts.');
   return 0;
 }

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
-import { printResult, jsonOption, adminJobTarget, systemSettings, type CommandModule } from '../command.ts';
-import { handleArg } from '../../operations/jobs/job.ts';
-import { exportJob } from '../../operations/admin/export.ts';
+import { printResult, jsonOption, adminOperationTarget, systemSettings, type CommandModule } from '../command.ts';
+import { handleArg } from '../../operations/common/operation.ts';
+import { exportOperation } from '../../operations/admin/export.ts';
 
 export const exportUser: CommandModule = {
   spec: {
@@ -19,8 +19,8 @@ export const exportUser: CommandModule = {
   async run(args, context) {
     const handle = handleArg(args.positionals[0], 'handle');
     const file = resolve(args.positionals[1] ?? `${handle}.zip`);
-    const target = await adminJobTarget(args);
-    const result = await context.doJob(exportJob, { handle, file, publicUrl: target.config.publicUrl }, target);
+    const target = await adminOperationTarget(args);
+    const result = await context.doOperation(exportOperation, { handle, file, publicUrl: target.config.publicUrl }, target);
     return printResult(args, context, result, `Exported ${handle}'s data to ${file}. Links in the export point to ${result.publicUrl}.`);
   },
 };

@@ -1,5 +1,5 @@
-import { printResult, jsonOption, adminJobTarget, systemSettings, type CommandModule } from '../command.ts';
-import { resetLinkJob } from '../../operations/admin/login.ts';
+import { printResult, jsonOption, adminOperationTarget, systemSettings, type CommandModule } from '../command.ts';
+import { resetLinkOperation } from '../../operations/admin/login.ts';
 
 export const link: CommandModule = {
   spec: {
@@ -11,8 +11,12 @@ export const link: CommandModule = {
     options: jsonOption,
   },
   async run(args, context) {
-    const target = await adminJobTarget(args);
-    const reset = await context.doJob(resetLinkJob, { handle: args.positionals[0], publicUrl: target.config.publicUrl }, target);
+    const target = await adminOperationTarget(args);
+    const reset = await context.doOperation(
+      resetLinkOperation,
+      { handle: args.positionals[0], publicUrl: target.config.publicUrl },
+      target,
+    );
     context.terminal.notice(
       `Send this link only to ${reset.handle}: it gives access to the account. It works once and expires in 24 hours.`,
     );

@@ -1,7 +1,7 @@
 import {
   printResult,
   jsonOption,
-  adminJobTarget,
+  adminOperationTarget,
   systemSettings,
   type CommandContext,
   type CommandGroup,
@@ -18,13 +18,13 @@ import { link } from './user-link.ts';
 import {
   defaultPageSize,
   pageSizeMax,
-  listUsersJob,
-  createUserJob,
-  passwordJob,
-  exemptJob,
-  suspendJob,
-  restoreJob,
-  deleteUserJob,
+  listUsersOperation,
+  createUserOperation,
+  passwordOperation,
+  exemptOperation,
+  suspendOperation,
+  restoreOperation,
+  deleteUserOperation,
 } from '../../operations/admin/users.ts';
 
 const list: CommandModule = {
@@ -45,7 +45,7 @@ const list: CommandModule = {
     const { prefix, after } = args.text;
     const count = wholeNumber(args, 'count', defaultPageSize, 1, pageSizeMax);
     const request = { prefix, after, count, newest: args.switches.has('newest'), suspended: args.switches.has('suspended') };
-    const page = await context.doJob(listUsersJob, request, await adminJobTarget(args));
+    const page = await context.doOperation(listUsersOperation, request, await adminOperationTarget(args));
     const { terminal } = context;
     if (args.switches.has('json')) {
       const users = page.users.map((user) => ({ ...user, createdAt: new Date(user.createdAt).toISOString() }));
@@ -76,7 +76,7 @@ const create: CommandModule = {
   async run(args, context) {
     const { password, generated } = await readNewPassword(args, context);
     const request = { handle: args.positionals[0], password, name: args.text['name'] };
-    const user = await context.doJob(createUserJob, request, await adminJobTarget(args));
+    const user = await context.doOperation(createUserOperation, request, await adminOperationTarget(args));
     const summary = `${user.handle} can log in${generated ? ` with the password ${password}` : ''}.`;
     return printResult(args, context, { ...user, ...(generated && { password }) }, summary);
   },
@@ -103,7 +103,7 @@ const setPassword: CommandModule = {
     const endOtherWays = args.switches.has('end-other-ways');
     // The argument is omitted unless it is set, because a running node of an older version would reject it.
     const request = { handle: args.positionals[0], password, ...(endOtherWays && { endOtherWays }) };
-    const user = await context.doJob(passwordJob, request, await adminJobTarget(args));
+    const user = await context.doOperation(passwordOperation, request, await adminOperationTarget(args));
     if (endOtherWays) context.terminal.notice('Removed the passkeys, recovery code, identity provider link and email address.');
     const summary = `${user.handle} has ${generated ? `the new password ${password}` : 'a new password'}, and is logged out everywhere.`;
     return printResult(args, context, { ...user, ...(generated && { password }) }, summary);
@@ -120,10 +120,10 @@ const exempt: CommandModule = {
     notes: ['The change takes effect at once. "starling status" lists the exempt accounts.'],
   },
   async run(args, context) {
-    const user = await context.doJob(
-      exemptJob,
+    const user = await context.doOperation(
+      exemptOperation,
       { handle: args.positionals[0], remove: args.switches.has('remove') },
-      await adminJobTarget(args),
+      await adminOperationTarget(args),
     );
     return printResult(
       args,
@@ -150,7 +150,7 @@ const suspend: CommandModule = {
     ],
   },
   async run(args, context) {
-    const user = await context.doJob(suspendJob, { handle: args.positionals[0] }, await adminJobTarget(args));
+    const user = await context.doOperation(suspendOperation, { handle: args.positionals[0] }, await adminOperationTarget(args));
     if (user.announced) context.terminal.notice(mastodonWarning);
     return printResult(args, context, user, `${user.handle} is suspended.`);
   },
@@ -165,7 +165,7 @@ const restore: CommandModule = {
     options: jsonOption,
     notes: ['A deleted account cannot be restored.'],
   },
-  run: (args, context) => changeAccountStatus(args, context, restoreJob, 'is restored and can log in again.'),
+  run: (args, context) => changeAccountStatus(args, context, restoreOperation, 'is restored and can log in again.'),
 };
 
 const remove: CommandModule = {
@@ -188,7 +188,7 @@ const remove: CommandModule = {
         return 1;
       }
     }
-    return changeAccountStatus(args, context, deleteUserJob, 'is deleted.');
+    return changeAccountStatus(args, context, deleteUserOperation, 'is deleted.');
   },
 };
 
@@ -199,7 +199,12 @@ export const group: CommandGroup = {
 };
 
 /** `description` completes the sentence that is printed after the handle. */
-async function changeAccountStatus(args: Arguments, context: CommandContext, job: typeof restoreJob, description: string): Promise<number> {
-  const user = await context.doJob(job, { handle: args.positionals[0] }, await adminJobTarget(args));
+async function changeAccountStatus(
+  args: Arguments,
+  context: CommandContext,
+  operation: typeof restoreOperation,
+  description: string,
+): Promise<number> {
+  const user = await context.doOperation(operation, { handle: args.positionals[0] }, await adminOperationTarget(args));
   return printResult(args, context, user, `${user.handle} ${description}`);
 }

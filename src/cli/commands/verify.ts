@@ -21,7 +21,7 @@ import { verifySystem, type VerifyOptions } from '../../operations/verify/verify
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { passkeyDomainWarnings } from '../../network/identity/passkeys/queries.ts';
-import { JobFailed } from '../../operations/jobs/job-failed.ts';
+import { OperationFailed } from '../../operations/common/operation-failed.ts';
 
 export const spec: CommandSpec = {
   name: 'verify',
@@ -88,7 +88,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     return report.sound ? 0 : 1;
   } catch (cause) {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;
-    throw new JobFailed(
+    throw new OperationFailed(
       cause.code,
       `cannot read the images (${cause.message}): check that the media store is available and that STARLING_MEDIA is correct`,
       {

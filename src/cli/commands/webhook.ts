@@ -1,4 +1,4 @@
-import { seekWebhookJob } from '../../operations/admin/webhook.ts';
+import { seekWebhookOperation } from '../../operations/admin/webhook.ts';
 import { existingSystem, jsonOption, printResult, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 
 const seek: CommandModule = {
@@ -16,7 +16,11 @@ const seek: CommandModule = {
     notes: ['The command also works while Starling is stopped, and before you set STARLING_WEBHOOK_URL.'],
   },
   async run(args, context) {
-    const result = await context.doJob(seekWebhookJob, { to: args.positionals[0] }, await existingSystem(args, { logLevel: 'warn' }));
+    const result = await context.doOperation(
+      seekWebhookOperation,
+      { to: args.positionals[0] },
+      await existingSystem(args, { logLevel: 'warn' }),
+    );
     const undo = result.previous === null ? '' : `\nTo go back, repeat this command with the cursor ${result.previous}`;
     return printResult(args, context, result, `The webhook will receive the events after ${result.cursor}.${undo}`);
   },

@@ -7,12 +7,12 @@ import { shellWord } from './start-command.ts';
 
 export const setupLinkNotice = `Whoever uses the link becomes an operator. It works once and expires in ${limits.setupLinkMs / 60_000} minutes.`;
 
-/** Returns the banner's lines for a site without an operator. `runJob` must run its job on a gateway node. */
-export async function describeSetup(config: Config, runJob: (request: ControlRequest) => Promise<unknown>): Promise<string[]> {
+/** Returns the banner's lines for a site without an operator. `runOperation` must run its operation on a gateway node. */
+export async function describeSetup(config: Config, runOperation: (request: ControlRequest) => Promise<unknown>): Promise<string[]> {
   const { operators, backendOnly, publicUrl, dataDirectory } = config;
   if (operators !== 'everybody' && operators.length > 0) return [];
   // An unavailable log or database is reported elsewhere, and must not stop the server.
-  const offer = (await runJob({ job: 'offer-setup', arguments: { withLink: !backendOnly } }).catch(() => undefined)) as
+  const offer = (await runOperation({ job: 'offer-setup', arguments: { withLink: !backendOnly } }).catch(() => undefined)) as
     | SetupOffer
     | undefined;
   if (offer === undefined || offer.hasOperator) return [];

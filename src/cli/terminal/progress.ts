@@ -1,6 +1,6 @@
 import { Presets, SingleBar } from 'cli-progress';
 import type { Clock } from '../../platform/clock.ts';
-import type { Progress } from '../../operations/jobs/context.ts';
+import type { Progress } from '../../operations/common/context.ts';
 import type { Terminal } from './terminal.ts';
 
 /** The interval between progress lines when no progress bar can be shown. */
@@ -20,7 +20,7 @@ const labels: Readonly<Record<string, string>> = {
 };
 const labelOf = (name: string): string => labels[name] ?? name;
 
-/** Shows a job's progress as a bar on a terminal, and otherwise as periodic lines. */
+/** Shows an operation's progress as a bar on a terminal, and otherwise as periodic lines. */
 export interface ProgressDisplay {
   show(progress: Progress): void;
   /** Stops updating, and leaves the last state on the screen. */

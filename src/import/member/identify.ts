@@ -7,7 +7,7 @@ import { hasTweets } from '../archive/twitter.ts';
 import type { ImportFiles } from '../check-files.ts';
 import { findArchives } from '../folders/find-archives.ts';
 import { openFolder } from '../folders/open-folder.ts';
-import type { ReaderJob } from './protocol.ts';
+import type { ReaderInput } from './protocol.ts';
 import { readAccountList } from '../../text/account-list.ts';
 import { decodeList } from '../../text/list-table.ts';
 import { csvParser } from '../text/rows.ts';
@@ -20,7 +20,7 @@ const beginningBytes = 4_096;
  * @throws {ImportFileError}
  * @throws {ImportStopped}
  */
-export async function identifyUpload({ path, server, host, followersOnly }: ReaderJob, signal: AbortSignal): Promise<ImportFiles> {
+export async function identifyUpload({ path, server, host, followersOnly }: ReaderInput, signal: AbortSignal): Promise<ImportFiles> {
   const root = await openFolder(path, signal);
   if (root === undefined) {
     const beginning = decodeList(await buffer(createReadStream(path, { end: beginningBytes - 1 })));

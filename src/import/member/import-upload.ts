@@ -13,7 +13,7 @@ import type { ImageUploader } from '../images/intake.ts';
 import { importCheckedFiles } from '../import-network.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { identifyUpload } from './identify.ts';
-import type { GatewayCalls, ImageResult, ReaderJob, ReaderResult } from './protocol.ts';
+import type { GatewayCalls, ImageResult, ReaderInput, ReaderResult } from './protocol.ts';
 import { restrictPosts } from './restrict-posts.ts';
 import { describeIgnored, skipReasonOf } from './skip-reasons.ts';
 import { RemoteAccounts } from '../personal/remote-accounts.ts';
@@ -34,7 +34,7 @@ const phases: Readonly<Record<string, ImportPhase>> = {
  * @throws {ImportStopped}
  */
 export async function importUpload(
-  job: ReaderJob,
+  input: ReaderInput,
   gateway: GatewayCalls,
   onProgress: (progress: ImportReport['progress']) => void,
 ): Promise<ReaderResult> {
@@ -45,28 +45,28 @@ export async function importUpload(
     commands: gateway,
     clock: systemClock,
     signal,
-    namespace: job.namespace,
+    namespace: input.namespace,
     shouldSkip: () => true,
     readModels: () => gateway.waitForReadModels().then(() => database),
     readPostTimes: () => gateway.readPostTimes(),
-    openUploader: async () => (job.hasMediaStore ? createUploader(gateway, `${job.path}.image`) : undefined),
+    openUploader: async () => (input.hasMediaStore ? createUploader(gateway, `${input.path}.image`) : undefined),
     report: ({ phase, done, total }) => phases[phase] && onProgress({ phase: phases[phase], done, total }),
   } satisfies ImportContext;
 
   onProgress({ phase: 'reading', done: 0, total: 0 });
-  const request = { ...(await identifyUpload(job, signal)), author: job.handle, passwordHash: noPassword, seed: 1, inFlight };
-  const remoteAccounts = job.federates && job.server === undefined ? new RemoteAccounts(job.host) : undefined;
+  const request = { ...(await identifyUpload(input, signal)), author: input.handle, passwordHash: noPassword, seed: 1, inFlight };
+  const remoteAccounts = input.federates && input.server === undefined ? new RemoteAccounts(input.host) : undefined;
   const files = await checkFiles(request, {
     signal,
     count: () => undefined,
     remoteAccounts,
-    isClosedSite: job.isClosedSite,
+    isClosedSite: input.isClosedSite,
     skipsUnclear: true,
   });
   const skipped: ImportReport['skipped'] = {};
   for (const list of remoteAccounts?.batches() ?? [])
     if (!(await gateway.importAccountList(list))) addCount(skipped, 'accounts', list.accounts.length);
-  const posts = files.posts?.format === 'archive' ? restrictPosts(files.posts, job, systemClock.now(), skipped) : undefined;
+  const posts = files.posts?.format === 'archive' ? restrictPosts(files.posts, input, systemClock.now(), skipped) : undefined;
   const { leftOut, repeated } = await importCheckedFiles({ ...files, posts, newcomers: [] }, request, context);
   addCount(skipped, 'existing', repeated);
   for (const { what, count } of leftOut) addCount(skipped, skipReasonOf(what), count);

@@ -11,7 +11,7 @@ import type { AccountListInput } from '../../network/federation/activities/list-
 
 // The messages between a gateway and the process that reads a member's archive. That process has no connections of its own.
 
-export interface ReaderJob extends ImportOptions {
+export interface ReaderInput extends ImportOptions {
   readonly path: string;
   readonly handle: Handle;
   /** When the member signed up, in milliseconds since the epoch. */
@@ -40,7 +40,7 @@ export interface GatewayCalls extends Pick<CommandClient, 'sendAll'>, Pick<Query
 /** What the reader found out without asking the gateway. */
 export type ReaderResult = Pick<ImportReport, 'skipped' | 'narrowed' | 'ignored'>;
 
-export type ToReader = { readonly job: ReaderJob } | { readonly id: number; readonly result: unknown };
+export type ToReader = { readonly input: ReaderInput } | { readonly id: number; readonly result: unknown };
 
 export type FromReader =
   | { readonly id: number; readonly call: keyof GatewayCalls; readonly args: readonly unknown[] }

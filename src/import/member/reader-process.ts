@@ -5,9 +5,9 @@ import { ImportStopped } from '../../network/integration/import/importer.ts';
 import { lowerPriority } from '../../platform/disk/process-priority.ts';
 import { ImportFileError, ImportLimitError } from '../text/import-file-error.ts';
 import { importUpload } from './import-upload.ts';
-import type { FromReader, GatewayCalls, ReaderJob, ToReader } from './protocol.ts';
+import type { FromReader, GatewayCalls, ReaderInput, ToReader } from './protocol.ts';
 
-// The child process started by `reader.ts`. It runs one job, and is then killed.
+// The child process started by `reader.ts`. It reads one upload, and is then killed.
 
 const pending = new Map<number, (result: unknown) => void>();
 let lastId = 0;
@@ -28,20 +28,20 @@ const gateway = new Proxy({} as GatewayCalls, {
 // Ctrl-C signals the whole process group, but the gateway decides when an import ends.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => undefined);
 process.on('message', (message: ToReader) => {
-  if ('job' in message) return void run(message.job).catch(describeFailure).then(send);
+  if ('input' in message) return void run(message.input).catch(describeFailure).then(send);
   pending.get(message.id)!(message.result);
   pending.delete(message.id);
 });
 
-async function run(job: ReaderJob): Promise<FromReader> {
+async function run(input: ReaderInput): Promise<FromReader> {
   process.on('disconnect', () => {
-    rmSync(dirname(job.path), { recursive: true, force: true });
+    rmSync(dirname(input.path), { recursive: true, force: true });
     process.kill(process.pid, 'SIGKILL');
   });
   // Makes this process the OOM killer's first choice.
   await writeFile('/proc/self/oom_score_adj', '1000').catch(() => undefined);
   await lowerPriority(process.pid);
-  return importUpload(job, gateway, (progress) => send({ progress }));
+  return importUpload(input, gateway, (progress) => send({ progress }));
 }
 
 function describeFailure(error: unknown): FromReader {

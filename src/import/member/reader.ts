@@ -2,13 +2,13 @@ import { fork } from 'node:child_process';
 import { limits } from '../../config/limits.ts';
 import { ImportStopped, type ImportTask } from '../../network/integration/import/importer.ts';
 import { readerProgram } from '../reader-program.ts';
-import type { FromReader, GatewayCalls, ReaderJob, ReaderResult, ToReader } from './protocol.ts';
+import type { FromReader, GatewayCalls, ReaderInput, ReaderResult, ToReader } from './protocol.ts';
 
 /**
  * Runs the importer in a child process, so that no archive can block the gateway's event loop or exhaust its heap.
  * @throws {ImportStopped}
  */
-export async function runReader(job: ReaderJob, calls: GatewayCalls, { context, report, signal }: ImportTask): Promise<ReaderResult> {
+export async function runReader(input: ReaderInput, calls: GatewayCalls, { context, report, signal }: ImportTask): Promise<ReaderResult> {
   signal.throwIfAborted();
   const { clock } = context.services;
   // The child does not inherit our environment, which contains secrets.
@@ -48,7 +48,7 @@ export async function runReader(job: ReaderJob, calls: GatewayCalls, { context, 
           lastCall.catch(reject);
         }
       });
-      send({ job });
+      send({ input });
     });
   } finally {
     for (const cancel of timers) cancel();

@@ -1,16 +1,16 @@
 import { addCount, type ImportReport } from '../../network/integration/import/importer.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
-import type { ReaderJob } from './protocol.ts';
+import type { ReaderInput } from './protocol.ts';
 
 /** Removes future dates, and the posts that this very account has written here. Adds the removed posts to `skipped`. */
-export function restrictPosts(archive: PostsArchive, job: ReaderJob, now: number, skipped: ImportReport['skipped']): PostsArchive {
-  const isOwnExport = archive.accounts.some(({ server, formerName }) => server === job.host && formerName === job.handle);
+export function restrictPosts(archive: PostsArchive, input: ReaderInput, now: number, skipped: ImportReport['skipped']): PostsArchive {
+  const isOwnExport = archive.accounts.some(({ server, formerName }) => server === input.host && formerName === input.handle);
   const [posts, omitted]: [ArchivePost[], ArchivePost[]] = [[], [...archive.omitted]];
   for (const post of archive.posts) {
     const time = post.time!;
     // A post from before the account existed was either imported, or written on an earlier site with the same address. `withOwnPosts`
     // tells them apart.
-    const isKnown = isOwnExport && time >= job.joinedAt;
+    const isKnown = isOwnExport && time >= input.joinedAt;
     if (isKnown || time > now) {
       addCount(skipped, isKnown ? 'existing' : 'invalid');
       omitted.push(post);

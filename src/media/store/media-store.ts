@@ -66,8 +66,8 @@ export interface ByteRange {
   readonly end: number;
 }
 
-/** Marks a store as used by a long job such as a backup, which waits out an outage that an HTTP request would not. */
-export interface StoreJob {
+/** Marks a store as used by a long operation such as a backup, which waits out an outage that an HTTP request would not. */
+export interface LongOperation {
   readonly signal?: AbortSignal;
 }
 

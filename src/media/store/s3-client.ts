@@ -3,7 +3,7 @@ import { AwsClient } from 'aws4fetch';
 import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import type { Bucket } from '../../config/addresses/media-store.ts';
-import { MediaStoreUnavailable, type StoreJob } from './media-store.ts';
+import { MediaStoreUnavailable, type LongOperation } from './media-store.ts';
 
 const backoffMsMin = 100;
 const backoffMsMax = 5_000;
@@ -48,13 +48,13 @@ export class S3Failure extends MediaStoreUnavailable {
 }
 
 /** Signs requests, enforces an inactivity timeout, and retries. */
-export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bucket, clock: Clock, job?: StoreJob): S3Client {
+export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bucket, clock: Clock, operation?: LongOperation): S3Client {
   const signer = new AwsClient({ accessKeyId, secretAccessKey, region, service: 's3' });
   let wasReached = false;
 
   /** Only time spent waiting for the server counts, so our own client may read as slowly as it likes. */
   async function waitForServer<T>(connection: AbortController, step: (onProgress: () => void) => Promise<T>): Promise<T> {
-    job?.signal?.throwIfAborted();
+    operation?.signal?.throwIfAborted();
     const abort = () => connection.abort(new Error(`no response for ${limits.mediaStoreMs / 1_000} seconds`));
     let cancelTimeout = clock.after(limits.mediaStoreMs, abort);
     let isWaiting = true;
@@ -62,23 +62,23 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
       cancelTimeout();
       if (isWaiting) cancelTimeout = clock.after(limits.mediaStoreMs, abort);
     };
-    job?.signal?.addEventListener('abort', abort);
+    operation?.signal?.addEventListener('abort', abort);
     try {
       return await step(restartTimeout);
     } catch (cause) {
-      job?.signal?.throwIfAborted();
+      operation?.signal?.throwIfAborted();
       const { message, code } = ((cause as Error).cause ?? cause) as NodeJS.ErrnoException;
       throw new S3Failure(message || String(code), { isTransient: true, reason: code, cause });
     } finally {
       isWaiting = false;
       cancelTimeout();
-      job?.signal?.removeEventListener('abort', abort);
+      operation?.signal?.removeEventListener('abort', abort);
     }
   }
 
   /** A server that was never reached is probably misconfigured, and the operator should not wait minutes to learn that. */
   const retryWindowMs = ({ reason }: S3Failure): number =>
-    job && (wasReached || !/ECONNREFUSED|ENOTFOUND|CERT/.test(reason ?? '')) ? limits.mediaStoreJobRetryMs : limits.mediaStoreRetryMs;
+    operation && (wasReached || !/ECONNREFUSED|ENOTFOUND|CERT/.test(reason ?? '')) ? limits.mediaStoreJobRetryMs : limits.mediaStoreRetryMs;
 
   return {
     async send(path, request) {
@@ -109,7 +109,7 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
         } catch (error) {
           if (!(error instanceof S3Failure) || !error.isTransient) throw error;
           if (clock.monotonicMs() + backoffMs - startedAt > retryWindowMs(error)) throw error;
-          await clock.sleep(backoffMs, job?.signal);
+          await clock.sleep(backoffMs, operation?.signal);
         }
       }
     },

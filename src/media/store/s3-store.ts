@@ -12,16 +12,16 @@ import {
   type MediaKey,
   type MediaStore,
   type StoredFile,
-  type StoreJob,
+  type LongOperation,
 } from './media-store.ts';
 import { createS3Client, elementText, readText, S3Failure, type S3Request, type S3Response } from './s3-client.ts';
 import { digestOf } from '../digest.ts';
 import { detectFileType } from './file-store.ts';
 
 /** Objects in an S3 bucket. The bucket stays private, because gateways serve its files. */
-export function openS3Store(bucket: Bucket, clock: Clock, job?: StoreJob, keysPerPage = 1_000): MediaStore {
+export function openS3Store(bucket: Bucket, clock: Clock, operation?: LongOperation, keysPerPage = 1_000): MediaStore {
   const { prefix = '' } = bucket;
-  const client = createS3Client(bucket, clock, job);
+  const client = createS3Client(bucket, clock, operation);
   const pathOf = (key: MediaKey): string => `/${prefix}${checkKey(key)}`;
   const fetchText = (path: string, request?: S3Request) => client.retry(async () => readText(await client.send(path, request)));
 

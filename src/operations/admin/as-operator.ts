@@ -9,17 +9,17 @@ import { createOutboxRelay } from '../../network/model/outbox-relay.ts';
 import type { Failure } from '../../network/model/result.ts';
 import type { UserErrorCode } from '../../network/model/user-errors.ts';
 import type { Node } from '../../node/node.ts';
-import { requireReadSide } from '../jobs/job.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { waitUntilReadable } from '../jobs/wait.ts';
-import { systemStreamsOf } from '../jobs/system-streams.ts';
+import { requireReadSide } from '../common/operation.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import type { OperationContext } from '../common/context.ts';
+import { waitUntilReadable } from '../common/wait.ts';
+import { systemStreamsOf } from '../common/system-streams.ts';
 
 /**
- * Creates the caller that a job passes to use cases. It has an operator's permissions.
- * @throws {JobFailed} on a node without read models.
+ * Creates the caller that an operation passes to use cases. It has an operator's permissions.
+ * @throws {OperationFailed} on a node without read models.
  */
-export function asOperator(node: Node, context: JobContext): CommandLine {
+export function asOperator(node: Node, context: OperationContext): CommandLine {
   const { log, clock, random, logger } = node;
   const { database, caughtUp } = requireReadSide(node);
   const systemStreams = systemStreamsOf(node);
@@ -44,13 +44,13 @@ export function asOperator(node: Node, context: JobContext): CommandLine {
   };
 }
 
-/** Converts the failure of a use case to a job error. `messages` overrides the default message per error code. */
-export function toJobError({ error }: Failure, messages: Partial<Record<UserErrorCode, string>> = {}): JobFailed {
-  return new JobFailed(error.code.toUpperCase().replaceAll('-', '_'), messages[error.code] ?? messageOf(error));
+/** Converts the failure of a use case to an operation error. `messages` overrides the default message per error code. */
+export function toOperationError({ error }: Failure, messages: Partial<Record<UserErrorCode, string>> = {}): OperationFailed {
+  return new OperationFailed(error.code.toUpperCase().replaceAll('-', '_'), messages[error.code] ?? messageOf(error));
 }
 
-/** @throws {JobFailed} unless the actor accepts or rejects the command. */
-async function send(node: Node, userId: UserId, command: Command, context: JobContext): Promise<CommandResult> {
+/** @throws {OperationFailed} unless the actor accepts or rejects the command. */
+async function send(node: Node, userId: UserId, command: Command, context: OperationContext): Promise<CommandResult> {
   const { reply, commandId } = await node.commands.send(userId, command);
   switch (reply.outcome) {
     case 'accepted':
@@ -59,11 +59,11 @@ async function send(node: Node, userId: UserId, command: Command, context: JobCo
     case 'rejected':
       return { accepted: false, rejection: reply.rejection, commandId };
     case 'overloaded':
-      throw new JobFailed('OVERLOADED', 'too many commands are queued for this account, so nothing was changed: try again');
+      throw new OperationFailed('OVERLOADED', 'too many commands are queued for this account, so nothing was changed: try again');
     case 'unavailable':
-      throw new JobFailed('UNAVAILABLE', unavailableMessages[reply.reason]);
+      throw new OperationFailed('UNAVAILABLE', unavailableMessages[reply.reason]);
     case 'unknown':
-      throw new JobFailed('TIMEOUT', 'the command timed out and may or may not have been applied: it is safe to run it again');
+      throw new OperationFailed('TIMEOUT', 'the command timed out and may or may not have been applied: it is safe to run it again');
   }
 }
 

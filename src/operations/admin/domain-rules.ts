@@ -1,27 +1,27 @@
 import Papa from 'papaparse';
 import { readFile, stat } from 'node:fs/promises';
-import { optional, oneOf, booleanArg, defineJob, pathArg, textArg } from '../jobs/job.ts';
+import { optional, oneOf, booleanArg, defineOperation, pathArg, textArg } from '../common/operation.ts';
 import type { Node } from '../../node/node.ts';
 import type { RuleChange } from '../../network/federation/stores/domains/plan.ts';
 import { changeDomainRules, getDomainPolicy, type RuleChangeOutcome } from '../../network/federation/stores/domains/service.ts';
 import { readDomainList } from '../../text/domain-list.ts';
 import { severities } from '../../text/domain-rule.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import { asOperator, toJobError } from './as-operator.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import { asOperator, toOperationError } from './as-operator.ts';
 import { decodeList, describeUnclear } from '../../text/list-table.ts';
 
 const listBytesMax = 32 * 1024 * 1024;
 
-async function change(node: Node, context: JobContext, input: RuleChange & { readonly dryRun: boolean }): Promise<RuleChangeOutcome> {
+async function change(node: Node, context: OperationContext, input: RuleChange & { readonly dryRun: boolean }): Promise<RuleChangeOutcome> {
   const result = await changeDomainRules(asOperator(node, context), input);
-  if (!result.ok) throw toJobError(result);
+  if (!result.ok) throw toOperationError(result);
   return { changes: result.changes, impact: result.impact };
 }
 
-export const domainPolicyJob = defineJob('domain-policy', {}, (node, _, context) => getDomainPolicy(asOperator(node, context)));
+export const domainPolicyOperation = defineOperation('domain-policy', {}, (node, _, context) => getDomainPolicy(asOperator(node, context)));
 
-export const setDomainRuleJob = defineJob(
+export const setDomainRuleOperation = defineOperation(
   'set-domain-rule',
   {
     domain: textArg,
@@ -34,31 +34,31 @@ export const setDomainRuleJob = defineJob(
   (node, { dryRun, comment = '', ...rule }, context) => change(node, context, { set: [{ ...rule, comment }], dryRun }),
 );
 
-export const removeDomainRuleJob = defineJob(
+export const removeDomainRuleOperation = defineOperation(
   'remove-domain-rule',
   { domain: textArg, dryRun: booleanArg },
   async (node, { domain, dryRun }, context) => {
     const outcome = await change(node, context, { remove: [domain], dryRun });
     if (outcome.changes > 0) return outcome;
-    throw new JobFailed('NOT_FOUND', `${JSON.stringify(domain)} has no rule of its own: see "starling federation rules"`);
+    throw new OperationFailed('NOT_FOUND', `${JSON.stringify(domain)} has no rule of its own: see "starling federation rules"`);
   },
 );
 
-export const allowListJob = defineJob('allowlist', { allowList: booleanArg, dryRun: booleanArg }, (node, input, context) =>
+export const allowListOperation = defineOperation('allowlist', { allowList: booleanArg, dryRun: booleanArg }, (node, input, context) =>
   change(node, context, input),
 );
 
-export const importDomainRulesJob = defineJob(
+export const importDomainRulesOperation = defineOperation(
   'import-domain-rules',
   { file: pathArg, severity: optional(oneOf(severities)), dryRun: booleanArg },
   async (node, { file, severity: defaultSeverity, dryRun }, context) => {
     const { rules, skipped, unusedColumns, unclear } = readDomainList(await readList(file), Papa);
-    if (unclear) throw new JobFailed('BAD_FILE', `${file}:${unclear.line}: ${describeUnclear(unclear.column)}`);
+    if (unclear) throw new OperationFailed('BAD_FILE', `${file}:${unclear.line}: ${describeUnclear(unclear.column)}`);
     if (rules.length === 0)
-      throw new JobFailed('BAD_FILE', `${file} contains no domains: use Mastodon's CSV format, or one domain on each line`);
+      throw new OperationFailed('BAD_FILE', `${file} contains no domains: use Mastodon's CSV format, or one domain on each line`);
     const set = rules.map(({ severity = defaultSeverity, ...rule }) => {
       if (severity) return { ...rule, severity };
-      throw new JobFailed('BAD_FILE', `${file} does not say what to do with ${rule.domain}: add --severity suspend, limit or allow`);
+      throw new OperationFailed('BAD_FILE', `${file} does not say what to do with ${rule.domain}: add --severity suspend, limit or allow`);
     });
     const outcome = await change(node, context, { set, keepExisting: true, dryRun });
     return { ...outcome, covered: set.length - outcome.changes, skipped, ...(unusedColumns.length > 0 && { unusedColumns }) };
@@ -70,7 +70,7 @@ async function readList(file: string): Promise<string> {
     const found = await stat(file);
     if (found.isFile() && found.size <= listBytesMax) return decodeList(await readFile(file));
   } catch (error) {
-    throw new JobFailed('BAD_FILE', `the server cannot read the list: ${(error as Error).message}`);
+    throw new OperationFailed('BAD_FILE', `the server cannot read the list: ${(error as Error).message}`);
   }
-  throw new JobFailed('BAD_FILE', `${file} must be a regular file of at most ${listBytesMax / 1024 ** 2} MiB`);
+  throw new OperationFailed('BAD_FILE', `${file} must be a regular file of at most ${listBytesMax / 1024 ** 2} MiB`);
 }

@@ -5,13 +5,13 @@ import { storeAt } from '../../media/storage.ts';
 import { createAbout } from '../../network/instance/about/about.ts';
 import { features } from '../../network/registry.ts';
 import { exportAccount } from '../../network/integration/export/service.ts';
-import { waitUntilReadable } from '../jobs/wait.ts';
-import { handleArg, pathArg, textArg, defineJob, optional, requireReadSide } from '../jobs/job.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { waitUntilReadable } from '../common/wait.ts';
+import { handleArg, pathArg, textArg, defineOperation, optional, requireReadSide } from '../common/operation.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { readNumericIds } from '../../network/instance/rewinds/setting.ts';
 import { readIsClosedSite } from '../../network/instance/members-only/setting.ts';
 
-export const exportJob = defineJob(
+export const exportOperation = defineOperation(
   'export-user',
   { handle: handleArg, file: pathArg, publicUrl: optional(textArg) },
   async (node, { handle, file, publicUrl = node.publicUrl ?? node.url ?? 'http://localhost:8080' }, context) => {
@@ -22,10 +22,10 @@ export const exportJob = defineJob(
     const ports = { database, logId: node.log.id, numericIds, about: createAbout(node), features, store, publicUrl };
     const archive = await exportAccount({ ...ports, isClosedSite: await readIsClosedSite(node) }, userIdOf(handle, node.log.namespace));
     if (archive === undefined)
-      throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
+      throw new OperationFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
     const opened = await open(file, 'wx', 0o600).catch((cause: NodeJS.ErrnoException) => {
       const reason = cause.code === 'EEXIST' ? 'already exists' : `cannot be written by Starling (${cause.code})`;
-      throw new JobFailed('EXPORT_FILE', `${file} ${reason}: choose another file`, { cause });
+      throw new OperationFailed('EXPORT_FILE', `${file} ${reason}: choose another file`, { cause });
     });
     try {
       await pipeline(archive.open(), opened.createWriteStream(), { signal: context.signal });

@@ -1,16 +1,16 @@
 import { requirement } from '../../network/extension/rule/requirement.ts';
 import { dropExtensionTables } from '../../network/extension/tables/schemas.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import { defineJob, requireReadSide } from '../jobs/job.ts';
-import { systemStreamsOf } from '../jobs/system-streams.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import { defineOperation, requireReadSide } from '../common/operation.ts';
+import { systemStreamsOf } from '../common/system-streams.ts';
 
-export const removeExtensionJob = defineJob('remove-extension', {}, async (node) => {
+export const removeExtensionOperation = defineOperation('remove-extension', {}, async (node) => {
   const { membership } = node;
   const { database } = requireReadSide(node);
   // A node that has the module would recreate the tables, and go on applying the rule.
   const names = membership.members().flatMap(({ id, name = id, extension }) => (extension === undefined ? [] : [name]));
   if (names.length > 0)
-    throw new JobFailed(
+    throw new OperationFailed(
       'EXTENSION_IN_USE',
       `the extension is running on ${names.join(', ')}: stop Starling there, or restart it without --extension`,
     );

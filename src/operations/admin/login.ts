@@ -1,22 +1,24 @@
 import { unlockLogins } from '../../network/moderation/administration/service/accounts.ts';
 import { giveResetLink } from '../../network/moderation/administration/service/reset-links.ts';
-import { asOperator, toJobError } from './as-operator.ts';
-import { handleArg, textArg, defineJob, optional } from '../jobs/job.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { asOperator, toOperationError } from './as-operator.ts';
+import { handleArg, textArg, defineOperation, optional } from '../common/operation.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 
-export const resetLinkJob = defineJob(
+export const resetLinkOperation = defineOperation(
   'reset-link',
   { handle: handleArg, publicUrl: optional(textArg) },
   async (node, { handle, publicUrl = node.publicUrl ?? node.url }, context) => {
     if (publicUrl === undefined)
-      throw new JobFailed('URL_UNKNOWN', 'this node has no gateway, so the URL of the site is unknown: pass it with --public-url');
+      throw new OperationFailed('URL_UNKNOWN', 'this node has no gateway, so the URL of the site is unknown: pass it with --public-url');
     const result = await giveResetLink(asOperator(node, context), { handle, publicUrl });
     if (result.ok) return { handle, id: result.userId, url: result.url, expiresAt: new Date(result.expiresAt).toISOString() };
     if (result.error.code === 'user-not-found' || result.error.code === 'account-deleted')
-      throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
-    throw toJobError(result, { 'account-suspended': `${handle} is suspended: run "starling user restore ${handle}" first` });
+      throw new OperationFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
+    throw toOperationError(result, { 'account-suspended': `${handle} is suspended: run "starling user restore ${handle}" first` });
   },
 );
 
 /** In the result, `anybody` is false only if it is certain that no user was locked out. */
-export const unlockJob = defineJob('unlock', {}, async (node, _, context) => ({ anybody: await unlockLogins(asOperator(node, context)) }));
+export const unlockOperation = defineOperation('unlock', {}, async (node, _, context) => ({
+  anybody: await unlockLogins(asOperator(node, context)),
+}));

@@ -1,20 +1,20 @@
 import { appointments } from '../../network/identity/roles/appointments.ts';
 import { appointOperator, removeOperator } from '../../network/identity/setup/operators.ts';
 import { findAccount, findAccountByHandle } from '../../network/moderation/decisions/accounts.ts';
-import { booleanArg, defineJob, handleArg, requireReadSide } from '../jobs/job.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import { waitUntilReadable } from '../jobs/wait.ts';
+import { booleanArg, defineOperation, handleArg, requireReadSide } from '../common/operation.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import { waitUntilReadable } from '../common/wait.ts';
 import { asOperator } from './as-operator.ts';
 import { findExternalIds } from '../../network/identity/external-users/queries.ts';
 
-export const listOperatorsJob = defineJob('list-operators', {}, async (node, _, context) => {
+export const listOperatorsOperation = defineOperation('list-operators', {}, async (node, _, context) => {
   const { value: operatorIds } = await appointments.read(node.log);
   await waitUntilReadable(node, context);
   const accounts = await Promise.all(operatorIds.map((id) => findAccount(requireReadSide(node).database, id)));
   return { operators: accounts.flatMap((account) => (account && !account.deleted ? account.handle : [])).toSorted() };
 });
 
-export const setOperatorJob = defineJob(
+export const setOperatorOperation = defineOperation(
   'set-operator',
   { handle: handleArg, remove: booleanArg },
   async (node, { handle, remove }, context) => {
@@ -22,11 +22,14 @@ export const setOperatorJob = defineJob(
     await caller.waitForLogTail();
     const account = await findAccountByHandle(caller.services, handle);
     if (account === undefined || account.deleted)
-      throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
+      throw new OperationFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
     if (account.suspended && !remove)
-      throw new JobFailed('ACCOUNT_SUSPENDED', `${handle} is suspended: run "starling user restore ${handle}" first`);
+      throw new OperationFailed('ACCOUNT_SUSPENDED', `${handle} is suspended: run "starling user restore ${handle}" first`);
     if (remove && !(await appointments.read(node.log)).value.includes(account.id))
-      throw new JobFailed('UNCHANGED', `${handle} has no stored operator role: if --operators lists them, change that setting and restart`);
+      throw new OperationFailed(
+        'UNCHANGED',
+        `${handle} has no stored operator role: if --operators lists them, change that setting and restart`,
+      );
 
     await (remove ? removeOperator(caller, account.id) : appointOperator(caller.services.systemStreams, account.id));
     await caller.waitForLogTail();

@@ -1,12 +1,12 @@
 import { discardPushes } from '../../network/feeds/web-push/queue.ts';
 import { discardMails } from '../../network/instance/mail/queue.ts';
 import { isOutboundBlocked, outboundBlock } from '../../network/instance/outbound/gate.ts';
-import { defineJob, requireReadSide } from '../jobs/job.ts';
-import { systemStreamsOf } from '../jobs/system-streams.ts';
+import { defineOperation, requireReadSide } from '../common/operation.ts';
+import { systemStreamsOf } from '../common/system-streams.ts';
 import { applyMoveMarker, removeMoveMarker } from '../move/marker.ts';
 
 /** The webhook's checkpoint stays, because its receiver needs every event to remain consistent with the site. */
-export const allowOutboundJob = defineJob('allow-outbound', {}, async (node) => {
+export const allowOutboundOperation = defineOperation('allow-outbound', {}, async (node) => {
   const { log } = node;
   const { database } = requireReadSide(node);
   // The source of a move may not have been started since.

@@ -1,6 +1,6 @@
 import { setRegistrationMode, getRegistrationMode } from '../../network/identity/registration/service/mode.ts';
 import { registrationModes } from '../../network/identity/registration/mode-cache.ts';
-import { booleanArg, oneOf, integerArg, textArg, defineJob, optional } from '../jobs/job.ts';
+import { booleanArg, oneOf, integerArg, textArg, defineOperation, optional } from '../common/operation.ts';
 import { limits } from '../../config/limits.ts';
 import { invitationUrl } from '../../network/identity/registration/invitations/codes.ts';
 import {
@@ -10,10 +10,10 @@ import {
   revokeInvitation,
 } from '../../network/identity/registration/service/invitations.ts';
 import { asOperator } from './as-operator.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 
-export const createInvitationJob = defineJob(
+export const createInvitationOperation = defineOperation(
   'create-invitation',
   {
     uses: integerArg(1, 1, limits.invitationUsesMax),
@@ -23,26 +23,29 @@ export const createInvitationJob = defineJob(
   },
   async (node, { uses, days, note = '', publicUrl = node.publicUrl ?? node.url }, context) => {
     if (publicUrl === undefined)
-      throw new JobFailed('URL_UNKNOWN', 'this node has no gateway, so the URL of the site is unknown: pass it with --public-url');
+      throw new OperationFailed('URL_UNKNOWN', 'this node has no gateway, so the URL of the site is unknown: pass it with --public-url');
     const caller = asOperator(node, context);
     const invitation = await invite(caller, { uses, days, note: sanitizeLine(note) });
     return { code: invitation.code, url: invitationUrl(invitation, publicUrl), isClosed: (await getRegistrationMode(caller)) === 'CLOSED' };
   },
 );
 
-export const listInvitationsJob = defineJob('list-invitations', {}, async (node, _, context) => {
+export const listInvitationsOperation = defineOperation('list-invitations', {}, async (node, _, context) => {
   const caller = asOperator(node, context);
   const found = await listOpenInvitations(caller);
   const handles = await listIssuerHandles(caller, found);
   return { invitations: found.map(({ issuerId: _id, ...invitation }, index) => ({ ...invitation, createdBy: handles[index] ?? null })) };
 });
 
-export const revokeInvitationJob = defineJob('end-invitation', { code: textArg }, async (node, { code }, context) => {
+export const revokeInvitationOperation = defineOperation('end-invitation', { code: textArg }, async (node, { code }, context) => {
   if (await revokeInvitation(asOperator(node, context), code)) return {};
-  throw new JobFailed('INVITATION_NOT_FOUND', 'there is no such invitation: run "starling invitation list" to see the open invitations');
+  throw new OperationFailed(
+    'INVITATION_NOT_FOUND',
+    'there is no such invitation: run "starling invitation list" to see the open invitations',
+  );
 });
 
-export const registrationJob = defineJob(
+export const registrationOperation = defineOperation(
   'registration',
   { open: booleanArg, way: optional(oneOf(registrationModes)) },
   async (node, { open, way }, context) => {

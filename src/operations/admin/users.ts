@@ -12,10 +12,10 @@ import {
   suspendAccount,
   type AccountResult,
 } from '../../network/moderation/administration/service/accounts.ts';
-import { asOperator, toJobError } from './as-operator.ts';
-import { handleArg, integerArg, booleanArg, textArg, defineJob, optional, accountArg } from '../jobs/job.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import type { JobName } from '../control/protocol.ts';
+import { asOperator, toOperationError } from './as-operator.ts';
+import { handleArg, integerArg, booleanArg, textArg, defineOperation, optional, accountArg } from '../common/operation.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import type { OperationName } from '../control/protocol.ts';
 import { hint } from '../../text/spelling-hint.ts';
 import { isRemoteHandle } from '../../text/addresses.ts';
 import { serverKeySetting } from '../../network/federation/server/setting.ts';
@@ -23,7 +23,7 @@ import { serverKeySetting } from '../../network/federation/server/setting.ts';
 export const defaultPageSize = 100;
 export const pageSizeMax = 10_000;
 
-export const listUsersJob = defineJob(
+export const listUsersOperation = defineOperation(
   'list-users',
   {
     prefix: optional(textArg),
@@ -36,21 +36,21 @@ export const listUsersJob = defineJob(
     listAccounts(asOperator(node, context), { prefix, onlySuspended: suspended, newest, after, count }),
 );
 
-export const createUserJob = defineJob(
+export const createUserOperation = defineOperation(
   'create-user',
   { handle: handleArg, name: optional(textArg), password: textArg },
   (node, input, context) =>
     changeAccount(asOperator(node, context), input.handle, (caller) => createAccount(caller, input).catch(rethrowAsInvalidName)),
 );
 
-export const passwordJob = defineJob(
+export const passwordOperation = defineOperation(
   'password',
   { handle: handleArg, password: textArg, endOtherWays: optional(booleanArg) },
   (node, { handle, password, endOtherWays: revokeOtherMethods = false }, context) =>
     changeAccount(asOperator(node, context), handle, (caller) => setAccountPassword(caller, { handle, password, revokeOtherMethods })),
 );
 
-export const exemptJob = defineJob('exempt-user', { handle: accountArg, remove: booleanArg }, async (node, input, context) => {
+export const exemptOperation = defineOperation('exempt-user', { handle: accountArg, remove: booleanArg }, async (node, input, context) => {
   const user = await changeAccount(asOperator(node, context), input.handle, (caller, handle) =>
     setRateLimitExemption(caller, handle, !input.remove),
   );
@@ -58,38 +58,38 @@ export const exemptJob = defineJob('exempt-user', { handle: accountArg, remove: 
 });
 
 /** The result has `announced` if the account is a member's, and the site federates or has done so. */
-export const suspendJob = defineJob('suspend-user', { handle: accountArg }, async (node, { handle }, context) => {
+export const suspendOperation = defineOperation('suspend-user', { handle: accountArg }, async (node, { handle }, context) => {
   const caller = asOperator(node, context);
   const announced = !isRemoteHandle(handle) && Boolean((await serverKeySetting.read(node.log)).value);
   return { ...(await changeAccount(caller, handle, suspendAccount, 'is already suspended')), ...(announced && { announced }) };
 });
 
-export const restoreJob = defineAccountJob('restore-user', restoreAccount, 'is not suspended');
+export const restoreOperation = defineAccountOperation('restore-user', restoreAccount, 'is not suspended');
 
-export const deleteUserJob = defineAccountJob('delete-user', deleteAnyAccount, 'is already deleted');
+export const deleteUserOperation = defineAccountOperation('delete-user', deleteAnyAccount, 'is already deleted');
 
 type AccountUseCase = (caller: CommandLine, handle: Handle) => Promise<AccountResult>;
 
-function defineAccountJob(name: JobName, useCase: AccountUseCase, unchangedMessage: string) {
-  return defineJob(name, { handle: accountArg }, (node, { handle }, context) =>
+function defineAccountOperation(name: OperationName, useCase: AccountUseCase, unchangedMessage: string) {
+  return defineOperation(name, { handle: accountArg }, (node, { handle }, context) =>
     changeAccount(asOperator(node, context), handle, useCase, unchangedMessage),
   );
 }
 
-/** If `unchangedMessage` is set, the job fails with it when there was nothing to change. */
+/** If `unchangedMessage` is set, the operation fails with it when there was nothing to change. */
 async function changeAccount(caller: CommandLine, handle: Handle, useCase: AccountUseCase, unchangedMessage?: string) {
   const result = await useCase(caller, handle);
-  if (!result.ok) throw result.error.code === 'user-not-found' ? await missingAccountError(caller, handle) : toJobError(result);
-  if (!result.changed && unchangedMessage !== undefined) throw new JobFailed('UNCHANGED', `${handle} ${unchangedMessage}`);
+  if (!result.ok) throw result.error.code === 'user-not-found' ? await missingAccountError(caller, handle) : toOperationError(result);
+  if (!result.changed && unchangedMessage !== undefined) throw new OperationFailed('UNCHANGED', `${handle} ${unchangedMessage}`);
   return { handle, id: result.userId };
 }
 
-async function missingAccountError(caller: CommandLine, handle: Handle): Promise<JobFailed> {
+async function missingAccountError(caller: CommandLine, handle: Handle): Promise<OperationFailed> {
   const explanation = await explainMissingAccount(caller, handle);
-  if (explanation === 'deleted') return new JobFailed('USER_DELETED', `the account ${handle} has been permanently deleted`);
-  return new JobFailed('USER_NOT_FOUND', `there is no user "${handle}"${hint(handle, explanation)}`);
+  if (explanation === 'deleted') return new OperationFailed('USER_DELETED', `the account ${handle} has been permanently deleted`);
+  return new OperationFailed('USER_NOT_FOUND', `there is no user "${handle}"${hint(handle, explanation)}`);
 }
 
 function rethrowAsInvalidName(error: Error): never {
-  throw hasCode(error, 'BAD_USER_INPUT') ? new JobFailed('NAME_INVALID', error.message) : error;
+  throw hasCode(error, 'BAD_USER_INPUT') ? new OperationFailed('NAME_INVALID', error.message) : error;
 }

@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import { constants, createGzip, gunzipSync } from 'node:zlib';
 import { Header } from 'tar';
 import type { PauseIfDue } from '../../platform/throttle.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { manifestName } from './manifest.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 
@@ -36,7 +36,7 @@ export interface Files {
 /**
  * Packs the files, followed by `more` and `optional`, into a `.tar.gz` that only its owner can read. The archive is synced and then created
  * atomically. `packInBackground` runs `packFiles` in another process.
- * @throws {JobFailed} if `target` exists and `replace` is false.
+ * @throws {OperationFailed} if `target` exists and `replace` is false.
  */
 export async function pack(
   folder: string,
@@ -127,13 +127,13 @@ async function* generateTarBlocks(folder: string, entries: Iterable<Entry> | Asy
 export function refuseToReplace(target: string): (cause: unknown) => never {
   return (cause) => {
     if ((cause as NodeJS.ErrnoException).code !== 'EEXIST') throw cause;
-    throw new JobFailed('FILE_EXISTS', `${target} already exists: choose another name, or replace it with --force`, { cause });
+    throw new OperationFailed('FILE_EXISTS', `${target} already exists: choose another name, or replace it with --force`, { cause });
   };
 }
 
 /**
  * `--force` only replaces backups. This protects a log, a device or another file that was named by mistake.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 export async function assertReplaceable(target: string): Promise<void> {
   const found = await stat(target).catch((cause: NodeJS.ErrnoException) => {
@@ -141,7 +141,7 @@ export async function assertReplaceable(target: string): Promise<void> {
     throw cause;
   });
   if (found === undefined || (found.isFile() && (found.size === 0 || (await looksLikeBackup(target))))) return;
-  throw new JobFailed(
+  throw new OperationFailed(
     'NOT_A_BACKUP',
     `${target} exists and is not a backup, so it will not be replaced: choose another name, or remove the file`,
   );

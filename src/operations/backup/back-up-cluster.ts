@@ -7,8 +7,8 @@ import { fullSpeed } from '../../platform/throttle.ts';
 import { compareSchemaVersion, type StateTableSql } from '../../projections/migrate-schema.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { configuredLog, openLogToRead, type LogPorts } from '../log-copy/log-address.ts';
 import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
 import { createBackup, type BackupOptions, type CreatedBackup } from './create-backup.ts';
@@ -16,14 +16,14 @@ import { createBackup, type BackupOptions, type CreatedBackup } from './create-b
 /**
  * Backs up a cluster through its servers, whether or not its nodes are running. It does not start a temporary node, which would answer a
  * wrong setting by creating an empty log, or by recording the loss of the database in the real one.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  * @throws {LogUnavailable}
  */
 export async function backUpCluster(
   config: Config & { readonly databaseUrl: string },
   options: BackupOptions,
   ports: LogPorts,
-  job: JobContext,
+  operation: OperationContext,
 ): Promise<CreatedBackup> {
   const { projections, stateTableSql = [] } = await loadNetwork(config);
   const stack = createShutdownStack(ports.logger);
@@ -34,7 +34,7 @@ export async function backUpCluster(
     stack.push('database', () => database.close());
     await requireDatabaseOf(log, database, stateTableSql);
     const parts = { log, embeddedLog: undefined, database, projections, media: config.media, siteKeySource: config.siteKey };
-    return await createBackup({ ...ports, ...parts, throttle: fullSpeed, metrics: createMetrics() }, options, job);
+    return await createBackup({ ...ports, ...parts, throttle: fullSpeed, metrics: createMetrics() }, options, operation);
   } finally {
     await stack.stop();
   }
@@ -42,14 +42,14 @@ export async function backUpCluster(
 
 async function requireDatabaseOf(log: EventLog, database: Database, stateTableSql: readonly StateTableSql[]): Promise<void> {
   if ((await readDatabaseLogId(database)) !== log.id)
-    throw new JobFailed(
+    throw new OperationFailed(
       'BACKUP_REFUSED',
       "DATABASE_URL is not the database of this event log: use the same DATABASE_URL, STARLING_SPACE and servers as the cluster's gateways",
     );
   // Another version has other state tables, and would leave some out.
   const version = await compareSchemaVersion(database, stateTableSql);
   if (version === 'same') return;
-  throw new JobFailed(
+  throw new OperationFailed(
     'BACKUP_REFUSED',
     version === 'newer'
       ? 'a newer version of Starling has run on this cluster: back it up with that version'

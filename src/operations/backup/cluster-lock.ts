@@ -1,8 +1,8 @@
 import type { Clock } from '../../platform/clock.ts';
 import { DatabaseUnavailable, type Database, type Queryable } from '../../projections/postgres/database.ts';
 import { isReplayLockedSql } from '../../projections/runner/checkpoints.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 
 // In a cluster, backups, erasures and restores run on different machines, so they exclude each other through PostgreSQL. A backup takes
 // `backupLock` and then looks for `replayLock`, which an erasure holds. An erasure looks for `backupLock` after it has taken `replayLock`. At
@@ -20,27 +20,27 @@ interface Ports {
 type LockedWork<T> = (assertLockHeld: () => Promise<void>) => Promise<T>;
 
 /** Waits until no erasure or replay is running, and makes erasures wait for `work`. Several backups can run at once. */
-export async function withBackupLock<T>({ database, clock }: Ports, job: JobContext, work: LockedWork<T>): Promise<T> {
+export async function withBackupLock<T>({ database, clock }: Ports, operation: OperationContext, work: LockedWork<T>): Promise<T> {
   for (;;) {
     const finished = await database.transaction({ noTimeout: true }, async (db) => {
       const isFree = (await holds(db, `pg_try_advisory_xact_lock_shared(${backupLock})`)) && !(await holds(db, isReplayLockedSql));
       return isFree ? { result: await whileLocked(db, work) } : undefined;
     });
     if (finished) return finished.result;
-    await waitFor('erasure or replay', clock, job);
+    await waitFor('erasure or replay', clock, operation);
   }
 }
 
 /** The caller must hold `replayLock`, which keeps further backups from starting. */
-export async function waitForBackups({ database, clock }: Ports, job: JobContext): Promise<void> {
-  while (!(await holds(database, `pg_try_advisory_xact_lock(${backupLock})`))) await waitFor('backup', clock, job);
+export async function waitForBackups({ database, clock }: Ports, operation: OperationContext): Promise<void> {
+  while (!(await holds(database, `pg_try_advisory_xact_lock(${backupLock})`))) await waitFor('backup', clock, operation);
 }
 
-/** @throws {JobFailed} if another restore or a backup is using the database. */
+/** @throws {OperationFailed} if another restore or a backup is using the database. */
 export function withRestoreLock<T>(database: Database, work: LockedWork<T>): Promise<T> {
   return database.transaction({ noTimeout: true }, async (db) => {
     if (await holds(db, `pg_try_advisory_xact_lock(${backupLock})`)) return whileLocked(db, work);
-    throw new JobFailed('RESTORE_REFUSED', 'another restore or a backup is using DATABASE_URL: wait for it to finish');
+    throw new OperationFailed('RESTORE_REFUSED', 'another restore or a backup is using DATABASE_URL: wait for it to finish');
   });
 }
 
@@ -58,7 +58,7 @@ async function whileLocked<T>(db: Queryable, work: LockedWork<T>): Promise<T> {
   });
 }
 
-async function waitFor(other: string, clock: Clock, { signal, report }: JobContext): Promise<void> {
+async function waitFor(other: string, clock: Clock, { signal, report }: OperationContext): Promise<void> {
   report({ phase: `waiting for the running ${other}`, done: 0, total: 0, unit: 'jobs' });
   await clock.sleep(pollMs, signal);
   signal.throwIfAborted();

@@ -4,8 +4,8 @@ import type { LogId } from '../../events/ids.ts';
 import { UnfinishedCopy } from '../../events/log-descriptor.ts';
 import { readSiteKey, siteKeyFile } from '../../platform/disk/site-key-file.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { configuredLog, formatLogAddress, openLogToRead, type LogAddress, type LogPorts } from '../log-copy/log-address.ts';
 import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
 import { findNodes } from '../move/require-stopped.ts';
@@ -16,13 +16,13 @@ const orDirectory = 'To restore into a data directory instead, add --data DIRECT
 
 /**
  * Accepts a cluster that is empty, or contains an interrupted restore.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
-export async function requireEmptyCluster(config: Config, database: Database, ports: LogPorts, job: JobContext): Promise<void> {
+export async function requireEmptyCluster(config: Config, database: Database, ports: LogPorts, operation: OperationContext): Promise<void> {
   const address = configuredLog(config);
   const { natsUrl: servers, natsFiles: files, space = 'starling' } = config;
   // A node that has outlived its NATS servers reconnects to the new ones, and would append to the restored log.
-  const nodes = servers ? await findNodes({ servers, files, space }, { ports, job }) : [];
+  const nodes = servers ? await findNodes({ servers, files, space }, { ports, operation }) : [];
   if (nodes.length > 0)
     refuse(`Starling is running on ${formatLogAddress(address)} (${nodes.join(', ')}): stop every node first. ${orDirectory}`);
   const unfinishedId = await requireNoLog(address, ports);
@@ -55,7 +55,7 @@ export function refuseOtherLog(address: LogAddress): never {
 
 /**
  * A cluster keeps its media store and site key in its settings, so the restore cannot create them.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 export async function requireSettings(config: Config, { pictures }: Manifest, folder: string): Promise<void> {
   const [saved, given] = await Promise.all([readSiteKey({ directory: folder }), readSiteKey(config.siteKey)]);
@@ -67,5 +67,5 @@ export async function requireSettings(config: Config, { pictures }: Manifest, fo
 }
 
 export function refuse(reason: string): never {
-  throw new JobFailed('RESTORE_REFUSED', reason);
+  throw new OperationFailed('RESTORE_REFUSED', reason);
 }

@@ -11,9 +11,9 @@ import { exists } from '../../platform/disk/exists.ts';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { createPauser } from '../../platform/throttle.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import { withoutErasure } from '../jobs/log-file-lock.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import { withoutErasure } from '../common/log-file-lock.ts';
 import { assertReplaceable, tempArchivePath, pack, refuseToReplace } from './archive.ts';
 import { withBackupLock } from './cluster-lock.ts';
 import { describeCopy } from './describe-copy.ts';
@@ -48,9 +48,9 @@ export interface CreatedBackup extends Manifest {
 
 /**
  * Backs up a running system. Sessions and read models are saved before the log, so that it contains everything that they refer to.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
-export async function createBackup(source: BackupSource, options: BackupOptions, context: JobContext): Promise<CreatedBackup> {
+export async function createBackup(source: BackupSource, options: BackupOptions, context: OperationContext): Promise<CreatedBackup> {
   const { file, force } = options;
   if (force) await assertReplaceable(file);
   else if (await exists(file)) refuseToReplace(file)({ code: 'EEXIST' });
@@ -60,7 +60,7 @@ export async function createBackup(source: BackupSource, options: BackupOptions,
   return running.catch((cause: unknown) => {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;
     const advice = 'make the media store available, set its location with STARLING_MEDIA, or skip images with --without-media';
-    throw new JobFailed(cause.code, `cannot back up the images (${cause.message}): ${advice}`, { cause });
+    throw new OperationFailed(cause.code, `cannot back up the images (${cause.message}): ${advice}`, { cause });
   });
 }
 
@@ -68,7 +68,7 @@ async function save(
   source: BackupSource,
   folder: string,
   { file, force: replace, withoutMedia, withoutReadModels }: BackupOptions,
-  context: JobContext,
+  context: OperationContext,
   confirm: (() => Promise<void>) | undefined,
 ): Promise<CreatedBackup> {
   const { log, database, throttle, clock } = source;
@@ -150,7 +150,12 @@ async function save(
  * Saves the rows of uploads. The files are read later, while they are packed.
  * @throws {MediaStoreUnavailable}
  */
-async function collectImages({ database, clock }: BackupSource, media: StoreAddress | undefined, folder: string, context: JobContext) {
+async function collectImages(
+  { database, clock }: BackupSource,
+  media: StoreAddress | undefined,
+  folder: string,
+  context: OperationContext,
+) {
   const listed = media && (await listImageIds(media, clock, context.signal));
   const { rows, unlisted } = await saveUploads(database, join(folder, savedSessionsName), listed);
   if (!media || !listed) return { rows, pictures: 0, lacking: 0, more: undefined };

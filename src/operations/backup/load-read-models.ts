@@ -7,7 +7,7 @@ import { DatabaseUnavailable, type Database } from '../../projections/postgres/d
 import { isRequired, type Projection } from '../../projections/projection.ts';
 import { ensureLive, type Checkpoint } from '../../projections/runner/checkpoints.ts';
 import { snapshotFolder } from '../../projections/snapshot/format.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { OperationContext } from '../common/context.ts';
 import { assignReadModels, type CheckedSnapshots } from './saved-read-models.ts';
 
 interface LoadPorts {
@@ -17,7 +17,7 @@ interface LoadPorts {
   readonly log: EventLog;
   readonly logId: LogId;
   readonly clock: Clock;
-  readonly job: JobContext;
+  readonly operation: OperationContext;
 }
 
 /**
@@ -26,7 +26,7 @@ interface LoadPorts {
  * @throws {DatabaseUnavailable}
  */
 export async function loadReadModels(unpacked: string, snapshots: CheckedSnapshots, ports: LoadPorts): Promise<CheckedSnapshots> {
-  const { database, projections, logId, job } = ports;
+  const { database, projections, logId, operation } = ports;
   for (const projection of projections.filter(isRequired)) await ensureLive(database, projection, logId);
   await assignReadModels(unpacked, snapshots, logId);
   const [usable, skipped] = [new Map(snapshots.usable), [...snapshots.skipped]];
@@ -36,7 +36,7 @@ export async function loadReadModels(unpacked: string, snapshots: CheckedSnapsho
       if (projection === undefined) throw new Error('STARLING_EXTENSION is not set');
       await load(join(unpacked, snapshotFolder), projection, ports);
     } catch (cause) {
-      job.signal.throwIfAborted();
+      operation.signal.throwIfAborted();
       if (cause instanceof DatabaseUnavailable) throw cause;
       usable.delete(name);
       skipped.push({ name, reason: (cause as Error).message });
@@ -45,7 +45,7 @@ export async function loadReadModels(unpacked: string, snapshots: CheckedSnapsho
   return { usable, skipped };
 }
 
-async function load(folder: string, projection: Projection, { database, log, logId, clock, job }: LoadPorts): Promise<void> {
+async function load(folder: string, projection: Projection, { database, log, logId, clock, operation }: LoadPorts): Promise<void> {
   await ensureLive(database, projection, logId);
   // No node is running, so the schema is claimed without a lease. An interrupted restore may have filled it already.
   const [claimed] = await database.query<Checkpoint>({
@@ -59,7 +59,7 @@ async function load(folder: string, projection: Projection, { database, log, log
     log: { ...log, id: logId, commitAt: (position) => log.commitAt({ ...position, logId: log.id }) },
     database,
     clock,
-    signal: job.signal,
-    report: (progress) => job.report({ ...progress, phase: `${projection.name}: ${progress.phase}` }),
+    signal: operation.signal,
+    report: (progress) => operation.report({ ...progress, phase: `${projection.name}: ${progress.phase}` }),
   });
 }

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 
 export const manifestName = 'manifest.json';
 
@@ -51,7 +51,7 @@ export async function createManifest(
 
 /**
  * Reads the manifest of an unpacked backup and checks the essential files against it.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 export async function verifyManifest(folder: string, expected: readonly string[]): Promise<Manifest> {
   const text = await readFile(join(folder, manifestName), 'utf8').catch(() => undefined);
@@ -64,7 +64,7 @@ export async function verifyManifest(folder: string, expected: readonly string[]
   }
   if (typeof manifest?.format !== 'number') throw damagedBackupError('its manifest cannot be read');
   if (manifest.format > backupFormat)
-    throw new JobFailed(
+    throw new OperationFailed(
       'BACKUP_NEWER',
       `the backup has format ${manifest.format}, but this version supports formats up to ${backupFormat}: restore it with a newer version of Starling`,
     );
@@ -89,8 +89,8 @@ export async function findFileProblem(folder: string, { files }: Manifest, names
   return undefined;
 }
 
-export function damagedBackupError(reason: string, cause?: unknown): JobFailed {
-  return new JobFailed('BACKUP_DAMAGED', `the file is damaged or is not a Starling backup: ${reason}`, { cause });
+export function damagedBackupError(reason: string, cause?: unknown): OperationFailed {
+  return new OperationFailed('BACKUP_DAMAGED', `the file is damaged or is not a Starling backup: ${reason}`, { cause });
 }
 
 export async function digest(file: string, pauseIfDue?: PauseIfDue): Promise<{ bytes: number; sha256: string }> {

@@ -2,11 +2,11 @@ import { pauseSweeper } from '../../network/instance/media/uploads.ts';
 import { rewinds } from '../../network/instance/rewinds/setting.ts';
 import { stateTables } from '../../network/state-tables.ts';
 import { assertSameHistory } from '../../projections/runner/checkpoints.ts';
-import { defineJob, requireReadSide } from '../jobs/job.ts';
-import { systemStreamsOf } from '../jobs/system-streams.ts';
+import { defineOperation, requireReadSide } from '../common/operation.ts';
+import { systemStreamsOf } from '../common/system-streams.ts';
 
 /** Does for a copy that other tools have restored what `starling restore` does for a backup file. */
-export const markRestoredJob = defineJob('mark-restored', {}, async (node) => {
+export const markRestoredOperation = defineOperation('mark-restored', {}, async (node) => {
   const { database, projections } = requireReadSide(node);
   await assertSameHistory(database, node.log, projections);
   await database.transaction({ noTimeout: true }, async (db) => {

@@ -5,7 +5,7 @@ import { exists } from '../../platform/disk/exists.ts';
 import { isListening, openLivenessSocket } from '../../platform/disk/liveness-socket.ts';
 import { detectNetworkFileSystem } from '../../platform/disk/network-file-system.ts';
 import { readProcessIdentity } from '../../platform/disk/process-identity.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { tempArchivePath } from './archive.ts';
 import { savedSessionsName } from './saved-sessions.ts';
 
@@ -23,7 +23,7 @@ const activeFolders = new Set<string>();
 
 /**
  * Runs `work` with a private temporary folder next to FILE.
- * @throws {JobFailed} if FILE is not writable or is already being written.
+ * @throws {OperationFailed} if FILE is not writable or is already being written.
  */
 export async function withStagingFolder<T>(file: string, work: (folder: string) => Promise<T>): Promise<T> {
   const folder = `${file}.partial-${process.pid}`;
@@ -92,6 +92,6 @@ function isDiskFull(cause: unknown): boolean {
   return cause instanceof Error && /^(ENOSPC: )?no space left on device/i.test(cause.message);
 }
 
-function cannotBeWritten(file: string, reason: string, cause?: unknown): JobFailed {
-  return new JobFailed('BACKUP_FILE', `${file} cannot be written: ${reason}`, { cause });
+function cannotBeWritten(file: string, reason: string, cause?: unknown): OperationFailed {
+  return new OperationFailed('BACKUP_FILE', `${file} cannot be written: ${reason}`, { cause });
 }

@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { freeBytes } from '../../platform/disk/disk-space.ts';
 import { limits } from '../../config/limits.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { megabytes } from '../../text/megabytes.ts';
 
 /** A file is copied next to the backup and then compressed into it. This assumes that it compresses to half its size. */
@@ -10,7 +10,7 @@ export const packingFactor = 1.5;
 
 /**
  * Refuses a backup that would not fit, or that would leave the running system without space. Returns the number of bytes to spare.
- * @throws {JobFailed} with the sizes.
+ * @throws {OperationFailed} with the sizes.
  */
 export async function requireSpace(
   file: string,
@@ -24,7 +24,7 @@ export async function requireSpace(
   if (spare >= 0) return spare;
   const needs = `about ${megabytes(packingFactor * logBytes)} for the log and ${megabytes(imageBytes)} for images`;
   const leaves = reserve > 0 ? `, and must leave ${megabytes(reserve)} for the data directory on the same disk` : '';
-  throw new JobFailed(
+  throw new OperationFailed(
     'BACKUP_FILE',
     `${file} cannot be written: its disk has ${megabytes(free)} free, but the backup needs ${needs}${leaves}. Free some space or choose another disk`,
   );

@@ -16,8 +16,8 @@ import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.
 import { migrateSchema } from '../../projections/migrate-schema.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { replaceTables } from '../log-copy/copied-tables.ts';
 import { copyLog } from '../log-copy/copy-log.ts';
 import { configuredLog, openCopyTarget, type LogPorts } from '../log-copy/log-address.ts';
@@ -45,7 +45,7 @@ interface RestoreRequest {
   readonly config: Config;
   readonly withoutReadModels: boolean;
   readonly ports: LogPorts;
-  readonly job: JobContext;
+  readonly operation: OperationContext;
 }
 
 interface Restore extends RestoreRequest {
@@ -58,11 +58,11 @@ interface Restore extends RestoreRequest {
 
 /**
  * Restores a backup into the log, the database and the media store that the settings name.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  * @throws {LogUnavailable}
  */
 export async function restoreCluster(request: RestoreRequest): Promise<RestoredCluster> {
-  const { config, ports, job } = request;
+  const { config, ports, operation } = request;
   const url = config.databaseUrl ?? refuse('set DATABASE_URL to an empty database or, to restore into a data directory, add --data');
   const application = await loadNetwork(config);
   const stack = createShutdownStack(ports.logger);
@@ -70,7 +70,7 @@ export async function restoreCluster(request: RestoreRequest): Promise<RestoredC
     const database = await openDatabase({ url }, { ...ports, applicationName: 'starling restore' });
     stack.push('database', () => database.close());
     return await withRestoreLock(database, async (assertLockHeld) => {
-      await requireEmptyCluster(config, database, ports, job);
+      await requireEmptyCluster(config, database, ports, operation);
       const scratch = await openTemporaryDirectory();
       stack.push('unpacked backup', () => scratch.release());
       const target = { application, database, folder: scratch.inside('backup'), hasNewPositions: config.logEngine === 'eventstoredb' };
@@ -82,10 +82,10 @@ export async function restoreCluster(request: RestoreRequest): Promise<RestoredC
 }
 
 async function restore(context: Restore, assertLockHeld: () => Promise<void>): Promise<RestoredCluster> {
-  const { file, config, folder, hasNewPositions, ports, job, stack } = context;
+  const { file, config, folder, hasNewPositions, ports, operation, stack } = context;
   await mkdir(folder, { mode: 0o700 });
   const withoutReadModels = context.withoutReadModels || hasNewPositions;
-  const unpacked = await unpackBackup(file, folder, { withoutReadModels, logger: ports.logger, job });
+  const unpacked = await unpackBackup(file, folder, { withoutReadModels, logger: ports.logger, operation });
   await requireSettings(config, unpacked.manifest, folder);
   const log = await openLmdbLog({ eventTypes, directory: folder, ...ports });
   stack.push('log of the backup', () => log.close());
@@ -104,9 +104,9 @@ async function restore(context: Restore, assertLockHeld: () => Promise<void>): P
     await assertLockHeld();
     await copy.finish();
   }
-  const report: JobContext['report'] = (progress) =>
-    job.report(progress.phase === 'copy' ? { ...progress, phase: 'restoring the log' } : progress);
-  await copyLog(log, { ...copy, finish }, { ...job, report });
+  const report: OperationContext['report'] = (progress) =>
+    operation.report(progress.phase === 'copy' ? { ...progress, phase: 'restoring the log' } : progress);
+  await copyLog(log, { ...copy, finish }, { ...operation, report });
   const siteKeyProblem = await checkSiteKey(await readSiteKey(config.siteKey), log, ports.random);
   return { manifest: unpacked.manifest, snapshots, siteKeyProblem, hasNewPositions };
 }
@@ -119,22 +119,31 @@ async function addRewind(log: EventLog & { readonly commitCount: number }, copy:
 }
 
 async function restoreState(unpacked: UnpackedBackup, log: EventLog, copy: LogImport, context: Restore): Promise<CheckedSnapshots> {
-  const { config, application, database, folder, hasNewPositions, ports, job } = context;
-  job.report({ phase: 'restoring the state tables', done: 0, total: 0, unit: 'rows' });
+  const { config, application, database, folder, hasNewPositions, ports, operation } = context;
+  operation.report({ phase: 'restoring the state tables', done: 0, total: 0, unit: 'rows' });
   await migrateSchema(database, application.stateTableSql);
   const rows = readRows(join(folder, savedSessionsName));
   await replaceTables(database, hasNewPositions ? omitPositions(rows) : rows);
   const { projections } = application;
-  const loaded = await loadReadModels(folder, unpacked.snapshots, { database, projections, log, logId: copy.id, clock: ports.clock, job });
+  const loaded = await loadReadModels(folder, unpacked.snapshots, {
+    database,
+    projections,
+    log,
+    logId: copy.id,
+    clock: ports.clock,
+    operation,
+  });
   const { pictures } = unpacked.manifest;
-  if (pictures) await restoreImages(folder, config.media!, ports.clock, { job, pictures });
+  if (pictures) await restoreImages(folder, config.media!, ports.clock, { operation, pictures });
   return loaded;
 }
 
 function addAdvice(cause: unknown): never {
-  const code = cause instanceof JobFailed ? cause.code : undefined;
+  const code = cause instanceof OperationFailed ? cause.code : undefined;
   if (code === 'DISK_FULL')
-    throw new JobFailed(code, `the unpacked backup does not fit into ${tmpdir()}: set TMPDIR to a folder on a larger disk`, { cause });
+    throw new OperationFailed(code, `the unpacked backup does not fit into ${tmpdir()}: set TMPDIR to a folder on a larger disk`, {
+      cause,
+    });
   if (code === 'COPY_DIVERGED' || code === 'COPY_OUTDATED')
     refuse('the cluster contains an interrupted restore of another backup: finish that one, or use a new STARLING_SPACE and database');
   throw cause;

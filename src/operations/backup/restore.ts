@@ -27,7 +27,7 @@ export interface Restored extends UnpackedBackup {
 
 /**
  * Creates a data directory from a backup file. An interrupted restore can be run again. With `isForReading`, the log gets no rewind.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  * @throws {DataDirectoryError}
  */
 export async function restoreBackup(

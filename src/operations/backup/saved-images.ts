@@ -10,8 +10,8 @@ import { readFiles } from '../../media/store/read-files.ts';
 import { readUploads } from '../../network/instance/media/uploads.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { createFileEntry, type Entry } from './archive.ts';
 import { damagedBackupError, digest } from './manifest.ts';
 import { formatRow } from './saved-tables.ts';
@@ -61,7 +61,7 @@ export async function* imageEntries(
   store: MediaStore,
   ids: ReadonlySet<string>,
   folder: string,
-  { signal, report }: JobContext,
+  { signal, report }: OperationContext,
 ): AsyncIterable<Entry> {
   const digests = join(folder, digestsName);
   await writeFile(digests, '');
@@ -77,7 +77,7 @@ export async function* imageEntries(
 
 /**
  * Checks the images of an unpacked backup against their checksums.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 export async function verifyImages(folder: string): Promise<void> {
   if (!(await exists(join(folder, digestsName)))) throw damagedBackupError(`${digestsName} is missing`);
@@ -88,25 +88,25 @@ export async function verifyImages(folder: string): Promise<void> {
 
 /**
  * Moves the images of an unpacked backup into the store, skipping any that already exist. `pictures` is their number.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 export async function restoreImages(
   folder: string,
   media: StoreAddress,
   clock: Clock,
-  progress?: { readonly job: JobContext; readonly pictures: number },
+  progress?: { readonly operation: OperationContext; readonly pictures: number },
 ): Promise<void> {
   let done = 0;
   try {
-    const storage = await openStorage(media, clock, progress?.job ?? {});
+    const storage = await openStorage(media, clock, progress?.operation ?? {});
     const restore = async (file: SavedFile) => {
-      progress?.job.signal.throwIfAborted();
+      progress?.operation.signal.throwIfAborted();
       await restoreFile(file, storage);
-      progress?.job.report({ phase: 'restoring images', done: ++done, total: 2 * progress.pictures, unit: 'files' });
+      progress?.operation.report({ phase: 'restoring images', done: ++done, total: 2 * progress.pictures, unit: 'files' });
     };
     await Readable.from(savedFiles(folder)).forEach(restore, { concurrency });
   } catch (cause) {
-    throw new JobFailed(
+    throw new OperationFailed(
       'MEDIA_STORE_UNAVAILABLE',
       `cannot write the images to ${nameOfStore(media)} (${(cause as Error).message}): fix the problem and restore again`,
       { cause },

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { logFileName, openLmdbImport } from '../../events/lmdb/log.ts';
 import { eventTypes } from '../../network/events.ts';
 import { logFolder } from '../../platform/disk/data-directory.ts';
-import type { BackupSteps } from '../jobs/background.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { BackupSteps } from '../common/background.ts';
+import type { OperationContext } from '../common/context.ts';
 import { copyLog } from '../log-copy/copy-log.ts';
 import type { BackupSource } from './source.ts';
 
@@ -17,11 +17,16 @@ export async function estimateLogBytes({ log, embeddedLog, dataDirectory }: Back
 }
 
 /** Writes the log's file into `folder`. It contains every commit that was acknowledged before this call. */
-export async function saveLog(source: BackupSource, folder: string, background: BackupSteps | undefined, job: JobContext): Promise<void> {
+export async function saveLog(
+  source: BackupSource,
+  folder: string,
+  background: BackupSteps | undefined,
+  operation: OperationContext,
+): Promise<void> {
   const { log, embeddedLog, random, logger } = source;
   if (embeddedLog) return embeddedLog.backup(join(folder, logFileName), background?.copy);
   const copy = await openLmdbImport({ eventTypes, directory: folder, source: log, random, logger });
-  const report: JobContext['report'] = (progress) =>
-    job.report(progress.phase === 'copy' ? { ...progress, phase: 'copying the log' } : progress);
-  await copyLog(log, copy, { ...job, report }).finally(() => copy.close());
+  const report: OperationContext['report'] = (progress) =>
+    operation.report(progress.phase === 'copy' ? { ...progress, phase: 'copying the log' } : progress);
+  await copyLog(log, copy, { ...operation, report }).finally(() => copy.close());
 }

@@ -3,7 +3,7 @@ import { eventTypes } from '../../network/events.ts';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { OperationContext } from '../common/context.ts';
 import { damagedBackupError, manifestName, verifyManifest, type Manifest } from './manifest.ts';
 import { isImageEntry, verifyImages } from './saved-images.ts';
 import { checkReadModels, isSnapshotEntry, type CheckedSnapshots } from './saved-read-models.ts';
@@ -18,21 +18,21 @@ export interface UnpackedBackup {
 interface UnpackOptions {
   readonly withoutReadModels: boolean;
   readonly logger: Logger;
-  readonly job?: JobContext;
+  readonly operation?: OperationContext;
 }
 
 /**
  * Unpacks a backup into an empty folder, and checks all its parts.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 export async function unpackBackup(
   file: string,
   folder: string,
-  { withoutReadModels, logger, job }: UnpackOptions,
+  { withoutReadModels, logger, operation }: UnpackOptions,
 ): Promise<UnpackedBackup> {
   const isKnown = (name: string) => [manifestName, logFileName, savedSessionsName, siteKeyFile].includes(name) || isImageEntry(name);
-  await unpack(file, folder, isKnown, { isOptional: isSnapshotEntry, skipOptional: withoutReadModels, job });
-  job?.report({ phase: 'checking the backup', done: 0, total: 0, unit: 'files' });
+  await unpack(file, folder, isKnown, { isOptional: isSnapshotEntry, skipOptional: withoutReadModels, operation });
+  operation?.report({ phase: 'checking the backup', done: 0, total: 0, unit: 'files' });
   const manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
   if (manifest.pictures) await verifyImages(folder);
   const log = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: systemRandom, logger });

@@ -1,8 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { UnpackSync } from 'tar';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { damagedBackupError } from './manifest.ts';
 
 const chunkBytes = 1024 * 1024;
@@ -12,7 +12,7 @@ interface UnpackOptions {
   /** Matches the entries at the end of the archive that a restore can do without. */
   readonly isOptional?: (name: string) => boolean;
   readonly skipOptional?: boolean;
-  readonly job?: JobContext | undefined;
+  readonly operation?: OperationContext | undefined;
 }
 
 interface Outcome {
@@ -26,14 +26,14 @@ interface Outcome {
 /**
  * Unpacks into an empty folder. The archive may contain only regular files with known names. Optional files may end up incomplete or
  * missing, so the caller must check them.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 export async function unpack(file: string, folder: string, isKnown: (name: string) => boolean, options: UnpackOptions = {}): Promise<void> {
   let outcome = await extract(file, folder, { isKnown, ...options });
   // zlib discards the output of a chunk that fails, which may include intact files before the damage.
   if (outcome.failure?.code?.startsWith('Z_') && !outcome.hasReachedOptional)
     outcome = await extract(file, folder, { isKnown, ...options }, outcome.offset);
-  options.job?.signal.throwIfAborted();
+  options.operation?.signal.throwIfAborted();
   if (outcome.failure && !outcome.hasReachedOptional) throw explain(outcome.failure, file, folder);
   if (outcome.unknown !== undefined) throw damagedBackupError(`it contains an unexpected entry, ${JSON.stringify(outcome.unknown)}`);
 }
@@ -42,7 +42,7 @@ export async function unpack(file: string, folder: string, isKnown: (name: strin
 async function extract(
   file: string,
   folder: string,
-  { isKnown, isOptional, skipOptional, job }: UnpackOptions & { readonly isKnown: (name: string) => boolean },
+  { isKnown, isOptional, skipOptional, operation }: UnpackOptions & { readonly isKnown: (name: string) => boolean },
   carefulFrom = Infinity,
 ): Promise<Outcome> {
   const outcome: Outcome = { hasReachedOptional: false, offset: 0 };
@@ -69,8 +69,8 @@ async function extract(
       for (let start = 0; start < chunk.length && !outcome.failure; start += step) tar.write(chunk.subarray(start, start + step));
       if (outcome.failure) return outcome;
       outcome.offset += chunk.length;
-      job?.signal.throwIfAborted();
-      job?.report({ phase: 'unpacking the backup', done: outcome.offset, total: size, unit: 'bytes' });
+      operation?.signal.throwIfAborted();
+      operation?.report({ phase: 'unpacking the backup', done: outcome.offset, total: size, unit: 'bytes' });
     }
     tar.end();
   } catch (cause) {
@@ -79,10 +79,11 @@ async function extract(
   return outcome;
 }
 
-function explain(cause: NodeJS.ErrnoException, file: string, folder: string): JobFailed {
+function explain(cause: NodeJS.ErrnoException, file: string, folder: string): OperationFailed {
   const { code, message } = cause;
-  if (code === 'ENOENT') return new JobFailed('NO_SUCH_FILE', `${file}: no such file`, { cause });
-  if (code === 'EACCES') return new JobFailed('NO_PERMISSION', `${file}: permission denied`, { cause });
-  if (code === 'ENOSPC') return new JobFailed('DISK_FULL', `the disk is full at ${folder}: free some space and restore again`, { cause });
+  if (code === 'ENOENT') return new OperationFailed('NO_SUCH_FILE', `${file}: no such file`, { cause });
+  if (code === 'EACCES') return new OperationFailed('NO_PERMISSION', `${file}: permission denied`, { cause });
+  if (code === 'ENOSPC')
+    return new OperationFailed('DISK_FULL', `the disk is full at ${folder}: free some space and restore again`, { cause });
   return damagedBackupError(`it cannot be unpacked (${message})`, cause);
 }

@@ -45,8 +45,8 @@ export async function localClusterSettings(dataDirectory: string): Promise<Parti
   return { log: 'jetstream', nats: natsUrl, database: databaseUrl, media: join(directory, 'media') };
 }
 
-/** Returns the directory of the node that runs jobs. A cluster's own directory belongs to its supervisor, which is not a node. */
-export async function jobDirectoryOf(dataDirectory: string): Promise<string> {
+/** Returns the directory of the node that runs operations. A cluster's own directory belongs to its supervisor, which is not a node. */
+export async function operationDirectoryOf(dataDirectory: string): Promise<string> {
   return (await findClusterWithoutLog(dataDirectory)) === dataDirectory ? join(dataDirectory, 'gateway-1') : dataDirectory;
 }
 

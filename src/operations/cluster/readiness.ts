@@ -1,6 +1,6 @@
 import type { Clock } from '../../platform/clock.ts';
 import { controlSocketOf } from '../../platform/disk/data-directory.ts';
-import { NotRunning, requestJob } from '../control/client.ts';
+import { NotRunning, requestOperation } from '../control/client.ts';
 import type { ControlRequest } from '../control/protocol.ts';
 
 const readyPollMs = 100;
@@ -25,12 +25,12 @@ async function isReady(port: number, signal: AbortSignal): Promise<boolean> {
   }
 }
 
-/** Runs a job on a gateway that has just become ready. It opens its control socket a moment after its port. */
+/** Runs an operation on a gateway that has just become ready. It opens its control socket a moment after its port. */
 export async function requestFromGateway(directory: string, request: ControlRequest, clock: Clock, signal: AbortSignal): Promise<unknown> {
   const socket = await controlSocketOf(directory);
   for (;;) {
     try {
-      return await requestJob(socket, request, { signal, report: () => undefined });
+      return await requestOperation(socket, request, { signal, report: () => undefined });
     } catch (error) {
       if (!(error instanceof NotRunning) || signal.aborted) throw error;
       await clock.sleep(100, signal);

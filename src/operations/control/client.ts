@@ -1,7 +1,7 @@
 import { type Socket, createConnection } from 'node:net';
 import { type ControlRequest, parseReply } from './protocol.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import type { Progress } from '../jobs/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import type { Progress } from '../common/context.ts';
 
 /** Nothing is listening on the control socket, so Starling is not running on that data directory. */
 export class NotRunning extends Error {
@@ -10,7 +10,7 @@ export class NotRunning extends Error {
 }
 
 export interface RequestOptions {
-  /** Aborting cancels the job. */
+  /** Aborting cancels the operation. */
   readonly signal: AbortSignal;
   readonly report: (progress: Progress) => void;
   /** Idle timeout. By default there is none. */
@@ -18,11 +18,11 @@ export interface RequestOptions {
 }
 
 /**
- * Runs a job in the node that listens on the socket.
+ * Runs an operation in the node that listens on the socket.
  * @throws {NotRunning}
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
-export async function requestJob(path: string, request: ControlRequest, options: RequestOptions): Promise<unknown> {
+export async function requestOperation(path: string, request: ControlRequest, options: RequestOptions): Promise<unknown> {
   const socket = await connect(path);
   const cancel = (): void => void socket.destroy();
   options.signal.addEventListener('abort', cancel, { once: true });
@@ -40,27 +40,30 @@ export async function requestJob(path: string, request: ControlRequest, options:
     for await (const line of readLines(socket)) {
       const reply = parseReply(line);
       if (reply === undefined)
-        throw new JobFailed('BAD_REPLY', 'the running node sent an unrecognized reply: check that it has the same version as this command');
+        throw new OperationFailed(
+          'BAD_REPLY',
+          'the running node sent an unrecognized reply: check that it has the same version as this command',
+        );
       if ('progress' in reply) options.report(reply.progress);
       else if ('result' in reply) return reply.result;
-      else throw new JobFailed(reply.error.code, reply.error.message);
+      else throw new OperationFailed(reply.error.code, reply.error.message);
     }
   } finally {
     options.signal.removeEventListener('abort', cancel);
     socket.destroy();
   }
-  if (options.signal.aborted) throw new JobFailed('CANCELLED', 'cancelled');
+  if (options.signal.aborted) throw new OperationFailed('CANCELLED', 'cancelled');
   if (timedOut)
-    throw new JobFailed(
+    throw new OperationFailed(
       'NO_ANSWER',
       `the running node did not respond for ${options.idleTimeoutMs! / 1_000} s: check whether the process, its event log or its database is stuck`,
     );
-  throw new JobFailed('CONNECTION_LOST', 'the connection to the running node was lost before the job finished');
+  throw new OperationFailed('CONNECTION_LOST', 'the connection to the running node was lost before the job finished');
 }
 
 /**
  * @throws {NotRunning}
- * @throws {JobFailed} when the socket belongs to another user.
+ * @throws {OperationFailed} when the socket belongs to another user.
  */
 async function connect(path: string): Promise<Socket> {
   const socket = createConnection(path);
@@ -70,7 +73,7 @@ async function connect(path: string): Promise<Socket> {
       const hasNoListener = cause.code === 'ENOENT' || cause.code === 'ECONNREFUSED' || cause.code === 'ENOTSOCK';
       if (hasNoListener) return reject(new NotRunning('Starling is not running on this data directory', { cause }));
       const forbidden = `permission denied for ${path}: run the command as the user that runs Starling`;
-      reject(cause.code === 'EACCES' || cause.code === 'EPERM' ? new JobFailed('FORBIDDEN', forbidden, { cause }) : cause);
+      reject(cause.code === 'EACCES' || cause.code === 'EPERM' ? new OperationFailed('FORBIDDEN', forbidden, { cause }) : cause);
     });
   });
   return socket;

@@ -1,11 +1,11 @@
 import { isRecord, parseRecord } from '../../platform/json.ts';
-import type { Progress } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import type { Progress } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 
 // The control socket protocol. The client sends one request as a line of JSON. The node replies with progress lines and then one result
-// line. Closing the connection cancels the job.
+// line. Closing the connection cancels the operation.
 
-export const jobNames = [
+export const operationNames = [
   'status',
   'import',
   'migrate',
@@ -54,10 +54,11 @@ export const jobNames = [
   'list-reports',
   'close-report',
 ] as const;
-export type JobName = (typeof jobNames)[number];
+export type OperationName = (typeof operationNames)[number];
 
 export interface ControlRequest {
-  readonly job: JobName;
+  /** The operation. The field keeps its name, so that a command can talk to a node of another release. */
+  readonly job: OperationName;
   readonly arguments: Readonly<Record<string, unknown>>;
 }
 
@@ -66,19 +67,19 @@ export type ControlReply =
   | { readonly result: unknown }
   | { readonly error: { readonly code: string; readonly message: string } };
 
-/** @throws {JobFailed} if the line is not a valid request. */
+/** @throws {OperationFailed} if the line is not a valid request. */
 export function parseRequest(line: string): ControlRequest {
   const value = parseRecord(line);
-  if (value === undefined) throw new JobFailed('BAD_REQUEST', 'a request must be a JSON object on one line');
-  const job = jobNames.find((name) => name === value['job']);
-  if (job === undefined)
-    throw new JobFailed(
+  if (value === undefined) throw new OperationFailed('BAD_REQUEST', 'a request must be a JSON object on one line');
+  const operation = operationNames.find((name) => name === value['job']);
+  if (operation === undefined)
+    throw new OperationFailed(
       'UNKNOWN_JOB',
-      `there is no job ${JSON.stringify(value['job'] ?? null)}: the available jobs are ${jobNames.join(', ')}`,
+      `there is no job ${JSON.stringify(value['job'] ?? null)}: the available jobs are ${operationNames.join(', ')}`,
     );
   const args = value['arguments'] ?? {};
-  if (!isRecord(args)) throw new JobFailed('BAD_REQUEST', '"arguments" must be a JSON object');
-  return { job, arguments: args };
+  if (!isRecord(args)) throw new OperationFailed('BAD_REQUEST', '"arguments" must be a JSON object');
+  return { job: operation, arguments: args };
 }
 
 export function parseReply(line: string): ControlReply | undefined {

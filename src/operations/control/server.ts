@@ -3,8 +3,8 @@ import { rm } from 'node:fs/promises';
 import { type Socket, createServer } from 'node:net';
 import type { Logger } from '../../platform/logger.ts';
 import { type ControlReply, type ControlRequest, parseRequest } from './protocol.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import type { JobContext } from '../jobs/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import type { OperationContext } from '../common/context.ts';
 import { ImportFileError } from '../../import/text/import-file-error.ts';
 
 export const controlRequestBytesMax = 64 * 1024;
@@ -14,17 +14,17 @@ const controlRequestTimeoutMs = 10_000;
 export const controlConnectionsMax = 16;
 
 /** The result must be serializable as JSON. */
-export type RunJob = (request: ControlRequest, context: JobContext) => Promise<unknown>;
+export type RunOperation = (request: ControlRequest, context: OperationContext) => Promise<unknown>;
 
 export interface ControlServer {
-  /** Cancels running jobs, waits for them to finish, and removes the socket. */
+  /** Cancels running operations, waits for them to finish, and removes the socket. */
   close(): Promise<void>;
 }
 
 /**
  * Listens on a Unix socket that only its owner can open. The caller holds the data directory's lock, so any existing socket file is stale.
  */
-export async function serveControl(path: string, runJob: RunJob, options: { logger: Logger }): Promise<ControlServer> {
+export async function serveControl(path: string, runOperation: RunOperation, options: { logger: Logger }): Promise<ControlServer> {
   const stopping = new AbortController();
   const sockets = new Set<Socket>();
   const running = new Set<Promise<void>>();
@@ -32,7 +32,7 @@ export async function serveControl(path: string, runJob: RunJob, options: { logg
     if (sockets.size >= controlConnectionsMax) return void socket.destroy();
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
-    const served = handleConnection(socket, runJob, stopping.signal, options.logger).finally(() => running.delete(served));
+    const served = handleConnection(socket, runOperation, stopping.signal, options.logger).finally(() => running.delete(served));
     running.add(served);
   });
   await rm(path, { force: true });
@@ -58,7 +58,7 @@ export async function serveControl(path: string, runJob: RunJob, options: { logg
   };
 }
 
-async function handleConnection(socket: Socket, runJob: RunJob, stopping: AbortSignal, logger: Logger): Promise<void> {
+async function handleConnection(socket: Socket, runOperation: RunOperation, stopping: AbortSignal, logger: Logger): Promise<void> {
   const disconnected = new AbortController();
   const signal = AbortSignal.any([disconnected.signal, stopping]);
   // An import adds one abort listener for each command in flight.
@@ -74,12 +74,12 @@ async function handleConnection(socket: Socket, runJob: RunJob, stopping: AbortS
     const request = parseRequest(await readFirstLine(socket, signal));
     logger.info({ job: request.job }, 'job started');
     // Progress updates are dropped under backpressure, because the next one supersedes them.
-    const result = await runJob(request, { signal, report: (progress) => void (needsDrain || send({ progress })) });
+    const result = await runOperation(request, { signal, report: (progress) => void (needsDrain || send({ progress })) });
     send({ result: result ?? null });
     logger.info({ job: request.job }, 'job finished');
   } catch (error) {
     if (signal.aborted && !stopping.aborted) logger.info({}, 'job cancelled');
-    else if (error instanceof JobFailed || error instanceof ImportFileError) logger.info({ code: error.code }, 'job rejected');
+    else if (error instanceof OperationFailed || error instanceof ImportFileError) logger.info({ code: error.code }, 'job rejected');
     else logger.error({ error: (error as Error).stack }, 'job failed');
     send({ error: describeFailure(error, stopping) });
   } finally {
@@ -87,17 +87,17 @@ async function handleConnection(socket: Socket, runJob: RunJob, stopping: AbortS
   }
 }
 
-/** @throws {JobFailed} if the line is too long or does not arrive in time. */
+/** @throws {OperationFailed} if the line is too long or does not arrive in time. */
 function readFirstLine(socket: Socket, signal: AbortSignal): Promise<string> {
   return new Promise((resolve, reject) => {
     const parts: Buffer[] = [];
     let bytes = 0;
-    socket.setTimeout(controlRequestTimeoutMs, () => reject(new JobFailed('BAD_REQUEST', 'timed out waiting for a request')));
-    signal.addEventListener('abort', () => reject(new JobFailed('CANCELLED', 'the connection was closed')), { once: true });
+    socket.setTimeout(controlRequestTimeoutMs, () => reject(new OperationFailed('BAD_REQUEST', 'timed out waiting for a request')));
+    signal.addEventListener('abort', () => reject(new OperationFailed('CANCELLED', 'the connection was closed')), { once: true });
     socket.on('data', (part: Buffer) => {
       bytes += part.length;
       if (bytes > controlRequestBytesMax)
-        return reject(new JobFailed('BAD_REQUEST', `a request can be at most ${controlRequestBytesMax} bytes`));
+        return reject(new OperationFailed('BAD_REQUEST', `a request can be at most ${controlRequestBytesMax} bytes`));
       parts.push(part);
       if (!part.includes(10)) return;
       socket.setTimeout(0);

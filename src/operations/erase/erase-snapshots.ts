@@ -1,10 +1,10 @@
 import type { Node } from '../../node/node.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 
 /**
  * Deletes the actor snapshots of all nodes, which contain hashes of command ids and of text such as muted words. Call it once the former
  * edition of the log has been removed, because later snapshots are built from whatever the log returns. It is safe to repeat.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 export async function eraseSnapshots(node: Pick<Node, 'openSnapshots'>, signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
@@ -12,6 +12,6 @@ export async function eraseSnapshots(node: Pick<Node, 'openSnapshots'>, signal: 
     await (await node.openSnapshots()).erase();
   } catch (cause) {
     const message = `the actor snapshots could not be deleted, so "starling erase" must be run again: ${(cause as Error).message}`;
-    throw new JobFailed('ERASURE_INCOMPLETE', message, { cause });
+    throw new OperationFailed('ERASURE_INCOMPLETE', message, { cause });
   }
 }

@@ -1,6 +1,6 @@
 import { LogUnavailable } from '../../events/event-log.ts';
 import type { Node } from '../../node/node.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 
 /** From the operating system and from PostgreSQL. */
 const diskFullCodes = new Set<unknown>(['ENOSPC', 'EDQUOT', '53100']);
@@ -11,7 +11,7 @@ const diskFullCodes = new Set<unknown>(['ENOSPC', 'EDQUOT', '53100']);
  */
 export async function explainFailure(node: Node, cause: unknown): Promise<unknown> {
   const reason = await findOutage(node, cause);
-  return reason === undefined ? cause : new JobFailed('ERASURE_INCOMPLETE', reason, { cause });
+  return reason === undefined ? cause : new OperationFailed('ERASURE_INCOMPLETE', reason, { cause });
 }
 
 async function findOutage({ log, embeddedLog }: Node, error: unknown): Promise<string | undefined> {

@@ -7,17 +7,17 @@ import type { Node } from '../../node/node.ts';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import { freeBytes } from '../../platform/disk/disk-space.ts';
 import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import { requireReadSide } from '../jobs/job.ts';
-import { waitUntilReadable } from '../jobs/wait.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import { requireReadSide } from '../common/operation.ts';
+import { waitUntilReadable } from '../common/wait.ts';
 import { megabytes } from '../../text/megabytes.ts';
 
 const legacyRowsPollMs = 100;
 
 export function requireEditions({ editions }: EventLog): LogEditions {
   if (editions) return editions;
-  throw new JobFailed(
+  throw new OperationFailed(
     'ERASURE_UNSUPPORTED',
     'a log in EventStoreDB cannot be erased while it is in use: follow the offline procedure in docs/running/eventstoredb.md',
   );
@@ -29,7 +29,7 @@ export async function assertNoObstacle(node: Node): Promise<void> {
     (await requireEditions(node.log).obstacle()) ??
     (await describePendingLegacyRows(node)) ??
     (await lackOfSpace(node));
-  if (obstacle !== undefined) throw new JobFailed('ERASURE_BLOCKED', obstacle);
+  if (obstacle !== undefined) throw new OperationFailed('ERASURE_BLOCKED', obstacle);
 }
 
 /** Waits briefly, because an email address or an invitation is also pending for a moment whenever it changes. */
@@ -60,7 +60,7 @@ async function lackOfSpace(node: Node): Promise<string | undefined> {
 }
 
 /** The live tables are the reference for the copy, so they must include every deletion up to the cutoff. */
-export async function waitForReadModels(node: Node, job: JobContext): Promise<void> {
+export async function waitForReadModels(node: Node, operation: OperationContext): Promise<void> {
   const { position } = (await node.log.tail())!;
-  for (const projection of requireReadSide(node).projections) await waitUntilReadable(node, job, position, projection);
+  for (const projection of requireReadSide(node).projections) await waitUntilReadable(node, operation, position, projection);
 }

@@ -1,7 +1,7 @@
 import type { Node } from '../../node/node.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import { waitUntilReadable } from '../jobs/wait.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import { waitUntilReadable } from '../common/wait.ts';
 import { assertNoObstacle } from './preconditions.ts';
 import { redactLog } from './redact-log.ts';
 import { chooseScope, planFor } from './scope.ts';
@@ -16,11 +16,11 @@ export interface ErasurePreview extends ErasureSummary {
 }
 
 /** A dry run. It changes nothing, and takes no lock. */
-export async function previewErasure(node: Node, graceMs: number, job: JobContext): Promise<ErasurePreview> {
+export async function previewErasure(node: Node, graceMs: number, operation: OperationContext): Promise<ErasurePreview> {
   const scope = await chooseScope(node, graceMs);
-  await waitUntilReadable(node, job);
-  const plan = await planFor(node, scope, job);
-  const events = await redactLog({ node, plan, scope, job }, 'counting');
+  await waitUntilReadable(node, operation);
+  const plan = await planFor(node, scope, operation);
+  const events = await redactLog({ node, plan, scope, operation }, 'counting');
   return {
     ...(await summarize(node, plan, scope, events)),
     obstacle: await findObstacle(node),
@@ -33,7 +33,7 @@ async function findObstacle(node: Node): Promise<string | null> {
     await assertNoObstacle(node);
     return null;
   } catch (error) {
-    if (error instanceof JobFailed) return error.message;
+    if (error instanceof OperationFailed) return error.message;
     throw error;
   }
 }

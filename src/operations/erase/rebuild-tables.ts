@@ -4,18 +4,18 @@ import { withoutTimeouts } from '../../projections/postgres/database.ts';
 import { load } from '../../projections/replay/load.ts';
 import type { ReplayProgress } from '../../projections/replay/progress.ts';
 import { rebuild, type ProjectionReplay } from '../../projections/replay/replay.ts';
-import { openBackground } from '../jobs/background.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import { requireReadSide } from '../jobs/job.ts';
+import { openBackground } from '../common/background.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import { requireReadSide } from '../common/operation.ts';
 import type { LockedErasure } from './redact-log.ts';
 
 /**
  * Builds the read models from the draft, and swaps them in if every table equals the live one. The new tables' files have never held the
  * erased content. `catchUp` brings the draft up to the end of the log.
- * @throws {JobFailed} if a table differs.
+ * @throws {OperationFailed} if a table differs.
  */
 export async function rebuildTables(
-  { node, scope, job, assertLockHeld }: LockedErasure,
+  { node, scope, operation, assertLockHeld }: LockedErasure,
   draft: DraftEdition,
   catchUp: () => Promise<unknown>,
 ): Promise<void> {
@@ -26,17 +26,17 @@ export async function rebuildTables(
   const loadFromDraft: typeof load = async (shadows, options) => {
     // Commits past the target are neither compared nor read from the draft. A PostgreSQL crash can move a checkpoint back.
     if (shadows.some(({ targetCommit }) => targetCommit < scope.cutoff))
-      throw new JobFailed('ERASURE_BLOCKED', 'the read models have fallen behind. Nothing was erased: run "starling erase" again');
+      throw new OperationFailed('ERASURE_BLOCKED', 'the read models have fallen behind. Nothing was erased: run "starling erase" again');
     await catchUp();
     return (background?.load ?? load)(shadows, { ...options, log: draft.log });
   };
 
   function onProgress({ phase, eventsDone, eventsTotal }: ReplayProgress): void {
-    if (phase === 'loading') job.report({ phase: 'rebuilding the tables', done: eventsDone, total: eventsTotal, unit: 'events' });
-    else if (phase !== 'done') job.report({ phase: `tables: ${phase}`, done: 0, total: 0, unit: 'events' });
+    if (phase === 'loading') operation.report({ phase: 'rebuilding the tables', done: eventsDone, total: eventsTotal, unit: 'events' });
+    else if (phase !== 'done') operation.report({ phase: `tables: ${phase}`, done: 0, total: 0, unit: 'events' });
   }
 
-  const ports = { projections, log, database: withoutTimeouts(database), clock, logger, throttle, signal: job.signal };
+  const ports = { projections, log, database: withoutTimeouts(database), clock, logger, throttle, signal: operation.signal };
   const report = await rebuild(
     { ...ports, requireEqual: true, background: { database, ...background, load: loadFromDraft }, onProgress },
     assertLockHeld,
@@ -45,9 +45,9 @@ export async function rebuildTables(
   if (unequal) throw explain(unequal);
 }
 
-function explain({ projection, outcome, detail = 'it is empty', tables }: ProjectionReplay): JobFailed {
+function explain({ projection, outcome, detail = 'it is empty', tables }: ProjectionReplay): OperationFailed {
   if (outcome !== 'different')
-    return new JobFailed(
+    return new OperationFailed(
       'ERASURE_BLOCKED',
       `the copy of the log cannot be checked against the read model "${projection}" (${detail}). Nothing was erased: run "starling replay", and then erase again`,
     );
@@ -56,7 +56,7 @@ function explain({ projection, outcome, detail = 'it is empty', tables }: Projec
     projection === extensionProjectionName
       ? "the extension's rows depend on deleted content: see docs/building/extension-tables.md"
       : 'a redaction rule is wrong: please report this as a bug';
-  return new JobFailed(
+  return new OperationFailed(
     'ERASURE_UNSAFE',
     `the redacted log gives different rows in the read model "${projection}" (${names.join(', ')}). Nothing was erased. Run "starling replay". If it finds no difference, ${cause}`,
   );

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { Node } from '../../node/node.ts';
 import { createPauser } from '../../platform/throttle.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { OperationContext } from '../common/context.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import type { ErasurePlan, ErasureScope } from './plan.ts';
 import { writeInGroups } from './write-in-groups.ts';
@@ -11,7 +11,7 @@ export interface PlannedErasure {
   readonly node: Node;
   readonly plan: ErasurePlan;
   readonly scope: ErasureScope;
-  readonly job: JobContext;
+  readonly operation: OperationContext;
 }
 
 export interface LockedErasure extends PlannedErasure {
@@ -23,7 +23,7 @@ export type EventCounts = Record<string, number>;
 
 /** Passes the log up to the cutoff to `write`, redacted and in batches. */
 export async function redactLog(
-  { node, plan, scope, job }: PlannedErasure,
+  { node, plan, scope, operation }: PlannedErasure,
   phase: string,
   write?: (commits: readonly RecordedCommit[]) => Promise<void>,
 ): Promise<EventCounts> {
@@ -39,7 +39,7 @@ export async function redactLog(
   }
 
   async function* readRedacted(): AsyncGenerator<readonly RecordedCommit[]> {
-    for await (const batch of readCommits(node.log, 'start', scope.cutoff, job.signal)) {
+    for await (const batch of readCommits(node.log, 'start', scope.cutoff, operation.signal)) {
       yield batch.map(redact);
       await pauseIfDue();
     }
@@ -47,7 +47,7 @@ export async function redactLog(
 
   await writeInGroups(readRedacted(), node.throttle, async (commits) => {
     await write?.(commits);
-    job.report({ phase, done: commits.at(-1)!.commit, total: scope.cutoff, unit: 'commits' });
+    operation.report({ phase, done: commits.at(-1)!.commit, total: scope.cutoff, unit: 'commits' });
   });
   return counts;
 }

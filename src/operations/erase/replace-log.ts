@@ -1,7 +1,7 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { createPauser } from '../../platform/throttle.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
-import { requireReadSide } from '../jobs/job.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import { requireReadSide } from '../common/operation.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { compareLiveData } from './checks/compare-live-data.ts';
 import { requireEditions } from './preconditions.ts';
@@ -13,21 +13,21 @@ import { redactLog, type EventCounts, type LockedErasure, type PlannedErasure } 
  * The tables are swapped before the log. Their rows are equal, so they are valid for either edition if the run ends in between.
  */
 export async function replaceLog(erasure: LockedErasure): Promise<{ readonly events: EventCounts; readonly pausedMs: number }> {
-  const { node, scope, job, assertLockHeld } = erasure;
+  const { node, scope, operation, assertLockHeld } = erasure;
   const { database } = requireReadSide(node);
   const draft = await requireEditions(node.log).begin();
   try {
     const events = await redactLog(erasure, 'copying the log', (commits) => draft.append(commits));
     const pauseIfDue = createPauser(node.throttle, node.clock);
-    await compareLiveData({ original: node.log, copy: draft.log, cutoff: scope.cutoff, now: scope.now, database, job, pauseIfDue });
+    await compareLiveData({ original: node.log, copy: draft.log, cutoff: scope.cutoff, now: scope.now, database, operation, pauseIfDue });
     await rebuildTables(erasure, draft, () => visitCommitsAfter(erasure, scope.cutoff, (commits) => draft.append(commits)));
-    if (draft.prepare) job.report({ phase: 'waiting for NATS to sync the copy', done: 0, total: 0, unit: 'commits' });
-    await draft.prepare?.(job.signal);
+    if (draft.prepare) operation.report({ phase: 'waiting for NATS to sync the copy', done: 0, total: 0, unit: 'commits' });
+    await draft.prepare?.(operation.signal);
 
-    job.report({ phase: 'switching to the copy', done: 0, total: 0, unit: 'commits' });
+    operation.report({ phase: 'switching to the copy', done: 0, total: 0, unit: 'commits' });
     const checked = await assertNoLateHold(erasure, scope.cutoff);
     await assertLockHeld();
-    job.signal.throwIfAborted();
+    operation.signal.throwIfAborted();
     // Writers may be paused during the final check, so it covers only the newest commits.
     return { events, ...(await draft.activate(async () => void (await assertNoLateHold(erasure, checked)))) };
   } catch (error) {
@@ -43,7 +43,7 @@ function assertNoLateHold(erasure: PlannedErasure, after: number): Promise<numbe
   return visitCommitsAfter(erasure, after, (commits) => {
     const hold = commits.map((commit) => erasure.plan.lateHold(commit)).find(Boolean);
     if (hold)
-      throw new JobFailed(
+      throw new OperationFailed(
         'ERASURE_HELD',
         `a report or an appeal that arrived during the run (${hold.id}) needs deleted content. Nothing was erased: run "starling erase" again to erase the rest`,
       );
@@ -52,11 +52,11 @@ function assertNoLateHold(erasure: PlannedErasure, after: number): Promise<numbe
 
 /** Reads up to the current end of the log, and returns the number of that commit. */
 async function visitCommitsAfter(
-  { node: { log }, job }: PlannedErasure,
+  { node: { log }, operation }: PlannedErasure,
   after: number,
   visit: (commits: readonly RecordedCommit[]) => Promise<void> | void,
 ): Promise<number> {
   const last = (await log.tail())!.position.commit;
-  for await (const batch of readCommits(log, { logId: log.id, commit: after, index: 0 }, last, job.signal)) await visit(batch);
+  for await (const batch of readCommits(log, { logId: log.id, commit: after, index: 0 }, last, operation.signal)) await visit(batch);
   return last;
 }

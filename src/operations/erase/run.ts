@@ -4,9 +4,9 @@ import { withoutTimeouts } from '../../projections/postgres/database.ts';
 import { withReplayLock } from '../../projections/replay/replay.ts';
 import { snapshotFolder } from '../../projections/snapshot/format.ts';
 import { waitForBackups } from '../backup/cluster-lock.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { requireReadSide } from '../jobs/job.ts';
-import { withoutBackups } from '../jobs/log-file-lock.ts';
+import type { OperationContext } from '../common/context.ts';
+import { requireReadSide } from '../common/operation.ts';
+import { withoutBackups } from '../common/log-file-lock.ts';
 import { eraseLeftovers } from './cleanup/erase-leftovers.ts';
 import { scrubDatabase } from './cleanup/scrub-database.ts';
 import { eraseSnapshots } from './erase-snapshots.ts';
@@ -37,23 +37,23 @@ export interface ErasureReport extends ErasureSummary {
 
 export interface ErasureOptions {
   readonly graceMs: number;
-  readonly job: JobContext;
+  readonly operation: OperationContext;
   /** Decides what to erase. The run does not trust the result. */
   readonly createPlan?: typeof planFor;
 }
 
 /**
  * @throws {ReplayRunning} if a replay or another erasure is running.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  * @throws {LogUnavailable}
  */
 export async function erase(node: Node, options: ErasureOptions): Promise<ErasureReport> {
   requireEditions(node.log);
   return withReplayLock(withoutTimeouts(requireReadSide(node).database), (assertLockHeld) =>
-    withoutBackups(node, options.job, async () => {
-      if (!node.embeddedLog) await waitForBackups({ ...node, ...requireReadSide(node) }, options.job);
+    withoutBackups(node, options.operation, async () => {
+      if (!node.embeddedLog) await waitForBackups({ ...node, ...requireReadSide(node) }, options.operation);
       const scope = await chooseScope(node, options.graceMs);
-      return recordAttempt(node, scope.deletedBy, options.job, () => runSteps(node, scope, options, assertLockHeld));
+      return recordAttempt(node, scope.deletedBy, options.operation, () => runSteps(node, scope, options, assertLockHeld));
     }),
   );
 }
@@ -64,27 +64,27 @@ async function runSteps(
   options: ErasureOptions,
   assertLockHeld: () => Promise<void>,
 ): Promise<ErasureReport> {
-  const { job, createPlan = planFor } = options;
+  const { operation, createPlan = planFor } = options;
   const editions = requireEditions(node.log);
   const startedMs = node.clock.monotonicMs();
   // What an interrupted run left behind would count against the free space.
-  await editions.removeOthers(job.signal);
+  await editions.removeOthers(operation.signal);
   await assertNoObstacle(node);
-  await waitForReadModels(node, job);
+  await waitForReadModels(node, operation);
   // A snapshot that a restore has left, and that no runner has loaded, belongs to the old edition.
   await rm(node.directory.inside(snapshotFolder), { recursive: true, force: true });
-  const plan = await createPlan(node, scope, job);
-  const { events, pausedMs } = await replaceLog({ node, plan, scope, job, assertLockHeld });
-  job.report({ phase: 'deleting the old log', done: 0, total: 0, unit: 'files' });
-  await editions.removeOthers(job.signal);
-  await eraseSnapshots(node, job.signal);
+  const plan = await createPlan(node, scope, operation);
+  const { events, pausedMs } = await replaceLog({ node, plan, scope, operation, assertLockHeld });
+  operation.report({ phase: 'deleting the old log', done: 0, total: 0, unit: 'files' });
+  await editions.removeOthers(operation.signal);
+  await eraseSnapshots(node, operation.signal);
   // Snapshots only save time, so a failure must not keep the rest from being erased.
-  await buildSnapshots(node, job).catch((error: unknown) => {
-    job.signal.throwIfAborted();
+  await buildSnapshots(node, operation).catch((error: unknown) => {
+    operation.signal.throwIfAborted();
     node.logger.warn({ error: String(error) }, 'the actor snapshots could not be rebuilt; an actor node will try again');
   });
-  const { images, ...leftovers } = await eraseLeftovers(node, plan, scope, job);
-  const remains = [...leftovers.remains, ...(await scrubDatabase(node, job)).remains];
+  const { images, ...leftovers } = await eraseLeftovers(node, plan, scope, operation);
+  const remains = [...leftovers.remains, ...(await scrubDatabase(node, operation)).remains];
   const summary = await summarize(node, plan, scope, events);
   await recordCompletion(node, scope, summary.holds.length);
   const seconds = (node.clock.monotonicMs() - startedMs) / 1000;

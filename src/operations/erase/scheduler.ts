@@ -16,7 +16,7 @@ export async function eraseIfDue(node: Node, signal: AbortSignal): Promise<void>
   node.metrics.erasureOverdue.set(Math.max(0, now - (dueAt(state, now) ?? now)) / 1000);
   if (now < (nextRunAt(state, now) ?? Infinity)) return;
   const { erase } = await import('./run.ts');
-  await erase(node, { graceMs: state.schedule.graceMs, job: { signal, report: () => undefined } }).catch((error: unknown) => {
+  await erase(node, { graceMs: state.schedule.graceMs, operation: { signal, report: () => undefined } }).catch((error: unknown) => {
     if (!(error instanceof ReplayRunning)) throw error;
   });
 }

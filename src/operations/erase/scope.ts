@@ -1,6 +1,6 @@
 import type { Node } from '../../node/node.ts';
 import { createPauser } from '../../platform/throttle.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { OperationContext } from '../common/context.ts';
 import type { ErasurePlan, ErasureScope } from './plan.ts';
 import { planErasure } from './planning/plan-erasure.ts';
 import { isInFuture, readErasureState } from '../../network/instance/erasure/state.ts';
@@ -14,8 +14,8 @@ export async function chooseScope({ log, clock }: Node, graceMs: number): Promis
   return { cutoff: (await log.tail())?.position.commit ?? 0, deletedBy: Math.max(now - graceMs, covered), now };
 }
 
-export function planFor({ log, throttle, clock }: Node, scope: ErasureScope, job: JobContext): Promise<ErasurePlan> {
+export function planFor({ log, throttle, clock }: Node, scope: ErasureScope, operation: OperationContext): Promise<ErasurePlan> {
   // Without a grace period, a deletion counts even if the node that recorded it has a fast clock.
   const deletedBy = scope.deletedBy === scope.now ? Infinity : scope.deletedBy;
-  return planErasure(log, { ...scope, deletedBy }, { job, pauseIfDue: createPauser(throttle, clock) });
+  return planErasure(log, { ...scope, deletedBy }, { operation, pauseIfDue: createPauser(throttle, clock) });
 }

@@ -13,7 +13,7 @@ import { findNatsServer } from '../cluster/nats-server-binary.ts';
 import { countNatsServers } from '../cluster/nats-servers.ts';
 import { openPidFiles } from '../cluster/orphans.ts';
 import { startSharedServers } from '../cluster/start-servers.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import type { LogPorts } from './log-address.ts';
 import { givenSettings, type SystemLocation } from './system-location.ts';
 
@@ -28,7 +28,7 @@ export async function startClusterServers(path: string, config: Config, ports: L
   const count = countNatsServers(path) ?? config.logReplicas;
   const binary = findNatsServer(readProgramSearch(), count === 1 ? versionMin : undefined);
   if (!('path' in binary))
-    throw new JobFailed('NO_NATS_SERVER', `${binary.problem}: install nats-server, or set STARLING_NATS_SERVER to its path`);
+    throw new OperationFailed('NO_NATS_SERVER', `${binary.problem}: install nats-server, or set STARLING_NATS_SERVER to its path`);
   const directory = await openDataDirectory(path);
   stack.push('directory of the cluster', () => directory.release());
   const started = await openPidFiles(directory.inside('processes'), ports.clock);
@@ -61,7 +61,7 @@ async function waitUntilListening(port: number, { clock }: LogPorts): Promise<vo
     if (isListening) return;
     await clock.sleep(pollMs);
   }
-  throw new JobFailed('NO_NATS_SERVER', 'a NATS server of the cluster did not start: add --log-level info to see its output');
+  throw new OperationFailed('NO_NATS_SERVER', 'a NATS server of the cluster did not start: add --log-level info to see its output');
 }
 
 export async function locateCluster(

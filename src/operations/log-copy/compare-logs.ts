@@ -1,7 +1,7 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { OperationContext } from '../common/context.ts';
 import { describeDifference } from './copy-log.ts';
 import { iterateCommits } from './read-commits.ts';
 
@@ -25,7 +25,7 @@ export async function compareLogs(
   from: EventLog,
   to: EventLog,
   upTo: Position | undefined,
-  { signal, report }: JobContext,
+  { signal, report }: OperationContext,
 ): Promise<LogComparison> {
   const samePositions = from.id === to.id;
   const last = upTo?.commit ?? 0;

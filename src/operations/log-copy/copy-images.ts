@@ -17,10 +17,10 @@ const concurrency = 4;
 
 /** Copies the files that the target lacks, and deletes none. Returns undefined if the source has no images. */
 export async function copyImages(plan: CopyPlan, snapshot: TableSnapshot | undefined): Promise<PartResult | undefined> {
-  const { from, to, media, redactions, ports, job } = plan;
+  const { from, to, media, redactions, ports, operation } = plan;
   const source = from.engine === 'lmdb' ? { folder: join(from.directory, 'media') } : media;
   const target = to.engine === 'lmdb' ? { folder: join(to.directory, 'media') } : media;
-  const listed = source && source !== target ? await listImageIds(source, ports.clock, job.signal) : new Set<string>();
+  const listed = source && source !== target ? await listImageIds(source, ports.clock, operation.signal) : new Set<string>();
   const owners = await readOwners(snapshot);
 
   if (!source || listed.size === 0) {
@@ -46,8 +46,8 @@ export async function copyImages(plan: CopyPlan, snapshot: TableSnapshot | undef
   };
 }
 
-async function hasImages(address: StoreAddress, { ports, job }: CopyPlan): Promise<boolean> {
-  const ids = scanImageIds(address, ports.clock, job.signal);
+async function hasImages(address: StoreAddress, { ports, operation }: CopyPlan): Promise<boolean> {
+  const ids = scanImageIds(address, ports.clock, operation.signal);
   const { done } = await ids.next();
   await ids.return(undefined);
   return !done;
@@ -69,10 +69,10 @@ export async function copyFiles(
   ids: readonly string[],
   from: StoreAddress,
   to: StoreAddress,
-  { ports, job }: Pick<CopyPlan, 'ports' | 'job'>,
+  { ports, operation }: Pick<CopyPlan, 'ports' | 'operation'>,
 ): Promise<number> {
-  const source = storeAt(from, ports.clock, job);
-  const target = await openStorage(to, ports.clock, job);
+  const source = storeAt(from, ports.clock, operation);
+  const target = await openStorage(to, ports.clock, operation);
   // One listing instead of a request for each file keeps the final run short, during which the site is down.
   const present = new Set<string>();
   for await (const { key } of target.store.list()) present.add(key);
@@ -80,16 +80,16 @@ export async function copyFiles(
 
   let done = 0;
   async function copy(id: string, folder: string): Promise<void> {
-    for await (const { key, found } of readFiles(source, [id], job.signal)) {
+    for await (const { key, found } of readFiles(source, [id], operation.signal)) {
       if (found === undefined) continue;
       await writeFile(join(folder, key), found.content);
       await target.store.put(key, join(folder, key));
     }
-    job.report({ phase: 'pictures', done: ++done * variants.length, total: missing.length * variants.length, unit: 'files' });
+    operation.report({ phase: 'pictures', done: ++done * variants.length, total: missing.length * variants.length, unit: 'files' });
   }
   await Readable.from(missing).forEach((id: string) => target.withFolder((folder) => copy(id, folder)), {
     concurrency,
-    signal: job.signal,
+    signal: operation.signal,
   });
   return missing.length;
 }

@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { lastPositionOf, type Position } from '../../events/position.ts';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { iterateCommits, readCommits } from './read-commits.ts';
 import type { LogImport } from '../../events/copy/log-import.ts';
 import { isRedacted } from '../../events/redaction.ts';
@@ -20,14 +20,14 @@ export interface CopySummary {
 /**
  * Copies the commits that the target lacks, up to the current head of the source. Calling it again resumes after an interruption, or copies
  * newer commits.
- * @throws {JobFailed} if the target has commits that are not from the source, or content that the source has erased.
+ * @throws {OperationFailed} if the target has commits that are not from the source, or content that the source has erased.
  * @throws {LogCorrupt} if a chain is broken.
  */
-export async function copyLog(source: EventLog, target: LogImport, job: JobContext): Promise<CopySummary> {
-  const { signal, report } = job;
+export async function copyLog(source: EventLog, target: LogImport, operation: OperationContext): Promise<CopySummary> {
+  const { signal, report } = operation;
   let upTo = (await confirmedEnd(source))?.position;
   const before = target.count();
-  await refuseErasedContent(source, target, job);
+  await refuseErasedContent(source, target, operation);
   let after = await findCopiedEnd(source, target, upTo?.commit ?? 0, signal);
   if (after === 'start' || after.commit !== upTo?.commit) await target.begin();
 
@@ -50,13 +50,13 @@ export async function copyLog(source: EventLog, target: LogImport, job: JobConte
     mayBeMixed = true;
     upTo = (await confirmedEnd(source))?.position;
   }
-  if (mayBeMixed) await refuseErasedContent(source, target, job);
+  if (mayBeMixed) await refuseErasedContent(source, target, operation);
   await target.finish();
   return { copied: target.count() - before, commits: target.count(), upTo };
 }
 
-/** @throws {JobFailed} if the source has redacted a commit since it was copied. */
-async function refuseErasedContent(source: EventLog, target: LogImport, { signal, report }: JobContext): Promise<void> {
+/** @throws {OperationFailed} if the source has redacted a commit since it was copied. */
+async function refuseErasedContent(source: EventLog, target: LogImport, { signal, report }: OperationContext): Promise<void> {
   const total = target.count();
   if (total === 0) return;
   const originals = iterateCommits(source, (await confirmedEnd(source))?.position.commit ?? 0, signal);
@@ -67,7 +67,7 @@ async function refuseErasedContent(source: EventLog, target: LogImport, { signal
       // `findCopiedEnd` reports a target that has diverged.
       if (original?.stream !== copy.stream || original.time !== copy.time) return;
       if (isRedacted(original) && describeDifference(original, copy, false) !== undefined)
-        throw new JobFailed(
+        throw new OperationFailed(
           'COPY_OUTDATED',
           `the source has erased content that the target still contains (commit ${original.commit}): delete the target, and run the command again`,
         );
@@ -80,7 +80,7 @@ async function refuseErasedContent(source: EventLog, target: LogImport, { signal
 
 /**
  * The position in the source of the last commit that the target has.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 async function findCopiedEnd(source: EventLog, target: LogImport, last: number, signal: AbortSignal): Promise<Position | 'start'> {
   const copy = await target.last();
@@ -89,7 +89,7 @@ async function findCopiedEnd(source: EventLog, target: LogImport, last: number, 
     ? await source.commitAt(lastPositionOf(source.id, copy))
     : await nthCommit(source, target.count(), last, signal);
   if (original === undefined || describeDifference(original, copy, target.keepsPositions) !== undefined) {
-    throw new JobFailed(
+    throw new OperationFailed(
       'COPY_DIVERGED',
       `the target has ${target.count()} commits, and its last commit does not match the source: it was written to, or copied from another log. ` +
         'Choose an empty target',

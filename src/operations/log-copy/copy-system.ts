@@ -3,7 +3,7 @@ import { readSiteKey, siteKeyFile, writeSiteKey } from '../../platform/disk/site
 import type { EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
 import { createShutdownStack, type ShutdownStack } from '../../node/shutdown-stack.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { copyLog, type CopySummary } from './copy-log.ts';
 import { copyImages } from './copy-images.ts';
 import { copyTables } from './copy-tables.ts';
@@ -30,7 +30,7 @@ export async function copySystem(
   const stack = createShutdownStack(plan.ports.logger);
   try {
     if (plan.redactions && target.count() > 0)
-      throw new JobFailed(
+      throw new OperationFailed(
         'COPY_DIVERGED',
         'TO contains an earlier copy, which may include content that has since been deleted: with --forget, choose an empty target',
       );
@@ -41,7 +41,7 @@ export async function copySystem(
       if (copyState) parts = await copyState();
       await target.finish();
     }
-    const summary = await copyLog(log, { ...target, finish }, plan.job);
+    const summary = await copyLog(log, { ...target, finish }, plan.operation);
     return { ...summary, id: target.id, parts };
   } finally {
     await stack.stop();
@@ -62,7 +62,7 @@ async function prepareStateCopy(plan: CopyPlan, stack: ShutdownStack): Promise<(
       const result = await copy();
       return result ? [result] : [];
     } catch (cause) {
-      plan.job.signal.throwIfAborted();
+      plan.operation.signal.throwIfAborted();
       const advice = `Fix that and run the command again${plan.redactions ? ' with an empty TO' : ''}, or use --log-only.`;
       return [{ outcome: 'failed', message: `${part} (${(cause as Error).message}). ${advice}` }];
     }

@@ -49,7 +49,7 @@ function skipped(advice: string): PartResult {
 }
 
 async function transfer(
-  { redactions, keepsPositions, job }: CopyPlan,
+  { redactions, keepsPositions, operation }: CopyPlan,
   { file, origin }: TableSnapshot,
   destination: string,
   write: (rows: AsyncIterable<SavedRow>) => Promise<void>,
@@ -59,7 +59,7 @@ async function transfer(
   async function* rows(): AsyncIterable<SavedRow> {
     const saved = redactions ? redactRows(readRows(file), redactions) : readRows(file);
     for await (const row of keepsPositions ? saved : omitPositions(saved)) {
-      job.signal.throwIfAborted();
+      operation.signal.throwIfAborted();
       count += 1;
       yield row;
     }

@@ -1,6 +1,6 @@
 import type { LogId } from '../../events/ids.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { OperationContext } from '../common/context.ts';
 import type { Redactions } from './forget.ts';
 import type { LogAddress, LogPorts } from './log-address.ts';
 
@@ -17,7 +17,7 @@ export interface CopyPlan {
   readonly media: StoreAddress | undefined;
   readonly siteKey: string | undefined;
   readonly ports: LogPorts;
-  readonly job: JobContext;
+  readonly operation: OperationContext;
 }
 
 /** The outcome of copying the tables, the images or the site key. */

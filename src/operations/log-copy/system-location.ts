@@ -9,7 +9,7 @@ import { exists } from '../../platform/disk/exists.ts';
 import { readSiteKey } from '../../platform/disk/site-key-file.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
 import { countNatsServers } from '../cluster/nats-servers.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { parseLogAddress, type LogAddress } from './log-address.ts';
 import type { CopyPlan } from './plan.ts';
 
@@ -42,12 +42,12 @@ export function nameOfSystem(address: SystemAddress): string {
   return address.engine === 'jetstream' ? `jetstream:${address.space}` : address.directory;
 }
 
-/** @throws {JobFailed} if the address is a directory without a log. */
+/** @throws {OperationFailed} if the address is a directory without a log. */
 export async function requireSystem(address: SystemAddress): Promise<void> {
   if (address.engine === 'jetstream') return;
   const { engine, directory } = address;
   if (engine === 'lmdb' ? await exists(join(directory, logFolder)) : countNatsServers(directory)) return;
-  throw new JobFailed('NO_SYSTEM', `there is no event log at ${directory}: check the path, or use jetstream:SPACE for a cluster`);
+  throw new OperationFailed('NO_SYSTEM', `there is no event log at ${directory}: check the path, or use jetstream:SPACE for a cluster`);
 }
 
 /** Omits the defaults, because they refer to ./data, which may be neither the source nor the target. */
@@ -69,11 +69,14 @@ export interface StoredImages {
 }
 
 /** Lists each image once. A site that has switched to STARLING_MEDIA may also have images in its data directory. */
-export async function findImages({ log, media }: SystemLocation, { ports, job }: Pick<CopyPlan, 'ports' | 'job'>): Promise<StoredImages[]> {
+export async function findImages(
+  { log, media }: SystemLocation,
+  { ports, operation }: Pick<CopyPlan, 'ports' | 'operation'>,
+): Promise<StoredImages[]> {
   const stores = [...(log.engine === 'lmdb' ? [{ folder: join(log.directory, 'media') }] : []), ...(media ? [media] : [])];
   const found: StoredImages[] = [];
   for (const store of stores) {
-    const ids = await listImageIds(store, ports.clock, job.signal);
+    const ids = await listImageIds(store, ports.clock, operation.signal);
     for (const id of found[0]?.ids ?? []) ids.delete(id);
     if (ids.size > 0) found.push({ store, ids: [...ids] });
   }

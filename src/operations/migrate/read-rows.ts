@@ -2,7 +2,7 @@ import { ImportFileError } from '../../import/text/import-file-error.ts';
 import { readLines } from '../../import/text/lines.ts';
 import type { Rejected } from '../../network/integration/migration/outcome.ts';
 import { parseLines, type MigrationRow } from '../../network/integration/migration/rows.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { OperationContext } from '../common/context.ts';
 
 /** How many invalid or rejected lines a message lists. */
 export const examplesMax = 20;
@@ -14,7 +14,7 @@ export const examplesMax = 20;
 export async function readRows(
   path: string,
   now: number,
-  { signal, report }: JobContext,
+  { signal, report }: OperationContext,
   take: (row: MigrationRow) => void,
 ): Promise<void> {
   const examples: Rejected[] = [];

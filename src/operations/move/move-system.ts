@@ -23,7 +23,7 @@ export interface MovedSystem extends VerifiedMove {
 
 /**
  * Copies a stopped system and verifies the copy. Unlike `copySystem`, it never skips a part. It can be repeated after any interruption.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 export async function moveSystem(from: SystemAddress, to: SystemAddress, context: MoveContext): Promise<MovedSystem> {
   const { projections } = await loadNetwork(context.config);
@@ -48,7 +48,7 @@ export async function moveSystem(from: SystemAddress, to: SystemAddress, context
       await copyState(source, target, to, context);
       await copy.finish();
     }
-    await copyLog(source.log, { ...copy, finish }, context.job);
+    await copyLog(source.log, { ...copy, finish }, context.operation);
   });
   try {
     const verified = await verifyMove(source, target, projections, context);

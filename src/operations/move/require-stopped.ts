@@ -5,7 +5,7 @@ import { connectNats } from '../../transport/nats-transport.ts';
 import { nameOfSystem, type SystemAddress } from '../log-copy/system-location.ts';
 import { refuse, type MoveContext } from './context.ts';
 
-/** @throws {JobFailed} if any node is running on the system. */
+/** @throws {OperationFailed} if any node is running on the system. */
 export async function requireStopped(address: SystemAddress, context: MoveContext): Promise<void> {
   const users = await findUsers(address, context);
   if (users.length > 0) refuse(`Starling is running on ${nameOfSystem(address)} (${users.join(', ')}): stop it, and run the command again`);
@@ -20,11 +20,11 @@ async function findUsers(address: SystemAddress, context: MoveContext): Promise<
 /** Names the nodes that are running in a NATS namespace. */
 export async function findNodes(
   { servers, files, space }: Pick<Extract<SystemAddress, { engine: 'jetstream' }>, 'servers' | 'files' | 'space'>,
-  { ports, job }: Pick<MoveContext, 'ports' | 'job'>,
+  { ports, operation }: Pick<MoveContext, 'ports' | 'operation'>,
 ): Promise<string[]> {
   const transport = await connectNats({ ...ports, servers, files, name: 'starling observer' });
   try {
-    return (await watchMembers({ ...ports, transport, space }, job.signal)).map(({ id, name = id }) => `node ${name}`);
+    return (await watchMembers({ ...ports, transport, space }, operation.signal)).map(({ id, name = id }) => `node ${name}`);
   } finally {
     await transport.close();
   }

@@ -32,7 +32,7 @@ export interface MoveSource {
 
 /**
  * Opens every part of a stopped system. Its directory stays locked, so that it cannot start during the move.
- * @throws {JobFailed} if a part cannot be found.
+ * @throws {OperationFailed} if a part cannot be found.
  */
 export async function openSource(address: SystemAddress, context: MoveContext): Promise<MoveSource> {
   const { ports, stack } = context;

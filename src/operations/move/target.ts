@@ -23,12 +23,12 @@ export interface MoveTarget {
   readonly media: StoreAddress | undefined;
 }
 
-/** @throws {JobFailed} unless every part of the source has a destination that nothing else uses. */
+/** @throws {OperationFailed} unless every part of the source has a destination that nothing else uses. */
 export async function prepareTarget(address: SystemAddress, source: MoveSource, context: MoveContext): Promise<MoveTarget> {
-  const { config, ports, job, stack } = context;
+  const { config, ports, operation, stack } = context;
   if (address.engine === 'jetstream') {
     const { databaseUrl, media } = requireClusterSettings(source, context);
-    if (media) await (await openStorage(media, ports.clock, job)).withFolder(async () => undefined);
+    if (media) await (await openStorage(media, ports.clock, operation)).withFolder(async () => undefined);
     return { log: address, media, tables: source.usesDatabaseUrl ? 'shared' : await openEmptyDatabase(databaseUrl, context) };
   }
 
@@ -67,10 +67,10 @@ export async function refuseStoreOfOriginal(
   { address }: MoveSource,
   { media }: MoveTarget,
   copy: LogImport,
-  { ports, job }: MoveContext,
+  { ports, operation }: MoveContext,
 ): Promise<void> {
   // Images are copied after the log, so a resumed move has passed this check before.
   if (!media || copy.count() > 0 || address.engine !== 'lmdb' || !(await isRecovered(address.directory))) return;
-  if ((await listImageIds(media, ports.clock, job.signal)).size > 0)
+  if ((await listImageIds(media, ports.clock, operation.signal)).size > 0)
     refuse(`a recovered system needs its own media store, but ${nameOfStore(media)} contains images: set STARLING_MEDIA to an empty store`);
 }

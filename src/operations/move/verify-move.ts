@@ -9,7 +9,7 @@ import { readFiles } from '../../media/store/read-files.ts';
 import { stateTables } from '../../network/state-tables.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { readRows } from '../backup/saved-tables.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { compareLogs } from '../log-copy/compare-logs.ts';
 import { copiedTablesName } from '../log-copy/copied-tables.ts';
 import { openLogToRead } from '../log-copy/log-address.ts';
@@ -38,7 +38,7 @@ export function imagesToCopy({ images }: MoveSource, { media }: MoveTarget): rea
 /**
  * Reads everything back from the target. The read models are rebuilt from the target's log in temporary tables of the source's database,
  * so the target's database stays unused and the move can be repeated.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 export async function verifyMove(
   source: MoveSource,
@@ -55,7 +55,7 @@ export async function verifyMove(
     const commits = await compareCommits(source, log, context);
     const sample = { users: limits.verifyUsersDefault, seed: 1 };
     const sort = { folders: [...('directory' in source.address ? [source.address.directory] : []), tmpdir()] };
-    const report = await verifySystem({ log, database: source.database }, { sample, projections, sort }, context.job);
+    const report = await verifySystem({ log, database: source.database }, { sample, projections, sort }, context.operation);
     const fault = report.faults.find(({ count }) => count > 0);
     if (fault)
       fail(
@@ -69,8 +69,8 @@ export async function verifyMove(
   }
 }
 
-async function compareCommits({ log, end }: MoveSource, copy: EventLog, { job }: MoveContext): Promise<number> {
-  const { commits, firstDifference } = await compareLogs(log, copy, { logId: log.id, commit: end, index: 0 }, job);
+async function compareCommits({ log, end }: MoveSource, copy: EventLog, { operation }: MoveContext): Promise<number> {
+  const { commits, firstDifference } = await compareLogs(log, copy, { logId: log.id, commit: end, index: 0 }, operation);
   return firstDifference === undefined ? commits : fail(`the logs differ at ${firstDifference}. Choose an empty target`);
 }
 
@@ -98,8 +98,8 @@ async function countRows(file: string): Promise<Map<string, number>> {
   return counts;
 }
 
-async function compareImages({ store, ids }: StoredImages, target: StoreAddress, { ports, job }: MoveContext): Promise<number> {
-  const read = (address: StoreAddress) => readFiles(storeAt(address, ports.clock, job), ids, job.signal);
+async function compareImages({ store, ids }: StoredImages, target: StoreAddress, { ports, operation }: MoveContext): Promise<number> {
+  const read = (address: StoreAddress) => readFiles(storeAt(address, ports.clock, operation), ids, operation.signal);
   const copies = read(target)[Symbol.asyncIterator]();
   let done = 0;
   try {
@@ -107,7 +107,7 @@ async function compareImages({ store, ids }: StoredImages, target: StoreAddress,
       const copy = await copies.next();
       if (found && (copy.done || copy.value.found?.sha256 !== found.sha256))
         fail(`the file ${key} in ${nameOfStore(target)} differs from the source. Delete it, and run the command again`);
-      job.report({ phase: 'comparing images', done: ++done, total: 2 * ids.length, unit: 'files' });
+      operation.report({ phase: 'comparing images', done: ++done, total: 2 * ids.length, unit: 'files' });
     }
   } finally {
     await copies.return?.();
@@ -116,5 +116,5 @@ async function compareImages({ store, ids }: StoredImages, target: StoreAddress,
 }
 
 function fail(reason: string): never {
-  throw new JobFailed('MOVE_UNVERIFIED', `the move failed its verification: ${reason}`);
+  throw new OperationFailed('MOVE_UNVERIFIED', `the move failed its verification: ${reason}`);
 }

@@ -11,8 +11,8 @@ import { stateTables } from '../../network/state-tables.ts';
 import type { Node } from '../../node/node.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { detectLostCommits } from '../../projections/runner/checkpoints.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { requireReadSide } from '../jobs/job.ts';
+import type { OperationContext } from '../common/context.ts';
+import { requireReadSide } from '../common/operation.ts';
 import { createRowRewinder, type RowRewinder } from './rewind-rows.ts';
 import { surveyLog } from './survey.ts';
 
@@ -20,7 +20,7 @@ import { surveyLog } from './survey.ts';
  * If the log has lost commits, takes everything but the read models back to its end, as a recovery would. Call this before they are rebuilt:
  * the log then grows again, and the loss can no longer be detected. It can be repeated after an interruption.
  */
-export async function acceptLostCommits(node: Node, job: JobContext): Promise<void> {
+export async function acceptLostCommits(node: Node, operation: OperationContext): Promise<void> {
   const { log, clock } = node;
   const { database, projections } = requireReadSide(node);
   for (const consumer of consumers) await rewindCheckpoint(consumer, { log, database });
@@ -37,7 +37,7 @@ export async function acceptLostCommits(node: Node, job: JobContext): Promise<vo
   if ((await log.tail()) === undefined) return;
 
   // An empty log has no commit to keep but the rewind.
-  const survey = await surveyLog(log, { commit: end || Infinity, time: Infinity }, job);
+  const survey = await surveyLog(log, { commit: end || Infinity, time: Infinity }, operation);
   const rewind = await createRowRewinder({ ...survey, time }, log);
   await database.transaction({ noTimeout: true }, async (db) => {
     // The consumers have repaired their queues, and the sweeper needs the rows of unused uploads to delete their files.

@@ -51,7 +51,7 @@ export async function previewRecovery(from: SystemAddress, request: RecoveryRequ
 
 /**
  * Creates a self-contained data directory from a backup or a system, which can be running. An interrupted recovery starts over.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  * @throws {DataDirectoryError}
  */
 export async function recoverSystem(from: SystemAddress, to: string, request: RecoveryRequest, context: Context): Promise<RecoveredSystem> {
@@ -79,10 +79,10 @@ export async function recoverSystem(from: SystemAddress, to: string, request: Re
 async function survey(
   { log, logId, backupTime }: RecoverySource,
   { until, undoRestrictions }: RecoveryRequest,
-  { job }: Context,
+  { operation }: Context,
 ): Promise<RecoveryPreview> {
   const objection = undoRestrictions === 'all' ? 'all' : new Set(undoRestrictions.map((name) => streamOfName(name, log.namespace)));
-  const found = await surveyLog(log, await resolveBounds(until, log, logId), job, objection);
+  const found = await surveyLog(log, await resolveBounds(until, log, logId), operation, objection);
   const unknown = objection !== 'all' && [...undoRestrictions].find((name) => !found.accounts.has(streamOfName(name, log.namespace)));
   if (unknown) throw new UsageError(`--undo-restrictions: no user or channel "${unknown}" exists at that point`);
   return { ...found, logId, backupTime };
@@ -98,7 +98,7 @@ async function fill(
   request: RecoveryRequest,
   context: RecoveryContext,
 ): Promise<RecoveredSystem> {
-  const { ports, job, stack } = context;
+  const { ports, operation, stack } = context;
   const scratch = directory.inside(unfinishedRestore);
   const source = await openSource(from, scratch, context);
   const { location } = source;
@@ -124,7 +124,7 @@ async function fill(
   const { faults } = await verifySystem(
     { log, database: undefined },
     { sample: { users: 0, seed: 1 }, media, sort: { folders: [scratch] } },
-    job,
+    operation,
   );
   return {
     ...found,

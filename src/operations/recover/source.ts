@@ -6,7 +6,7 @@ import { findLockHolder } from '../../platform/disk/directory-lock.ts';
 import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.ts';
 import { restoreBackup } from '../backup/restore.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { OperationContext } from '../common/context.ts';
 import { locateCluster, startClusterServers } from '../log-copy/cluster-servers.ts';
 import { openLogToRead, type LogPorts } from '../log-copy/log-address.ts';
 import { givenSettings, requireSystem, type SystemAddress, type SystemLocation } from '../log-copy/system-location.ts';
@@ -14,7 +14,7 @@ import { givenSettings, requireSystem, type SystemAddress, type SystemLocation }
 export interface RecoveryContext {
   readonly config: Config;
   readonly ports: LogPorts;
-  readonly job: JobContext;
+  readonly operation: OperationContext;
   readonly stack: ShutdownStack;
 }
 
@@ -37,8 +37,8 @@ export async function openSource(address: SystemAddress, scratch: string | undef
   return { location, log, logId: backup?.manifest.logId ?? log.id, backupTime: backup?.manifest.createdAt };
 }
 
-async function openBackup(file: string, scratch: string | undefined, { config, ports, job, stack }: RecoveryContext) {
-  job.report({ phase: 'unpacking the backup', done: 0, total: 0, unit: 'files' });
+async function openBackup(file: string, scratch: string | undefined, { config, ports, operation, stack }: RecoveryContext) {
+  operation.report({ phase: 'unpacking the backup', done: 0, total: 0, unit: 'files' });
   const folder = await openTemporaryDirectory(scratch);
   stack.push('unpacked backup', () => folder.release());
   const directory = folder.inside('backup');

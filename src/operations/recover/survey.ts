@@ -11,8 +11,8 @@ import { legacyRowsGeneration } from '../../network/model/legacy-rows/legacy-row
 import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
 import { isErasedImage } from '../../network/model/values/image.ts';
 import type { Handle } from '../../platform/handle.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { ErasedContent, type Repair } from './erased-content.ts';
 import { trackImports, type ImportRun } from './imports.ts';
@@ -60,11 +60,11 @@ interface Omitted {
 /** Their legacy rows are recorded without a command id by which to recognize them. */
 const legacySettings = new Set<EventType>(['EmailAddressSet', 'InvitationCreated']);
 
-/** @throws {JobFailed} if no commit is within the bounds. */
+/** @throws {OperationFailed} if no commit is within the bounds. */
 export async function surveyLog(
   log: EventLog,
   bounds: Bounds,
-  { signal, report }: JobContext,
+  { signal, report }: OperationContext,
   objection: Objection = new Set(),
 ): Promise<Survey> {
   const accounts = new Map<StreamName, Handle>();
@@ -145,7 +145,7 @@ export async function surveyLog(
   await readToEnd(await readToEnd('start'));
   if (lastKept === undefined) {
     const start = omitted.first ? `begins at ${new Date(omitted.first.time).toISOString()}: choose a later point` : 'is empty';
-    throw new JobFailed('NOTHING_TO_RECOVER', `there is nothing to recover, because the event log ${start}`);
+    throw new OperationFailed('NOTHING_TO_RECOVER', `there is nothing to recover, because the event log ${start}`);
   }
   const time = Math.min(bounds.time, omitted.first?.time ?? Infinity);
   const repairs = erased.repairs();

@@ -5,16 +5,16 @@ import { newLogId, rewindsStream, type StreamName } from '../../events/ids.ts';
 import { openLmdbImport, openLmdbLog } from '../../events/lmdb/log.ts';
 import { eventTypes } from '../../network/events.ts';
 import { outboundStream } from '../../network/instance/outbound/events.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import type { RecoveryContext } from './source.ts';
 import { createRedactionDigest, type Survey } from './survey.ts';
 
-type Context = Pick<RecoveryContext, 'ports' | 'job'>;
+type Context = Pick<RecoveryContext, 'ports' | 'operation'>;
 
 /**
  * Writes the kept commits under a new log id, followed by the rewind, the outbound block, the repairs and what is carried over. Returns the new log, which is still open.
- * @throws {JobFailed} if an erasure has changed the commits since the survey began.
+ * @throws {OperationFailed} if an erasure has changed the commits since the survey began.
  */
 export async function writeLog(source: EventLog, survey: Survey, directory: string, context: Context): Promise<EventLog> {
   await copyKeptCommits(source, survey, directory, context);
@@ -22,7 +22,7 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
 
   async function append(stream: StreamName, events: DomainEvent[], perCommit: number = limits.eventsPerCommitMax): Promise<void> {
     while (events.length > 0) {
-      context.job.signal.throwIfAborted();
+      context.operation.signal.throwIfAborted();
       const next = events.splice(0, perCommit) as unknown as NonEmpty<DomainEvent>;
       await log.append(stream, await log.head(stream), { time: context.ports.clock.now(), events: next });
     }
@@ -51,20 +51,20 @@ async function copyKeptCommits(
   log: EventLog,
   { lastKept, redactionDigest }: Survey,
   directory: string,
-  { ports, job }: Context,
+  { ports, operation }: Context,
 ): Promise<void> {
   // Commit numbers are preserved, so that posts keep their URLs.
   const source = { id: newLogId(ports.random), namespace: log.namespace, dense: true };
   const copy = await openLmdbImport({ eventTypes, directory, source, ...ports });
   try {
     const digest = createRedactionDigest();
-    for await (const batch of readCommits(log, 'start', lastKept.commit, job.signal)) {
+    for await (const batch of readCommits(log, 'start', lastKept.commit, operation.signal)) {
       for (const commit of batch) digest.add(commit);
       await copy.append(batch);
-      job.report({ phase: 'copy', done: copy.count(), total: lastKept.commit, unit: 'commits' });
+      operation.report({ phase: 'copy', done: copy.count(), total: lastKept.commit, unit: 'commits' });
     }
     if (digest.result() !== redactionDigest)
-      throw new JobFailed('COPY_OUTDATED', 'an erasure changed the source while it was being read: run the command again');
+      throw new OperationFailed('COPY_OUTDATED', 'an erasure changed the source while it was being read: run the command again');
     await copy.finish();
   } finally {
     await copy.close();

@@ -7,7 +7,7 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import { streamOwner, userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
 import type { Node } from '../../node/node.ts';
 import { createPauser } from '../../platform/throttle.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { OperationContext } from '../common/context.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { createSorter, type Sorter } from '../sort/sorter.ts';
 import { createSpill } from '../sort/spill.ts';
@@ -29,7 +29,7 @@ export async function hasAllSnapshots(ports: BuildPorts): Promise<boolean> {
 }
 
 /** Saves a snapshot of every user whose stream is long enough, and returns their number. */
-export async function buildSnapshots(ports: BuildPorts, job: JobContext): Promise<number> {
+export async function buildSnapshots(ports: BuildPorts, operation: OperationContext): Promise<number> {
   const store = await ports.openSnapshots();
   // Note the epoch before reading any content, so that the store refuses what an erasure has outdated meanwhile.
   const { epoch } = store;
@@ -38,17 +38,17 @@ export async function buildSnapshots(ports: BuildPorts, job: JobContext): Promis
   });
   try {
     const pauseIfDue = createPauser(ports.throttle, ports.clock);
-    const sorter = createSorter<RecordedCommit>({ ...job, spill, pauseIfDue });
+    const sorter = createSorter<RecordedCommit>({ ...operation, spill, pauseIfDue });
     const last = (await ports.log.tail())?.position.commit ?? 0;
-    for await (const batch of readCommits(ports.log, 'start', last, job.signal)) {
+    for await (const batch of readCommits(ports.log, 'start', last, operation.signal)) {
       for (const commit of batch) {
         const userId = streamOwner(commit.stream);
         if (userId !== undefined) sorter.add(userId, commit.commit, commit);
       }
-      job.report({ phase: 'reading the log for actor snapshots', done: batch.at(-1)!.commit, total: last, unit: 'commits' });
+      operation.report({ phase: 'reading the log for actor snapshots', done: batch.at(-1)!.commit, total: last, unit: 'commits' });
       await pauseIfDue();
     }
-    const saved = await saveAll(ports, sorter, store, epoch, job.signal);
+    const saved = await saveAll(ports, sorter, store, epoch, operation.signal);
     await store.save(completion, last, describeBuild(ports), epoch);
     return saved;
   } finally {

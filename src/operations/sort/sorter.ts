@@ -1,11 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Spill } from './spill.ts';
-import type { ThrottledJob } from '../jobs/context.ts';
+import type { ThrottledOperation } from '../common/context.ts';
 
-// An external merge sort. Instead of holding every user and post in memory, a job emits records while it reads the log, and then
+// An external merge sort. Instead of holding every user and post in memory, an operation emits records while it reads the log, and then
 // processes them grouped by subject. It does not use PostgreSQL, because a log can be verified without a database.
 
-export interface SortContext extends ThrottledJob {
+export interface SortContext extends ThrottledOperation {
   readonly spill: Spill;
   readonly sizes?: SortSizes | undefined;
 }

@@ -14,8 +14,8 @@ import { readStatuses, withoutOptional } from '../../node/read-side.ts';
 import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
 import { shardCount } from '../../transport/subjects.ts';
 import { findExtensionTableWarnings, readExtensionTables, type ExtensionTablesStatus } from './extension-tables.ts';
-import type { Job } from '../jobs/job.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { Operation } from '../common/operation.ts';
+import type { OperationContext } from '../common/context.ts';
 import { readMediaStatus, type MediaStatus } from '../../network/monitoring/dashboard/media-status.ts';
 import { readExemptions, type Exemptions } from '../../network/instance/rate-limits/exemptions.ts';
 import { readWebhookStatus, type WebhookStatus } from '../../network/integration/webhooks/status.ts';
@@ -101,9 +101,9 @@ export interface ReadModelStatus {
   readonly extension?: ExtensionTablesStatus['extension'];
 }
 
-export const statusJob: Job<StatusReport> = { name: 'status', run: (node, _, context) => readNodeStatus(node, context) };
+export const statusOperation: Operation<StatusReport> = { name: 'status', run: (node, _, context) => readNodeStatus(node, context) };
 
-async function readNodeStatus(node: Node, context: JobContext): Promise<StatusReport> {
+async function readNodeStatus(node: Node, context: OperationContext): Promise<StatusReport> {
   const { clock, metrics } = node;
   const [before, startMs] = [await sum(metrics.commands), clock.monotonicMs()];
   await clock.sleep(statusSampleMs, context.signal);

@@ -2,7 +2,7 @@ import { commitsPerBatchMax } from '../../events/batches.ts';
 import { LogCorrupt, type EventLog, type RecordedCommit } from '../../events/event-log.ts';
 import { lastPositionOf, type Position } from '../../events/position.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
-import type { ThrottledJob } from '../jobs/context.ts';
+import type { ThrottledOperation } from '../common/context.ts';
 
 /** Reads a log incrementally from the start. Unlike other readers, it skips undecodable commits, so that verify can count them. */
 export interface LogWalk {
@@ -26,7 +26,7 @@ export interface Check {
   finish(): void | Promise<void>;
 }
 
-export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report, pauseIfDue }: ThrottledJob, phase = 'log'): LogWalk {
+export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report, pauseIfDue }: ThrottledOperation, phase = 'log'): LogWalk {
   let after: Position | 'start' = 'start';
   let stopped = false;
 

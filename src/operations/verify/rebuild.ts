@@ -6,7 +6,7 @@ import { tableSql, type Projection } from '../../projections/projection.ts';
 import { eventsPerReplayBatchMax } from '../../projections/replay/catch-up.ts';
 import { startLoad } from '../../projections/replay/shadow.ts';
 import { createLogWalk } from './log-walk.ts';
-import type { ThrottledJob } from '../jobs/context.ts';
+import type { ThrottledOperation } from '../common/context.ts';
 
 // Rebuilds rows like a replay, but in temporary tables. These are invisible to other connections, are not replicated, and are dropped when
 // the connection closes.
@@ -39,7 +39,7 @@ const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set
 /** Runs `work` with empty temporary tables for a projection. */
 export function withRebuildConnection(
   projection: Projection,
-  context: ThrottledJob & { readonly log: EventLog; readonly scratch: Database },
+  context: ThrottledOperation & { readonly log: EventLog; readonly scratch: Database },
   work: (rebuilt: RebuildConnection) => Promise<void>,
 ): Promise<void> {
   const schema = projection.schema;
@@ -65,7 +65,7 @@ export function withRebuildConnection(
 function createCatchUp(
   db: Queryable,
   projection: Projection,
-  context: ThrottledJob & { readonly log: EventLog },
+  context: ThrottledOperation & { readonly log: EventLog },
 ): RebuildConnection['advanceTo'] {
   const { name, schema, tables, cleanUp } = projection;
   const loader = startLoad(projection, schema);

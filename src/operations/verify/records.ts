@@ -6,7 +6,7 @@ import { parsePosition, type Position } from '../../events/position.ts';
 import { parseCursor } from '../../gateway/cursors.ts';
 import { parseRecord } from '../../platform/json.ts';
 import { limits } from '../../config/limits.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 
 // Load clients record their responses and subscription events as NDJSON, and verify compares them with the log. Line order matters only
 // within one subscriber.
@@ -88,7 +88,7 @@ interface Log {
   readonly namespace: string;
 }
 
-/** @throws {JobFailed} at the first invalid line. */
+/** @throws {OperationFailed} at the first invalid line. */
 export async function* readCommandRecords(file: string, log: Log): AsyncGenerator<RecordedResponse> {
   for await (const { record, lineError } of readJsonLines(file, Infinity)) {
     const commandId = parseCommandId(stringOrEmpty(record['commandId']));
@@ -106,7 +106,7 @@ export async function* readCommandRecords(file: string, log: Log): AsyncGenerato
   }
 }
 
-/** @throws {JobFailed} at the first invalid line. */
+/** @throws {OperationFailed} at the first invalid line. */
 export async function readPushRecords(file: string, log: Log): Promise<Subscriber[]> {
   const subscribers = new Map<string, Subscriber>();
   /** Interns post ids, because many subscribers receive the same post. */
@@ -155,7 +155,7 @@ function parseNotificationCursor({ cursor }: Readonly<Record<string, unknown>>, 
   }
 }
 
-type LineError = (message: string) => JobFailed;
+type LineError = (message: string) => OperationFailed;
 
 function parseUserReference({ handle, userId }: Readonly<Record<string, unknown>>, log: Log, lineError: LineError): UserId {
   const known = parseHandle(stringOrEmpty(handle));
@@ -178,7 +178,7 @@ async function* readJsonLines(
   recordsMax: number,
 ): AsyncGenerator<{ record: Readonly<Record<string, unknown>>; lineError: LineError }> {
   let number = 0;
-  const lineError = (message: string) => new JobFailed('RECORD_INVALID', `${file}:${number}: ${message}`);
+  const lineError = (message: string) => new OperationFailed('RECORD_INVALID', `${file}:${number}: ${message}`);
   try {
     for await (const line of createInterface({ input: createReadStream(file), crlfDelay: Infinity })) {
       number += 1;
@@ -191,7 +191,7 @@ async function* readJsonLines(
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'EACCES' || code === 'EISDIR')
-      throw new JobFailed('NO_SUCH_FILE', `${file}: cannot be read (${code})`, { cause });
+      throw new OperationFailed('NO_SUCH_FILE', `${file}: cannot be read (${code})`, { cause });
     throw cause;
   }
 }

@@ -5,7 +5,7 @@ import type { PauseIfDue } from '../../platform/throttle.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { projections as builtInProjections } from '../../network/tables.ts';
-import type { JobContext } from '../jobs/context.ts';
+import type { OperationContext } from '../common/context.ts';
 import { createAcknowledgedCheck } from './acknowledged.ts';
 import { compareReadModels } from './compare-read-models.ts';
 import { createEventsCheck } from './events-check.ts';
@@ -50,7 +50,7 @@ export interface System {
  * Checks the log, and compares the read models and client records with it. The system can keep running meanwhile.
  * @throws {DatabaseOfAnotherLog}
  */
-export async function verifySystem(system: System, options: VerifyOptions, context: JobContext): Promise<Report> {
+export async function verifySystem(system: System, options: VerifyOptions, context: OperationContext): Promise<Report> {
   const { folders = [tmpdir()], onFull, sizes } = options.sort ?? {};
   const spill = createSpill(folders, onFull);
   try {

@@ -33,7 +33,7 @@ beforeAll(async () => {
   system = await startWholeSystem({ ...smtp.settings, operators: 'operator', serverKeys: serverKey });
   [url] = system.urls;
   const job = { job: 'create-user', arguments: { handle: 'operator', password } } as const;
-  await system.runJob(job, { signal: new AbortController().signal, report: () => undefined });
+  await system.runOperation(job, { signal: new AbortController().signal, report: () => undefined });
   await register(url, 'member', password);
   await register(url, 'moderator', password);
   await gql(url, 'mutation { setModerator(input: { handle: "moderator", moderator: true }) { position } }', {}, await logIn('operator'));

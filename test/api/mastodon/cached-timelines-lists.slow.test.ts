@@ -209,7 +209,7 @@ describe('both gateways show the change after', () => {
     await system.node.readSide!.database.query({ text: `update ${live}.posts set quote_count = 0` });
     await quoteNews(cal);
     await untilQuoteCountIs(1);
-    await system.runJob({ job: 'replay', arguments: { force: true } }, quiet);
+    await system.runOperation({ job: 'replay', arguments: { force: true } }, quiet);
     await untilQuoteCountIs(2);
     await warmUp();
   });
@@ -222,7 +222,7 @@ describe('both gateways show the change after', () => {
   });
 
   it('an erasure, and an edit in the rewritten log', async () => {
-    expect((await erase(system.node, { graceMs: 0, job: quiet })).events).not.toEqual({});
+    expect((await erase(system.node, { graceMs: 0, operation: quiet })).events).not.toEqual({});
     await warmUp();
     await cal.put(`statuses/${quote}`, { status: 'See this' });
     const pages = (await expectSamePages()).join();

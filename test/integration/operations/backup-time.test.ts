@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Manifest } from '../../../src/operations/backup/manifest.ts';
-import { quietJob } from '../../support/moderated-site.ts';
+import { quietOperation } from '../../support/moderated-site.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 
@@ -11,7 +11,7 @@ test('the time of a backup, after which an operator must repeat deletions, is fr
   let savingSince = Infinity;
   const report = ({ phase }: { readonly phase: string }) => void (phase === 'saving sessions' && (savingSince = Date.now()));
   const file = join(await tempDir('backup'), 'backup.tar.gz');
-  const { createdAt } = (await system.runJob({ job: 'backup', arguments: { file } }, { ...quietJob, report })) as Manifest;
+  const { createdAt } = (await system.runOperation({ job: 'backup', arguments: { file } }, { ...quietOperation, report })) as Manifest;
   expect(savingSince).toBeLessThan(Infinity);
   expect(Date.parse(createdAt)).toBeLessThanOrEqual(savingSince);
 });

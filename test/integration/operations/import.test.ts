@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Progress } from '../../../src/operations/jobs/context.ts';
+import type { Progress } from '../../../src/operations/common/context.ts';
 import type { ImportSummary } from '../../../src/import/import-network.ts';
 import { gql, register } from '../../support/graphql-client.ts';
 import { tempDir } from '../../support/temp-dir.ts';
@@ -22,7 +22,7 @@ async function importFiles(
   const paths: Record<string, string> = {};
   for (const [name, content] of Object.entries(files)) await writeFile((paths[name] = join(folder, name)), content);
   const context = { signal: new AbortController().signal, report };
-  return (await system.runJob({ job: 'import', arguments: { ...paths, ...others } }, context)) as ImportSummary;
+  return (await system.runOperation({ job: 'import', arguments: { ...paths, ...others } }, context)) as ImportSummary;
 }
 
 test('a repeated import, whose commands need no I/O, does not block requests', async () => {
@@ -53,8 +53,8 @@ test('skips and lists inactive accounts, and imports everyone else', async () =>
   const [url] = system.urls;
   const context = { signal: new AbortController().signal, report: () => undefined };
   for (const handle of ['away', 'gone', 'here']) await register(url, handle);
-  await system.runJob({ job: 'suspend-user', arguments: { handle: 'away' } }, context);
-  await system.runJob({ job: 'delete-user', arguments: { handle: 'gone' } }, context);
+  await system.runOperation({ job: 'suspend-user', arguments: { handle: 'away' } }, context);
+  await system.runOperation({ job: 'delete-user', arguments: { handle: 'gone' } }, context);
   const files = {
     follows: 'here,away\naway,here\nhere,new\nnew,gone\ngone,new\nnew,here\n',
     posts: [
@@ -88,7 +88,7 @@ test('skips and lists inactive accounts, and imports everyone else', async () =>
   });
   expect(await importFiles(files)).toMatchObject({ ...summary, absent, knownUsers: 2, repeated: 7 });
 
-  await system.runJob({ job: 'restore-user', arguments: { handle: 'away' } }, context);
+  await system.runOperation({ job: 'restore-user', arguments: { handle: 'away' } }, context);
   expect(await importFiles(files)).toMatchObject({ users: 3, follows: 4, posts: 4, reactions: 3, absent: absent.slice(1), repeated: 7 });
 });
 

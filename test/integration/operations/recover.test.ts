@@ -35,7 +35,7 @@ import type { RegistrationMode } from '../../../src/network/identity/registratio
 import type { ScheduleId } from '../../../src/network/content/scheduled-posts/schedule-id.ts';
 import { describePoint, findWarnings } from '../../../src/cli/output/recovery-summary.ts';
 
-const job = { signal: new AbortController().signal, report: () => undefined };
+const operation = { signal: new AbortController().signal, report: () => undefined };
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
 
 /** Registers a user at each of these times. The handles are u0, u1 and so on. */
@@ -53,7 +53,7 @@ async function createLog(...times: number[]) {
   async function erase(user: number): Promise<void> {
     await append(user, { type: 'AccountDeleted' });
     const draft = await log.editions!.begin();
-    await draft.append(await readAll(await redactDeleted(log, job, 2_000)));
+    await draft.append(await readAll(await redactDeleted(log, operation, 2_000)));
     await draft.activate();
   }
   return { log, idOf, append, erase };
@@ -67,8 +67,8 @@ test.for([
   const { log } = await createLog(10);
   const head = await log.append(membersOnlyStream, 'no-stream', { time: 20, events: [{ type: `MembersOnly${before}` }] });
   await log.append(membersOnlyStream, head, { time: 40, events: [{ type: `MembersOnly${after}` }] });
-  const survey = await surveyLog(log, { commit: Infinity, time: 30 }, job);
-  const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, job });
+  const survey = await surveyLog(log, { commit: Infinity, time: 30 }, operation);
+  const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, operation });
   onTestFinished(() => recovered.close());
   expect(await membersOnlySetting.read(recovered)).toMatchObject({ value: isOn });
 });
@@ -80,8 +80,8 @@ test('keeps the latest server key and the domain rules from after the recovery p
   await log.append(serverIdentityStream, head, { time: 41, events: [key] });
   const rule = { domain: 'spam.example', severity: 'suspend', rejectMedia: false, rejectReports: false, comment: '' } as const;
   await log.append(domainRulesStream, 'no-stream', { time: 42, events: [{ type: 'DomainRuleSet', ...rule }] });
-  const survey = await surveyLog(log, { commit: Infinity, time: 30 }, job);
-  const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, job });
+  const survey = await surveyLog(log, { commit: Infinity, time: 30 }, operation);
+  const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, operation });
   onTestFinished(() => recovered.close());
   expect((await serverKeySetting.read(recovered)).value).toMatchObject(key);
   expect((await domainRulesSetting.read(recovered)).value.ruleFor('a.spam.example')).toEqual(rule);
@@ -99,7 +99,7 @@ describe('what is carried over', () => {
         const stream = findSystemStream(event) ?? userStreamOf(idOf(0));
         await log.append(stream, await log.head(stream), { time, events: [event] });
       }
-    return { ...(await surveyLog(log, { commit: Infinity, time: 30 }, job)), logId: log.id, backupTime: undefined };
+    return { ...(await surveyLog(log, { commit: Infinity, time: 30 }, operation)), logId: log.id, backupTime: undefined };
   }
   const mode = (name: RegistrationMode) => ({ type: 'RegistrationModeChanged', mode: name }) as const;
   const previews = (enabled: boolean) => ({ type: 'LinkPreviewsSet', enabled }) as const;
@@ -189,7 +189,7 @@ describe('the recovery point', () => {
 
   test('is before the first later commit, even if times decrease', async () => {
     const { log } = await createLog(10, 20, 40, 15, 50);
-    expect(await surveyLog(log, { commit: Infinity, time: 20 }, job)).toMatchObject({
+    expect(await surveyLog(log, { commit: Infinity, time: 20 }, operation)).toMatchObject({
       lastKept: { commit: 2 },
       omitted: { commits: 3, backdated: 1 },
     });
@@ -213,7 +213,7 @@ test('state rows from after the point are omitted or moved back', async () => {
     app_notes: [{ ...user, kind: 'dismissed', name: new NumericIds(log.id, []).format({ logId: log.id, commit: 2, index: 0 }) }],
     conversation_marks: [{ ...user, read: later, archived: null }],
   }).flatMap(([name, all]) => all.map((row) => ({ table: `starling.${name}`, json: JSON.stringify(row) })));
-  const kept = Readable.from(rewindRows(Readable.from(rows), await surveyLog(log, { commit: Infinity, time: 20 }, job), log));
+  const kept = Readable.from(rewindRows(Readable.from(rows), await surveyLog(log, { commit: Infinity, time: 20 }, operation), log));
   expect(await kept.map(({ json }) => JSON.parse(json)).toArray()).toMatchObject([
     { token_hash: 'a' },
     { token_hash: 'a' },
@@ -225,7 +225,7 @@ test('a note about an account that was erased before the point needs no repair',
   const { log, idOf, append, erase } = await createLog(1, 2);
   await append(0, { type: 'PrivateNoteSaved', otherId: idOf(1), text: 'Met at the harbor' });
   await erase(1);
-  expect((await surveyLog(log, { commit: Infinity, time: Infinity }, job)).repairs).toEqual(new Map());
+  expect((await surveyLog(log, { commit: Infinity, time: Infinity }, operation)).repairs).toEqual(new Map());
 });
 
 test('an erased post is deleted again, also if it has a link preview', async () => {
@@ -236,7 +236,7 @@ test('an erased post is deleted again, also if it has a link preview', async () 
   await append(0, { type: 'LinkPreviewAttached', postId, version: 0, followersOnly: false, preview });
   await append(0, { type: 'PostDeleted', postId });
   await erase(1);
-  const { repairs } = await surveyLog(log, { commit: 4, time: Infinity }, job);
+  const { repairs } = await surveyLog(log, { commit: 4, time: Infinity }, operation);
   expect(repairs.get(userStreamOf(idOf(0)))).toEqual([{ type: 'PostDeleted', postId }]);
 });
 
@@ -249,7 +249,7 @@ test('a remote account stays reachable if its profile at the point has been eras
     await append(0, { type: 'RemoteActorChanged', uriHash: 'hash', digest, actor });
   }
   await erase(1);
-  const { lastKept } = await surveyLog(log, { commit: 3, time: Infinity }, job);
+  const { lastKept } = await surveyLog(log, { commit: 3, time: Infinity }, operation);
   expect(lastKept.events).toMatchObject([{ digest: '', actor: { ...addresses, shown: { uri, url: uri } } }]);
 });
 
@@ -287,10 +287,10 @@ describe('an erasure of the source', () => {
     const { log, erase } = await createLog(1, 2, 3);
     const target = await openTarget(log);
     await erase(0);
-    await copyLog(log, target, job);
-    expect(await copyLog(log, target, job)).toMatchObject({ copied: 0 });
+    await copyLog(log, target, operation);
+    expect(await copyLog(log, target, operation)).toMatchObject({ copied: 0 });
     await erase(1);
-    await expect(copyLog(log, target, job)).rejects.toMatchObject({ code: 'COPY_OUTDATED' });
+    await expect(copyLog(log, target, operation)).rejects.toMatchObject({ code: 'COPY_OUTDATED' });
   });
 
   test('extends a running copy to the deletion', async () => {
@@ -299,7 +299,7 @@ describe('an erasure of the source', () => {
       await copyLog(
         interrupted(log, () => erase(1)),
         await openTarget(log),
-        job,
+        operation,
       ),
     ).toMatchObject({ commits: 4 });
   });
@@ -307,13 +307,13 @@ describe('an erasure of the source', () => {
   test('stops a running copy that would mix two editions', async () => {
     const { log, erase } = await createLog(1, 2, 3);
     const source = interrupted(log, () => erase(0).then(() => erase(1)));
-    await expect(copyLog(source, await openTarget(log), job)).rejects.toMatchObject({ code: 'COPY_OUTDATED' });
+    await expect(copyLog(source, await openTarget(log), operation)).rejects.toMatchObject({ code: 'COPY_OUTDATED' });
   });
 
   test('stops a recovery whose repairs are outdated', async () => {
     const { log, erase } = await createLog(1, 2, 3);
-    const survey = await surveyLog(log, { commit: 2, time: Infinity }, job);
+    const survey = await surveyLog(log, { commit: 2, time: Infinity }, operation);
     await erase(0);
-    await expect(writeLog(log, survey, await tempDir(), { ports, job })).rejects.toMatchObject({ code: 'COPY_OUTDATED' });
+    await expect(writeLog(log, survey, await tempDir(), { ports, operation })).rejects.toMatchObject({ code: 'COPY_OUTDATED' });
   });
 });

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { live as liveSchema } from '../../../src/network/model/sql/live-schema.ts';
-import type { JobContext } from '../../../src/operations/jobs/context.ts';
+import type { OperationContext } from '../../../src/operations/common/context.ts';
 import { readCommandRecords, readPushRecords, type CommandRecord, type PushRecord } from '../../../src/operations/verify/records.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
@@ -33,7 +33,7 @@ import { compareWithModel } from '../../support/model/verify-with-model.ts';
 import { searchProjection } from '../../../src/network/feeds/search/projection.ts';
 
 const postgres = usePostgres();
-const quiet: JobContext = { signal: new AbortController().signal, report: () => undefined };
+const quiet: OperationContext = { signal: new AbortController().signal, report: () => undefined };
 const sample = { users: 100, seed: 1 };
 const emptySample = { users: 0, seed: 1 };
 

@@ -6,11 +6,15 @@ import type { ErasureScope } from '../../../src/operations/erase/plan.ts';
 import { planErasure } from '../../../src/operations/erase/planning/plan-erasure.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 
-export const job = { signal: new AbortController().signal, report: () => undefined };
+export const operation = { signal: new AbortController().signal, report: () => undefined };
 
 /** Returns the redacted commits as they are read back from storage. By default, no grace period or appeal period applies. */
 export async function erase(commits: readonly RecordedCommit[], scope: Partial<ErasureScope> = {}) {
-  const plan = await planErasure(await logOf(commits), { cutoff: commits.length, deletedBy: Infinity, now: Infinity, ...scope }, { job });
+  const plan = await planErasure(
+    await logOf(commits),
+    { cutoff: commits.length, deletedBy: Infinity, now: Infinity, ...scope },
+    { operation },
+  );
   const redacted = commits.map((commit) => decodeCommit(encodeCommit(plan.redact(commit), eventTypes), commit.commit, eventTypes));
   return { plan, redacted };
 }

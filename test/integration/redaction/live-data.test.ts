@@ -6,7 +6,7 @@ import { seedsToRun } from '../../support/seeds.ts';
 import { usePostgres } from '../projections/setup.ts';
 import { createChoices, markersIn } from './choices.ts';
 import { replayRows } from './derived-state.ts';
-import { erase, job, logOf } from './erase.ts';
+import { erase, operation, logOf } from './erase.ts';
 import { writeRandomHistory } from './random-history.ts';
 
 const postgres = usePostgres();
@@ -34,7 +34,7 @@ async function projectHistory(commits: readonly RecordedCommit[]) {
       copy: await logOf(copy),
       ...scope,
       database,
-      job,
+      operation,
       pauseIfDue: async () => undefined,
     });
   return { commits, check };

@@ -16,7 +16,7 @@ import { readWholeLog } from '../../support/whole-log.ts';
 import { usePostgres } from '../projections/setup.ts';
 import { createChoices, markersIn } from './choices.ts';
 import { actorStates, differingRows, projectRows, replayRows, type Rows } from './derived-state.ts';
-import { erase, job, logOf } from './erase.ts';
+import { erase, operation, logOf } from './erase.ts';
 import { writeRandomHistory } from './random-history.ts';
 import { compareLiveData } from '../../../src/operations/erase/checks/compare-live-data.ts';
 import { packEventPosition } from '../../../src/events/position.ts';
@@ -107,7 +107,7 @@ async function passSafetyCheck(database: Database, commits: Commits): Promise<vo
     text: 'insert into starling.checkpoints (projection, log_id, version, epoch, place) values ($1, $2, 0, 0, $3)',
     values: [liveSchema, original.id, packEventPosition(cutoff, 0)],
   });
-  await compareLiveData({ original, copy, cutoff, now, database, job, pauseIfDue: () => undefined });
+  await compareLiveData({ original, copy, cutoff, now, database, operation, pauseIfDue: () => undefined });
 }
 
 const structureOf = ({ metadata: _metadata, events, ...commit }: RecordedCommit) => ({ ...commit, events: events.length });

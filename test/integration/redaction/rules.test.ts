@@ -15,7 +15,7 @@ import { fullSpeed } from '../../../src/platform/throttle.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { createWriter, handleOf, postIdOf } from '../projections/writer.ts';
 import { createChoices, markersIn } from './choices.ts';
-import { erase, job, logOf } from './erase.ts';
+import { erase, operation, logOf } from './erase.ts';
 import { writeRandomHistory } from './random-history.ts';
 
 type Step = readonly [user: number, event: DomainEvent];
@@ -69,7 +69,7 @@ test('without a grace period, a deletion is erased even if a fast clock dated it
   const commits = await commitsOf(by(1, post, deletion));
   const node = { log: await logOf(commits), throttle: fullSpeed, clock: systemClock } as Node;
   const eventAfter = async (deletedBy: number) =>
-    (await planFor(node, { cutoff: 2, deletedBy, now: 1 }, job)).redact(commits[0]!).events[0];
+    (await planFor(node, { cutoff: 2, deletedBy, now: 1 }, operation)).redact(commits[0]!).events[0];
   expect([await eventAfter(1), await eventAfter(0)]).toMatchObject([{ text: '' }, { text: 'hello' }]);
 });
 
@@ -174,7 +174,7 @@ test('large, sparse commit numbers give the same result, in any order', async ()
     read: (stream) => renumberAll(log.read(stream)),
     subscribe: (...args) => renumberAll(log.subscribe(...args)),
   };
-  const plan = await planErasure(sparse, { cutoff: renumber(commits.at(-1)!).commit, deletedBy: Infinity, now: Infinity }, { job });
+  const plan = await planErasure(sparse, { cutoff: renumber(commits.at(-1)!).commit, deletedBy: Infinity, now: Infinity }, { operation });
   expect(commits.toReversed().map(renumber).map(plan.redact)).toEqual((await erase(commits)).redacted.toReversed().map(renumber));
 });
 

@@ -245,11 +245,11 @@ test('polls and quotes survive an export and import', async () => {
   await system.caughtUp();
   const folder = system.node.directory.path;
   const [file, posts] = [join(folder, 'dan.zip'), join(folder, 'dan/outbox.json')];
-  await system.runJob({ job: 'export-user', arguments: { handle: 'dan', file } }, context);
+  await system.runOperation({ job: 'export-user', arguments: { handle: 'dan', file } }, context);
   extractZip(file, join(folder, 'dan'));
   expect(JSON.parse(readFileSync(join(folder, 'dan/votes.json'), 'utf8')).orderedItems).toMatchObject([{ choices: ['no'] }]);
   expect(readFileSync(posts, 'utf8')).toContain('"updated"');
-  await system.runJob({ job: 'import', arguments: { posts, author: 'eve' } }, context);
+  await system.runOperation({ job: 'import', arguments: { posts, author: 'eve' } }, context);
   expect((await postsOn(ada, 'eve', 'text quote { post { author { handle } poll { options { voteCount } } } }')).slice(-1)).toEqual([
     { text: 'do vote', quote: { post: { author: { handle: 'eve' }, poll: { options: [{ voteCount: 0 }, { voteCount: 1 }] } } } },
   ]);

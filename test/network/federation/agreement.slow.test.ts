@@ -3,7 +3,7 @@ import { beforeEach, describe, test, expect } from 'vitest';
 import { useScriptedSite } from '../../support/federation/scripted-site.ts';
 import { summarize } from '../../support/federation/deliveries.ts';
 import type { ScriptedUser, Json } from '../../support/federation/scripted-peer.ts';
-import type { JobName } from '../../../src/operations/control/protocol.ts';
+import type { OperationName } from '../../../src/operations/control/protocol.ts';
 import { quiet } from '../../support/archives.ts';
 import { makeDue } from '../../../src/network/federation/stores/peers/queries.ts';
 import { relatedHandles, homePosts } from '../../support/federation/reads.ts';
@@ -33,14 +33,14 @@ async function newFollower(name: string): Promise<ScriptedUser> {
   return user;
 }
 
-const runJob = (job: JobName, args: Json) => system.runJob({ job, arguments: args }, quiet);
+const runOperation = (job: OperationName, args: Json) => system.runOperation({ job, arguments: args }, quiet);
 
 describe('a followers-only post waits until the server has accepted that a follower', () => {
   test.for([
     { how: 'was removed', end: (handle: string) => ada.act('removeFollower', `handle: "${handle}"`), sent: ['Reject'] },
     { how: 'was blocked', end: (handle: string) => ada.act('block', `handle: "${handle}"`), sent: ['Reject', 'Block'] },
-    { how: 'was suspended', end: (handle: string) => runJob('suspend-user', { handle }), sent: ['Reject'] },
-    { how: 'was deleted', end: (handle: string) => runJob('delete-user', { handle }), sent: ['Reject'] },
+    { how: 'was suspended', end: (handle: string) => runOperation('suspend-user', { handle }), sent: ['Reject'] },
+    { how: 'was deleted', end: (handle: string) => runOperation('delete-user', { handle }), sent: ['Reject'] },
   ])('$how', async ({ how, end, sent }) => {
     const { handle } = await newFollower(how.replace(' ', '_'));
     peer.refuse = ({ type }) => (type === sent.at(-1) ? 500 : undefined);
@@ -64,9 +64,9 @@ describe('a followers-only post waits until the server has accepted that a follo
 test('a Reject is never given up, and lifting a suspension does not bring the follow back', async () => {
   const { handle } = await newFollower('mal');
   peer.refuse = ({ type }) => (type === 'Reject' ? 422 : undefined);
-  await runJob('suspend-user', { handle });
+  await runOperation('suspend-user', { handle });
   await system.settled();
-  await runJob('restore-user', { handle });
+  await runOperation('restore-user', { handle });
   await ada.post('Private', followersOnly);
   expect(await take()).toEqual([]);
   expect(await relatedHandles(ada, 'followers')).not.toContain(handle);
@@ -103,7 +103,13 @@ test('retractions and changes wait out a domain suspension, come before anything
   const [{ id }, edited] = [await ada.post('Regretted'), await ada.post('First', followersOnly)];
   await take();
 
-  await runJob('set-domain-rule', { domain: peer.host, severity: 'suspend', rejectMedia: false, rejectReports: false, dryRun: false });
+  await runOperation('set-domain-rule', {
+    domain: peer.host,
+    severity: 'suspend',
+    rejectMedia: false,
+    rejectReports: false,
+    dryRun: false,
+  });
   await expect.poll(() => relatedHandles(ada, 'followers'), { timeout: 45_000 }).toEqual([]);
   await ada.act('editPost', `id: "${(await ada.post('Never sent')).id}", text: "Not even now"`);
   await ada.act('block', `handle: "${dan.handle}"`);
@@ -115,7 +121,7 @@ test('retractions and changes wait out a domain suspension, come before anything
   peer.documents.set(note['id'], 410);
   expect(await take()).toEqual([]);
 
-  await runJob('remove-domain-rule', { domain: peer.host, dryRun: false });
+  await runOperation('remove-domain-rule', { domain: peer.host, dryRun: false });
   await expect.poll(() => relatedHandles(ada, 'followers'), { timeout: 45_000 }).toContain(reader.handle);
   await expect.poll(() => findObject(services, note['id']), { timeout: 45_000 }).toBeUndefined();
   await ada.post('Private', followersOnly);
@@ -223,9 +229,9 @@ test('after a long pause, a server that has given up on this site delivers again
   const create = kim.activity('Create', kim.note('Missed'));
   peer.documents.set(outbox, { id: outbox, type: 'OrderedCollection', orderedItems: [create] });
 
-  await runJob('members-only', { enabled: true });
+  await runOperation('members-only', { enabled: true });
   for (let day = 1; day <= 7; day += 1) expect(await deliverOn(day, () => kim.deliver(system, create))).toBe(503);
-  await runJob('members-only', { enabled: false });
+  await runOperation('members-only', { enabled: false });
   const post = (day: number) => deliverOn(day, () => kim.deliver(system, kim.activity('Create', kim.note('Back'))));
   expect(await post(8)).toBeUndefined();
 
@@ -245,17 +251,17 @@ test('a suspension here is announced at both ends, and does not look like a dele
   await take();
   const webFinger = () => fetch(`${system.origin}/.well-known/webfinger?resource=acct:spammer@${system.host}`);
 
-  await runJob('suspend-user', { handle: 'spammer' });
+  await runOperation('suspend-user', { handle: 'spammer' });
   await system.settled();
   const emptied = { id: uriOf(spammer), suspended: true, summary: '' };
   expect(peer.received.splice(0)).toMatchObject([{ type: 'Update', object: emptied }]);
   expect(await (await reader.get(uriOf(spammer))).json()).toMatchObject(emptied);
   expect([(await reader.get(uriOf(post))).status, (await webFinger()).status]).toEqual([403, 200]);
 
-  await runJob('restore-user', { handle: 'spammer' });
+  await runOperation('restore-user', { handle: 'spammer' });
   await system.settled();
   expect(peer.received.map(({ object }) => [object.suspended, object.summary])).toEqual([[undefined, '<p>Buy now</p>']]);
-  await runJob('delete-user', { handle: 'spammer' });
+  await runOperation('delete-user', { handle: 'spammer' });
   await system.caughtUp();
   expect((await webFinger()).status).toBe(410);
 });
@@ -289,9 +295,9 @@ test('a Reject counts even if its sender is suspended here', async () => {
   const hal = peer.user('hal');
   const request = await requestFollow(ada, hal);
   await hal.send(system, 'Accept', request);
-  await runJob('suspend-user', { handle: hal.handle });
+  await runOperation('suspend-user', { handle: hal.handle });
   await hal.send(system, 'Reject', request);
-  await runJob('restore-user', { handle: hal.handle });
+  await runOperation('restore-user', { handle: hal.handle });
   await system.caughtUp();
   expect(await relatedHandles(ada, 'following')).not.toContain(hal.handle);
 });

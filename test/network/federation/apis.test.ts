@@ -13,7 +13,7 @@ import { readZip } from '../../support/zip.ts';
 import { postPage } from '../../../src/api/pages/post.ts';
 import { profilePage } from '../../../src/api/pages/profile.ts';
 import { contextFor } from '../../../src/network/federation/server/services.ts';
-import type { JobName } from '../../../src/operations/control/protocol.ts';
+import type { OperationName } from '../../../src/operations/control/protocol.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { readPost } from '../../support/federation/reads.ts';
 
@@ -30,8 +30,8 @@ const emojiTag = (): Json => ({ type: 'Emoji', name: ':owl:', icon: { url: `${pe
 const mentioningAda = (): Json => mentioning(`${system.origin}/users/ada`);
 /** Unlike `masto`, this validates the response against Mastodon's schema. */
 const get = async (path: string, token = accessToken) => (await requestAsApp(system.origin, `GET /api/${path}`, token)).body;
-const run = (job: JobName, args: Json) =>
-  system.runJob({ job, arguments: args }, { signal: new AbortController().signal, report: () => undefined });
+const run = (job: OperationName, args: Json) =>
+  system.runOperation({ job, arguments: args }, { signal: new AbortController().signal, report: () => undefined });
 
 beforeAll(async () => {
   peer = await startScriptedPeer();

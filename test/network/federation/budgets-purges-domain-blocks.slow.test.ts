@@ -17,7 +17,7 @@ import { startFederatedSystem } from '../../support/federation/system.ts';
 import { findMarkers, markerFor } from '../../support/find-markers.ts';
 import { sample } from '../../support/images.ts';
 import { appAt } from '../../support/mastodon-app.ts';
-import { quietJob } from '../../support/moderated-site.ts';
+import { quietOperation } from '../../support/moderated-site.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
 import { claimPurge } from '../../../src/network/federation/stores/purges/progress.ts';
 
@@ -26,7 +26,7 @@ const [peer, other, spammer] = await Promise.all([startScriptedPeer(), startScri
 const system = await startFederatedSystem([peer.origin, other.origin, spammer.origin], { federationBudget: '1' });
 const { services, origin } = system;
 const [ada, ben, root] = await signUp(origin, 'ada', 'ben', 'root');
-await system.runJob({ job: 'set-operator', arguments: { handle: 'root' } }, quietJob);
+await system.runOperation({ job: 'set-operator', arguments: { handle: 'root' } }, quietOperation);
 
 const sql = (text: string, ...values: unknown[]) => services.database.query<Json>({ text, values });
 afterEach(async () => void (await sql('update starling.federation_budgets set expires_at = now()')));
@@ -226,12 +226,13 @@ test('a purge removes what a suspended domain has stored, except evidence, and a
   expect(await statusOf(image)).toBe(200);
   await ben.act('report', `postId: "${await idOf(reported)}", reason: "Spam"`);
   await ben.act('block', `handle: "${blocked.handle}"`);
-  await system.runJob({ job: 'suspend-user', arguments: { handle: 'ada' } }, quietJob);
+  await system.runOperation({ job: 'suspend-user', arguments: { handle: 'ada' } }, quietOperation);
   const setRule = (input: string) => root.act('changeDomainRules', input).then(settle);
   await setRule(`set: [{ domain: "${spammer.host}", severity: SUSPEND }]`);
   await expect.poll(async () => (await findActor(services.database, sam.uri))?.isSuspended).toBe(true);
 
-  const purge = (dryRun: boolean) => system.runJob({ job: 'purge-domain', arguments: { domain: spammer.host, dryRun } }, quietJob);
+  const purge = (dryRun: boolean) =>
+    system.runOperation({ job: 'purge-domain', arguments: { domain: spammer.host, dryRun } }, quietOperation);
   const impact = { accounts: 2, posts: 2, messages: 1, reactions: 2, reports: 1 };
   expect(await purge(true)).toMatchObject({ suspended: true, impact });
   expect((await root.ask('{ domainPurges { domain } }')).domainPurges).toEqual([]);
@@ -239,16 +240,16 @@ test('a purge removes what a suspended domain has stored, except evidence, and a
   // A gateway takes the purge and crashes, and its lease ends.
   await claimPurge(services.database);
   await sql('update starling.federation_purges set leased_until = now()');
-  await runPurges(services, quietJob.signal);
+  await runPurges(services, quietOperation.signal);
   await expect
     .poll(() => root.ask('{ domainPurges { purgedAccounts finishedAt } }'))
     .toEqual({ domainPurges: [{ purgedAccounts: 2, finishedAt: expect.any(String) }] });
   expect(await purge(true)).toMatchObject({ impact: { accounts: 2, posts: 0, messages: 0, reactions: 0, follows: 0, reports: 0 } });
 
   const { directory, log, media, readSide } = system.node;
-  await erase(system.node, { graceMs: 0, job: quietJob });
+  await erase(system.node, { graceMs: 0, operation: quietOperation });
   expect(Object.keys(await findMarkers([directory.path], [...markers, markerFor('evidence')]))).toEqual([markerFor('evidence')]);
-  const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 20, seed: 1 }, media }, quietJob);
+  const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 20, seed: 1 }, media }, quietOperation);
   expect(faults.flatMap(({ examples }) => examples)).toEqual([]);
 
   await setRule(`remove: ["${spammer.host}"]`);

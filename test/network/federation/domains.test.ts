@@ -5,21 +5,21 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { isInactive } from '../../../src/network/visibility/accounts-sql.ts';
-import type { JobName } from '../../../src/operations/control/protocol.ts';
+import type { OperationName } from '../../../src/operations/control/protocol.ts';
 import { relatedHandles } from '../../support/federation/reads.ts';
 import { startScriptedPeer, type Json, type ScriptedPeer, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
 import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
-import { quietJob } from '../../support/moderated-site.ts';
+import { quietOperation } from '../../support/moderated-site.ts';
 
 let system: FederatedSystem;
 let peer: ScriptedPeer;
 let root: UserClient;
 let bob: ScriptedUser;
 
-const runJob = (job: JobName, args = {}) =>
-  system.runJob({ job, arguments: args }, { signal: new AbortController().signal, report: () => undefined });
+const runOperation = (job: OperationName, args = {}) =>
+  system.runOperation({ job, arguments: args }, { signal: new AbortController().signal, report: () => undefined });
 const follow = (user: ScriptedUser) => user.deliver(system, user.activity('Follow', `${system.origin}/users/root`));
 
 async function change(input: object): Promise<Json> {
@@ -47,7 +47,7 @@ beforeAll(async () => {
   peer = await startScriptedPeer();
   system = await startFederatedSystem([peer.origin]);
   [root] = await signUp(system.origin, 'root');
-  await runJob('set-operator', { handle: 'root' });
+  await runOperation('set-operator', { handle: 'root' });
   bob = peer.user('bob');
   await follow(bob);
   await system.settled();
@@ -62,13 +62,13 @@ test('a dry run counts the affected follows and changes nothing', async () => {
   const impact = { accounts: 1, incomingFollows: 1, outgoingFollows: 0 };
   expect(await change({ set: [{ domain: peer.origin, severity: 'SUSPEND' }], dryRun: true })).toMatchObject({ changes: 1, impact });
   expect(await change({ allowList: true, dryRun: true })).toMatchObject({ impact });
-  expect(await runJob('domain-policy')).toEqual({ allowList: false, rules: [] });
+  expect(await runOperation('domain-policy')).toEqual({ allowList: false, rules: [] });
 });
 
 test('an invalid domain rejects the whole change', async () => {
   const { userErrors } = await change({ set: ['a.example', bob.handle].map((domain) => ({ domain, severity: 'SUSPEND' })) });
   expect(userErrors).toEqual([{ code: 'domain-invalid', field: ['input', 'set', '1', 'domain'] }]);
-  expect(await runJob('domain-policy')).toMatchObject({ rules: [] });
+  expect(await runOperation('domain-policy')).toMatchObject({ rules: [] });
 });
 
 test('a suspended domain sends and receives nothing, and its follows return with it', async () => {
@@ -78,13 +78,13 @@ test('a suspended domain sends and receives nothing, and its follows return with
   await becomes(bob, 'suspended');
   expect(await relatedHandles(root, 'followers')).toEqual([]);
   expect(await decide(bob, 'RESTORE')).toBe('restricted-by-domain');
-  await expect(runJob('restore-user', { handle: bob.handle })).rejects.toThrow('by a domain rule');
+  await expect(runOperation('restore-user', { handle: bob.handle })).rejects.toThrow('by a domain rule');
   peer.requests.length = 0;
   await root.post('Not for them');
   await system.settled();
   expect(peer.requests).toEqual([]);
 
-  await runJob('remove-domain-rule', { domain: peer.host });
+  await runOperation('remove-domain-rule', { domain: peer.host });
   await becomes(bob, 'active');
   expect(await relatedHandles(root, 'followers')).toEqual([bob.handle]);
 });
@@ -123,10 +123,10 @@ test('an import takes several commits, never weakens a rule, and can be repeated
   const file = join(await tempDir('list'), 'blocks.csv');
   const many = Array.from({ length: 1_100 }, (_, index) => `spam${index}.example,suspend,,,${'語'.repeat(400)}`);
   await writeFile(file, ['sub.bad.example,silence', 'good.example,suspend', 'o**.example,suspend', 'plain.example', ...many].join('\n'));
-  await expect(runJob('import-domain-rules', { file })).rejects.toThrow('add --severity');
+  await expect(runOperation('import-domain-rules', { file })).rejects.toThrow('add --severity');
   const input = { file, severity: 'limit' };
-  expect(await runJob('import-domain-rules', input)).toMatchObject({ changes: 1_101, covered: 2, skipped: ['o**.example,suspend'] });
-  expect(await runJob('import-domain-rules', input)).toMatchObject({ changes: 0 });
+  expect(await runOperation('import-domain-rules', input)).toMatchObject({ changes: 1_101, covered: 2, skipped: ['o**.example,suspend'] });
+  expect(await runOperation('import-domain-rules', input)).toMatchObject({ changes: 0 });
   const { domainPolicy } = await root.ask('{ domainPolicy { rules(search: "Sub.bad.example") { domain severity } csv(allowed: true) } }');
   expect(domainPolicy).toEqual({ rules: [{ domain: 'bad.example', severity: 'SUSPEND' }], csv: '#domain\ngood.example\n' });
 });
@@ -136,7 +136,7 @@ test('verify finds no fault after the rules have changed', async () => {
   const { faults } = await verifySystem(
     { log: system.node.log, database: system.services.database },
     { sample: { users: 10, seed: 1 } },
-    quietJob,
+    quietOperation,
   );
   expect(faults.filter(({ count }) => count > 0)).toEqual([]);
 });

@@ -30,13 +30,13 @@ afterAll(async () => {
   peer.stop();
 });
 
-const job = { signal: new AbortController().signal, report: () => undefined };
+const operation = { signal: new AbortController().signal, report: () => undefined };
 const fetchNote = async (note: Json) => (await fetchPost(system.services, note['id'], createBudget(false)))!;
 const bioOf = async ({ handle }: ScriptedUser) => (await ada.ask(`{ user(handle: "${handle}") { bio } }`)).user.bio;
 const isStored = async (note: Json) => (await findObject(system.services, note['id'])) !== undefined;
 
 async function expire(cutoff = Date.now() + 1): Promise<void> {
-  await expireRemoteContent(system.services, cutoff, job.signal);
+  await expireRemoteContent(system.services, cutoff, operation.signal);
   await system.caughtUp();
 }
 
@@ -131,10 +131,10 @@ test('an erasure leaves nothing of expired and deleted content, and the system s
   const cache = remoteCacheFolder(media!, log.namespace);
   expect(Object.keys(await findMarkers([directory.path], markers))).toHaveLength(markers.length);
   expect(await exists(cache)).toBe(true);
-  await erase(system.node, { graceMs: 0, job });
+  await erase(system.node, { graceMs: 0, operation });
   expect(await findMarkers([directory.path], markers)).toEqual({});
   expect(await exists(cache)).toBe(false);
   expect(await statuses()).toEqual([404, 404, 200]);
-  const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 10, seed: 1 }, media }, job);
+  const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 10, seed: 1 }, media }, operation);
   expect(faults.flatMap(({ examples }) => examples)).toEqual([]);
 });

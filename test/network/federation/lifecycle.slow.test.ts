@@ -2,13 +2,13 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runCommand } from '../../support/command-line.ts';
 import { findObject } from '../../../src/network/federation/stores/objects/queries.ts';
-import type { JobName } from '../../../src/operations/control/protocol.ts';
+import type { OperationName } from '../../../src/operations/control/protocol.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { readPost } from '../../support/federation/reads.ts';
 import { mentioning, startScriptedPeer, type Json } from '../../support/federation/scripted-peer.ts';
 import { startFederatedSystem } from '../../support/federation/system.ts';
 import { download, sample } from '../../support/images.ts';
-import { quietJob } from '../../support/moderated-site.ts';
+import { quietOperation } from '../../support/moderated-site.ts';
 import { s3Missing, startS3Server } from '../../support/s3-server.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { signUp, userClient } from '../../support/user-client.ts';
@@ -28,7 +28,7 @@ test.for(['a folder', 'S3'])('with media in %s, remote content reaches every API
   const [peer, receiver, folder] = [await startScriptedPeer(), await startReceiver(), await tempDir('lifecycle')];
   let system = await startFederatedSystem([peer.origin], { ...receiver.settings, ...(store === 'S3' && { media: await startBucket() }) });
   onTestFinished(() => system.stop().finally(peer.stop));
-  const run = (job: JobName, args: Json) => system.runJob({ job, arguments: args }, quietJob);
+  const run = (job: OperationName, args: Json) => system.runOperation({ job, arguments: args }, quietOperation);
   const { origin } = system;
   const [[ada], adaUri] = [await signUp(origin, 'ada'), `${origin}/users/ada`];
   await run('set-operator', { handle: 'ada' });
@@ -68,6 +68,10 @@ test.for(['a folder', 'S3'])('with media in %s, remote content reaches every API
   await bob.send(system, 'Create', reported);
   expect([await statusOfImage(kept), await findObject(system.services, reported['id'])]).toEqual([200, undefined]);
   const { log, media } = system.node;
-  const { faults } = await verifySystem({ log, database: system.services.database }, { sample: { users: 10, seed: 1 }, media }, quietJob);
+  const { faults } = await verifySystem(
+    { log, database: system.services.database },
+    { sample: { users: 10, seed: 1 }, media },
+    quietOperation,
+  );
   expect(faults.flatMap(({ examples }) => examples)).toEqual([]);
 });

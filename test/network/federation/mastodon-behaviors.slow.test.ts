@@ -3,20 +3,20 @@ import { limits } from '../../../src/config/limits.ts';
 import { withdrawLongSuspensions } from '../../../src/network/federation/activities/suspensions/withdraw.ts';
 import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { measureExpiry } from '../../../src/network/moderation/decisions/jobs.ts';
-import type { JobName } from '../../../src/operations/control/protocol.ts';
+import type { OperationName } from '../../../src/operations/control/protocol.ts';
 import { copyOfAccount, deletedOnRefetch, limitPagedRequests } from '../../support/federation/mastodon-behaviors.ts';
 import { homePosts, readPost } from '../../support/federation/reads.ts';
 import type { Json } from '../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../support/federation/scripted-site.ts';
-import { quietJob } from '../../support/moderated-site.ts';
+import { quietOperation } from '../../support/moderated-site.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
 
 const { system, peer, other, ada, ben, follow, uriOf } = await useScriptedSite();
 const { services } = system;
 const bob = peer.user('bob');
-const runJob = (job: JobName, { handle }: UserClient) => system.runJob({ job, arguments: { handle } }, quietJob);
+const runOperation = (job: OperationName, { handle }: UserClient) => system.runOperation({ job, arguments: { handle } }, quietOperation);
 const sql = (text: string) => services.database.query<Json>({ text });
-await runJob('set-operator', ada);
+await runOperation('set-operator', ada);
 
 async function settled(): Promise<void> {
   await system.settled();
@@ -67,7 +67,7 @@ describe('the timer that deletes a suspended account', () => {
     await passDays(10);
     const delivered = peer.received.length;
     await sql(`update ${live}.terms set until = 0 where user_id = (select id from ${live}.users where handle = 'again')`);
-    await measureExpiry(services).run(quietJob.signal);
+    await measureExpiry(services).run(quietOperation.signal);
     await settled();
     expect(peer.received.splice(delivered)).toHaveLength(1);
     await decide(member, 'SUSPEND', 14);
@@ -81,7 +81,7 @@ describe('the timer that deletes a suspended account', () => {
 
   test('runs only while the suspension has no end, which the command line is told', async () => {
     const { member, passDays, state } = await newMember('forever');
-    expect(await runJob('suspend-user', member)).toMatchObject({ announced: true });
+    expect(await runOperation('suspend-user', member)).toMatchObject({ announced: true });
     await settled();
     expect(await passDays(29)).toBe('suspended');
     await decide(member, 'SUSPEND', 30);

@@ -3,12 +3,12 @@ import { createServer, request as forward, type IncomingMessage, type ServerResp
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { federationWarnings } from '../../../src/network/federation/stores/peers/monitoring.ts';
 import { loadServerKey } from '../../../src/network/federation/server/identity.ts';
-import type { JobName } from '../../../src/operations/control/protocol.ts';
+import type { OperationName } from '../../../src/operations/control/protocol.ts';
 import { checkSite } from '../../../src/operations/federation/check-site.ts';
 import type { Finding } from '../../../src/operations/federation/finding.ts';
 import { generateKeys, startScriptedPeer, type ScriptedPeer } from '../../support/federation/scripted-peer.ts';
 import { freeOrigins, startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
-import { quietJob } from '../../support/moderated-site.ts';
+import { quietOperation } from '../../support/moderated-site.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 
@@ -30,8 +30,8 @@ const proxy = createServer((request, response) => {
   );
 });
 
-const runJob = (job: JobName, args = {}) => system.runJob({ job, arguments: args }, quietJob);
-const check = async (address?: string) => ((await runJob('check-federation', { address })) as { findings: Finding[] }).findings;
+const runOperation = (job: OperationName, args = {}) => system.runOperation({ job, arguments: args }, quietOperation);
+const check = async (address?: string) => ((await runOperation('check-federation', { address })) as { findings: Finding[] }).findings;
 const failures = async (address?: string) => (await check(address)).filter(({ outcome }) => outcome === 'failed');
 const warnings = () => federationWarnings(system.services.database, system.node.log);
 const readPeer = async () => (await root.ask('{ peers { host accounts backlog failing lastError nextAttemptAt } }')).peers[0];
@@ -42,7 +42,7 @@ beforeAll(async () => {
   await once(proxy.listen(Number(new URL(publicUrl!).port), '127.0.0.1'), 'listening');
   system = await startFederatedSystem([peer.origin], { publicUrl: publicUrl!, port: '0' });
   [root] = await signUp(system.urls[0], 'root');
-  await runJob('set-operator', { handle: 'root' });
+  await runOperation('set-operator', { handle: 'root' });
   await peer.user('bob').send(system, 'Follow', `${system.origin}/users/root`);
   await system.settled();
 });
@@ -69,15 +69,15 @@ test.for([503, 429])('shows the backlog and the error after status %i, and retri
 });
 
 test('retrying an unknown server is an error, but retrying an idle one is not', async () => {
-  await expect(runJob('retry-deliveries', { host: 'typo.example' })).rejects.toMatchObject({ code: 'NOT_FOUND' });
-  await expect(runJob('retry-deliveries', { host: peer.host })).resolves.toHaveProperty('servers');
+  await expect(runOperation('retry-deliveries', { host: 'typo.example' })).rejects.toMatchObject({ code: 'NOT_FOUND' });
+  await expect(runOperation('retry-deliveries', { host: peer.host })).resolves.toHaveProperty('servers');
 });
 
 test('the status warns when most servers reject deliveries, and the metrics count them', async () => {
   await system.services.database.query({
     text: `insert into starling.federation_peers (host, last_error, last_error_at) select n || '.invalid', 'status 401', now() from generate_series(1, 3) n`,
   });
-  expect(await runJob('status')).toMatchObject({
+  expect(await runOperation('status')).toMatchObject({
     warnings: expect.arrayContaining([expect.stringContaining('3 of 4 servers are failing (status 401)')]),
   });
   await expect.poll(() => system.node.metrics.text()).toMatch(/^starling_federation_failing_peers 3$/m);
@@ -106,7 +106,7 @@ test.for<[string, Fault, string]>([
 
 test('the check diagnoses a port without TLS', async () => {
   const origin = `https://${peer.host}`;
-  expect(await checkSite({ ...generateKeys(), ...quietJob, origin, clock: system.node.clock })).toMatchObject([
+  expect(await checkSite({ ...generateKeys(), ...quietOperation, origin, clock: system.node.clock })).toMatchObject([
     { check: 'TLS', outcome: 'failed' },
   ]);
 });
@@ -123,13 +123,13 @@ test('the check diagnoses an unknown account, a rejected signature and a wrong c
 });
 
 test('a new signing key keeps the start of federation, and the check asks for a restart', async () => {
-  await runJob('replace-server-key');
+  await runOperation('replace-server-key');
   expect((await loadServerKey(system.services, system.origin)).commit).toBe(system.services.federation.firstCommit);
   expect(await failures()).toMatchObject([{ advice: expect.stringContaining('restart all gateways') }]);
 });
 
 test('the switch, the status and the check say that a members-only site does not federate', async () => {
-  expect(await runJob('members-only', { enabled: true })).toMatchObject({ federationPaused: true });
+  expect(await runOperation('members-only', { enabled: true })).toMatchObject({ federationPaused: true });
   expect(await warnings()).toEqual([expect.stringContaining('paused')]);
   expect(await failures()).toMatchObject([{ detail: expect.stringContaining('paused') }]);
 });

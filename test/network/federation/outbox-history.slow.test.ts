@@ -85,7 +85,7 @@ test('turning federation on sends and lists nothing from the past', async () => 
 });
 
 test('a replay sends nothing', async () => {
-  await system.runJob({ job: 'replay', arguments: { force: true } }, quiet);
+  await system.runOperation({ job: 'replay', arguments: { force: true } }, quiet);
   expect(await takeDeliveries()).toEqual([]);
 });
 
@@ -95,7 +95,7 @@ test('an erasure sends nothing, and keeps the deliveries that are waiting', asyn
   peer.intercept = (_, response) => Boolean(response.writeHead(503).end());
   await ada.act('deletePost', `id: "${id}"`);
   await ada.post('Waiting');
-  await system.runJob({ job: 'erase', arguments: { graceMs: 0 } }, quiet);
+  await system.runOperation({ job: 'erase', arguments: { graceMs: 0 } }, quiet);
   peer.intercept = undefined;
   expect(await takeDeliveries()).toEqual(['Delete', 'Create Waiting']);
 });
@@ -110,7 +110,7 @@ test('an import sends and lists nothing, even if its posts are recent', async ()
 });
 
 async function setMembersOnly(enabled: boolean): Promise<void> {
-  await system.runJob({ job: 'members-only', arguments: { enabled } }, quiet);
+  await system.runOperation({ job: 'members-only', arguments: { enabled } }, quiet);
 }
 
 test.for([
@@ -242,7 +242,7 @@ test('a restored backup keeps its key, and repeats its follows and the retractio
   peer.intercept = (_, response) => Boolean(response.writeHead(503).end());
   await ada.post('Waiting');
   await system.settled();
-  await system.runJob({ job: 'backup', arguments: { file } }, quiet);
+  await system.runOperation({ job: 'backup', arguments: { file } }, quiet);
   await system.stop();
   peer.intercept = peer.refuse = undefined;
 

@@ -215,9 +215,9 @@ test('a follower who is removed while a delivery waits does not receive it', asy
 });
 
 test('a members-only site serves nothing, even to a recipient', async () => {
-  await system.runJob({ job: 'members-only', arguments: { enabled: true } }, quiet);
+  await system.runOperation({ job: 'members-only', arguments: { enabled: true } }, quiet);
   expect.soft(await crawl(readers.named)).toEqual([]);
-  await system.runJob({ job: 'members-only', arguments: { enabled: false } }, quiet);
+  await system.runOperation({ job: 'members-only', arguments: { enabled: false } }, quiet);
 });
 
 test('no log line contains a secret', () => {

@@ -230,7 +230,7 @@ describe('blocks', () => {
     const [sue] = await signUp(system.origin, 'sue');
     const [bob, eve] = await Promise.all([befriend(sue), befriend(sue)]);
     const run = (job: 'suspend-user' | 'restore-user') =>
-      system.runJob({ job, arguments: { handle: 'sue' } }, { signal: new AbortController().signal, report: () => undefined });
+      system.runOperation({ job, arguments: { handle: 'sue' } }, { signal: new AbortController().signal, report: () => undefined });
     await run('suspend-user');
     await bob.send(system, 'Reject', (await bob.received())[0]);
     await eve.send(system, 'Block', uriOf(sue));

@@ -106,7 +106,7 @@ test('undoing an email change removes the login methods added since, and an oper
   const [later] = [await newCode(ownerToken), await link(ownerToken)];
   const setPassword = async (more: object) => {
     const context = { signal: new AbortController().signal, report: () => undefined };
-    await system.runJob({ job: 'password', arguments: { handle: 'robbed', password, ...more } }, context);
+    await system.runOperation({ job: 'password', arguments: { handle: 'robbed', password, ...more } }, context);
     return (await authenticate('login', { handle: 'robbed', password })).token;
   };
   expect(await loginMethodsOf(await setPassword({}))).toMatchObject({ provider: true, passkeys: [{}] });
@@ -308,7 +308,7 @@ test('all login methods survive a replay, reject a suspended account, and are de
   const { token, user } = await joinAs('all_ways');
   const [sign, code, secret] = [await addPasskey(token), await codeOf(token), await secretOf(token)];
   const quiet = { signal: new AbortController().signal, report: () => undefined };
-  await system.runJob({ job: 'replay', arguments: {} }, quiet);
+  await system.runOperation({ job: 'replay', arguments: {} }, quiet);
   const tryAll = async () =>
     [
       await authenticate('loginByPasskey', await sign()),

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { deletePostJob, closeReportJob, listReportsJob } from '../../../src/operations/admin/moderation.ts';
-import { resetLinkJob } from '../../../src/operations/admin/login.ts';
-import { restoreJob, suspendJob } from '../../../src/operations/admin/users.ts';
+import { deletePostOperation, closeReportOperation, listReportsOperation } from '../../../src/operations/admin/moderation.ts';
+import { resetLinkOperation } from '../../../src/operations/admin/login.ts';
+import { restoreOperation, suspendOperation } from '../../../src/operations/admin/users.ts';
 import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { readCommits } from '../../../src/operations/log-copy/read-commits.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
@@ -184,7 +184,7 @@ test('when two moderators decide concurrently, one succeeds and the other is sho
 
 test.for(['browser', 'shell'])('a user suspended from the %s can read the reason and appeal once, and nothing else', async (handle) => {
   await join(handle);
-  await (handle === 'shell' ? suspendJob.run(system.node, { handle }, quiet) : decide('mod', handle, ['SUSPEND']));
+  await (handle === 'shell' ? suspendOperation.run(system.node, { handle }, quiet) : decide('mod', handle, ['SUSPEND']));
   const { code, token, pass } = await logIn(handle);
   expect([code, token]).toEqual(['account-suspended', null]);
   expect((await act('nobody', 'login', { handle, password: 'a wrong one' }, 'pass')).pass).toBeNull();
@@ -289,7 +289,7 @@ test('a reset link appears in the moderation record, and never works for a staff
   const use = (link: { url: string }) => codeOf('nobody', 'resetPassword', { token: link.url.split('#')[1], password });
   for (const handle of ['hiro', 'mod2', 'mod']) expect(await give('mod', handle)).toMatchObject({ code: 'no-link-for-staff', url: null });
   expect(await use(await give('mod', 'forgot'))).toBe('ok');
-  await resetLinkJob.run(system.node, { handle: 'forgot' }, quiet);
+  await resetLinkOperation.run(system.node, { handle: 'forgot' }, quiet);
   expect((await accountOf('forgot', 'history { kind by }')).history).toEqual([null, 'mod'].map((by) => ({ kind: 'RESET_LINK', by })));
   const unusedLink = await give('mod', 'forgot');
   await act('nora', 'setModerator', { handle: 'forgot', moderator: true });
@@ -303,9 +303,9 @@ test('the moderation record includes command-line actions, and is paginated', as
   await join(handle);
   const id = await post(handle, 'Spam');
   await act('witness', 'report', { postId: id, reason: 'spam' });
-  await closeReportJob.run(node, { id: (await listReportsJob.run(node, {}, quiet)).reports[0]!.id }, quiet);
-  await deletePostJob.run(node, { id }, quiet);
-  for (const job of [suspendJob, restoreJob]) await job.run(node, { handle }, quiet);
+  await closeReportOperation.run(node, { id: (await listReportsOperation.run(node, {}, quiet)).reports[0]!.id }, quiet);
+  await deletePostOperation.run(node, { id }, quiet);
+  for (const job of [suspendOperation, restoreOperation]) await job.run(node, { handle }, quiet);
   const page = async (after = '') =>
     (await ask('mod', `{ moderation { record(first: 2 ${after}) { id handle by measures } } }`)).moderation.record;
   const first = await page();

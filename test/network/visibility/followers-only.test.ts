@@ -114,7 +114,7 @@ test('posts stay followers-only through an import, which makes the account priva
     ['moved', 'outbox.json', 6],
     ['tabled', 'posts.csv', 2],
   ] as const) {
-    await system.runJob(
+    await system.runOperation(
       { job: 'import', arguments: { posts: join(folder, file), author } },
       { signal: new AbortController().signal, report: () => undefined },
     );

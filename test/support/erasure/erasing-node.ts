@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { requestJob } from '../../../src/operations/control/client.ts';
-import type { JobContext } from '../../../src/operations/jobs/context.ts';
-import type { JobFailed } from '../../../src/operations/jobs/job-failed.ts';
+import { requestOperation } from '../../../src/operations/control/client.ts';
+import type { OperationContext } from '../../../src/operations/common/context.ts';
+import type { OperationFailed } from '../../../src/operations/common/operation-failed.ts';
 import type { ErasureStatus } from '../../../src/operations/status/erasure-status.ts';
 import { controlSocketOf } from '../../../src/platform/disk/data-directory.ts';
 import { endOrphans, runStarling, startStarling, type Finished, type StarlingOptions, type StarlingProcess } from '../starling-process.ts';
@@ -24,7 +24,7 @@ export interface ErasingNode {
    * Starts an erasure, and causes `fault` when it reports `phase`. The process is suspended meanwhile, so that it cannot outrun a slow fault.
    * Returns the erasure's error, or undefined if it completed.
    */
-  interrupt(phase: string, fault: () => Promise<unknown>): Promise<JobFailed | undefined>;
+  interrupt(phase: string, fault: () => Promise<unknown>): Promise<OperationFailed | undefined>;
   remove(): Promise<void>;
 }
 
@@ -40,8 +40,12 @@ export async function startErasingNode(options: StarlingOptions): Promise<Erasin
   const run = (...args: string[]) => runStarling([...args, '--data', dataDirectory], { env, timeoutMs: 180_000 });
 
   /** The command prints a phase only once it is over, so this reads the progress from the control socket. */
-  async function request(job: 'erase' | 'status', args: Record<string, unknown>, report: JobContext['report'] = () => undefined) {
-    return requestJob(await controlSocketOf(dataDirectory), { job, arguments: args }, { signal: new AbortController().signal, report });
+  async function request(job: 'erase' | 'status', args: Record<string, unknown>, report: OperationContext['report'] = () => undefined) {
+    return requestOperation(
+      await controlSocketOf(dataDirectory),
+      { job, arguments: args },
+      { signal: new AbortController().signal, report },
+    );
   }
 
   async function whileSuspended(fault: () => Promise<unknown>): Promise<void> {
@@ -79,7 +83,7 @@ export async function startErasingNode(options: StarlingOptions): Promise<Erasin
         if (progress.phase === phase) injected ??= whileSuspended(fault);
       }).then(
         () => undefined,
-        (cause: unknown) => cause as JobFailed,
+        (cause: unknown) => cause as OperationFailed,
       );
       if (injected === undefined) throw new Error(`the erasure ended before "${phase}"`, { cause: error });
       await injected;

@@ -72,7 +72,7 @@ export class Site {
 
   async createOperator(): Promise<void> {
     const account = { handle: 'root', password: 'correct horse battery' };
-    await this.#running!.runJob(
+    await this.#running!.runOperation(
       { job: 'create-user', arguments: account },
       { signal: new AbortController().signal, report: () => undefined },
     );

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Queryable } from '../../../src/projections/postgres/database.ts';
-import type { JobContext } from '../../../src/operations/jobs/context.ts';
+import type { OperationContext } from '../../../src/operations/common/context.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 import type { NetworkModel } from './network-model.ts';
 import { digestOf, digestsOf, type ModelUser } from './model-rows.ts';
@@ -12,7 +12,7 @@ import { digestOf, digestsOf, type ModelUser } from './model-rows.ts';
 
 const rowsPerStatement = 5_000;
 
-export interface CompareContext extends JobContext {
+export interface CompareContext extends OperationContext {
   readonly session: Queryable;
   readonly model: NetworkModel;
   readonly findings: Findings;

@@ -4,7 +4,7 @@ import { startFedify, type Fedify } from '../../support/federation/fedify.ts';
 import { relatedHandles, messageTexts, readPost, repliesTo, arrivesAtHome } from '../../support/federation/reads.ts';
 import { freeOrigins, startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { upload, download } from '../../support/images.ts';
-import { quietJob } from '../../support/moderated-site.ts';
+import { quietOperation } from '../../support/moderated-site.ts';
 import { signUp, type UserClient, type CreatedPost } from '../../support/user-client.ts';
 import { live } from '../../../src/network/model/sql/live-schema.ts';
 
@@ -210,7 +210,7 @@ test.for([
   fedify.fetched.length = 0;
 
   if (leave === 'local') await member.act('changePrivacy', 'localOnly: true');
-  else await system.runJob({ job: 'delete-user', arguments: { handle } }, quietJob);
+  else await system.runOperation({ job: 'delete-user', arguments: { handle } }, quietOperation);
   await (leave === 'local' ? fedify.take(vocab.Reject, follow.id.href) : fedify.take(vocab.Delete, uri));
   await system.settled();
   expect(JSON.stringify(fedify.fetched)).not.toContain('Secret');

@@ -20,7 +20,7 @@ test("the moderation examples suspend a product's user, who can then read the re
   onTestFinished(() => system.stop());
   const [url] = system.urls;
   const admin = { handle: 'admin', password: 'correct horse' };
-  await system.runJob({ job: 'create-user', arguments: admin }, { signal: new AbortController().signal, report: () => undefined });
+  await system.runOperation({ job: 'create-user', arguments: admin }, { signal: new AbortController().signal, report: () => undefined });
   const { login } = await gql(url, 'mutation ($admin: LoginInput!) { login(input: $admin) { token } }', { admin });
   await Promise.all([ensureUser(url, '42'), ensureUser(url, 'reporter'), ensureUser(url, 'moderation-bot', { handle: 'bot' })]);
   await gql(url, 'mutation { setModerator(input: { handle: "bot", moderator: true }) { position } }', {}, login.token);

@@ -5,11 +5,11 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { NotRunning, requestJob } from '../../../src/operations/control/client.ts';
-import type { Progress } from '../../../src/operations/jobs/context.ts';
-import { JobFailed } from '../../../src/operations/jobs/job-failed.ts';
-import { jobNames } from '../../../src/operations/control/protocol.ts';
-import { controlConnectionsMax, controlRequestBytesMax, serveControl, type RunJob } from '../../../src/operations/control/server.ts';
+import { NotRunning, requestOperation } from '../../../src/operations/control/client.ts';
+import type { Progress } from '../../../src/operations/common/context.ts';
+import { OperationFailed } from '../../../src/operations/common/operation-failed.ts';
+import { operationNames } from '../../../src/operations/control/protocol.ts';
+import { controlConnectionsMax, controlRequestBytesMax, serveControl, type RunOperation } from '../../../src/operations/control/server.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -20,9 +20,9 @@ const never = new AbortController().signal;
 const status = { job: 'status', arguments: {} } as const;
 const quiet = { signal: never, report: () => undefined };
 
-async function serve(runJob: RunJob): Promise<string> {
+async function serve(runOperation: RunOperation): Promise<string> {
   const path = join(await tempDir(), 'control.sock');
-  const server = await serveControl(path, runJob, { logger: silentLogger });
+  const server = await serveControl(path, runOperation, { logger: silentLogger });
   onTestFinished(() => server.close());
   return path;
 }
@@ -47,9 +47,9 @@ describe('the control socket', () => {
     onTestFinished(() => void process.umask(umask));
     const server = await serveControl(path, async () => 1, { logger: silentLogger });
     expect((await stat(path)).mode & 0o777).toBe(0o600);
-    expect(await requestJob(path, status, quiet)).toBe(1);
+    expect(await requestOperation(path, status, quiet)).toBe(1);
     await server.close();
-    await expect(requestJob(path, status, quiet)).rejects.toThrow(NotRunning);
+    await expect(requestOperation(path, status, quiet)).rejects.toThrow(NotRunning);
   });
 
   it('tells another system user to run the command as the owner', async () => {
@@ -58,9 +58,9 @@ describe('the control socket', () => {
     if (root) await chmod(join(path, '..'), 0o755);
     else await chmod(path, 0);
     const source = `
-      import { requestJob } from './src/operations/control/client.ts';
+      import { requestOperation } from './src/operations/control/client.ts';
       if (process.getuid() === 0) process.setuid(65534);
-      await requestJob(${JSON.stringify(path)}, { job: 'status', arguments: {} }, { signal: new AbortController().signal, report: () => undefined })
+      await requestOperation(${JSON.stringify(path)}, { job: 'status', arguments: {} }, { signal: new AbortController().signal, report: () => undefined })
         .then(() => console.log('answered'), (error) => console.log(error.code, error.message));`;
     const { stdout } = await run(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', source]);
     expect(stdout).toMatch(/^FORBIDDEN permission denied for .*control\.sock: run the command as the user that runs Starling/);
@@ -72,7 +72,7 @@ describe('the control socket', () => {
     const server = createServer((socket) => void socket.resume());
     await new Promise<void>((resolve) => void server.listen(path, resolve));
     onTestFinished(() => void server.close());
-    await expect(requestJob(path, status, { ...quiet, idleTimeoutMs: 50 })).rejects.toMatchObject({
+    await expect(requestOperation(path, status, { ...quiet, idleTimeoutMs: 50 })).rejects.toMatchObject({
       code: 'NO_ANSWER',
       message: 'the running node did not respond for 0.05 s: check whether the process, its event log or its database is stuck',
     });
@@ -84,7 +84,7 @@ describe('the control socket', () => {
       return { given: request.arguments };
     });
     const seen: Progress[] = [];
-    const result = await requestJob(
+    const result = await requestOperation(
       path,
       { job: 'import', arguments: { follows: '/x' } },
       { signal: never, report: (progress) => seen.push(progress) },
@@ -95,10 +95,10 @@ describe('the control socket', () => {
 
   it('passes on a job’s error code and message', async () => {
     const path = await serve(async () => {
-      throw new JobFailed('DIFFERENT', 'the rows differ');
+      throw new OperationFailed('DIFFERENT', 'the rows differ');
     });
-    await expect(requestJob(path, status, quiet)).rejects.toMatchObject({
-      name: 'JobFailed',
+    await expect(requestOperation(path, status, quiet)).rejects.toMatchObject({
+      name: 'OperationFailed',
       code: 'DIFFERENT',
       message: 'the rows differ',
     });
@@ -111,26 +111,28 @@ describe('the control socket', () => {
       await once(signal, 'abort');
     });
     const client = new AbortController();
-    const rejection = expect(requestJob(path, status, { signal: client.signal, report: () => undefined })).rejects.toMatchObject({
+    const rejection = expect(requestOperation(path, status, { signal: client.signal, report: () => undefined })).rejects.toMatchObject({
       code: 'CANCELLED',
     });
     await eventually(() => job, 'the job has begun');
     client.abort();
     await rejection;
     await eventually(() => job?.aborted, 'the job is cancelled');
-    await expect(requestJob(path, status, { signal: client.signal, report: () => undefined })).rejects.toMatchObject({ code: 'CANCELLED' });
+    await expect(requestOperation(path, status, { signal: client.signal, report: () => undefined })).rejects.toMatchObject({
+      code: 'CANCELLED',
+    });
   });
 
   it('cancels running jobs with STOPPING when it closes', async () => {
     const path = join(await tempDir(), 'control.sock');
     let started = false;
-    const runJob: RunJob = async (_, { signal }) => {
+    const runOperation: RunOperation = async (_, { signal }) => {
       started = true;
       await once(signal, 'abort');
       signal.throwIfAborted();
     };
-    const server = await serveControl(path, runJob, { logger: silentLogger });
-    const rejection = expect(requestJob(path, status, quiet)).rejects.toMatchObject({ code: 'STOPPING' });
+    const server = await serveControl(path, runOperation, { logger: silentLogger });
+    const rejection = expect(requestOperation(path, status, quiet)).rejects.toMatchObject({ code: 'STOPPING' });
     await eventually(() => started, 'the job has begun');
     await server.close();
     await rejection;
@@ -139,8 +141,8 @@ describe('the control socket', () => {
   it.each([
     ['nonsense\n', 'BAD_REQUEST', 'a request must be a JSON object on one line'],
     ['[]\n', 'BAD_REQUEST', 'a request must be a JSON object on one line'],
-    ['{}\n', 'UNKNOWN_JOB', `there is no job null: the available jobs are ${jobNames.join(', ')}`],
-    ['{"job":"__proto__"}\n', 'UNKNOWN_JOB', `there is no job "__proto__": the available jobs are ${jobNames.join(', ')}`],
+    ['{}\n', 'UNKNOWN_JOB', `there is no job null: the available jobs are ${operationNames.join(', ')}`],
+    ['{"job":"__proto__"}\n', 'UNKNOWN_JOB', `there is no job "__proto__": the available jobs are ${operationNames.join(', ')}`],
     ['{"job":"status","arguments":[]}\n', 'BAD_REQUEST', '"arguments" must be a JSON object'],
     ['x'.repeat(controlRequestBytesMax + 1), 'BAD_REQUEST', 'a request can be at most 65536 bytes'],
   ])('rejects %.60j', async (bytes, code, message) => {

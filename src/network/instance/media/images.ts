@@ -7,7 +7,7 @@ import { MediaError, type FileName } from '../../../media/image.ts';
 import { openStorage } from '../../../media/storage.ts';
 import type { StoreAddress } from '../../../config/addresses/media-store.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
-import type { StoreJob } from '../../../media/store/media-store.ts';
+import type { LongOperation } from '../../../media/store/media-store.ts';
 import type { DependencyHealth } from '../health/health.ts';
 import { monitorStorage } from '../health/storage.ts';
 import { createAvatarDrawer } from './generated-avatars.ts';
@@ -28,7 +28,7 @@ interface ImageSettings extends IntakeSettings {
 export type Images = Awaited<ReturnType<typeof startImages>>;
 
 /** Starts a gateway's image services. Close them after the gateway. */
-export async function startImages(ports: ImagePorts, settings: ImageSettings, job?: StoreJob) {
+export async function startImages(ports: ImagePorts, settings: ImageSettings, job?: LongOperation) {
   const { media, mediaUrl } = settings;
   const { log, clock, siblings } = ports;
   const opened = media && (await openStorage(media, clock, job));

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { UserId } from '../../../events/ids.ts';
 import type { Siblings } from '../../../gateway/siblings.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
-import type { ClipJob } from '../../../media/clips/encode-clip.ts';
+import type { ClipInput } from '../../../media/clips/encode-clip.ts';
 import { clipInterrupted } from '../../../media/clips/errors.ts';
 import { Decoder } from '../../../media/decoder.ts';
 import { createMediaMemory } from '../../../media/memory.ts';
@@ -58,7 +58,7 @@ interface Received {
   readonly path: string;
   readonly purpose: Purpose;
   readonly caption: Caption;
-  readonly clip: (AdmittedClip & { readonly job: ClipJob }) | undefined;
+  readonly clip: (AdmittedClip & { readonly job: ClipInput }) | undefined;
 }
 
 /** The methods throw `MediaError` and `MediaStoreUnavailable`. */

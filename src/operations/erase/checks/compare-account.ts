@@ -26,14 +26,14 @@ export async function compareAccount(comparison: Comparison, user: UserId): Prom
 
 /** Calls `visit` with each commit and the states before it. */
 async function foldStreams(
-  { original, copy, cutoff, job, pauseIfDue }: Comparison,
+  { original, copy, cutoff, operation, pauseIfDue }: Comparison,
   user: UserId,
   visit: (pair: CommitPair, states: States) => void,
 ): Promise<States> {
   const stream = userStreamOf(user);
   const states: States = [decider.initial(user), decider.initial(user)];
   for await (const pairs of pairCommits(original.read(stream), copy.read(stream), cutoff)) {
-    job.signal.throwIfAborted();
+    operation.signal.throwIfAborted();
     for (const pair of pairs) {
       visit(pair, states);
       for (const side of [0, 1] as const)

@@ -3,18 +3,21 @@ import { positionParameter, unpackCommitNumber, type Position } from '../../../e
 import { live } from '../../../network/model/sql/live-schema.ts';
 import { listNeededEvidence, type NeededEvidence } from '../../../network/moderation/evidence/needed.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
-import { JobFailed } from '../../jobs/job-failed.ts';
+import { OperationFailed } from '../../common/operation-failed.ts';
 import type { Comparison } from './comparison.ts';
 import { nameCommit, unsafe } from './difference.ts';
 
 /** Checks that moderators see the same evidence in both logs. The cases come from the read models, independently of the plan's holds. */
 export async function compareEvidence(comparison: Comparison): Promise<void> {
-  const { original, cutoff, now, database, job, pauseIfDue } = comparison;
+  const { original, cutoff, now, database, operation, pauseIfDue } = comparison;
   if (unpackCommitNumber((await findCheckpoint(database, live))?.place ?? '0') < cutoff)
-    throw new JobFailed('ERASURE_UNSAFE', 'the read models are behind the log, so nothing was erased. Try again once they have caught up');
+    throw new OperationFailed(
+      'ERASURE_UNSAFE',
+      'the read models are behind the log, so nothing was erased. Try again once they have caught up',
+    );
   const end = positionParameter({ logId: original.id, commit: cutoff + 1, index: 0 });
   for await (const evidence of listNeededEvidence(database, end, now)) {
-    job.signal.throwIfAborted();
+    operation.signal.throwIfAborted();
     await compareCase(comparison, evidence);
     await pauseIfDue();
   }

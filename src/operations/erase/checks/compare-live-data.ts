@@ -15,7 +15,7 @@ import { nameCommit, pairCommits, unsafe } from './difference.ts';
 /** Overlaps the round trips to a remote log. */
 const concurrentAccounts = 8;
 
-/** @throws {JobFailed} `ERASURE_UNSAFE` if the copy lacks anything that is still in use. */
+/** @throws {OperationFailed} `ERASURE_UNSAFE` if the copy lacks anything that is still in use. */
 export async function compareLiveData(comparison: Comparison): Promise<void> {
   await compareCommits(comparison);
   await compareEvidence(comparison);
@@ -31,10 +31,14 @@ async function compareDescription({ original, copy, cutoff }: Comparison): Promi
 }
 
 async function compareCommits(comparison: Comparison): Promise<void> {
-  const { original, copy, cutoff, job, pauseIfDue } = comparison;
+  const { original, copy, cutoff, operation, pauseIfDue } = comparison;
   // Reading past the end of an incomplete copy would wait forever.
   const copied = Math.min(cutoff, (await copy.tail())?.position.commit ?? 0);
-  const batches = pairCommits(readCommits(original, 'start', cutoff, job.signal), readCommits(copy, 'start', copied, job.signal), cutoff);
+  const batches = pairCommits(
+    readCommits(original, 'start', cutoff, operation.signal),
+    readCommits(copy, 'start', copied, operation.signal),
+    cutoff,
+  );
   // The commits whose account has been compared. Each inherits the mark from its predecessor, so no set of accounts is needed.
   const compared = new BitSet();
   for await (const pairs of batches) {
@@ -48,7 +52,7 @@ async function compareCommits(comparison: Comparison): Promise<void> {
       if (user) users.push(user);
     }
     while (users.length > 0) await compareAccounts(comparison, users.splice(0, concurrentAccounts));
-    job.report({ phase: 'checking the copy', done: pairs.at(-1)![0].commit, total: cutoff, unit: 'commits' });
+    operation.report({ phase: 'checking the copy', done: pairs.at(-1)![0].commit, total: cutoff, unit: 'commits' });
     await pauseIfDue();
   }
 }

@@ -1,7 +1,7 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import type { PauseIfDue } from '../../../platform/throttle.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import type { JobContext } from '../../jobs/context.ts';
+import type { OperationContext } from '../../common/context.ts';
 
 export interface Comparison {
   readonly original: EventLog;
@@ -13,6 +13,6 @@ export interface Comparison {
   readonly now: number;
   /** The live read models, which must have reached the cutoff. */
   readonly database: Database;
-  readonly job: JobContext;
+  readonly operation: OperationContext;
   readonly pauseIfDue: PauseIfDue;
 }

@@ -1,5 +1,5 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import { JobFailed } from '../../jobs/job-failed.ts';
+import { OperationFailed } from '../../common/operation-failed.ts';
 
 /** The same commit in the log and in its redacted copy. */
 export type CommitPair = readonly [original: RecordedCommit, copy: RecordedCommit];
@@ -12,8 +12,8 @@ export function nameCommit({ commit, events }: RecordedCommit): string {
 }
 
 /** `what` names the live data that would be lost. */
-export function unsafe(commitName: string, what: string): JobFailed {
-  return new JobFailed(
+export function unsafe(commitName: string, what: string): OperationFailed {
+  return new OperationFailed(
     'ERASURE_UNSAFE',
     `redacting ${commitName} would change ${what}. Nothing was erased. This is a bug in Starling; please report it with this message`,
   );

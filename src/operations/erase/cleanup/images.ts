@@ -11,7 +11,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
 import { counted } from '../../../text/counted.ts';
 import { findLocalCluster } from '../../cluster/local-cluster.ts';
-import { JobFailed } from '../../jobs/job-failed.ts';
+import { OperationFailed } from '../../common/operation-failed.ts';
 import type { ErasurePlan, ErasureScope } from '../plan.ts';
 import { markErasedImages } from './mark-images.ts';
 import { live } from '../../../network/model/sql/live-schema.ts';
@@ -21,7 +21,7 @@ const imagesPerBatch = 500;
 
 /**
  * Deletes the files and upload rows of erased content. Unlike the sweeper, it does not wait for leases or pause after a restore.
- * @throws {JobFailed}
+ * @throws {OperationFailed}
  */
 export async function eraseImages(
   node: Node,
@@ -57,7 +57,7 @@ export async function eraseImages(
   } catch (cause) {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;
     const message = `cannot delete images from ${nameOfStore(address!)} (${cause.message}): fix the problem, and run the erasure again`;
-    throw new JobFailed(cause.code, message, { cause });
+    throw new OperationFailed(cause.code, message, { cause });
   }
 }
 

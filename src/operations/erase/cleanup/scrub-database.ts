@@ -9,7 +9,7 @@ import { replaceStatistics } from '../../../projections/postgres/scrub/statistic
 import { vacuumFull } from '../../../projections/postgres/scrub/vacuum.ts';
 import { ScrubBlocked, waitForOlderTransactions, type ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
 import { overwriteWal } from '../../../projections/postgres/scrub/wal.ts';
-import type { JobContext } from '../../jobs/context.ts';
+import type { OperationContext } from '../../common/context.ts';
 import { withScrubPorts } from './scrub-ports.ts';
 import { megabytes } from '../../../text/megabytes.ts';
 
@@ -27,12 +27,12 @@ const deadStatistics =
 /**
  * Removes deleted rows from PostgreSQL's files. The read models need no rewrite, because they have just been rebuilt. The caller must hold
  * the replay lock, in a transaction that has neither written nor kept a snapshot. `remains` explains what could not be cleaned.
- * @throws {JobFailed} if another session is in the way.
+ * @throws {OperationFailed} if another session is in the way.
  */
-export function scrubDatabase(node: Node, job: JobContext): Promise<{ remains: string[] }> {
-  return withScrubPorts(node, job, async (ports) => {
+export function scrubDatabase(node: Node, operation: OperationContext): Promise<{ remains: string[] }> {
+  return withScrubPorts(node, operation, async (ports) => {
     const tables = stateTables.filter(({ onErasure }) => onErasure === 'rewrite' || 'rewriteAfter' in onErasure);
-    const report = (done: number): void => job.report({ phase: 'cleaning PostgreSQL', done, total: tables.length, unit: 'tables' });
+    const report = (done: number): void => operation.report({ phase: 'cleaning PostgreSQL', done, total: tables.length, unit: 'tables' });
     const { isEmbedded, isDedicated } = await inspectServer(ports.database);
     const folder = isEmbedded ? await findServerFolder(ports.database) : undefined;
     const remains: string[] = [];

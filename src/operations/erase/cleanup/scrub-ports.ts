@@ -2,12 +2,12 @@ import type { Node } from '../../../node/node.ts';
 import { createPauser } from '../../../platform/throttle.ts';
 import { withoutTimeouts } from '../../../projections/postgres/database.ts';
 import { ScrubBlocked, type ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
-import type { JobContext } from '../../jobs/context.ts';
-import { JobFailed } from '../../jobs/job-failed.ts';
-import { requireReadSide } from '../../jobs/job.ts';
+import type { OperationContext } from '../../common/context.ts';
+import { OperationFailed } from '../../common/operation-failed.ts';
+import { requireReadSide } from '../../common/operation.ts';
 
-/** Runs maintenance on the node's database, and reports a blocker as a failure of the job. */
-export async function withScrubPorts<T>(node: Node, { signal }: JobContext, work: (ports: ScrubPorts) => Promise<T>): Promise<T> {
+/** Runs maintenance on the node's database, and reports a blocker as a failure of the operation. */
+export async function withScrubPorts<T>(node: Node, { signal }: OperationContext, work: (ports: ScrubPorts) => Promise<T>): Promise<T> {
   const { clock, throttle } = node;
   try {
     return await work({
@@ -17,6 +17,6 @@ export async function withScrubPorts<T>(node: Node, { signal }: JobContext, work
       pauseIfDue: createPauser(throttle, clock),
     });
   } catch (cause) {
-    throw cause instanceof ScrubBlocked ? new JobFailed(cause.code, cause.message, { cause }) : cause;
+    throw cause instanceof ScrubBlocked ? new OperationFailed(cause.code, cause.message, { cause }) : cause;
   }
 }

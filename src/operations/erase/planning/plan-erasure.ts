@@ -7,7 +7,7 @@ import { messageKey } from '../../../network/messaging/direct-messages/events.ts
 import { isErasedImage } from '../../../network/model/values/image.ts';
 import { HoldTracker, type Holds } from '../../../network/moderation/evidence/holds/tracker.ts';
 import type { PauseIfDue } from '../../../platform/throttle.ts';
-import type { JobContext } from '../../jobs/context.ts';
+import type { OperationContext } from '../../common/context.ts';
 import { readCommits } from '../../log-copy/read-commits.ts';
 import type { ErasurePlan, ErasureScope, Hold } from '../plan.ts';
 import { DigestMap } from './digest-map.ts';
@@ -21,19 +21,19 @@ const imageUse = { none: 0, erased: 1, live: 2 } as const;
 export async function planErasure(
   log: EventLog,
   scope: ErasureScope,
-  { job, pauseIfDue }: { readonly job: JobContext; readonly pauseIfDue?: PauseIfDue | undefined },
+  { operation, pauseIfDue }: { readonly operation: OperationContext; readonly pauseIfDue?: PauseIfDue | undefined },
 ): Promise<ErasurePlan> {
   const endings = new Endings(eventTypes, scope.deletedBy, scope.now);
   const tracker = new HoldTracker(scope.now);
-  for await (const batch of readCommits(log, 'start', scope.cutoff, job.signal)) {
+  for await (const batch of readCommits(log, 'start', scope.cutoff, operation.signal)) {
     for (const commit of batch) {
       endings.add(commit);
       tracker.apply(commit);
     }
-    job.report({ phase: 'finding deleted content', done: batch.at(-1)!.commit, total: scope.cutoff, unit: 'commits' });
+    operation.report({ phase: 'finding deleted content', done: batch.at(-1)!.commit, total: scope.cutoff, unit: 'commits' });
     await pauseIfDue?.();
   }
-  return createPlan(scope, endings, await tracker.finish(log, job.signal));
+  return createPlan(scope, endings, await tracker.finish(log, operation.signal));
 }
 
 function createPlan(scope: ErasureScope, endings: Endings, holds: Holds): ErasurePlan {

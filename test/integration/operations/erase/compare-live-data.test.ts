@@ -5,7 +5,7 @@ import { compareCommit } from '../../../../src/operations/erase/checks/compare-c
 import { compareEvidence } from '../../../../src/operations/erase/checks/compare-evidence.ts';
 import { allCommits } from '../../../support/editions.ts';
 import { password } from '../../../support/lived-in/people.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite } from '../../../support/moderated-site.ts';
 import { checkedErasure, daysAgo, draftOf } from '../../../support/redacted-copy.ts';
 
 // Each test adds one mistake to a correctly redacted log, while the read models are already past its end.
@@ -116,6 +116,6 @@ test('rejects an incomplete copy', async () => {
 test('refuses to compare the evidence while the read models are behind the cutoff, because they may lack a report', async () => {
   const { log, readSide } = site.system.node;
   const scope = { cutoff: (await log.tail())!.position.commit + 1_000, now: Date.now() };
-  const ports = { database: readSide!.database, job: quietJob, pauseIfDue: async () => undefined };
+  const ports = { database: readSide!.database, operation: quietOperation, pauseIfDue: async () => undefined };
   await expect(compareEvidence({ original: log, copy: log, ...scope, ...ports })).rejects.toThrow('the read models are behind the log');
 });

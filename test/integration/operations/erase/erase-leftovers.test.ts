@@ -20,10 +20,10 @@ import { startWholeSystem, type WholeSystem } from '../../../support/whole-syste
 
 let system: WholeSystem;
 let ada: UserClient;
-const job = { signal: new AbortController().signal, report: () => undefined };
+const operation = { signal: new AbortController().signal, report: () => undefined };
 const sql = (text: string) => system.node.readSide!.database.query({ text });
 const isStored = async (id: string, store = system.node.media!): Promise<boolean> =>
-  (await listImageIds(store, systemClock, job.signal)).has(id);
+  (await listImageIds(store, systemClock, operation.signal)).has(id);
 const altTextOf = (id: string) => sql(`select picture::json->>'description' as text from starling.uploads where id = '${id}'`);
 
 beforeAll(async () => {
@@ -45,10 +45,10 @@ async function erase({ whileWaiting, ...overrides }: Partial<Node> & { whileWait
   await system.caughtUp();
   const { log } = system.node;
   const scope = { cutoff: (await log.tail())!.position.commit, deletedBy: Date.now(), now: Date.now() };
-  const plan = await planErasure(log, scope, { job });
-  for await (const batch of readCommits(log, 'start', scope.cutoff, job.signal)) for (const commit of batch) plan.redact(commit);
+  const plan = await planErasure(log, scope, { operation });
+  for await (const batch of readCommits(log, 'start', scope.cutoff, operation.signal)) for (const commit of batch) plan.redact(commit);
   const clock = { ...systemClock, sleep: async () => void (await whileWaiting?.()) };
-  return eraseLeftovers({ ...system.node, clock, throttle: fullSpeed, ...overrides }, plan, scope, job);
+  return eraseLeftovers({ ...system.node, clock, throttle: fullSpeed, ...overrides }, plan, scope, operation);
 }
 
 test('deletes images while the sweeper is paused, even without their rows, and keeps a draft', async () => {
@@ -94,7 +94,7 @@ test('deletes images from S3', async ({ skip }) => {
   const server = await startS3Server();
   onTestFinished(() => server.remove());
   const { media } = readConfig({}, { STARLING_MEDIA: await server.createBucket() }, false);
-  const { store } = await openStorage(media!, systemClock, job);
+  const { store } = await openStorage(media!, systemClock, operation);
   const id = await postAndDelete();
   for (const key of [`${id}.original`, `${id}.small`] as const)
     await store.put(key, system.node.directory.inside(`media/files/${id.slice(0, 2)}/${key}`));

@@ -11,7 +11,7 @@ import { outbox, postsOn, runImport, writeFiles } from '../../../support/archive
 import { allCommits, secret } from '../../../support/editions.ts';
 import { getEvents } from '../../../support/event-feed.ts';
 import { password } from '../../../support/lived-in/people.ts';
-import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { eraseLog } from '../../../support/redacted-copy.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { userClient } from '../../../support/user-client.ts';
@@ -58,7 +58,7 @@ test('the event feed flags redacted events, omits placeholders, and accepts ever
 test('the feed of the command line needs no database to read a redacted log', async () => {
   const { log, clock } = site.system.node;
   const feed = openEventFeed({ log, clock }, { internal: true });
-  const { events } = await feed.read({ signal: quietJob.signal }).finally(() => feed.close());
+  const { events } = await feed.read({ signal: quietOperation.signal }).finally(() => feed.close());
   expect(events.join()).toContain('"redacted":true');
   expect(events.join()).not.toContain(secret);
 });
@@ -70,7 +70,7 @@ test('a timeline subscription resumes from the position of an erased post', asyn
 });
 
 test('a tracker that was behind collects only the remaining post', async () => {
-  for await (const batch of ownPosts(site.system.node.log, async () => undefined).read('', quietJob.signal)) {
+  for await (const batch of ownPosts(site.system.node.log, async () => undefined).read('', quietOperation.signal)) {
     expect(batch.messages.map(({ text }) => text)).toEqual(['kept']);
     break;
   }
@@ -86,7 +86,7 @@ test('commands whose content remains can still be retried', async () => {
 test('verify finds no fault, even in the commands that clients recorded earlier', async () => {
   const { log, readSide } = site.system.node;
   const options = { sample: { users: 10, seed: 1 }, responses: Readable.from(responses) };
-  const { faults } = await verifySystem({ log, database: readSide!.database }, options, quietJob);
+  const { faults } = await verifySystem({ log, database: readSide!.database }, options, quietOperation);
   expect(faults.filter(({ count }) => count > 0)).toEqual([]);
 });
 

@@ -10,9 +10,9 @@ import { previewErasure } from '../../../../src/operations/erase/preview.ts';
 import { replaceLog } from '../../../../src/operations/erase/replace-log.ts';
 import { erase, type ErasureOptions } from '../../../../src/operations/erase/run.ts';
 import { chooseScope, planFor } from '../../../../src/operations/erase/scope.ts';
-import type { Progress } from '../../../../src/operations/jobs/context.ts';
-import { withoutErasure } from '../../../../src/operations/jobs/log-file-lock.ts';
-import { statusJob } from '../../../../src/operations/status/node-status.ts';
+import type { Progress } from '../../../../src/operations/common/context.ts';
+import { withoutErasure } from '../../../../src/operations/common/log-file-lock.ts';
+import { statusOperation } from '../../../../src/operations/status/node-status.ts';
 import { snapshotFolder } from '../../../../src/projections/snapshot/format.ts';
 import { findMarkers, markerFor } from '../../../support/find-markers.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
@@ -34,12 +34,12 @@ afterAll(() => system.stop());
 
 const dayMs = 24 * 3_600_000;
 const quiet = { signal: new AbortController().signal, report: () => undefined };
-const eraseNow = (options: Partial<ErasureOptions> = {}) => erase(system.node, { graceMs: 0, job: quiet, ...options });
+const eraseNow = (options: Partial<ErasureOptions> = {}) => erase(system.node, { graceMs: 0, operation: quiet, ...options });
 const isIn = async (path: string, marker: string) => marker in (await findMarkers([path], [marker]));
 const isInLog = (marker: string) => isIn(system.node.directory.inside('log'), marker);
 const isOnDisk = (marker: string) => isIn(system.node.directory.path, marker);
 const logFiles = () => readdir(system.node.directory.inside('log'));
-const status = () => statusJob.run(system.node, {}, quiet);
+const status = () => statusOperation.run(system.node, {}, quiet);
 
 async function deletedPost(label: string) {
   const marker = markerFor(label);
@@ -69,7 +69,7 @@ async function leaveSnapshots(marker: string): Promise<void> {
   await writeFile(join(restored, 'rows'), marker);
 }
 
-function recordingJob() {
+function recordingOperation() {
   const phases = new Set<string>();
   return { ...quiet, phases, report: ({ phase }: Progress) => void phases.add(phase) };
 }
@@ -80,7 +80,7 @@ test('a dry run and the grace period keep deleted content, and a run without gra
   const preview = await previewErasure(system.node, 0, quiet);
   expect(preview).toMatchObject({ events: { PostCreated: 1 }, obstacle: null });
   expect(await system.node.log.tail()).toEqual(tail);
-  await system.runJob({ job: 'erase', arguments: {} }, quiet);
+  await system.runOperation({ job: 'erase', arguments: {} }, quiet);
   expect(await isInLog(marker)).toBe(true);
 
   await leaveSnapshots(marker);
@@ -118,7 +118,7 @@ test('a run stops if the live tables differ from the log or cannot be compared, 
     await system.node.readSide!.database.query({ text });
     await expect(eraseNow()).rejects.toMatchObject({ code, message: expect.stringContaining('starling replay') });
     expect(await isInLog(marker)).toBe(true);
-    await system.runJob({ job: 'replay', arguments: { force: true } }, quiet);
+    await system.runOperation({ job: 'replay', arguments: { force: true } }, quiet);
   }
   await eraseNow();
   expect([await isOnDisk(marker), (await status()).warnings]).toEqual([false, []]);
@@ -134,19 +134,19 @@ test('a report that arrives during a run keeps its evidence until it is closed',
   expect((await eraseNow({ graceMs: dayMs })).holds).toEqual(result.holds);
   expect(await isInLog(marker)).toBe(true);
 
-  await system.runJob({ job: 'close-report', arguments: { id: result.holds[0]!.id } }, quiet);
+  await system.runOperation({ job: 'close-report', arguments: { id: result.holds[0]!.id } }, quiet);
   expect([(await eraseNow()).holds, await isOnDisk(marker)]).toEqual([[], false]);
 });
 
 test('during a run, a backup waits, and a replay or a second run is refused', async () => {
-  const [{ marker }, file, job] = [await deletedPost('backup'), join(await tempDir('erase'), 'backup'), recordingJob()];
+  const [{ marker }, file, operation] = [await deletedPost('backup'), join(await tempDir('erase'), 'backup'), recordingOperation()];
   let backup: Promise<unknown> | undefined;
   await eraseNow(
     duringRun(async () => {
-      backup = system.runJob({ job: 'backup', arguments: { file } }, job);
-      await eventually(() => job.phases.has('waiting for the running erasure'), 'the backup waits');
+      backup = system.runOperation({ job: 'backup', arguments: { file } }, operation);
+      await eventually(() => operation.phases.has('waiting for the running erasure'), 'the backup waits');
       for (const name of ['replay', 'rollback', 'erase'] as const)
-        await expect(system.runJob({ job: name, arguments: {} }, quiet)).rejects.toMatchObject({ code: 'REPLAY_RUNNING' });
+        await expect(system.runOperation({ job: name, arguments: {} }, quiet)).rejects.toMatchObject({ code: 'REPLAY_RUNNING' });
       expect(await status()).toMatchObject({ warnings: [], erasure: { runningSince: expect.any(String) } });
     }),
   );
@@ -155,12 +155,17 @@ test('during a run, a backup waits, and a replay or a second run is refused', as
 });
 
 test('a run waits for a backup, and leaves no copy of the log if it is canceled', async () => {
-  const [{ marker }, files, job, canceling] = [await deletedPost('canceled'), await logFiles(), recordingJob(), new AbortController()];
-  const report = (progress: Progress) => (progress.phase === 'switching to the copy' ? canceling.abort() : job.report(progress));
+  const [{ marker }, files, operation, canceling] = [
+    await deletedPost('canceled'),
+    await logFiles(),
+    recordingOperation(),
+    new AbortController(),
+  ];
+  const report = (progress: Progress) => (progress.phase === 'switching to the copy' ? canceling.abort() : operation.report(progress));
   const [running] = await withoutErasure(system.node, quiet, async () => {
-    const started = eraseNow({ job: { signal: canceling.signal, report } });
-    await eventually(() => job.phases.size > 0, 'the run has begun');
-    expect([...job.phases]).toEqual(['waiting for the running backup']);
+    const started = eraseNow({ operation: { signal: canceling.signal, report } });
+    await eventually(() => operation.phases.size > 0, 'the run has begun');
+    expect([...operation.phases]).toEqual(['waiting for the running backup']);
     return [started];
   });
   await expect(running).rejects.toMatchObject({ name: 'AbortError' });
@@ -178,7 +183,7 @@ test('the event feed stops serving an external id as soon as it is erased', asyn
   const readFeed = async () =>
     (await fetch(`${url}/events?types=user.deleted`, { headers: { authorization: `Bearer ${serverKey}` } })).json();
   await ensureUser(url, externalId, { handle: 'linked' });
-  await system.runJob({ job: 'delete-user', arguments: { handle: 'linked' } }, quiet);
+  await system.runOperation({ job: 'delete-user', arguments: { handle: 'linked' } }, quiet);
   expect(await readFeed()).toMatchObject({ events: [{ externalId }] });
   await eraseNow();
   expect(await readFeed()).toMatchObject({ events: [{ externalId: null, redacted: true }] });
@@ -186,19 +191,19 @@ test('the event feed stops serving an external id as soon as it is erased', asyn
 
 test('an operator can delete a post by the URL in an erasure request', async () => {
   const { id, url } = await ada.post('Please remove this');
-  const remove = (target: string) => system.runJob({ job: 'delete-post', arguments: { id: target } }, quiet);
+  const remove = (target: string) => system.runOperation({ job: 'delete-post', arguments: { id: target } }, quiet);
   await expect(remove(url.replace('@ada', '@ben'))).rejects.toThrow('there is no post');
   expect(await remove(url)).toEqual({ id, author: 'ada' });
 });
 
 test('a run that has lost its lock does not switch to the copy', async () => {
-  const [{ node }, { marker }, job] = [system, await deletedPost('lost lock'), recordingJob()];
+  const [{ node }, { marker }, operation] = [system, await deletedPost('lost lock'), recordingOperation()];
   await system.caughtUp();
   const scope = await chooseScope(node, 0);
   async function assertLockHeld(): Promise<void> {
-    if (job.phases.has('switching to the copy')) throw new Error('the lock was lost');
+    if (operation.phases.has('switching to the copy')) throw new Error('the lock was lost');
   }
-  await expect(replaceLog({ node, scope, plan: await planFor(node, scope, job), job, assertLockHeld })).rejects.toThrow(
+  await expect(replaceLog({ node, scope, plan: await planFor(node, scope, operation), operation, assertLockHeld })).rejects.toThrow(
     'the lock was lost',
   );
   expect(await isInLog(marker)).toBe(true);

@@ -18,7 +18,7 @@ import { startTestPostgres } from '../../../support/postgres.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
-const job = { signal: new AbortController().signal, report: () => undefined };
+const operation = { signal: new AbortController().signal, report: () => undefined };
 const databaseOf = (node: Node): Database => withoutTimeouts(node.readSide!.database);
 const live = markerFor('live');
 const deleted = ['plain', 'compressed', 'toast', 'emptied table'].map(markerFor);
@@ -47,7 +47,7 @@ async function expectScrubbed(node: Node): Promise<void> {
   await leaveDeletedRows(node);
   for (const part of ['base', 'pg_wal'])
     expect(await markersIn(node.directory.inside(`postgres/cluster/${part}`))).toEqual(new Set([live, ...deleted]));
-  expect(await scrubDatabase(node, job)).toEqual({ remains: [] });
+  expect(await scrubDatabase(node, operation)).toEqual({ remains: [] });
   expect(await findMarkers([node.directory.path], deleted)).toEqual({});
   expect(await markersIn(node.directory.path)).toEqual(new Set([live]));
 }
@@ -90,7 +90,7 @@ describe('the embedded server', () => {
       await db.query({ text: 'create table uncommitted as select generate_series(1, 1000)' });
       await new Promise<void>((onWait) => {
         const clock = { ...systemClock, sleep: async () => onWait() };
-        emptying = emptyOrphanedFiles({ database, clock, signal: job.signal, pauseIfDue: () => undefined }, folder);
+        emptying = emptyOrphanedFiles({ database, clock, signal: operation.signal, pauseIfDue: () => undefined }, folder);
       });
     });
     await emptying;
@@ -101,7 +101,7 @@ describe('the embedded server', () => {
   test('names a session whose snapshot can still see deleted rows', () =>
     databaseOf(system.node).transaction({ isolation: 'repeatable read' }, async (db) => {
       await db.query({ text: `set local application_name = 'pg_dump'; select` });
-      await expect(scrubDatabase(hurried(), job)).rejects.toThrow(/application "pg_dump"\) can still see deleted rows/);
+      await expect(scrubDatabase(hurried(), operation)).rejects.toThrow(/application "pg_dump"\) can still see deleted rows/);
     }));
 
   test('names a session that keeps a table locked, and lets requests through in the meantime', () =>
@@ -109,9 +109,9 @@ describe('the embedded server', () => {
       await db.query({ text: `set local application_name = 'psql'; select from starling.sessions` });
       const database = databaseOf(system.node);
       const { clock } = hurried(() => database.query({ text: 'lock table starling.sessions in row exclusive mode nowait' }));
-      await expect(vacuumFull({ database, clock, signal: job.signal, pauseIfDue: () => undefined }, 'starling.sessions')).rejects.toThrow(
-        /application "psql"\) keeps starling.sessions locked/,
-      );
+      await expect(
+        vacuumFull({ database, clock, signal: operation.signal, pauseIfDue: () => undefined }, 'starling.sessions'),
+      ).rejects.toThrow(/application "psql"\) keeps starling.sessions locked/);
     }));
 });
 
@@ -130,7 +130,7 @@ test('an ordinary owner of an external database cleans only its own tables, and 
   onTestFinished(stop);
 
   await leaveDeletedRows(node, superuser);
-  expect((await scrubDatabase(node, job)).remains).toEqual([expect.stringContaining('WAL')]);
+  expect((await scrubDatabase(node, operation)).remains).toEqual([expect.stringContaining('WAL')]);
   await superuser.query({ text: 'checkpoint' });
   expect(await markersIn(join((await findServerFolder(superuser))!, 'base'))).toEqual(new Set([live]));
 
@@ -138,6 +138,6 @@ test('an ordinary owner of an external database cleans only its own tables, and 
   const readFileNumbers = () =>
     superuser.query({ text: `select array[pg_relation_filenode('orders'), pg_relation_filenode('pg_statistic')]` });
   const before = await readFileNumbers();
-  expect((await scrubDatabase(node, job)).remains).toEqual([expect.stringContaining('pg_statistic'), expect.stringContaining('WAL')]);
+  expect((await scrubDatabase(node, operation)).remains).toEqual([expect.stringContaining('pg_statistic'), expect.stringContaining('WAL')]);
   expect(await readFileNumbers()).toEqual(before);
 });

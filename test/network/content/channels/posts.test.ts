@@ -2,7 +2,7 @@ import { join as joinPath } from 'node:path';
 import { expect, test } from 'vitest';
 import { Publisher } from '../../../../src/network/content/scheduled-posts/publisher.ts';
 import { download } from '../../../support/images.ts';
-import { quietJob, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, type Member } from '../../../support/moderated-site.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { readZip } from '../../../support/zip.ts';
 import { homeOf, notificationsOf, textsOf, useClubSite } from './club-site.ts';
@@ -98,7 +98,7 @@ test('an expelled member can only see, export and delete their own posts', async
   await expect(post(ann, 'Another', { commandId: 'another' })).rejects.toThrow('channel-not-found');
 
   const file = joinPath(await tempDir('channel'), 'export.zip');
-  await site.system.runJob({ job: 'export-user', arguments: { handle: ann.handle, file } }, quietJob);
+  await site.system.runOperation({ job: 'export-user', arguments: { handle: ann.handle, file } }, quietOperation);
   expect([readZip(file, 'channel_posts.json').includes('My idea'), readZip(file, 'outbox.json').includes('My idea')]).toEqual([
     true,
     false,

@@ -9,7 +9,7 @@ import { Publisher } from '../../../../src/network/content/scheduled-posts/publi
 import { measureDatabaseCost } from '../../../support/database-cost.ts';
 import { download, upload } from '../../../support/images.ts';
 import { html, redirect, startLinkedSite } from '../../../support/linked-site.ts';
-import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 
 const [news, slow, intranet] = await Promise.all([startLinkedSite(), startLinkedSite(), startLinkedSite()]);
 afterAll(() => Promise.all([news, slow, intranet].map((each) => each.close())));
@@ -202,7 +202,7 @@ test('direct messages, imports, attachments, quotes and replays fetch nothing', 
   await commands.send(idOf(ann), { type: 'CreatePost', postId: newPostId(clock, random), text });
   await ann.post(text, { media: [{ id: (await ann.upload()).id }] });
   await ann.post(text, { quote: kept.id });
-  await site.system.runJob({ job: 'replay', arguments: {} }, quietJob);
+  await site.system.runOperation({ job: 'replay', arguments: {} }, quietOperation);
   await finishJobs();
   expect(news.requests).toHaveLength(before);
   expect(await previewOf(ann, kept.id)).toEqual(kept.preview);
@@ -281,7 +281,7 @@ test('an erasure keeps live and reported previews, and the sweeper deletes the i
   await sweep({ ...services, log: node.log });
   expect(await services.images.storage!.store.get(`${deleted.preview.image.id}.small`)).toBeUndefined();
 
-  await site.system.runJob({ job: 'erase', arguments: {} }, quietJob);
+  await site.system.runOperation({ job: 'erase', arguments: {} }, quietOperation);
   const { post } = await caseOf(site.mod, ann, 'post { linkPreview { title } pictures { url } }', reported.id);
   expect(post.linkPreview).toEqual({ title: 'reported' });
   expect(await previewOf(ann, kept.id)).toEqual(kept.preview);

@@ -67,6 +67,6 @@ test('pins are deleted with their account, verify reports a missing pin, and a r
   const quiet = { signal: new AbortController().signal, report: () => undefined };
   const { faults } = await verifySystem({ log: system.node.log, database }, { sample: { users: 1, seed: 1 } }, quiet);
   expect(faults.filter(({ count }) => count > 0)).toMatchObject([{ count: 1, examples: [expect.stringContaining('pins')] }]);
-  await system.runJob({ job: 'replay', arguments: { force: true } }, quiet);
+  await system.runOperation({ job: 'replay', arguments: { force: true } }, quiet);
   expect(await pinsOf('pin_stays')).toBe('0');
 });

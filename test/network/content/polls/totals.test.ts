@@ -37,6 +37,6 @@ test('totals keep suspended voters, omit deleted and late ones, and survive an e
   await append('author', { type: 'PollEnded', postId });
   await append('late', { type: 'PollVoted', postId, choices: [2] });
   expect(await results()).toEqual([2, [1, 1, 0, 2], false]);
-  await system.runJob({ job: 'replay', arguments: {} }, { signal: new AbortController().signal, report: () => undefined });
+  await system.runOperation({ job: 'replay', arguments: {} }, { signal: new AbortController().signal, report: () => undefined });
   expect(await results()).toEqual([2, [1, 1, 0, 2], false]);
 });

@@ -38,9 +38,9 @@ describe.each([
     await reader.act('mute', 'handle: "muted"');
     await reader.act('block', 'handle: "blocked"');
     await others[1].act('block', 'handle: "reader"');
-    await system.runJob({ job: 'suspend-user', arguments: { handle: 'suspended' } }, quiet);
-    await system.runJob({ job: 'delete-user', arguments: { handle: 'deleted' } }, quiet);
-    await system.runJob({ job: 'delete-post', arguments: { id: ids.at(-1) } }, quiet);
+    await system.runOperation({ job: 'suspend-user', arguments: { handle: 'suspended' } }, quiet);
+    await system.runOperation({ job: 'delete-user', arguments: { handle: 'deleted' } }, quiet);
+    await system.runOperation({ job: 'delete-post', arguments: { id: ids.at(-1) } }, quiet);
     expect(await textsFor(reader, ids)).toEqual(['muted', null, null, null, null, null, null]);
     expect(await textsFor(userClient(system.urls[0], ''), ids)).toEqual(['muted', 'blocker', 'blocked', null, null, null, null]);
     await reader.act('follow', 'handle: "author"');

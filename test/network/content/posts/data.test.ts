@@ -32,7 +32,7 @@ beforeAll(async () => {
   await ensureUser(url, 'user-42', { handle: 'ada' });
   ada = userClient(url, 'ada', (await createUserToken(url, 'user-42')).token);
   const input = { handle: 'warden', password: 'correct horse battery' };
-  await system.runJob({ job: 'create-user', arguments: input }, quiet);
+  await system.runOperation({ job: 'create-user', arguments: input }, quiet);
   const { login } = await reader.ask('mutation ($input: LoginInput!) { login(input: $input) { token } }', { input });
   warden = userClient(url, 'warden', login.token);
 });
@@ -144,13 +144,13 @@ describe('reading', () => {
     expect(posts).toEqual([null, { quote: { post: null } }]);
     const { moderation } = await warden.ask(`{ moderation { case(handle: "ada", postId: "${id}") { post { data } } } }`);
     expect(moderation.case.post.data).toEqual(run);
-    expect(await system.runJob({ job: 'list-reports', arguments: {} }, quiet)).toMatchObject({ reports: [{ postData: run }] });
+    expect(await system.runOperation({ job: 'list-reports', arguments: {} }, quiet)).toMatchObject({ reports: [{ postData: run }] });
   });
 
   test('exports data', async () => {
     await create();
     const file = join(await tempDir('post-data'), 'export.zip');
-    await system.runJob({ job: 'export-user', arguments: { handle: 'ada', file } }, quiet);
+    await system.runOperation({ job: 'export-user', arguments: { handle: 'ada', file } }, quiet);
     expect(JSON.parse(readZip(file, 'outbox.json')).orderedItems[0].object.data).toEqual(run);
   });
 });

@@ -179,6 +179,6 @@ test('verify and a replay agree with the live tables', async () => {
   expect(await verifySystem({ log, database: readSide!.database }, { sample: { users: 100, seed: 1 } }, job)).toMatchObject({
     sound: true,
   });
-  expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
+  expect(JSON.stringify(await system.runOperation({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
   expect(textsOf((await profile('first: 20')).edges)).toEqual(newestFirst);
 });

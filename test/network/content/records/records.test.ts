@@ -116,10 +116,10 @@ test('exports records, rejects a suspended owner, and deletes records with the a
   const [{ handle }, file] = [owner, join(await tempDir('records'), 'export.zip')];
   await create({ data: { emoji: '👏' } });
   await system.caughtUp();
-  await system.runJob({ job: 'export-user', arguments: { handle, file } }, quiet);
+  await system.runOperation({ job: 'export-user', arguments: { handle, file } }, quiet);
   expect(JSON.parse(readZip(file, 'records.ndjson'))).toMatchObject({ collection: 'kudos', key: 'a', data: { emoji: '👏' } });
-  await system.runJob({ job: 'suspend-user', arguments: { handle } }, quiet);
+  await system.runOperation({ job: 'suspend-user', arguments: { handle } }, quiet);
   expect(codeOf(await create({ key: 'b' }))).toBe('account-suspended');
-  await system.runJob({ job: 'delete-user', arguments: { handle } }, quiet);
+  await system.runOperation({ job: 'delete-user', arguments: { handle } }, quiet);
   expect(await storedRecords()).toEqual([]);
 });

@@ -55,7 +55,7 @@ async function publishAt(hours: number, overrides: Partial<NetworkServices> = {}
 
 const waiting = async (user = author) => (await user.gql('{ scheduledPosts { text failure { code } } }')).scheduledPosts;
 const published = (user = author) => user.all(`accounts/${user.id}/statuses`);
-const operate = (job: 'suspend-user' | 'restore-user') => system.runJob({ job, arguments: { handle: author.handle } }, quiet);
+const operate = (job: 'suspend-user' | 'restore-user') => system.runOperation({ job, arguments: { handle: author.handle } }, quiet);
 
 describe('editing', () => {
   const image = async () => (await upload(system.urls[0], author.token)).id;
@@ -159,7 +159,7 @@ describe('publishing', () => {
     expect([(await download(url)).status, (await download(unsigned)).status]).toEqual([200, 404]);
 
     const file = join(await tempDir('scheduled'), 'export.zip');
-    await system.runJob({ job: 'export-user', arguments: { handle: author.handle, file } }, quiet);
+    await system.runOperation({ job: 'export-user', arguments: { handle: author.handle, file } }, quiet);
     expect(JSON.parse(readZip(file, 'scheduled_posts.json'))).toMatchObject([{ text: 'later', media: [{ type: 'Image' }] }]);
 
     await publishAt(1);

@@ -287,7 +287,7 @@ test('a thread survives the deletion of a participant’s account, and passes ve
   const quiet = { signal: new AbortController().signal, report: () => undefined };
   const { faults } = await verifySystem({ log: system.node.log, database }, { sample: { users: 1, seed: 1 } }, quiet);
   expect(faults.filter(({ count }) => count > 0)).toEqual([]);
-  await system.runJob({ job: 'replay', arguments: {} }, quiet);
+  await system.runOperation({ job: 'replay', arguments: {} }, quiet);
   expect((await maria.readPost(root, `linesBelow ${line}`)).linesBelow.map(describeLine)).toEqual(['b', 'deleted', 'd', 'e']);
   expect(await maria.notifications()).toEqual(['b', 'd', 'e']);
 });

@@ -9,7 +9,7 @@ import { seededRandom } from '../../../../src/platform/random.ts';
 import { homePosts, messageTexts, readPost, relatedHandles, repliesTo } from '../../../support/federation/reads.ts';
 import type { Json, ScriptedUser } from '../../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../../support/federation/scripted-site.ts';
-import { quietJob } from '../../../support/moderated-site.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
 import { seedsToRun } from '../../../support/seeds.ts';
 import { findActor } from '../../../../src/network/federation/stores/actors/queries.ts';
 
@@ -159,6 +159,6 @@ describe('threads', () => {
 });
 
 test('verify finds no fault afterwards', async () => {
-  const { faults } = await verifySystem({ log: system.node.log, database }, { sample: { users: 30, seed: 1 } }, quietJob);
+  const { faults } = await verifySystem({ log: system.node.log, database }, { sample: { users: 30, seed: 1 } }, quietOperation);
   expect(faults.filter(({ count }) => count > 0)).toEqual([]);
 });

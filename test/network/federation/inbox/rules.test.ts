@@ -5,7 +5,7 @@ import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { homePosts, messageTexts, notificationKinds, readPost, relatedHandles, repliesTo } from '../../../support/federation/reads.ts';
 import { mentioning, type ScriptedUser } from '../../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../../support/federation/scripted-site.ts';
-import { quietJob } from '../../../support/moderated-site.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
 import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
@@ -13,7 +13,7 @@ const { system, peer, other, ada, ben, uriOf, follow } = await useScriptedSite()
 const { database } = system.services;
 
 const moderate = (job: 'suspend-user' | 'restore-user', { handle }: ScriptedUser) =>
-  system.runJob({ job, arguments: { handle } }, quietJob);
+  system.runOperation({ job, arguments: { handle } }, quietOperation);
 
 describe('local rules', () => {
   const obstacles: Record<string, (local: UserClient, remote: ScriptedUser) => unknown> = {

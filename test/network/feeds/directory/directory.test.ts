@@ -2,7 +2,7 @@ import { createRestAPIClient } from 'masto';
 import { expect, test } from 'vitest';
 import { gql, gqlResponse, type AnyData } from '../../../support/graphql-client.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
 const { site, join, decide, caseOf } = useModeratedSite();
@@ -48,7 +48,7 @@ test('omits members who opted out, are blocked, muted, limited, suspended or del
   await (await joinAndPost('blocker')).act('block', 'handle: "mod"');
   for (const action of ['block', 'mute']) await site.mod.act(action, `handle: "${(await joinAndPost(action)).handle}"`);
   for (const measure of ['limit', 'suspend']) await decide(site.root, await joinAndPost(measure), measure.toUpperCase());
-  await site.system.runJob({ job: 'delete-user', arguments: { handle: (await joinAndPost('gone')).handle } }, quietJob);
+  await site.system.runOperation({ job: 'delete-user', arguments: { handle: (await joinAndPost('gone')).handle } }, quietOperation);
   for (const order of ['NEW', 'ACTIVE'])
     expect((await directory(site.mod, order)).toSorted()).toEqual(['ann', 'bob', 'mod', 'mod2', 'root']);
 });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
-import type { JobName } from '../../../../src/operations/control/protocol.ts';
+import type { OperationName } from '../../../../src/operations/control/protocol.ts';
 import { createTown } from '../../../../src/operations/demo/town.ts';
 import { startSmtpServer, type ReceivedMail, type SmtpServer } from '../../../support/smtp-server.ts';
 import { signUp, type UserClient } from '../../../support/user-client.ts';
@@ -22,7 +22,7 @@ afterAll(async () => {
   await smtp?.stop();
 });
 
-const run = (job: JobName, args = {}) => system.runJob({ job, arguments: args }, quiet);
+const run = (job: OperationName, args = {}) => system.runOperation({ job, arguments: args }, quiet);
 const sql = (text: string) => system.services.database.query({ text });
 const addressOf = ({ handle }: UserClient) => `${handle}@example.org`;
 

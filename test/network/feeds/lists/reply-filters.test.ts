@@ -82,6 +82,6 @@ test('a replay, which applies renames and policy changes in one batch, gives the
   const lists = () => owner.ask('{ lists { title replyPolicy } }');
   const before = await lists();
   const job = { signal: new AbortController().signal, report: () => undefined };
-  expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
+  expect(JSON.stringify(await system.runOperation({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
   expect(await lists()).toEqual(before);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { quietJob } from '../../../support/moderated-site.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
 import { requestAsApp } from '../../../support/oauth-app.ts';
 import { useProduct, type Customer } from '../../../support/product.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -69,9 +69,9 @@ test('toggling a record does not notify again, even after an erasure and a repla
   const readFeed = await product.watchFeed();
   await remove(ann, { key: 'invitation' });
   expect(await listed(ben)).toEqual([]);
-  await product.system.runJob({ job: 'erase', arguments: { graceMs: 0 } }, quietJob);
+  await product.system.runOperation({ job: 'erase', arguments: { graceMs: 0 } }, quietOperation);
   await create(ann, { key: 'invitation', notify: ben.id });
-  await product.system.runJob({ job: 'replay', arguments: {} }, quietJob);
+  await product.system.runOperation({ job: 'replay', arguments: {} }, quietOperation);
   expect([first.length, await listed(ben), await readFeed()]).toEqual([1, first, []]);
   await create(ann, { key: 'reminder', notify: ben.id });
   expect(await readFeed()).toMatchObject([{ record: { key: 'reminder' }, postId: null }]);

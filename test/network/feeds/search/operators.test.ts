@@ -70,6 +70,6 @@ it('finds the current options of a poll, also after a replay', async () => {
   await amy.put(`statuses/${id}`, { status: 'choose', poll: poll('stork') });
   const results = () => Promise.all(['egret', 'what', 'choose stork'].map((query) => find(query)));
   expect(await results()).toEqual(['', '', 'choose']);
-  await system.runJob({ job: 'replay', arguments: {} }, { signal: new AbortController().signal, report: () => undefined });
+  await system.runOperation({ job: 'replay', arguments: {} }, { signal: new AbortController().signal, report: () => undefined });
   expect(await results()).toEqual(['', '', 'choose']);
 });

@@ -66,7 +66,7 @@ test('while the index is locked, only post searches wait, and they catch up afte
     await expect(search('owl', position)).rejects.toThrow('The search index is not up to date');
     expect((await fromApp).status).toBe(503);
     expect(await (await fetch(`${system.urls[0]}/metrics`)).text()).toMatch(/lag_commits\{[^}]*projection="search"[^}]*\} 2/);
-    expect(await system.runJob({ job: 'status', arguments: {} }, quiet)).toMatchObject({
+    expect(await system.runOperation({ job: 'status', arguments: {} }, quiet)).toMatchObject({
       projections: [{ name: 'network', lagEvents: 0 }, { name: 'statistics' }, { name: 'search', lagEvents: 2 }],
       warnings: [expect.stringMatching(/"search" is \d+ seconds behind.*PostgreSQL process \d+ has locked/)],
     });
@@ -99,17 +99,19 @@ test('a stopped and incomplete index is reported and gives no results until a re
   await postAndRead('second egret');
   await expect(search('egret')).rejects.toThrow('The search index is not up to date');
   expect(await readiness()).toBe(200);
-  expect(await system.runJob({ job: 'status', arguments: {} }, quiet)).toMatchObject({ problems: ['the read model "search" has stopped'] });
+  expect(await system.runOperation({ job: 'status', arguments: {} }, quiet)).toMatchObject({
+    problems: ['the read model "search" has stopped'],
+  });
 
-  await system.runJob({ job: 'replay', arguments: { projection: 'search' } }, quiet);
+  await system.runOperation({ job: 'replay', arguments: { projection: 'search' } }, quiet);
   expect(await search('egret')).toEqual(['second egret', 'first egret']);
 });
 
 test('an erasure on the smallest connection budget leaves no earlier copy of the index', async () => {
   const { id } = await amy.say('regret');
-  await system.runJob({ job: 'replay', arguments: {} }, quiet);
+  await system.runOperation({ job: 'replay', arguments: {} }, quiet);
   await amy.delete(`statuses/${id}`);
-  await system.runJob({ job: 'erase', arguments: {} }, quiet);
+  await system.runOperation({ job: 'erase', arguments: {} }, quiet);
   expect(await sql(`select nspname from pg_namespace where nspname like 'search%'`)).toEqual([{ nspname: searchSchema }]);
   await ada.post('no regret');
   expect(await search('regret')).toEqual(['no regret']);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { gql, type AnyData } from '../../../support/graphql-client.ts';
-import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { readAll } from '../../../support/whole-log.ts';
 import { erase } from '../../../integration/redaction/erase.ts';
@@ -43,7 +43,7 @@ test('the inviter comes first, also after the invitation has ended and after a r
   expect(await site.root.ask('{ invitations { usedBy } }')).toEqual({ invitations: [{ usedBy: ['guest'] }] });
   await site.mod.post('Welcome, @guest');
   await guest.revoke();
-  await site.system.runJob({ job: 'replay', arguments: {} }, quietJob);
+  await site.system.runOperation({ job: 'replay', arguments: {} }, quietOperation);
   expect(await suggestedTo(guest)).toEqual(['INVITER mod', 'NEW_MEMBERS mod2', 'NEW_MEMBERS root']);
   expect((await guest.ask('{ suggestions(first: 2) { reason } }')).suggestions).toEqual([{ reason: 'CHOSEN' }, { reason: 'POPULAR' }]);
   expect(await invitedBy('@Mod')).toEqual([{ node: { handle: 'guest', invitedBy: 'mod' } }]);
@@ -53,14 +53,14 @@ test('the inviter comes first, also after the invitation has ended and after a r
 
 test('a deleted inviter is no longer named', async () => {
   const guest = await invite(site.mod2, 'orphan');
-  await site.system.runJob({ job: 'delete-user', arguments: { handle: 'mod2' } }, quietJob);
+  await site.system.runOperation({ job: 'delete-user', arguments: { handle: 'mod2' } }, quietOperation);
   expect((await suggestedTo(guest)).join()).not.toContain('mod2');
   expect(await invitedBy('mod2')).toEqual([]);
 });
 
 test('erasure removes who invited a deleted account', async () => {
   const leaver = await invite(site.root, 'leaver');
-  await site.system.runJob({ job: 'delete-user', arguments: { handle: 'leaver' } }, quietJob);
+  await site.system.runOperation({ job: 'delete-user', arguments: { handle: 'leaver' } }, quietOperation);
   expect((await site.root.ask('{ invitations { used usedBy } }')).invitations[0]).toEqual({ used: 1, usedBy: [] });
   await leaver.revoke();
   const commits = await readAll(site.system.node.log);

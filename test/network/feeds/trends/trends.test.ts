@@ -5,7 +5,7 @@ import { rankTrends } from '../../../../src/network/feeds/trends/ranking.ts';
 import { newPostId } from '../../../../src/network/model/values/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { gql } from '../../../support/graphql-client.ts';
-import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 
 const { site, join, decide } = useModeratedSite({ secondGateway: true });
 const dayMs = 86_400_000;
@@ -137,7 +137,7 @@ test('staff remove and restore entries, which the moderation log records and a r
   const invalid = ['', inputs.join(), 'tag: "a b"', 'postId: "1"'].map((input) => site.mod.act('removeTrend', input));
   expect(await Promise.all(invalid)).toEqual(['BAD_USER_INPUT', 'BAD_USER_INPUT', 'tag-invalid', 'post-not-found']);
   for (const input of [...inputs, ...inputs]) expect(await site.mod.act('removeTrend', input)).toBe('ok');
-  await site.system.runJob({ job: 'replay', arguments: {} }, quietJob);
+  await site.system.runOperation({ job: 'replay', arguments: {} }, quietOperation);
   expect(await shown(trend)).toEqual([]);
   expect((await site.mod.ask('{ removedTrends { tag post { id } } }')).removedTrends).toEqual([
     { tag: null, post: { id: trend[1] } },

@@ -235,10 +235,10 @@ it('exports filters, and rebuilds them from the log', async () => {
   const { id } = await addFilter(reader, 'smog', { context: ['home'] });
   const job = { signal: new AbortController().signal, report: () => undefined };
   const file = join(await tempDir('filters'), 'export.zip');
-  await system.runJob({ job: 'export-user', arguments: { handle: reader.handle, file } }, job);
+  await system.runOperation({ job: 'export-user', arguments: { handle: reader.handle, file } }, job);
   const { filters } = JSON.parse(readZip(file, 'private.json'));
   expect(filters).toMatchObject([{ id, title: 'Topic', action: 'hide', contexts: ['home'], keywords: [{ keyword: 'smog' }] }]);
-  expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
+  expect(JSON.stringify(await system.runOperation({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
 });
 
 it('keeps hiding the notification about a poll with a filtered option after its text is edited', async () => {

@@ -112,7 +112,7 @@ test.each(['accepted', 'unlocked'])('the options of a request apply once it is %
 test('the follow CSV carries the options out and in', async () => {
   await relate(reader, 'follow', author, { notify: true, reblogs: false });
   const file = join(await tempDir('options'), 'export.zip');
-  await system.runJob({ job: 'export-user', arguments: { handle: reader.handle, file } }, quiet);
+  await system.runOperation({ job: 'export-user', arguments: { handle: reader.handle, file } }, quiet);
   const csv = readZip(file, 'following_accounts.csv');
   const [, server] = /@(.+),false,true,\n/.exec(csv)!;
   const follows = join(await writeFolder({ 'following_accounts.csv': csv }), 'following_accounts.csv');
@@ -230,7 +230,7 @@ describe('notifications about new posts', () => {
     expect(await notifications()).toEqual([]);
     await relate(reader, 'unmute', author);
     expect(await notifications()).toEqual(['POST kept']);
-    await system.runJob({ job: 'suspend-user', arguments: { handle: author.handle } }, quiet);
+    await system.runOperation({ job: 'suspend-user', arguments: { handle: author.handle } }, quiet);
     expect(await notifications()).toEqual([]);
   });
 });

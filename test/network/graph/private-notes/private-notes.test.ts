@@ -48,7 +48,7 @@ async function noteSeenBy({ token }: { token?: string }, about = subject): Promi
 
 async function exportOf({ handle }: AppUser): Promise<string> {
   const file = join(await tempDir('private-notes'), 'export.zip');
-  await system.runJob({ job: 'export-user', arguments: { handle, file } }, quiet);
+  await system.runOperation({ job: 'export-user', arguments: { handle, file } }, quiet);
   return readZip(file, 'private_notes.csv');
 }
 
@@ -134,7 +134,7 @@ describe('blocks and suspensions', () => {
   });
 
   test('keeps a note about a suspended user readable and editable', async () => {
-    await system.runJob({ job: 'suspend-user', arguments: { handle: subject.handle } }, quiet);
+    await system.runOperation({ job: 'suspend-user', arguments: { handle: subject.handle } }, quiet);
     await author.post(notePath, { comment: 'suspended' });
     const query = `{ suspendedAccount(idOrHandle: "${subject.handle}") { privateNote } }`;
     expect((await author.gql(query)).suspendedAccount.privateNote).toBe('suspended');
@@ -143,7 +143,7 @@ describe('blocks and suspensions', () => {
   });
 
   test('rejects a suspended author', async () => {
-    await system.runJob({ job: 'suspend-user', arguments: { handle: author.handle } }, quiet);
+    await system.runOperation({ job: 'suspend-user', arguments: { handle: author.handle } }, quiet);
     expect(await author.refusal('POST', notePath, { comment: 'new' })).toMatch(/^40[13]/);
   });
 });
@@ -177,7 +177,7 @@ describe('data lifecycle', () => {
     const rows = () => system.node.readSide!.database.query({ text: `select * from ${live}.private_notes order by place` });
     await setNote({ text: 'replaced' });
     const before = await rows();
-    await system.runJob({ job: 'replay', arguments: { force: true } }, quiet);
+    await system.runOperation({ job: 'replay', arguments: { force: true } }, quiet);
     expect(await noteSeenBy(author)).toBe('replaced');
     expect(await rows()).toEqual(before);
   });

@@ -2,7 +2,7 @@ import { createRestAPIClient } from 'masto';
 import { expect, test } from 'vitest';
 import { encodeEvent, generationOf } from '../../../../src/events/codec.ts';
 import { eventTypes } from '../../../../src/network/events.ts';
-import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { readAll } from '../../../support/whole-log.ts';
 
@@ -77,7 +77,7 @@ test('a report keeps its fields through an erasure, and a moderator can clear th
   await setField(ben, 'reported');
   await ada.act('report', `handle: "${ben.handle}" reason: "spam"`);
   await setField(ben, 'later', `bio: "spam" bot: true avatar: "${(await ben.upload('avatar')).id}"`);
-  await site.system.runJob({ job: 'erase', arguments: { graceMs: 0 } }, quietJob);
+  await site.system.runOperation({ job: 'erase', arguments: { graceMs: 0 } }, quietOperation);
   expect(JSON.stringify(await readAll(site.system.node.log))).not.toContain('earliest value');
   expect(await caseOf(site.mod, ben, 'profiles { fields { value } }')).toEqual({ profiles: [{ fields: [{ value: 'reported' }] }] });
   expect(await decide(site.mod, ben, 'CLEAR_PROFILE')).toBe('ok');

@@ -7,7 +7,7 @@ import { limits } from '../../../../src/config/limits.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import { freshData } from '../../../support/fresh-data.ts';
 import { gql, register } from '../../../support/graphql-client.ts';
-import { quietJob } from '../../../support/moderated-site.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
 import { createUserToken, ensureUser, serverKey } from '../../../support/server-api.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { userClient } from '../../../support/user-client.ts';
@@ -23,7 +23,7 @@ test('a user token keeps its restrictions and its lifetime through a restore, a 
   const system = await startWholeSystem({ data, serverKeys: newKey });
   onTestFinished(() => system.stop());
   await system.caughtUp();
-  await system.runJob({ job: 'set-operator', arguments: { handle: 'ada' } }, quietJob);
+  await system.runOperation({ job: 'set-operator', arguments: { handle: 'ada' } }, quietOperation);
   const [url] = system.urls;
 
   await expect(ensureUser(url, '42')).rejects.toThrow('retired');
@@ -53,7 +53,7 @@ async function createBackup(file: string): Promise<{ token: string; expiresAt: s
     await register(url, 'ben');
     await ensureUser(url, '42', { handle: 'ada' });
     const token = await createUserToken(url, '42');
-    await system.runJob({ job: 'backup', arguments: { file } }, quietJob);
+    await system.runOperation({ job: 'backup', arguments: { file } }, quietOperation);
     return token;
   } finally {
     await system.stop();

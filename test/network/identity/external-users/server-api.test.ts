@@ -36,7 +36,7 @@ beforeAll(async () => {
     rates: 'profile=2',
   });
   [url, otherUrl] = system.urls;
-  await system.runJob({ job: 'create-user', arguments: { handle: 'boss', password: 'correct horse' } }, jobContext);
+  await system.runOperation({ job: 'create-user', arguments: { handle: 'boss', password: 'correct horse' } }, jobContext);
   const { login } = await gql(url, 'mutation { login(input: { handle: "boss", password: "correct horse" }) { token } }');
   operator = userClient(url, 'boss', login.token);
 });
@@ -218,13 +218,13 @@ describe('acting for a user', () => {
     const { token } = await createUserToken(url, 'troll');
     const socket = connect(actingHeaders('troll'));
     expect(await socket.query(viewer)).toEqual({ viewer: { handle: 'troll' } });
-    await system.runJob({ job: 'suspend-user', arguments: { handle: 'troll' } }, jobContext);
+    await system.runOperation({ job: 'suspend-user', arguments: { handle: 'troll' } }, jobContext);
     expect(await ensureUser(url, 'troll')).toMatchObject(rejection('account-suspended'));
     expect(await userClient(url, '', serverKey).act('linkUser', 'handle: "troll", externalId: "t"')).toBe('account-suspended');
     expect(await createUserToken(url, 'troll')).toMatchObject(rejection('account-suspended'));
     expect(await gqlAs(url, 'troll', viewer)).toMatchObject(error('FORBIDDEN', 'suspended'));
     expect(await socket.closed).toMatchObject({ code: 4403 });
-    await system.runJob({ job: 'restore-user', arguments: { handle: 'troll' } }, jobContext);
+    await system.runOperation({ job: 'restore-user', arguments: { handle: 'troll' } }, jobContext);
     expect((await gqlAs(url, 'troll', viewer)).data).toEqual({ viewer: { handle: 'troll' } });
     expect(await gqlResponse(url, viewer, {}, token)).toMatchObject(error('UNAUTHENTICATED'));
   });
@@ -279,7 +279,7 @@ describe('user tokens', () => {
 test.each(['active', 'suspended'])('deleteUser deletes a user who is %s, and can be repeated, also concurrently', async (handle) => {
   await ensureUser(url, handle, { handle });
   const { token } = await createUserToken(url, handle);
-  if (handle === 'suspended') await system.runJob({ job: 'suspend-user', arguments: { handle } }, jobContext);
+  if (handle === 'suspended') await system.runOperation({ job: 'suspend-user', arguments: { handle } }, jobContext);
   const deleteOn = (gateway: string) => userClient(gateway, '', serverKey).act('deleteUser', `externalId: "${handle}"`);
   expect([...(await Promise.all(system.urls.map(deleteOn))), await deleteOn(url)]).toEqual([undefined, undefined, undefined]);
   expect(await createUserToken(url, handle)).toMatchObject(rejection('external-id-unknown'));
@@ -304,7 +304,7 @@ test('--operators gives no role to an account with an external id, but "operator
   expect(operators.named).toEqual([userIdOf(handles[1]!, log.namespace)]);
   expect(await describeRefusedOperators(log, handles)).toEqual([expect.stringContaining('starling operator add admin')]);
 
-  const added = await system.runJob({ job: 'set-operator', arguments: { handle: 'admin', remove: false } }, jobContext);
+  const added = await system.runOperation({ job: 'set-operator', arguments: { handle: 'admin', remove: false } }, jobContext);
   expect(added).toMatchObject({ id: user.id, externalId: 'customer' });
   expect(await describeRefusedOperators(log, handles)).toEqual([]);
 });

@@ -5,7 +5,7 @@ import sharp from 'sharp';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runCommand } from '../../../support/command-line.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
-import type { JobName } from '../../../../src/operations/control/protocol.ts';
+import type { OperationName } from '../../../../src/operations/control/protocol.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import { freshData } from '../../../support/fresh-data.ts';
@@ -26,7 +26,7 @@ let ben: string;
 beforeAll(async () => void (system = await startWholeSystem({ secondGateway: true })));
 afterAll(() => system?.stop());
 
-const run = (job: JobName, args = {}): Promise<AnyData> => system.runJob({ job, arguments: args }, quiet);
+const run = (job: OperationName, args = {}): Promise<AnyData> => system.runOperation({ job, arguments: args }, quiet);
 const sql = (text: string) => system.services.database.query({ text });
 const ask = (query: string, token?: string) => gql(system.urls[0], query, {}, token);
 const offer = () => run('offer-setup', { withLink: true });

@@ -25,7 +25,7 @@ beforeAll(async () => {
   if (ffmpegMissing) return;
   system = await startWholeSystem({ secondGateway: true, ffmpeg, operators: 'ada' });
   [url, other] = system.urls;
-  await system.runJob({ job: 'create-user', arguments: { handle: 'ada', password: 'correct horse' } }, quiet);
+  await system.runOperation({ job: 'create-user', arguments: { handle: 'ada', password: 'correct horse' } }, quiet);
   ({ token } = (await gql(url, `mutation { login(input: { handle: "ada", password: "correct horse" }) { token } }`)).login);
   [video, slow] = await Promise.all([generateClip('mp4', `${pattern('64x48', 4)} ${tone(4)} -movflags +faststart`), slowClip()]);
 });
@@ -267,10 +267,10 @@ test('a video is exported and imported, kept as evidence, and swept after its de
     gql(url, `mutation { ${field} { userErrors { code } } }`, {}, as).then(() => system.caughtUp());
   const file = join(await tempDir('clips'), 'dora.zip');
   await system.caughtUp();
-  await system.runJob({ job: 'export-user', arguments: { handle: 'dora', file } }, quiet);
+  await system.runOperation({ job: 'export-user', arguments: { handle: 'dora', file } }, quiet);
   const target = await startWholeSystem({ ffmpeg });
   onTestFinished(() => target.stop());
-  await target.runJob({ job: 'import', arguments: { posts: file } }, quiet);
+  await target.runOperation({ job: 'import', arguments: { posts: file } }, quiet);
   await target.caughtUp();
   expect(await (await fetch(`${target.urls[0]}/rest/tweet/dora`)).json()).toMatchObject([
     { media: [{ description: 'Bars', playback: { type: 'VIDEO' } }] },

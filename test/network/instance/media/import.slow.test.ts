@@ -1,8 +1,8 @@
 import { mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { importJob } from '../../../../src/operations/import/job.ts';
-import type { Progress, JobContext } from '../../../../src/operations/jobs/context.ts';
+import { importOperation } from '../../../../src/operations/import/operation.ts';
+import type { Progress, OperationContext } from '../../../../src/operations/common/context.ts';
 import { createFingerprinter, importedPostId } from '../../../../src/import/authors.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { gql } from '../../../support/graphql-client.ts';
@@ -17,8 +17,9 @@ beforeAll(async () => {
 afterAll(() => system?.stop());
 
 const photo = sample('location.jpg');
-const quiet: JobContext = { signal: new AbortController().signal, report: () => undefined };
-const run = (posts: string, author: string, context = quiet) => system.runJob({ job: 'import', arguments: { posts, author } }, context);
+const quiet: OperationContext = { signal: new AbortController().signal, report: () => undefined };
+const run = (posts: string, author: string, context = quiet) =>
+  system.runOperation({ job: 'import', arguments: { posts, author } }, context);
 const storedFiles = async () => (await readdir(system.node.directory.inside('media'), { recursive: true })).toSorted();
 const leftOut = (what: string, count: number) => ({ what: expect.stringContaining(what), count });
 
@@ -57,7 +58,7 @@ test('imports the images of a CSV file, and does not duplicate them in a second 
   const { status, bytes } = await download(posts[1].media[0].url);
   expect([status, photo.includes('Exif'), bytes.includes('Exif')]).toEqual([200, true, false]);
 
-  await system.runJob({ job: 'delete-post', arguments: { id: posts[2].id } }, quiet);
+  await system.runOperation({ job: 'delete-post', arguments: { id: posts[2].id } }, quiet);
   const files = await storedFiles();
   expect(await run(file, 'ada')).toMatchObject({ posts: 3, repeated: 3, pictures: 0, leftOut: [] });
   expect([await postsOf('ada'), await storedFiles()]).toEqual([posts.slice(0, 2), files]);
@@ -161,7 +162,8 @@ test('imports alt text and focal points from a Mastodon archive, and no files fr
 });
 
 test('a node without media storage rejects a CSV file with images, but imports the text of an archive', async () => {
-  const importWithoutStorage = (posts: string) => importJob.run({ ...system.node, readSide: undefined }, { posts, author: 'ida' }, quiet);
+  const importWithoutStorage = (posts: string) =>
+    importOperation.run({ ...system.node, readSide: undefined }, { posts, author: 'ida' }, quiet);
   await expect(importWithoutStorage(await write('text,pictures\none,a.jpg\n'))).rejects.toThrow('STARLING_MEDIA');
   expect(await importWithoutStorage(await write(tweets, tweetFiles))).toMatchObject({
     posts: 2,

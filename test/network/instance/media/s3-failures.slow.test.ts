@@ -10,7 +10,7 @@ import { limits } from '../../../../src/config/limits.ts';
 import { createFileServer } from '../../../../src/media/serve.ts';
 import { storeAt } from '../../../../src/media/storage.ts';
 import { parseStoreAddress } from '../../../../src/config/addresses/media-store.ts';
-import type { MediaStore, StoreJob } from '../../../../src/media/store/media-store.ts';
+import type { MediaStore, LongOperation } from '../../../../src/media/store/media-store.ts';
 import { readFiles } from '../../../../src/media/store/read-files.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 import { createTempDir } from '../../../support/temp-dir.ts';
@@ -42,7 +42,7 @@ const succeed: Reply = (response) => {
 };
 
 /** The server sends the scripted responses and then works normally. Pauses between retries take no real time. */
-async function startStore(script: Reply[], job?: StoreJob) {
+async function startStore(script: Reply[], job?: LongOperation) {
   const requests: string[] = [];
   const server = createServer((request, response) => {
     requests.push(request.method!);

@@ -8,7 +8,7 @@ import { createSchema } from '../../../../src/gateway/graphql/schema.ts';
 import { gql, gqlResponse } from '../../../support/graphql-client.ts';
 import { download } from '../../../support/images.ts';
 import { password } from '../../../support/lived-in/people.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite } from '../../../support/moderated-site.ts';
 import { newApp } from '../../../support/oauth-app.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { userClient } from '../../../support/user-client.ts';
@@ -32,7 +32,10 @@ beforeEach(() => setMembersOnly(true));
 test('only operators change the setting', { tags: 'journey' }, async () => {
   const { errors } = await gqlResponse(site.system.urls[0], mutation, { enabled: false }, site.mod.token);
   expect(errors).toMatchObject([{ extensions: { code: 'FORBIDDEN' } }]);
-  expect(await site.system.runJob({ job: 'members-only', arguments: {} }, quietJob)).toEqual({ membersOnly: true, registration: 'OPEN' });
+  expect(await site.system.runOperation({ job: 'members-only', arguments: {} }, quietOperation)).toEqual({
+    membersOnly: true,
+    registration: 'OPEN',
+  });
 });
 
 test("a visitor's subscription on another gateway ends before the next post, and a member's continues", { tags: 'journey' }, async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { password } from '../../../support/lived-in/people.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite } from '../../../support/moderated-site.ts';
 import { formOf, sample } from '../../../support/images.ts';
 
 const { site, join } = useModeratedSite({ rates: 'unanswered=2,uploads=3,profile=2,commands=4' });
@@ -94,11 +94,11 @@ test('all commands are limited, but users can still protect themselves and delet
 test('an operator exempts a single account', async () => {
   const [owner, bot, other] = [await join(), await join(), await join()];
   const mention = (sender: typeof bot) => countAccepted(4, () => sender.act('createPost', `text: "@${owner.handle}"`));
-  await site.system.runJob({ job: 'exempt-user', arguments: { handle: bot.handle } }, quietJob);
+  await site.system.runOperation({ job: 'exempt-user', arguments: { handle: bot.handle } }, quietOperation);
   expect([await mention(bot), await mention(other)]).toEqual([4, 2]);
-  expect(await site.system.runJob({ job: 'status', arguments: {} }, quietJob)).toMatchObject({
+  expect(await site.system.runOperation({ job: 'status', arguments: {} }, quietOperation)).toMatchObject({
     rateLimitExemptions: { accounts: [bot.handle], createdBefore: null },
   });
-  await site.system.runJob({ job: 'exempt-user', arguments: { handle: bot.handle, remove: true } }, quietJob);
+  await site.system.runOperation({ job: 'exempt-user', arguments: { handle: bot.handle, remove: true } }, quietOperation);
   expect(await mention(bot)).toBe(0);
 });

@@ -5,7 +5,7 @@ import { formatPosition } from '../../../../src/events/position.ts';
 import { findRestoredChannels } from '../../../../src/network/content/channels/restored/service.ts';
 import { rewinds } from '../../../../src/network/instance/rewinds/setting.ts';
 import { runCommand } from '../../../support/command-line.ts';
-import { quietJob, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, type Member } from '../../../support/moderated-site.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -70,7 +70,7 @@ test('a recovery keeps later restrictions, lists them, and asks managers to chec
 
   const folder = await tempDir('restrictions');
   const [file, copy] = [joinPath(folder, 'backup'), joinPath(folder, 'copy')];
-  await site.system.runJob({ job: 'backup', arguments: { file } }, quietJob);
+  await site.system.runOperation({ job: 'backup', arguments: { file } }, quietOperation);
   const recover = (whose: string) => run('recover', file, copy, '--until', point, '--undo-restrictions', whose);
   expect(await recover('@nobody')).toMatchObject({ code: 2, output: expect.stringContaining('no user or channel "@nobody"') });
   const { code, output } = await recover(takenOver.id);
@@ -106,7 +106,7 @@ test('a recovery keeps later restrictions, lists them, and asks managers to chec
   const noticeOf = async (user: Member) => (await there(user).ask('{ restoredChannels { channels { id } } }')).restoredChannels;
   await there(ada).ask('mutation { createChannel(input: { name: "New", access: APPROVAL }) { position } }');
   expect(await Promise.all([ada, dan, takenOver.manager].map(noticeOf))).toEqual([{ channels: [{ id: club.id }] }, null, null]);
-  await system.runJob({ job: 'allow-outbound', arguments: {} }, quietJob);
+  await system.runOperation({ job: 'allow-outbound', arguments: {} }, quietOperation);
   const resumedAt = await eventually(() => system.services.settings.current(rewinds).at(-1)?.resumedAt, 'the site has resumed');
   const { id: viewerId } = (await there(ada).ask('{ viewer { id } }')).viewer;
   const noticeAfter = (ms: number) =>

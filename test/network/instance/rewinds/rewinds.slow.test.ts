@@ -6,7 +6,7 @@ import { logFolder, postgresFolder } from '../../../../src/platform/disk/data-di
 import { statusOf } from '../../../support/dependency-status.ts';
 import { createFreshData, freshData } from '../../../support/fresh-data.ts';
 import { gql } from '../../../support/graphql-client.ts';
-import { quietJob } from '../../../support/moderated-site.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
 import { createTempDir } from '../../../support/temp-dir.ts';
 import { signUp, userClient, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -56,7 +56,7 @@ beforeAll(async () => {
     const time = new Date(Date.now() + hours * hourMs).toISOString();
     await ada.ask(`mutation { schedulePost(input: { text: "${text}" }, scheduledAt: "${time}") { position } }`);
   }
-  await system.runJob({ job: 'backup', arguments: { file: at('backup') } }, quietJob);
+  await system.runOperation({ job: 'backup', arguments: { file: at('backup') } }, quietOperation);
   await system.stop();
   savedAt = new Date().toISOString();
   await cp(at('original'), at('saved'), { recursive: true });
@@ -107,7 +107,7 @@ async function expectSafeRewind(way: string): Promise<void> {
   await ways[way]!(way.replaceAll(' ', '-'));
   const system = await start(way.replaceAll(' ', '-'));
   const [url] = system.urls;
-  await system.runJob({ job: 'allow-outbound', arguments: {} }, quietJob);
+  await system.runOperation({ job: 'allow-outbound', arguments: {} }, quietOperation);
   const ada = await logIn(system);
   const scheduled = async () => (await ada.ask('{ scheduledPosts { text failure { code } } }')).scheduledPosts;
   await eventually(async () => (await scheduled()).length < 2 || (await scheduled())[0].failure, 'the overdue post is dealt with');
@@ -139,7 +139,7 @@ test('the source of a move sends nothing until that is allowed', async () => {
   const source = await start('saved', receiver.settings);
   expect((await statusOf(source)).warnings).toEqual([expect.stringContaining('the source of a move')]);
   expect(await source.services.outbound.isOpen()).toBe(false);
-  await source.runJob({ job: 'allow-outbound', arguments: {} }, quietJob);
+  await source.runOperation({ job: 'allow-outbound', arguments: {} }, quietOperation);
   // Its log never went back, so the overdue post is published.
   expect(await receiver.until('Canceled')).toEqual(['Canceled']);
 });

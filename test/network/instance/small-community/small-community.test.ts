@@ -3,7 +3,7 @@ import { limits } from '../../../../src/config/limits.ts';
 import { readHomeTimeline } from '../../../../src/network/feeds/timelines/home.ts';
 import { gql, gqlResponse } from '../../../support/graphql-client.ts';
 import { password } from '../../../support/lived-in/people.ts';
-import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { userClient, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
@@ -139,6 +139,6 @@ test("a member's invitation ends for good with the mode or a suspension, and a l
 });
 
 test('a replay builds the same rows', async () => {
-  const replayed = await site.system.runJob({ job: 'replay', arguments: {} }, quietJob);
+  const replayed = await site.system.runOperation({ job: 'replay', arguments: {} }, quietOperation);
   expect(replayed).toMatchObject({ projections: [{ outcome: 'equal' }, { outcome: 'equal' }, { outcome: 'equal' }] });
 });

@@ -10,7 +10,7 @@ import type { Handle } from '../../../../src/platform/handle.ts';
 import { eventsSubscription, getEvents, getPage, requestEvents, subscribeToEvents } from '../../../support/event-feed.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { gql } from '../../../support/graphql-client.ts';
-import { quietJob } from '../../../support/moderated-site.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
 import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
@@ -74,7 +74,7 @@ describe('GET /events', () => {
       serverKey,
     );
     expect((await waiting).events).toMatchObject([{ externalId }]);
-    await system.runJob({ job: 'delete-user', arguments: { handle: 'eve' } }, quietJob);
+    await system.runOperation({ job: 'delete-user', arguments: { handle: 'eve' } }, quietOperation);
     await system.caughtUp();
     expect(await getEvents(system.urls[1], { after, types: 'user.deleted' })).toMatchObject([{ externalId }]);
     expect(await getEvents(system.urls[1], { after })).toMatchObject([

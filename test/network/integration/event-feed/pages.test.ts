@@ -15,7 +15,7 @@ import { redactDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { toIsoTime } from '../../../../src/platform/iso-time.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
-import { quietJob } from '../../../support/moderated-site.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
 
 const ann = '00000000-0000-5000-8000-00000000000a' as UserId;
 const bob = '00000000-0000-5000-8000-00000000000b' as UserId;
@@ -199,7 +199,7 @@ describe('a cursor', () => {
     await append(ann, post('regret'));
     await append(ann, { type: 'PostDeleted', postId });
     const [created, deleted] = (await read()).events;
-    Object.assign(log, await redactDeleted(stored, quietJob, Date.now()));
+    Object.assign(log, await redactDeleted(stored, quietOperation, Date.now()));
     expect((await read()).events[0]).toMatchObject({ id: created!.id, data: { text: '' } });
     expect((await read({ after: created!.id })).events).toEqual([deleted]);
   });

@@ -6,7 +6,7 @@ import { seededRandom } from '../../../../src/platform/random.ts';
 import { ensureUser, gqlAs, serverKey } from '../../../support/server-api.ts';
 import { gql, register } from '../../../support/graphql-client.ts';
 import { importerFor } from '../../../support/imported-history.ts';
-import { quietJob, type Member, type useModeratedSite } from '../../../support/moderated-site.ts';
+import { quietOperation, type Member, type useModeratedSite } from '../../../support/moderated-site.ts';
 
 export interface User {
   readonly id: UserId;
@@ -116,7 +116,7 @@ export function createRandomActions({ site, decide }: ReturnType<typeof useModer
       await system.caughtUp();
       const [report] = (await askAs(url, user, '{ standing { reports { id outcome } } }')).standing.reports;
       if (report?.outcome === 'OPEN' && pick([true, false]))
-        await system.runJob({ job: 'close-report', arguments: { id: report.id } }, quietJob);
+        await system.runOperation({ job: 'close-report', arguments: { id: report.id } }, quietOperation);
     },
     async (user) => moderate(user, (await askAs(url, user, '{ standing { limited } }')).standing.limited ? 'UNLIMIT' : 'LIMIT'),
     async (user) => {

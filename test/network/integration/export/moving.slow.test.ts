@@ -23,7 +23,7 @@ beforeAll(async () => {
 afterAll(() => Promise.all([source?.stop(), target?.stop(), pushService?.close()]));
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
-const run = (files: Record<string, string>) => target.runJob({ job: 'import', arguments: files }, quiet) as Promise<ImportSummary>;
+const run = (files: Record<string, string>) => target.runOperation({ job: 'import', arguments: files }, quiet) as Promise<ImportSummary>;
 const filesIn = (folder: string) => ({ posts: join(folder, 'outbox.json'), follows: join(folder, 'follows.csv') });
 const leftOut = (what: string, count: number) => ({ what: expect.stringContaining(what), count });
 const mutate = async (user: UserClient, mutation: string, input = '') => expect(await user.act(mutation, input)).toBeUndefined();
@@ -38,7 +38,7 @@ async function messagesWith(user: UserClient, other: string, fields = 'text send
 async function exportOf(handle: string, into?: string, system = source): Promise<string> {
   const folder = join(into ?? (await tempDir('moving')), handle);
   await system.caughtUp();
-  await system.runJob({ job: 'export-user', arguments: { handle, file: `${folder}.zip` } }, quiet);
+  await system.runOperation({ job: 'export-user', arguments: { handle, file: `${folder}.zip` } }, quiet);
   extractZip(`${folder}.zip`, folder);
   return folder;
 }

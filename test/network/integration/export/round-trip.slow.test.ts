@@ -27,7 +27,7 @@ async function exportsOf(...handles: string[]): Promise<string> {
   const folder = await tempDir('exports');
   await source.caughtUp();
   for (const handle of handles)
-    await source.runJob({ job: 'export-user', arguments: { handle, file: join(folder, `${handle}.zip`) } }, quiet);
+    await source.runOperation({ job: 'export-user', arguments: { handle, file: join(folder, `${handle}.zip`) } }, quiet);
   return folder;
 }
 

@@ -271,7 +271,9 @@ describe('rules', () => {
   ] as const)('stops midway: %s', async ([action, outcome]) => {
     const user = await member(`to_${action}`);
     vi.stubGlobal('onWait', () =>
-      action === 'cancel' ? user.elsewhere.cancel() : system.runJob({ job: `${action}-user`, arguments: { handle: user.handle } }, quiet),
+      action === 'cancel'
+        ? user.elsewhere.cancel()
+        : system.runOperation({ job: `${action}-user`, arguments: { handle: user.handle } }, quiet),
     );
     const file = await mastodon(Array.from({ length: 40 }, (_, at) => ({ content: at === 16 ? 'wait' : 'Post' })));
     const { id } = (await user.upload(file)).import;

@@ -7,7 +7,7 @@ import { newCommandId, type UserId, userIdOf } from '../../../../src/events/ids.
 import { limits } from '../../../../src/config/limits.ts';
 import { codeBlocksOf } from '../../../support/code-blocks.ts';
 import { gql } from '../../../support/graphql-client.ts';
-import { quietJob } from '../../../support/moderated-site.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
 import { toJsonLines, useProduct } from '../../../support/product.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
@@ -249,7 +249,7 @@ test('running it again revives nothing that was undone or deleted, also after an
   await as('u2', `mutation { unlike(input: { id: "${id}" }) { position } unfollow(input: { handle: "${author.id}" }) { position } }`);
   await as('u1', `mutation { deletePost(input: { id: "${goes.id}" }) { position } }`);
   await product.server.request('mutation { deleteUser(input: { externalId: "u3" }) { __typename } }');
-  await product.system.runJob({ job: 'erase', arguments: { graceMs: 0 } }, quietJob);
+  await product.system.runOperation({ job: 'erase', arguments: { graceMs: 0 } }, quietOperation);
   const before = await logLength();
   expect(await send(rows)).toMatchObject({ created: 0, unchanged: 6, rejected: [{ code: 'account-deleted' }, { code: 'user-not-found' }] });
   expect(await logLength()).toBe(before);
@@ -328,7 +328,7 @@ test('a file is checked as a whole, and may have a reply long before its parent'
     post('parent', 'f', 9),
     user('f'),
   ];
-  const run = () => product.system.runJob({ job: 'migrate', arguments: { rows: path, report } }, quietJob);
+  const run = () => product.system.runOperation({ job: 'migrate', arguments: { rows: path, report } }, quietOperation);
   const before = await logLength();
   await writeFile(path, toJsonLines([...rows, '{"type": "user"}']));
   await expect(run()).rejects.toThrow('line 1006: "id" is missing.');

@@ -5,7 +5,7 @@ import { runCommand } from '../../../support/command-line.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import { freshData } from '../../../support/fresh-data.ts';
 import { gql } from '../../../support/graphql-client.ts';
-import { quietJob } from '../../../support/moderated-site.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
 import { readNotificationPage } from '../../../support/product.ts';
 import { ensureUser, gqlAs, serverKey } from '../../../support/server-api.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
@@ -28,7 +28,7 @@ test('after a restore, a cursor continues with the first new notification, and a
     serverKey,
   );
   await mention(url, 'kept');
-  await before.runJob({ job: 'backup', arguments: { file } }, quietJob);
+  await before.runOperation({ job: 'backup', arguments: { file } }, quietOperation);
   for (const text of ['lost', 'lost too', 'and lost']) await mention(url, text);
   const { notifications: sent } = await readNotificationPage(url, '');
   await before.stop();

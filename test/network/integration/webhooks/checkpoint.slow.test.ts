@@ -12,7 +12,7 @@ import { signUp } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startReceiver } from '../../../support/webhook-receiver.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
-import { systemStreamsOf } from '../../../../src/operations/jobs/system-streams.ts';
+import { systemStreamsOf } from '../../../../src/operations/common/system-streams.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 
@@ -47,7 +47,7 @@ test('a new webhook starts at the end, ignores a replay, and resumes at a new UR
 
   system = await start({ data, ...receiver.settings });
   await system.post('first');
-  await system.runJob({ job: 'replay', arguments: {} }, quiet);
+  await system.runOperation({ job: 'replay', arguments: {} }, quiet);
   await system.post('second');
   expect(await receiver.until('second')).toEqual(['first', 'second']);
   await system.stop();
@@ -59,7 +59,7 @@ test('a new webhook starts at the end, ignores a replay, and resumes at a new UR
 
   system = await start({ data, ...moved.settings });
   expect(await moved.until('paused')).toEqual(['paused']);
-  await system.runJob({ job: 'seek-webhook', arguments: { to: 'start' } }, quiet);
+  await system.runOperation({ job: 'seek-webhook', arguments: { to: 'start' } }, quiet);
   await system.delivered();
   expect(moved.texts()).toEqual(['paused', 'history', 'first', 'second', 'paused']);
 });
@@ -72,7 +72,7 @@ test('a backup and a copy of the log continue with the first undelivered event',
   await system.delivered();
   receiver.stop();
   await system.post('waiting');
-  await system.runJob({ job: 'backup', arguments: { file } }, quiet);
+  await system.runOperation({ job: 'backup', arguments: { file } }, quiet);
   await system.post('lost');
   await system.stop();
 
@@ -136,7 +136,7 @@ test('asks for a seek if no checkpoint matches the log', async () => {
   await system.stop();
   system = await start({ data, ...receiver.settings });
   await warningAbout(system, 'starling webhook seek');
-  await system.runJob({ job: 'seek-webhook', arguments: { to: 'now' } }, quiet);
+  await system.runOperation({ job: 'seek-webhook', arguments: { to: 'now' } }, quiet);
   await system.post('resumed');
   await receiver.until('resumed');
 });

@@ -27,7 +27,7 @@ let system: WholeSystem;
 let ada: UserClient;
 let receiver: WebhookReceiver;
 
-const seek = (to: string) => system.runJob({ job: 'seek-webhook', arguments: { to } }, quiet);
+const seek = (to: string) => system.runOperation({ job: 'seek-webhook', arguments: { to } }, quiet);
 const numbered = (count: number, suffix = ''): string[] => Array.from({ length: count }, (_, index) => `${index}${suffix}`);
 const distinctRequests = (): number => new Set(receiver.requests.map(({ id, body }) => id + body)).size;
 

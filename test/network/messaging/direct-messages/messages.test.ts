@@ -220,7 +220,7 @@ test('moderators can read only the reported message, even after its deletion, an
     { post: { text: 'a threat', isMessage: true, deleted: true }, above: [] },
     { post: { text: 'an insult', isMessage: true, deleted: false }, above: [] },
   ]);
-  expect(JSON.stringify(await system.runJob({ job: 'list-reports', arguments: {} }, quiet))).toMatch(/an insult.*a threat/);
+  expect(JSON.stringify(await system.runOperation({ job: 'list-reports', arguments: {} }, quiet))).toMatch(/an insult.*a threat/);
   expect(await cem.act('report', `postId: "${threat.id}" author: "${ann.handle}" reason: "x"`)).toBe('post-not-found');
   expect(await warden.act('decide', `${about(insult)} measures: [DELETE] words: "no"`)).toBeUndefined();
   expect(await textsIn(ann, insult.conversationId)).toEqual([]);
@@ -285,6 +285,6 @@ test('verify detects a message delivered to the wrong user, and a replay repairs
     `insert into ${live}.deliveries select message_id, '${idOf(warden)}', place, conversation, sender, is_quiet from ${live}.deliveries order by place limit 1`,
   );
   expect(await faults()).toEqual([expect.stringContaining('deliveries')]);
-  await system.runJob({ job: 'replay', arguments: { force: true } }, quiet);
+  await system.runOperation({ job: 'replay', arguments: { force: true } }, quiet);
   expect(await faults()).toEqual([]);
 });

@@ -124,5 +124,5 @@ test('a replay builds the same rows', async () => {
   await system.caughtUp();
   const { log, readSide } = system.node;
   expect(await verifySystem({ log, database: readSide!.database }, { sample: { users: 10, seed: 1 } }, job)).toMatchObject({ sound: true });
-  expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
+  expect(JSON.stringify(await system.runOperation({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
 });

@@ -4,7 +4,7 @@ import { limits } from '../../../../src/config/limits.ts';
 import { appendAnnouncement } from '../../../support/announcements.ts';
 import type { AnyData } from '../../../support/graphql-client.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
@@ -107,7 +107,7 @@ test("an announcement outlasts its author's role and account", async () => {
   await site.root.act('setModerator', 'handle: "mod2" moderator: false');
   const attempts = [site.mod2.act('publishAnnouncement', 'text: "Hi"'), edit(id, 1, 'Mine', site.mod2), remove(id, site.mod2)];
   expect(await Promise.all(attempts)).toEqual(['FORBIDDEN', 'FORBIDDEN', 'FORBIDDEN']);
-  await site.system.runJob({ job: 'delete-user', arguments: { handle: 'mod2' } }, quietJob);
+  await site.system.runOperation({ job: 'delete-user', arguments: { handle: 'mod2' } }, quietOperation);
   expect(await list()).toMatchObject([{ text: 'Stays' }]);
 });
 

@@ -3,7 +3,7 @@ import { verifySystem } from '../../../../src/operations/verify/verify-system.ts
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { isHeldImage } from '../../../../src/network/visibility/holds-sql.ts';
 import { password } from '../../../support/lived-in/people.ts';
-import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { download } from '../../../support/images.ts';
 
@@ -32,7 +32,7 @@ describe('text that nobody reported', () => {
     const decision = `${named(ada)} postId: "${id}" measures: [WARN] words: "No" commandId: "retried"`;
     expect([await mod.act('decide', decision), await mod.act('decide', decision)]).toEqual(['ok', 'ok']);
     expect(await lastEntry(mod)).toEqual(reported);
-    expect(JSON.stringify(await site.system.runJob({ job: 'list-reports', arguments: {} }, quietJob))).not.toContain('secret');
+    expect(JSON.stringify(await site.system.runOperation({ job: 'list-reports', arguments: {} }, quietOperation))).not.toContain('secret');
   });
 
   test.for([
@@ -155,7 +155,7 @@ describe('staff', () => {
   test.for(['site', 'command line'])('a moderator cannot end a suspension that an operator made on the %s', async (where) => {
     const [ben, { system, root, mod }] = [await join(), site];
     if (where === 'site') await decide(root, ben, 'SUSPEND');
-    else await system.runJob({ job: 'suspend-user', arguments: { handle: ben.handle } }, quietJob);
+    else await system.runOperation({ job: 'suspend-user', arguments: { handle: ben.handle } }, quietOperation);
     const grant = await appeal(ben);
     expect(await decide(mod, ben, 'RESTORE')).toBe('suspended-by-operator');
     expect(await decide(mod, ben, 'SUSPEND', 'hours: 1')).toBe('suspended-by-operator');
@@ -180,6 +180,6 @@ describe('staff', () => {
 test('verify finds that the rows match the log', async () => {
   const { log, readSide } = site.system.node;
   await site.system.caughtUp();
-  const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 1, seed: 1 } }, quietJob);
+  const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 1, seed: 1 } }, quietOperation);
   expect(faults.filter(({ count }) => count > 0)).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { allCommits } from '../../../support/editions.ts';
 import { password } from '../../../support/lived-in/people.ts';
-import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
+import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { checkedErasure, dayMs, daysAgo, eraseLog } from '../../../support/redacted-copy.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
@@ -84,7 +84,7 @@ describe('an open report', () => {
     await leave(ada);
     const { words, holds } = await spared(ada);
     expect(words).toEqual(['reported']);
-    await site.system.runJob({ job: 'close-report', arguments: { id: holds[0]!.id } }, quietJob);
+    await site.system.runOperation({ job: 'close-report', arguments: { id: holds[0]!.id } }, quietOperation);
     expect(await spared(ada)).toEqual(nothing);
   });
 });
@@ -148,7 +148,7 @@ describe('a decision', () => {
 
   test('to suspend from the command line can be appealed a year later', async () => {
     const { handle } = await join();
-    await daysAgo(365, () => site.system.runJob({ job: 'suspend-user', arguments: { handle } }, quietJob));
+    await daysAgo(365, () => site.system.runOperation({ job: 'suspend-user', arguments: { handle } }, quietOperation));
     await site.system.caughtUp();
     const visitor = userClient(site.system.urls[0], handle);
     const { login } = await visitor.ask(`mutation { login(input: { handle: "${handle}" password: "${password}" }) { pass } }`);
@@ -209,7 +209,7 @@ test('the record and the command line say that the evidence of closed cases is e
   await eraseLog(site.system);
   const post = { erased: true, text: '', edits: [], pictures: [] };
   expect(await history(ada, 'post { erased text edits { text } pictures { url } }')).toEqual([{ post }, { post }]);
-  expect(await site.system.runJob({ job: 'list-reports', arguments: {} }, quietJob)).toMatchObject({
+  expect(await site.system.runOperation({ job: 'list-reports', arguments: {} }, quietOperation)).toMatchObject({
     reports: expect.arrayContaining([id, message].map((postId) => expect.objectContaining({ postId, erased: true }))),
   });
 });

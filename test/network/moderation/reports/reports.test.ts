@@ -1,19 +1,26 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
-import type { JobContext } from '../../../../src/operations/jobs/context.ts';
+import type { OperationContext } from '../../../../src/operations/common/context.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import type { Node } from '../../../../src/node/node.ts';
 import { projections } from '../../../../src/network/tables.ts';
 import { startSystem, type System } from '../../../integration/gateway/system.ts';
-import { closeReportJob, listReportsJob, deletePostJob } from '../../../../src/operations/admin/moderation.ts';
-import { createUserJob, deleteUserJob, listUsersJob, passwordJob, restoreJob, suspendJob } from '../../../../src/operations/admin/users.ts';
+import { closeReportOperation, listReportsOperation, deletePostOperation } from '../../../../src/operations/admin/moderation.ts';
+import {
+  createUserOperation,
+  deleteUserOperation,
+  listUsersOperation,
+  passwordOperation,
+  restoreOperation,
+  suspendOperation,
+} from '../../../../src/operations/admin/users.ts';
 
 // Filing reports, and the command-line jobs that operators use to act on them.
 
 let system: System;
 let node: Node;
-const job: JobContext = { signal: new AbortController().signal, report: () => undefined };
+const job: OperationContext = { signal: new AbortController().signal, report: () => undefined };
 beforeAll(async () => {
   system = await startSystem();
   const { log, database, services } = system;
@@ -40,7 +47,7 @@ describe('a report', () => {
     const post = await system.createPost(eve.token, 'Buy followers');
     expect(await report(ada.token, { postId: post.id, reason: ' spam ' })).toEqual([]);
     expect(await report(ada.token, { handle: '@Eve1', reason: 'all of it' })).toEqual([]);
-    const { reports } = await listReportsJob.run(node, { count: 2 }, job);
+    const { reports } = await listReportsOperation.run(node, { count: 2 }, job);
     expect(reports).toMatchObject([
       { reporter: 'ada1', user: 'eve1', postId: null, postText: null, reason: 'all of it', closedAt: null },
       { reporter: 'ada1', user: 'eve1', postId: post.id, postText: 'Buy followers', reason: 'spam', closedAt: null },
@@ -68,11 +75,11 @@ describe('a report', () => {
   test('is filed once when retried with the same commandId', async () => {
     const { token } = await system.register('ada3');
     await system.register('eve3');
-    const before = await listReportsJob.run(node, {}, job);
+    const before = await listReportsOperation.run(node, {}, job);
     const input = { handle: 'eve3', reason: 'spam', commandId: 'once' };
     for (let time = 0; time < 3; time++) expect(await report(token, input)).toEqual([]);
     expect(await report(token, { ...input, reason: 'other' })).toEqual([{ code: 'command-id-reused', field: ['input', 'commandId'] }]);
-    expect((await listReportsJob.run(node, {}, job)).open).toBe(before.open + 1);
+    expect((await listReportsOperation.run(node, {}, job)).open).toBe(before.open + 1);
   });
 
   test('is rate limited per user', async () => {
@@ -87,24 +94,24 @@ describe('a report', () => {
     const { token } = await system.register('ada5');
     await system.register('eve5');
     for (const reason of ['first', 'second', 'third']) await report(token, { handle: 'eve5', reason });
-    const [third, second] = (await listReportsJob.run(node, { count: 3 }, job)).reports;
-    expect(await closeReportJob.run(node, { id: second!.id }, job)).toEqual({ id: second!.id, changed: true });
-    expect(await closeReportJob.run(node, { id: second!.id }, job)).toEqual({ id: second!.id, changed: false });
-    const both = await Promise.all([0, 1].map(() => closeReportJob.run(node, { id: third!.id }, job)));
+    const [third, second] = (await listReportsOperation.run(node, { count: 3 }, job)).reports;
+    expect(await closeReportOperation.run(node, { id: second!.id }, job)).toEqual({ id: second!.id, changed: true });
+    expect(await closeReportOperation.run(node, { id: second!.id }, job)).toEqual({ id: second!.id, changed: false });
+    const both = await Promise.all([0, 1].map(() => closeReportOperation.run(node, { id: third!.id }, job)));
     expect(both.map(({ id }) => id)).toEqual([third!.id, third!.id]);
-    await expect(closeReportJob.run(node, { id: 'x' }, job)).rejects.toThrow('there is no report "x"');
+    await expect(closeReportOperation.run(node, { id: 'x' }, job)).rejects.toThrow('there is no report "x"');
 
-    const { open, closed } = await listReportsJob.run(node, { count: 1 }, job);
+    const { open, closed } = await listReportsOperation.run(node, { count: 1 }, job);
     expect(closed).toBe(2);
     const seen = [];
     for (let after: string | null | undefined; after !== null;) {
-      const page = await listReportsJob.run(node, { count: 7, ...(after !== undefined && { after }) }, job);
+      const page = await listReportsOperation.run(node, { count: 7, ...(after !== undefined && { after }) }, job);
       seen.push(...page.reports);
       after = page.next;
     }
     expect(new Set(seen.map(({ id }) => id)).size).toBe(open + closed);
     expect(seen.map(({ closedAt }) => closedAt !== null)).toEqual([...Array(open).fill(false), ...Array(closed).fill(true)]);
-    expect((await listReportsJob.run(node, { count: 1_000, onlyOpen: true }, job)).reports.length).toBe(open);
+    expect((await listReportsOperation.run(node, { count: 1_000, onlyOpen: true }, job)).reports.length).toBe(open);
   });
 });
 
@@ -113,26 +120,30 @@ describe('an operator', () => {
     (await system.gql('mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: { handle, password } })).login.token;
 
   test('creates accounts, with validation of the handle and name', async () => {
-    expect(await createUserJob.run(node, { handle: 'New_One', name: 'New  One', password: 'correct horse' }, job)).toMatchObject({
+    expect(await createUserOperation.run(node, { handle: 'New_One', name: 'New  One', password: 'correct horse' }, job)).toMatchObject({
       handle: 'new_one',
     });
     expect(await logIn('new_one', 'correct horse')).toMatch(/^st_/);
-    await expect(createUserJob.run(node, { handle: 'new_one', password: 'correct horse' }, job)).rejects.toThrow('taken');
-    await expect(createUserJob.run(node, { handle: 'no-handle', password: 'correct horse' }, job)).rejects.toThrow('is not a valid handle');
-    await expect(createUserJob.run(node, { handle: 'x', name: 'a\nb', password: 'correct horse' }, job)).rejects.toThrow('line breaks');
-    await expect(createUserJob.run(node, { handle: 'x' }, job)).rejects.toThrow('argument "password" is required');
-    await expect(createUserJob.run(node, { bio: 'x' }, job)).rejects.toThrow(
+    await expect(createUserOperation.run(node, { handle: 'new_one', password: 'correct horse' }, job)).rejects.toThrow('taken');
+    await expect(createUserOperation.run(node, { handle: 'no-handle', password: 'correct horse' }, job)).rejects.toThrow(
+      'is not a valid handle',
+    );
+    await expect(createUserOperation.run(node, { handle: 'x', name: 'a\nb', password: 'correct horse' }, job)).rejects.toThrow(
+      'line breaks',
+    );
+    await expect(createUserOperation.run(node, { handle: 'x' }, job)).rejects.toThrow('argument "password" is required');
+    await expect(createUserOperation.run(node, { bio: 'x' }, job)).rejects.toThrow(
       'argument "bio" is unknown (supported arguments: handle, name, password)',
     );
   });
 
   test('sets a password, which ends all sessions', async () => {
     const { token } = await system.register('forgetful');
-    await passwordJob.run(node, { handle: 'forgetful', password: 'another horse' }, job);
+    await passwordOperation.run(node, { handle: 'forgetful', password: 'another horse' }, job);
     expect((await system.request('{ viewer { id } }', {}, token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
     expect(await logIn('forgetful', 'correct horse')).toBeNull();
     expect(await logIn('forgetful', 'another horse')).toMatch(/^st_/);
-    await expect(passwordJob.run(node, { handle: 'forgetfull', password: 'another horse' }, job)).rejects.toThrow(
+    await expect(passwordOperation.run(node, { handle: 'forgetfull', password: 'another horse' }, job)).rejects.toThrow(
       'there is no user "forgetfull"; did you mean forgetful?',
     );
   });
@@ -146,41 +157,41 @@ describe('an operator', () => {
       });
       return [user?.name, found?.text];
     };
-    const suspended = async () => (await listUsersJob.run(node, { suspended: true }, job)).users.map(({ handle }) => handle);
-    await suspendJob.run(node, { handle: 'loud' }, job);
+    const suspended = async () => (await listUsersOperation.run(node, { suspended: true }, job)).users.map(({ handle }) => handle);
+    await suspendOperation.run(node, { handle: 'loud' }, job);
     expect(await seen()).toEqual([undefined, undefined]);
     expect(await suspended()).toEqual(['loud']);
-    expect((await listUsersJob.run(node, { prefix: 'loud' }, job)).users).toMatchObject([{ handle: 'loud', suspended: true }]);
+    expect((await listUsersOperation.run(node, { prefix: 'loud' }, job)).users).toMatchObject([{ handle: 'loud', suspended: true }]);
     expect((await system.request('{ viewer { id } }', {}, token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
-    await expect(suspendJob.run(node, { handle: 'loud' }, job)).rejects.toThrow('loud is already suspended');
-    await restoreJob.run(node, { handle: 'loud' }, job);
+    await expect(suspendOperation.run(node, { handle: 'loud' }, job)).rejects.toThrow('loud is already suspended');
+    await restoreOperation.run(node, { handle: 'loud' }, job);
     expect(await seen()).toEqual(['loud', 'LOUD']);
     expect(await suspended()).toEqual([]);
-    await expect(restoreJob.run(node, { handle: 'loud' }, job)).rejects.toThrow('loud is not suspended');
-    await expect(restoreJob.run(node, { handle: 'lout' }, job)).rejects.toThrow('there is no user "lout"; did you mean loud?');
+    await expect(restoreOperation.run(node, { handle: 'loud' }, job)).rejects.toThrow('loud is not suspended');
+    await expect(restoreOperation.run(node, { handle: 'lout' }, job)).rejects.toThrow('there is no user "lout"; did you mean loud?');
   });
 
   test('deletes posts and accounts, and still sees what was reported', async () => {
     const [troll, calm] = await Promise.all(['troll', 'calm', 'fan'].map((handle) => system.register(handle)));
     const post = await system.createPost(troll!.token, 'grr');
     const other = await system.createPost(troll!.token, 'grr grr');
-    const before = (await listReportsJob.run(node, {}, job)).open;
+    const before = (await listReportsOperation.run(node, {}, job)).open;
     await report(calm!.token, { postId: post.id, reason: 'rude' });
     await report(calm!.token, { postId: other.id, reason: 'rude' });
     await report(calm!.token, { handle: 'troll', reason: 'rude' });
     await report(troll!.token, { handle: 'calm', reason: 'boring' });
-    expect(await deletePostJob.run(node, { id: post.id }, job)).toEqual({ id: post.id, author: 'troll' });
-    expect((await listReportsJob.run(node, { count: 4 }, job)).reports).toMatchObject([
+    expect(await deletePostOperation.run(node, { id: post.id }, job)).toEqual({ id: post.id, author: 'troll' });
+    expect((await listReportsOperation.run(node, { count: 4 }, job)).reports).toMatchObject([
       { reporter: 'troll', user: 'calm', userDeleted: false },
       { user: 'troll', postId: null, postText: null, deletedText: null, userDeleted: false },
       { postText: 'grr grr', deletedText: null },
       { postText: null, deletedText: 'grr' },
     ]);
     expect((await system.gql('query ($id: ID!) { post(id: $id) { text } }', { id: post.id })).post).toBeNull();
-    await expect(deletePostJob.run(node, { id: post.id }, job)).rejects.toThrow('there is no post');
+    await expect(deletePostOperation.run(node, { id: post.id }, job)).rejects.toThrow('there is no post');
 
-    await deleteUserJob.run(node, { handle: 'troll' }, job);
-    const { open, reports } = await listReportsJob.run(node, { count: 4 }, job);
+    await deleteUserOperation.run(node, { handle: 'troll' }, job);
+    const { open, reports } = await listReportsOperation.run(node, { count: 4 }, job);
     expect(open).toBe(before + 4);
     expect(reports).toMatchObject([
       { reporter: null, user: 'calm', reason: 'boring' },
@@ -188,18 +199,18 @@ describe('an operator', () => {
       { reporter: 'calm', user: 'troll', userDeleted: true, postText: null, deletedText: 'grr grr' },
       { reporter: 'calm', user: 'troll', userDeleted: true, postText: null, deletedText: 'grr' },
     ]);
-    for (const { id } of reports) expect(await closeReportJob.run(node, { id }, job)).toEqual({ id, changed: true });
-    expect((await listReportsJob.run(node, {}, job)).open).toBe(before);
-    for (const change of [deleteUserJob, suspendJob, restoreJob])
+    for (const { id } of reports) expect(await closeReportOperation.run(node, { id }, job)).toEqual({ id, changed: true });
+    expect((await listReportsOperation.run(node, {}, job)).open).toBe(before);
+    for (const change of [deleteUserOperation, suspendOperation, restoreOperation])
       await expect(change.run(node, { handle: 'troll' }, job)).rejects.toThrow('the account troll has been permanently deleted');
-    await expect(createUserJob.run(node, { handle: 'troll', password: 'correct horse' }, job)).rejects.toThrow('taken');
-    expect((await listUsersJob.run(node, { prefix: 'troll' }, job)).users).toEqual([]);
+    await expect(createUserOperation.run(node, { handle: 'troll', password: 'correct horse' }, job)).rejects.toThrow('taken');
+    expect((await listUsersOperation.run(node, { prefix: 'troll' }, job)).users).toEqual([]);
   });
 
   test('paginates users by handle or newest first, filtered by prefix', async () => {
     for (const handle of ['list_b', 'list_c', 'list_a']) await system.register(handle);
     const handles = async (given: object) => {
-      const { users, total, next } = await listUsersJob.run(node, { prefix: 'List_', ...given }, job);
+      const { users, total, next } = await listUsersOperation.run(node, { prefix: 'List_', ...given }, job);
       return [users.map(({ handle }) => handle).join(' '), total, next];
     };
     expect(await handles({})).toEqual(['list_a list_b list_c', 3, null]);
@@ -214,7 +225,7 @@ test('`verify` rebuilds the same reports, and finds those that differ from the l
   const { log, database } = system;
   const verify = () => verifySystem({ log, database }, { sample: { users: 10, seed: 1 } }, job);
   expect(await verify()).toMatchObject({ sound: true });
-  const { reports } = await listReportsJob.run(node, { count: 3 }, job);
+  const { reports } = await listReportsOperation.run(node, { count: 3 }, job);
   await database.query({ text: `update ${live}.reports set reason = 'other' where id = $1`, values: [reports[0]!.id] });
   await database.query({ text: `delete from ${live}.reports where id = $1`, values: [reports[1]!.id] });
   expect((await verify()).faults.find(({ kind }) => kind === 'reports')?.count).toBe(2);

@@ -15,7 +15,7 @@ beforeAll(async () => {
   registered = await gql(url, 'mutation ($input: RegisterInput!) { register(input: $input) { token userErrors { code } } }', {
     input: olga,
   });
-  await system.runJob({ job: 'create-user', arguments: olga }, { signal: new AbortController().signal, report: () => undefined });
+  await system.runOperation({ job: 'create-user', arguments: olga }, { signal: new AbortController().signal, report: () => undefined });
   const { login } = await gql(url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: olga });
   tokens = { olga: login.token, ada };
 });

@@ -86,7 +86,7 @@ const suspendFollower: Action = async (world, user) => {
   world.note(`the site of ${user} suspends ${handle}`);
   await world
     .siteOf(user)
-    .runJob('suspend-user', { handle })
+    .runOperation('suspend-user', { handle })
     .catch((error: unknown) => expect(error).toMatchObject({ code: 'UNCHANGED' }));
 };
 

@@ -56,8 +56,8 @@ function silencing(fault: Fault): Fault {
 /** These lose nothing that is in a log. */
 export const interruptions: Readonly<Record<string, Fault>> = {
   'a members-only period': silencing(async (_, site) => {
-    await site.runJob('members-only', { enabled: true });
-    return () => site.runJob('members-only', { enabled: false });
+    await site.runOperation('members-only', { enabled: true });
+    return () => site.runOperation('members-only', { enabled: false });
   }),
 
   'a pause': silencing(async (_, site) => {
@@ -67,11 +67,17 @@ export const interruptions: Readonly<Record<string, Fault>> = {
 
   'a domain suspension': silencing(async (_, site, { host }) => {
     const countSuspended = async () => (await site.query(`select from ${live}.domain_measures`)).length;
-    await site.runJob('set-domain-rule', { domain: host, severity: 'suspend', rejectMedia: false, rejectReports: false, dryRun: false });
+    await site.runOperation('set-domain-rule', {
+      domain: host,
+      severity: 'suspend',
+      rejectMedia: false,
+      rejectReports: false,
+      dryRun: false,
+    });
     await eventually(countSuspended, 'the suspension has begun', 45_000);
     return async () => {
       await letCachesExpire(site);
-      await site.runJob('remove-domain-rule', { domain: host, dryRun: false });
+      await site.runOperation('remove-domain-rule', { domain: host, dryRun: false });
       await eventually(async () => (await countSuspended()) === 0, 'the suspension has ended', 45_000);
     };
   }),
@@ -170,7 +176,7 @@ export async function liftSuspensions(world: World): Promise<void> {
     for (const handle of await listSuspended(site)) {
       world.note(`${site.host} restores ${handle}`);
       await letCachesExpire(site);
-      await site.runJob('restore-user', { handle });
+      await site.runOperation('restore-user', { handle });
     }
 }
 

@@ -12,7 +12,7 @@ import type { Context } from '../../../../src/network/model/context.ts';
 import { isFederating } from '../../../../src/network/federation/server/services.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
-import type { JobName } from '../../../../src/operations/control/protocol.ts';
+import type { OperationName } from '../../../../src/operations/control/protocol.ts';
 import { quiet } from '../../archives.ts';
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { waitForLogTail } from '../../../../src/network/model/read-your-writes.ts';
@@ -80,7 +80,7 @@ export class SimulatedSite {
   /** Returns a function that restores the backup. */
   async backUp(): Promise<() => Promise<void>> {
     const file = join(this.#folder, `backup-${await this.lastCommit()}-${this.#generation}`);
-    await this.runJob('backup', { file });
+    await this.runOperation('backup', { file });
     return async () => {
       await this.stop();
       this.#generation += 1;
@@ -107,8 +107,8 @@ export class SimulatedSite {
     return { services, session: null, hasServerKey: false, viewerId, clientInfo, loaders: new services.Loaders(services, viewerId) };
   }
 
-  runJob(job: JobName, args: Record<string, unknown>): Promise<unknown> {
-    return this.system.runJob({ job, arguments: args }, quiet);
+  runOperation(job: OperationName, args: Record<string, unknown>): Promise<unknown> {
+    return this.system.runOperation({ job, arguments: args }, quiet);
   }
 
   async lastCommit(): Promise<number> {

@@ -5,7 +5,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { createSlots, type Siblings } from '../../../../gateway/siblings.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { estimateClipBytes } from '../../../../media/clips/clip-memory.ts';
-import { encodeClip, type ClipJob } from '../../../../media/clips/encode-clip.ts';
+import { encodeClip, type ClipInput } from '../../../../media/clips/encode-clip.ts';
 import { clipInterrupted } from '../../../../media/clips/errors.ts';
 import { findFfmpeg, type Ffmpeg } from '../../../../media/clips/find-ffmpeg.ts';
 import { probe } from '../../../../media/clips/probe.ts';
@@ -34,9 +34,9 @@ interface TranscoderPorts {
 /** A clip's place in the queue. Its methods throw `MediaError` and `MediaStoreUnavailable`. */
 export interface AdmittedClip {
   /** Makes the checks that are fast enough for the uploader to wait for. */
-  inspect(path: string): Promise<ClipJob>;
+  inspect(path: string): Promise<ClipInput>;
   /** Waits for its turn first. */
-  encode(job: ClipJob): Promise<Encoded>;
+  encode(job: ClipInput): Promise<Encoded>;
   cancel(): void;
   /** Gives up the place, and deletes the folder. */
   release(): Promise<void>;

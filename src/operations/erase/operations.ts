@@ -1,27 +1,27 @@
 import { limits } from '../../config/limits.ts';
 import { readSchedule, setSchedule } from '../../network/instance/erasure/schedule.ts';
 import type { Node } from '../../node/node.ts';
-import { defineJob, integerArg, optional, requireReadSide } from '../jobs/job.ts';
+import { defineOperation, integerArg, optional, requireReadSide } from '../common/operation.ts';
 import { readErasureStatus } from '../status/erasure-status.ts';
 import { requireEditions } from './preconditions.ts';
 import { previewErasure } from './preview.ts';
 import { erase } from './run.ts';
-import { systemStreamsOf } from '../jobs/system-streams.ts';
+import { systemStreamsOf } from '../common/system-streams.ts';
 
 const periodArg = (min: number) => optional(integerArg(min, min, limits.erasurePeriodMsMax));
 
 const graceOf = async ({ log }: Node, graceMs: number | undefined): Promise<number> => graceMs ?? (await readSchedule(log)).graceMs;
 
-export const eraseJob = defineJob('erase', { graceMs: periodArg(0) }, async (node, { graceMs }, job) =>
-  erase(node, { graceMs: await graceOf(node, graceMs), job }),
+export const eraseOperation = defineOperation('erase', { graceMs: periodArg(0) }, async (node, { graceMs }, operation) =>
+  erase(node, { graceMs: await graceOf(node, graceMs), operation }),
 );
 
-export const previewErasureJob = defineJob('preview-erasure', { graceMs: periodArg(0) }, async (node, { graceMs }, job) =>
-  previewErasure(node, await graceOf(node, graceMs), job),
+export const previewErasureOperation = defineOperation('preview-erasure', { graceMs: periodArg(0) }, async (node, { graceMs }, operation) =>
+  previewErasure(node, await graceOf(node, graceMs), operation),
 );
 
 /** Without `intervalMs`, turns the schedule off. */
-export const scheduleErasureJob = defineJob(
+export const scheduleErasureOperation = defineOperation(
   'schedule-erasure',
   { intervalMs: periodArg(limits.erasureIntervalMsMin), graceMs: periodArg(0) },
   async (node, { intervalMs, graceMs }) => {

@@ -15,8 +15,8 @@ import type { Manifest } from '../backup/manifest.ts';
 import { nodeOptions } from '../cluster/node-options.ts';
 import { withLowPriorityBackends } from '../verify/low-priority.ts';
 import type { ChildMessage, Task, ReplayStepResult, ReplayStep } from './background-process.ts';
-import { requireReadSide } from './job.ts';
-import { JobFailed } from './job-failed.ts';
+import { requireReadSide } from './operation.ts';
+import { OperationFailed } from './operation-failed.ts';
 import { availableMemory } from '../../platform/machine-memory.ts';
 
 /** The bundled `background-process.ts`. */
@@ -25,7 +25,7 @@ const program = new URL('../../../dist/bundle/background.js', import.meta.url);
 /** Time for the child to finish its last transaction and release its LMDB reader slot. */
 const exitTimeoutMs = 5_000;
 
-/** A job on a shorter log finishes too quickly to need a child process. */
+/** An operation on a shorter log finishes too quickly to need a child process. */
 const commitsMin = 10_000;
 
 /** The child needs about 300 MB. */
@@ -148,14 +148,14 @@ async function runInChild<Result>(
       signal.addEventListener('abort', () => reject(signal.reason), { signal: finished.signal });
       child.on('error', reject).on('disconnect', () => {
         void exited.then((status) =>
-          reject(new JobFailed(code, `the process that ${activity} exited unexpectedly (${String(status)}): run the command again`)),
+          reject(new OperationFailed(code, `the process that ${activity} exited unexpectedly (${String(status)}): run the command again`)),
         );
       });
       child.on('message', (message: ChildMessage) => {
         // Sending fails only if the child has exited, which is handled above.
         if ('isReady' in message) child.send(task, () => undefined);
         else if ('counted' in message) count?.(...message.counted);
-        else if ('failed' in message) reject(new JobFailed(message.failed.code, message.failed.message));
+        else if ('failed' in message) reject(new OperationFailed(message.failed.code, message.failed.message));
         else resolve(message.done as Result);
       });
     });

@@ -3,24 +3,24 @@ import { limits } from '../../config/limits.ts';
 import { parseHandleInput, parseAccountInput } from '../../network/model/lookups.ts';
 import type { Node } from '../../node/node.ts';
 import type { ReadSide } from '../../node/read-side.ts';
-import { JobFailed } from './job-failed.ts';
-import type { ControlRequest, JobName } from '../control/protocol.ts';
-import type { JobContext } from './context.ts';
+import { OperationFailed } from './operation-failed.ts';
+import type { ControlRequest, OperationName } from '../control/protocol.ts';
+import type { OperationContext } from './context.ts';
 
 /** The part of a CLI command that runs inside a node. Its arguments and result are sent as JSON. */
-export interface Job<Result> {
-  readonly name: JobName;
-  run(node: Node, raw: ControlRequest['arguments'], context: JobContext): Promise<Result>;
+export interface Operation<Result> {
+  readonly name: OperationName;
+  run(node: Node, raw: ControlRequest['arguments'], context: OperationContext): Promise<Result>;
 }
 
 type Parser<Value> = (value: unknown, name: string) => Value;
 
-/** Defines a job, with one parser per argument. Unknown arguments are rejected, because the caller would expect them to have an effect. */
-export function defineJob<Args, Result>(
-  name: JobName,
+/** Defines an operation, with one parser per argument. Unknown arguments are rejected, because the caller would expect them to have an effect. */
+export function defineOperation<Args, Result>(
+  name: OperationName,
   parsers: { readonly [Name in keyof Args]: Parser<Args[Name]> },
-  work: (node: Node, args: Args, context: JobContext) => Promise<Result>,
-): Job<Result> {
+  work: (node: Node, args: Args, context: OperationContext) => Promise<Result>,
+): Operation<Result> {
   return { name, run: async (node, raw, context) => work(node, parseArguments(parsers, raw), context) };
 }
 
@@ -55,7 +55,7 @@ export function accountArg(value: unknown, name: string): Handle {
 export function handleArg(value: unknown, name: string): Handle {
   const handle = parseHandleInput(textArg(value, name));
   if (handle !== undefined) return handle;
-  throw new JobFailed(
+  throw new OperationFailed(
     'HANDLE_INVALID',
     `${JSON.stringify(value)} is not a valid handle: use 1 to ${limits.handleLengthMax} characters from a-z, 0-9 and _`,
   );
@@ -85,12 +85,15 @@ export function optional<Value>(parse: Parser<Value>): Parser<Value | undefined>
   return (value, name) => (value === undefined ? undefined : parse(value, name));
 }
 
-export function invalidArgument(name: string, message: string): JobFailed {
-  return new JobFailed('BAD_REQUEST', `argument "${name}" ${message}`);
+export function invalidArgument(name: string, message: string): OperationFailed {
+  return new OperationFailed('BAD_REQUEST', `argument "${name}" ${message}`);
 }
 
-/** @throws {JobFailed} if the node has no read models. */
+/** @throws {OperationFailed} if the node has no read models. */
 export function requireReadSide(node: Node): ReadSide {
   if (node.readSide) return node.readSide;
-  throw new JobFailed('NO_READ_MODELS', 'this node only runs actors: use a node with the gateway or projections role, or set DATABASE_URL');
+  throw new OperationFailed(
+    'NO_READ_MODELS',
+    'this node only runs actors: use a node with the gateway or projections role, or set DATABASE_URL',
+  );
 }

@@ -1,24 +1,24 @@
 import { controlSocketOf } from '../platform/disk/data-directory.ts';
 import { DirectoryInUse } from '../platform/disk/directory-lock.ts';
 import { createLogger } from '../platform/logger.ts';
-import type { CommandContext, JobTarget } from './command.ts';
-import { NotRunning, requestJob } from '../operations/control/client.ts';
+import type { CommandContext, OperationTarget } from './command.ts';
+import { NotRunning, requestOperation } from '../operations/control/client.ts';
 import type { ControlRequest } from '../operations/control/protocol.ts';
-import { JobFailed } from '../operations/jobs/job-failed.ts';
+import { OperationFailed } from '../operations/common/operation-failed.ts';
 import { createProgressDisplay } from './terminal/progress.ts';
-import { jobDirectoryOf } from '../operations/cluster/local-cluster.ts';
+import { operationDirectoryOf } from '../operations/cluster/local-cluster.ts';
 
-/** Sends a job to the node that is running on the data directory. If there is none, starts a temporary node for the job. */
-export async function runJob(
+/** Sends an operation to the node that is running on the data directory. If there is none, starts a temporary node for the operation. */
+export async function runOperation(
   request: ControlRequest,
-  { config, roles = [], beforeTemporaryNode }: JobTarget,
+  { config, roles = [], beforeTemporaryNode }: OperationTarget,
   { terminal, clock, interrupts }: CommandContext,
 ): Promise<unknown> {
   const display = createProgressDisplay(terminal, clock);
   const options = { signal: interrupts.signal, report: display.show };
-  const socket = await controlSocketOf(await jobDirectoryOf(config.dataDirectory));
+  const socket = await controlSocketOf(await operationDirectoryOf(config.dataDirectory));
   try {
-    return await requestJob(socket, request, options);
+    return await requestOperation(socket, request, options);
   } catch (error) {
     if (!(error instanceof NotRunning)) throw error;
   } finally {
@@ -30,7 +30,7 @@ export async function runJob(
   const temporary = await runNode(config, config.logEngine === 'lmdb' ? roles : [], createLogger(config.logLevel)).catch(
     (error: unknown) => {
       if (error instanceof DirectoryInUse && error.pid !== undefined)
-        throw new JobFailed(
+        throw new OperationFailed(
           'STARTING',
           `Starling (pid ${error.pid}) is starting or stopping on ${config.dataDirectory}: try again in a moment`,
         );
@@ -38,7 +38,7 @@ export async function runJob(
     },
   );
   try {
-    return await temporary.runJob(request, options);
+    return await temporary.runOperation(request, options);
   } finally {
     display.finish();
     await temporary.stop();

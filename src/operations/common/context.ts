@@ -1,6 +1,6 @@
 import type { PauseIfDue } from '../../platform/throttle.ts';
 
-/** The progress of a job. `total` is 0 while it is unknown. */
+/** The progress of an operation. `total` is 0 while it is unknown. */
 export interface Progress {
   /** A short description of the current work. Each phase gets its own progress bar. */
   readonly phase: string;
@@ -10,12 +10,12 @@ export interface Progress {
   readonly unit: string;
 }
 
-export interface JobContext {
+export interface OperationContext {
   /** Aborts when the requesting command disconnects or the node stops. */
   readonly signal: AbortSignal;
   report(progress: Progress): void;
 }
 
-export interface ThrottledJob extends JobContext {
+export interface ThrottledOperation extends OperationContext {
   readonly pauseIfDue?: PauseIfDue | undefined;
 }

@@ -1,9 +1,9 @@
 import type { EventLog } from '../../events/event-log.ts';
 import type { Node } from '../../node/node.ts';
-import type { JobContext } from './context.ts';
+import type { OperationContext } from './context.ts';
 
 // A backup copies the files that an erasure replaces. Only the process that owns an embedded log runs either, so the lock is in memory.
-// The later job waits instead of failing, because both usually run unattended. `backup/cluster-lock.ts` does the same for an external log.
+// The later operation waits instead of failing, because both usually run unattended. `backup/cluster-lock.ts` does the same for an external log.
 
 type Kind = 'backup' | 'erasure';
 
@@ -11,7 +11,11 @@ const queues = new WeakMap<EventLog, { readonly kind: Kind }[]>();
 const pollMs = 100;
 
 function runAs(kind: Kind, other: Kind) {
-  return async <T>({ log, clock }: Pick<Node, 'log' | 'clock'>, { signal, report }: JobContext, work: () => Promise<T>): Promise<T> => {
+  return async <T>(
+    { log, clock }: Pick<Node, 'log' | 'clock'>,
+    { signal, report }: OperationContext,
+    work: () => Promise<T>,
+  ): Promise<T> => {
     const [queue, entry] = [queues.get(log) ?? [], { kind }];
     queues.set(log, queue);
     queue.push(entry);

@@ -2,20 +2,20 @@ import { noPassword } from '../../network/identity/accounts/login-methods.ts';
 import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { limits } from '../../config/limits.ts';
 import type { Node } from '../../node/node.ts';
-import { waitUntilReadable, waitUntilProjected } from '../jobs/wait.ts';
+import { waitUntilReadable, waitUntilProjected } from '../common/wait.ts';
 import {
   handleArg,
   integerArg,
   pathArg,
   booleanArg,
   textArg,
-  defineJob,
+  defineOperation,
   oneOf,
   optional,
   invalidArgument,
   parseArguments,
-} from '../jobs/job.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+} from '../common/operation.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import type { ColumnValue } from '../../import/columns/chosen-values.ts';
 import { ImportFailed } from '../../import/import-failed.ts';
 import { importNetwork } from '../../import/import-network.ts';
@@ -72,12 +72,12 @@ const parameters = {
   inFlight: integerArg(limits.importInFlightDefault, 1, limits.importInFlightMax),
 };
 
-/** Lets the command check the files without a node, as the job would. */
+/** Lets the command check the files without a node, as the operation would. */
 export const parseImportArguments = (raw: ControlRequest['arguments']) => parseArguments(parameters, raw);
 
-export const importJob = defineJob('import', parameters, async (node, { password, report, ...args }, context) => {
+export const importOperation = defineOperation('import', parameters, async (node, { password, report, ...args }, context) => {
   if ((args.follows ?? args.posts ?? args.messages) === undefined) throw invalidArgument('follows', 'or "posts" is required');
-  if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for it to finish');
+  if (importing.has(node)) throw new OperationFailed('BUSY', 'another import is running: wait for it to finish');
   importing.add(node);
   let uploader: ImageUploader | undefined;
   async function open() {
@@ -106,7 +106,7 @@ export const importJob = defineJob('import', parameters, async (node, { password
     await waitUntilProjected(node, context);
     return summary;
   } catch (cause) {
-    throw cause instanceof ImportFailed ? new JobFailed(cause.code, cause.message, { cause }) : cause;
+    throw cause instanceof ImportFailed ? new OperationFailed(cause.code, cause.message, { cause }) : cause;
   } finally {
     importing.delete(node);
     await uploader?.close();

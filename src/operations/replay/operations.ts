@@ -4,17 +4,17 @@ import { dropExtensionTables, extensionProjectionName, findOtherSchemas } from '
 import { projections as builtInProjections } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
 import { replay, rollback } from '../../projections/replay/replay.ts';
-import { openBackground } from '../jobs/background.ts';
-import { booleanArg, defineJob, oneOf, optional, requireReadSide } from '../jobs/job.ts';
-import type { JobContext } from '../jobs/context.ts';
-import { JobFailed } from '../jobs/job-failed.ts';
+import { openBackground } from '../common/background.ts';
+import { booleanArg, defineOperation, oneOf, optional, requireReadSide } from '../common/operation.ts';
+import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
 import { acceptLostCommits } from '../recover/accept-lost-commits.ts';
 
 export const projectionNames = [...builtInProjections.map(({ name }) => name), extensionProjectionName];
 
 const projectionArg = optional(oneOf(projectionNames));
 
-export const replayJob = defineJob(
+export const replayOperation = defineOperation(
   'replay',
   { projection: projectionArg, force: booleanArg },
   async (node, { projection, force }, context) => {
@@ -40,16 +40,16 @@ export const replayJob = defineJob(
   },
 );
 
-export const rollbackJob = defineJob('rollback', { projection: projectionArg }, (node, { projection }, context) =>
+export const rollbackOperation = defineOperation('rollback', { projection: projectionArg }, (node, { projection }, context) =>
   rollback(buildReplayOptions(node, projection, context)),
 );
 
-function buildReplayOptions(node: Node, only: string | undefined, { signal }: JobContext) {
+function buildReplayOptions(node: Node, only: string | undefined, { signal }: OperationContext) {
   const { projections, database } = requireReadSide(node);
   // Scripts that were written for 0.2.0 rely on "replay network" to repair the search index too.
   const chosen = projections.filter(({ name }) => only === undefined || name === only || (only === 'network' && name === 'search'));
   if (chosen.length === 0)
-    throw new JobFailed(
+    throw new OperationFailed(
       'BAD_REQUEST',
       'no extension with tables is loaded: pass --extension to the server, or to this command if the server is not running',
     );

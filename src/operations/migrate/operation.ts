@@ -1,0 +1,51 @@
+import { tmpdir } from 'node:os';
+import { hasCode } from '../../gateway/errors.ts';
+import { throttledCommands } from '../../import/sending/throttled-commands.ts';
+import type { Rejected } from '../../network/integration/migration/outcome.ts';
+import { readSiteKey } from '../../platform/disk/site-key-file.ts';
+import { createSiteKey } from '../../platform/site-key.ts';
+import { withReport } from '../import/report-file.ts';
+import { OperationFailed } from '../common/operation-failed.ts';
+import { defineOperation, optional, pathArg, requireReadSide } from '../common/operation.ts';
+import { waitUntilProjected, waitUntilReadable } from '../common/wait.ts';
+import { createSpill } from '../sort/spill.ts';
+import { migrateFile } from './migrate-file.ts';
+
+const toReportItem = ({ line, code, message }: Rejected) => ({ what: code, count: 1, item: `line ${line}: ${message}` });
+
+export const migrateOperation = defineOperation(
+  'migrate',
+  { rows: pathArg, report: optional(pathArg) },
+  async (node, { rows, report }, context) => {
+    const { log, clock, random } = node;
+    const { database, caughtUp } = requireReadSide(node);
+    const startedAt = clock.monotonicMs();
+    const key = await readSiteKey(node.siteKeySource);
+    const services = {
+      database,
+      caughtUp,
+      clock,
+      random,
+      namespace: log.namespace,
+      logId: log.id,
+      evidenceLog: log,
+      logTail: async () => (await log.tail())?.position,
+      commands: throttledCommands(node),
+      siteKey: key === undefined ? undefined : createSiteKey(key, random),
+    };
+    await waitUntilReadable(node, context);
+    const spill = createSpill([tmpdir(), node.directory.path]);
+    try {
+      const summary = await withReport(report, (write) =>
+        migrateFile(services, rows, { ...context, spill, onRejected: async (rejected) => write?.(rejected.map(toReportItem)) }),
+      );
+      await waitUntilProjected(node, context);
+      return { ...summary, elapsedMs: clock.monotonicMs() - startedAt };
+    } catch (cause) {
+      if (!(['OVERLOADED', 'TIMEOUT', 'NOT_CAUGHT_UP'] as const).some((code) => hasCode(cause, code))) throw cause;
+      throw new OperationFailed('NO_ANSWER', `${(cause as Error).message} Run the import again to continue.`, { cause });
+    } finally {
+      spill.close();
+    }
+  },
+);
