@@ -24,7 +24,7 @@ export function brokenLinks(page: string, text = readPage(page)): string[] {
     .map(({ link }) => link);
 }
 
-const createdByTheReader = /^docker\/\.env$|\/(?:graph\/stars|reporting\/sign-ups)\//;
+const createdByTheReader = /^docker\/\.env$|\/(?:graph\/stars|monitoring\/sign-ups)\//;
 
 /** Returns the repository paths in code spans that do not exist. */
 export function missingPaths(text: string): string[] {

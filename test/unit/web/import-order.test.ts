@@ -41,7 +41,13 @@ test('the site has no import cycles', () => {
 });
 
 test('each feature folder is named after a feature of the server', () => {
-  const featureOf = ({ path }: SourceFile) => path.split('/').slice(2, 4).join('/');
+  // The website does not repeat federation's layers.
+  const featureOf = ({ path }: SourceFile) =>
+    path
+      .replace(/federation\/(stores|activities)\//, 'federation/')
+      .split('/')
+      .slice(2, 4)
+      .join('/');
   const serverFeatures = new Set(sourceFiles('src/network').map(featureOf));
   const siteFeatures = new Set(
     sourceFiles('web/site')
