@@ -43,7 +43,7 @@ const programs = {
   embed: join(dist, 'cli', 'embed.js'),
   worker: join(dist, 'cli', 'worker.js'),
   importer: join(dist, 'import', 'member', 'reader-process.js'),
-  background: join(dist, 'operations', 'jobs', 'background-process.js'),
+  background: join(dist, 'operations', 'runtime', 'background-process.js'),
   decoder: join(dist, 'media', 'decoder-process.js'),
 };
 const [inputs] = await Promise.all([bundleModules(programs, bundle), bundleScript(main, bundle), pages]);

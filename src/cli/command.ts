@@ -2,7 +2,7 @@ import type { Clock } from '../platform/clock.ts';
 import { readConfig, type Config } from '../config/config.ts';
 import { requireDataDirectory } from '../platform/disk/data-directory.ts';
 import { serverSettings, type Role } from '../config/settings.ts';
-import type { Operation } from '../operations/common/operation.ts';
+import type { Operation } from '../operations/runtime/operation.ts';
 import type { ControlRequest } from '../operations/control/protocol.ts';
 import type { Arguments, CommandSpec } from './terminal/arguments.ts';
 import type { Interrupts } from './terminal/interrupts.ts';

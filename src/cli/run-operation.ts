@@ -4,7 +4,7 @@ import { createLogger } from '../platform/logger.ts';
 import type { CommandContext, OperationTarget } from './command.ts';
 import { NotRunning, requestOperation } from '../operations/control/client.ts';
 import type { ControlRequest } from '../operations/control/protocol.ts';
-import { OperationFailed } from '../operations/common/operation-failed.ts';
+import { OperationFailed } from '../operations/runtime/operation-failed.ts';
 import { createProgressDisplay } from './terminal/progress.ts';
 import { operationDirectoryOf } from '../operations/cluster/local-cluster.ts';
 

@@ -3,7 +3,7 @@ import { compareLogs } from '../../src/operations/log-copy/compare-logs.ts';
 import { copyLog } from '../../src/operations/log-copy/copy-log.ts';
 import { formatLogAddress, parseLogAddress } from '../../src/operations/log-copy/log-address.ts';
 import { readCommits } from '../../src/operations/log-copy/read-commits.ts';
-import type { OperationContext } from '../../src/operations/common/context.ts';
+import type { OperationContext } from '../../src/operations/runtime/context.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { readConfig } from '../../src/config/config.ts';
 import { openEventStoreDbImport, openEventStoreDbLog } from '../../src/events/eventstoredb/log.ts';

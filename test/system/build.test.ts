@@ -63,7 +63,7 @@ test('a broken site fails the build', async () => {
     'cli/embed',
     'cli/worker',
     'import/member/reader-process',
-    'operations/common/background-process',
+    'operations/runtime/background-process',
     'media/decoder-process',
   ];
   const files = {

@@ -3,7 +3,7 @@ import { existingSystem, type CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { counted } from '../../text/counted.ts';
 import { backupOperation } from '../../operations/backup/operation.ts';
-import { OperationFailed } from '../../operations/common/operation-failed.ts';
+import { OperationFailed } from '../../operations/runtime/operation-failed.ts';
 import { requireDatabase } from '../../operations/backup/require-database.ts';
 import type { CreatedBackup } from '../../operations/backup/create-backup.ts';
 import { ConfigError, type Config } from '../../config/config.ts';

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { Operation } from '../../operations/common/operation.ts';
+import type { Operation } from '../../operations/runtime/operation.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { writeDomainList } from '../../network/federation/stores/domains/csv.ts';
 import type { RuleChangeOutcome } from '../../network/federation/stores/domains/service.ts';

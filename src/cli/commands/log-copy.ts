@@ -19,7 +19,7 @@ import {
   type LogAddress,
   type LogPorts,
 } from '../../operations/log-copy/log-address.ts';
-import type { OperationContext } from '../../operations/common/context.ts';
+import type { OperationContext } from '../../operations/runtime/context.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 import { counted } from '../../text/counted.ts';
 import { givenSettings } from '../../operations/log-copy/system-location.ts';

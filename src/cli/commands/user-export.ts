@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { printResult, jsonOption, adminOperationTarget, systemSettings, type CommandModule } from '../command.ts';
-import { handleArg } from '../../operations/common/operation.ts';
+import { handleArg } from '../../operations/runtime/operation.ts';
 import { exportOperation } from '../../operations/admin/export.ts';
 
 export const exportUser: CommandModule = {

@@ -21,7 +21,7 @@ import { verifySystem, type VerifyOptions } from '../../operations/verify/verify
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { passkeyDomainWarnings } from '../../network/identity/passkeys/queries.ts';
-import { OperationFailed } from '../../operations/common/operation-failed.ts';
+import { OperationFailed } from '../../operations/runtime/operation-failed.ts';
 
 export const spec: CommandSpec = {
   name: 'verify',

@@ -1,6 +1,6 @@
 import { Presets, SingleBar } from 'cli-progress';
 import type { Clock } from '../../platform/clock.ts';
-import type { Progress } from '../../operations/common/context.ts';
+import type { Progress } from '../../operations/runtime/context.ts';
 import type { Terminal } from './terminal.ts';
 
 /** The interval between progress lines when no progress bar can be shown. */

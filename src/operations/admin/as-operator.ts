@@ -9,11 +9,11 @@ import { createOutboxRelay } from '../../network/model/outbox-relay.ts';
 import type { Failure } from '../../network/model/result.ts';
 import type { UserErrorCode } from '../../network/model/user-errors.ts';
 import type { Node } from '../../node/node.ts';
-import { requireReadSide } from '../common/operation.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
-import type { OperationContext } from '../common/context.ts';
-import { waitUntilReadable } from '../common/wait.ts';
-import { systemStreamsOf } from '../common/system-streams.ts';
+import { requireReadSide } from '../runtime/operation.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { waitUntilReadable } from '../runtime/wait.ts';
+import { systemStreamsOf } from '../runtime/system-streams.ts';
 
 /**
  * Creates the caller that an operation passes to use cases. It has an operator's permissions.

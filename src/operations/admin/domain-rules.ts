@@ -1,13 +1,13 @@
 import Papa from 'papaparse';
 import { readFile, stat } from 'node:fs/promises';
-import { optional, oneOf, booleanArg, defineOperation, pathArg, textArg } from '../common/operation.ts';
+import { optional, oneOf, booleanArg, defineOperation, pathArg, textArg } from '../runtime/operation.ts';
 import type { Node } from '../../node/node.ts';
 import type { RuleChange } from '../../network/federation/stores/domains/plan.ts';
 import { changeDomainRules, getDomainPolicy, type RuleChangeOutcome } from '../../network/federation/stores/domains/service.ts';
 import { readDomainList } from '../../text/domain-list.ts';
 import { severities } from '../../text/domain-rule.ts';
-import type { OperationContext } from '../common/context.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { asOperator, toOperationError } from './as-operator.ts';
 import { decodeList, describeUnclear } from '../../text/list-table.ts';
 

@@ -5,9 +5,9 @@ import { storeAt } from '../../media/storage.ts';
 import { createAbout } from '../../network/instance/about/about.ts';
 import { features } from '../../network/registry.ts';
 import { exportAccount } from '../../network/integration/export/service.ts';
-import { waitUntilReadable } from '../common/wait.ts';
-import { handleArg, pathArg, textArg, defineOperation, optional, requireReadSide } from '../common/operation.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { waitUntilReadable } from '../runtime/wait.ts';
+import { handleArg, pathArg, textArg, defineOperation, optional, requireReadSide } from '../runtime/operation.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { readNumericIds } from '../../network/instance/rewinds/setting.ts';
 import { readIsClosedSite } from '../../network/instance/members-only/setting.ts';
 

@@ -1,8 +1,8 @@
 import { requirement } from '../../network/extension/rule/requirement.ts';
 import { dropExtensionTables } from '../../network/extension/tables/schemas.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
-import { defineOperation, requireReadSide } from '../common/operation.ts';
-import { systemStreamsOf } from '../common/system-streams.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import { defineOperation, requireReadSide } from '../runtime/operation.ts';
+import { systemStreamsOf } from '../runtime/system-streams.ts';
 
 export const removeExtensionOperation = defineOperation('remove-extension', {}, async (node) => {
   const { membership } = node;

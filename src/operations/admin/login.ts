@@ -1,8 +1,8 @@
 import { unlockLogins } from '../../network/moderation/administration/service/accounts.ts';
 import { giveResetLink } from '../../network/moderation/administration/service/reset-links.ts';
 import { asOperator, toOperationError } from './as-operator.ts';
-import { handleArg, textArg, defineOperation, optional } from '../common/operation.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { handleArg, textArg, defineOperation, optional } from '../runtime/operation.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 
 export const resetLinkOperation = defineOperation(
   'reset-link',

@@ -1,8 +1,8 @@
 import { getRegistrationMode } from '../../network/identity/registration/service/mode.ts';
 import { membersOnlySetting, writeMembersOnly } from '../../network/instance/members-only/setting.ts';
-import { booleanArg, defineOperation, optional } from '../common/operation.ts';
+import { booleanArg, defineOperation, optional } from '../runtime/operation.ts';
 import { asOperator } from './as-operator.ts';
-import { systemStreamsOf } from '../common/system-streams.ts';
+import { systemStreamsOf } from '../runtime/system-streams.ts';
 
 /** Without `enabled`, it only reads the setting. */
 export const membersOnlyOperation = defineOperation(

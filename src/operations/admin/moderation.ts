@@ -3,8 +3,8 @@ import type { CommandLine } from '../../network/identity/roles/caller.ts';
 import type { ReportRow } from '../../network/moderation/reports/queries.ts';
 import { closeReport, getReport, listReports } from '../../network/moderation/reports/service/review.ts';
 import { asOperator, toOperationError } from './as-operator.ts';
-import { integerArg, booleanArg, textArg, defineOperation, optional } from '../common/operation.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { integerArg, booleanArg, textArg, defineOperation, optional } from '../runtime/operation.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 
 export const defaultPageSize = 20;
 export const pageSizeMax = 10_000;

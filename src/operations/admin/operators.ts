@@ -1,9 +1,9 @@
 import { appointments } from '../../network/identity/roles/appointments.ts';
 import { appointOperator, removeOperator } from '../../network/identity/setup/operators.ts';
 import { findAccount, findAccountByHandle } from '../../network/moderation/decisions/accounts.ts';
-import { booleanArg, defineOperation, handleArg, requireReadSide } from '../common/operation.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
-import { waitUntilReadable } from '../common/wait.ts';
+import { booleanArg, defineOperation, handleArg, requireReadSide } from '../runtime/operation.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import { waitUntilReadable } from '../runtime/wait.ts';
 import { asOperator } from './as-operator.ts';
 import { findExternalIds } from '../../network/identity/external-users/queries.ts';
 

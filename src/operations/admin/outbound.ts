@@ -1,8 +1,8 @@
 import { discardPushes } from '../../network/feeds/web-push/queue.ts';
 import { discardMails } from '../../network/instance/mail/queue.ts';
 import { isOutboundBlocked, outboundBlock } from '../../network/instance/outbound/gate.ts';
-import { defineOperation, requireReadSide } from '../common/operation.ts';
-import { systemStreamsOf } from '../common/system-streams.ts';
+import { defineOperation, requireReadSide } from '../runtime/operation.ts';
+import { systemStreamsOf } from '../runtime/system-streams.ts';
 import { applyMoveMarker, removeMoveMarker } from '../move/marker.ts';
 
 /** The webhook's checkpoint stays, because its receiver needs every event to remain consistent with the site. */

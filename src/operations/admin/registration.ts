@@ -1,6 +1,6 @@
 import { setRegistrationMode, getRegistrationMode } from '../../network/identity/registration/service/mode.ts';
 import { registrationModes } from '../../network/identity/registration/mode-cache.ts';
-import { booleanArg, oneOf, integerArg, textArg, defineOperation, optional } from '../common/operation.ts';
+import { booleanArg, oneOf, integerArg, textArg, defineOperation, optional } from '../runtime/operation.ts';
 import { limits } from '../../config/limits.ts';
 import { invitationUrl } from '../../network/identity/registration/invitations/codes.ts';
 import {
@@ -10,7 +10,7 @@ import {
   revokeInvitation,
 } from '../../network/identity/registration/service/invitations.ts';
 import { asOperator } from './as-operator.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 
 export const createInvitationOperation = defineOperation(

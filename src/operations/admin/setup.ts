@@ -2,9 +2,9 @@ import { appointments } from '../../network/identity/roles/appointments.ts';
 import { createSetupLink, revokeSetupLinks } from '../../network/identity/setup/links.ts';
 import { isAnyActive } from '../../network/identity/setup/operators.ts';
 import type { Node } from '../../node/node.ts';
-import { findFirstRegistration } from '../common/first-registration.ts';
-import { booleanArg, defineOperation, optional, requireReadSide, textArg } from '../common/operation.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { findFirstRegistration } from '../runtime/first-registration.ts';
+import { booleanArg, defineOperation, optional, requireReadSide, textArg } from '../runtime/operation.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 
 export const setupLinkOperation = defineOperation('setup-link', { publicUrl: optional(textArg) }, async (node, { publicUrl }) => {
   const site = siteUrlOf(node, publicUrl);

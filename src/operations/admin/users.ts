@@ -13,8 +13,8 @@ import {
   type AccountResult,
 } from '../../network/moderation/administration/service/accounts.ts';
 import { asOperator, toOperationError } from './as-operator.ts';
-import { handleArg, integerArg, booleanArg, textArg, defineOperation, optional, accountArg } from '../common/operation.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { handleArg, integerArg, booleanArg, textArg, defineOperation, optional, accountArg } from '../runtime/operation.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import type { OperationName } from '../control/protocol.ts';
 import { hint } from '../../text/spelling-hint.ts';
 import { isRemoteHandle } from '../../text/addresses.ts';

@@ -1,8 +1,8 @@
 import { FeedError } from '../../network/integration/event-feed/feed-error.ts';
 import { seekCheckpoint } from '../../network/integration/webhooks/checkpoint.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
-import { defineOperation, requireReadSide, textArg } from '../common/operation.ts';
-import { systemStreamsOf } from '../common/system-streams.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import { defineOperation, requireReadSide, textArg } from '../runtime/operation.ts';
+import { systemStreamsOf } from '../runtime/system-streams.ts';
 
 export const seekWebhookOperation = defineOperation('seek-webhook', { to: textArg }, async (node, { to }) => {
   const ports = { ...node, database: requireReadSide(node).database, systemStreams: systemStreamsOf(node) };

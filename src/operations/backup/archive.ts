@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import { constants, createGzip, gunzipSync } from 'node:zlib';
 import { Header } from 'tar';
 import type { PauseIfDue } from '../../platform/throttle.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { manifestName } from './manifest.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 

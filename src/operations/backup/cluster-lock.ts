@@ -1,8 +1,8 @@
 import type { Clock } from '../../platform/clock.ts';
 import { DatabaseUnavailable, type Database, type Queryable } from '../../projections/postgres/database.ts';
 import { isReplayLockedSql } from '../../projections/runner/checkpoints.ts';
-import type { OperationContext } from '../common/context.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 
 // In a cluster, backups, erasures and restores run on different machines, so they exclude each other through PostgreSQL. A backup takes
 // `backupLock` and then looks for `replayLock`, which an erasure holds. An erasure looks for `backupLock` after it has taken `replayLock`. At

@@ -7,7 +7,7 @@ import { DatabaseUnavailable, type Database } from '../../projections/postgres/d
 import { isRequired, type Projection } from '../../projections/projection.ts';
 import { ensureLive, type Checkpoint } from '../../projections/runner/checkpoints.ts';
 import { snapshotFolder } from '../../projections/snapshot/format.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { OperationContext } from '../runtime/context.ts';
 import { assignReadModels, type CheckedSnapshots } from './saved-read-models.ts';
 
 interface LoadPorts {

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 
 export const manifestName = 'manifest.json';
 

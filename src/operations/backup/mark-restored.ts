@@ -2,8 +2,8 @@ import { pauseSweeper } from '../../network/instance/media/uploads.ts';
 import { rewinds } from '../../network/instance/rewinds/setting.ts';
 import { stateTables } from '../../network/state-tables.ts';
 import { assertSameHistory } from '../../projections/runner/checkpoints.ts';
-import { defineOperation, requireReadSide } from '../common/operation.ts';
-import { systemStreamsOf } from '../common/system-streams.ts';
+import { defineOperation, requireReadSide } from '../runtime/operation.ts';
+import { systemStreamsOf } from '../runtime/system-streams.ts';
 
 /** Does for a copy that other tools have restored what `starling restore` does for a backup file. */
 export const markRestoredOperation = defineOperation('mark-restored', {}, async (node) => {

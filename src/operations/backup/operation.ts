@@ -1,5 +1,5 @@
-import { backUpInBackground } from '../common/background.ts';
-import { pathArg, booleanArg, defineOperation, requireReadSide } from '../common/operation.ts';
+import { backUpInBackground } from '../runtime/background.ts';
+import { pathArg, booleanArg, defineOperation, requireReadSide } from '../runtime/operation.ts';
 import { createBackup } from './create-backup.ts';
 
 const parameters = { file: pathArg, force: booleanArg, withoutMedia: booleanArg, withoutReadModels: booleanArg };

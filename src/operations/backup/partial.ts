@@ -5,7 +5,7 @@ import { exists } from '../../platform/disk/exists.ts';
 import { isListening, openLivenessSocket } from '../../platform/disk/liveness-socket.ts';
 import { detectNetworkFileSystem } from '../../platform/disk/network-file-system.ts';
 import { readProcessIdentity } from '../../platform/disk/process-identity.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { tempArchivePath } from './archive.ts';
 import { savedSessionsName } from './saved-sessions.ts';
 

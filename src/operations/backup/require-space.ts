@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { freeBytes } from '../../platform/disk/disk-space.ts';
 import { limits } from '../../config/limits.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { megabytes } from '../../text/megabytes.ts';
 
 /** A file is copied next to the backup and then compressed into it. This assumes that it compresses to half its size. */

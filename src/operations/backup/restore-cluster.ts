@@ -16,8 +16,8 @@ import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.
 import { migrateSchema } from '../../projections/migrate-schema.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
-import type { OperationContext } from '../common/context.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { replaceTables } from '../log-copy/copied-tables.ts';
 import { copyLog } from '../log-copy/copy-log.ts';
 import { configuredLog, openCopyTarget, type LogPorts } from '../log-copy/log-address.ts';

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { logFileName, openLmdbImport } from '../../events/lmdb/log.ts';
 import { eventTypes } from '../../network/events.ts';
 import { logFolder } from '../../platform/disk/data-directory.ts';
-import type { BackupSteps } from '../common/background.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { BackupSteps } from '../runtime/background.ts';
+import type { OperationContext } from '../runtime/context.ts';
 import { copyLog } from '../log-copy/copy-log.ts';
 import type { BackupSource } from './source.ts';
 

@@ -1,6 +1,6 @@
 import type { Node } from '../../node/node.ts';
 import type { ReadSide } from '../../node/read-side.ts';
-import type { BackupSteps } from '../common/background.ts';
+import type { BackupSteps } from '../runtime/background.ts';
 
 type NodeParts = 'log' | 'embeddedLog' | 'media' | 'siteKeySource' | 'throttle' | 'clock' | 'random' | 'logger' | 'metrics';
 

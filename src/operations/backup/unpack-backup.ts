@@ -3,7 +3,7 @@ import { eventTypes } from '../../network/events.ts';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { OperationContext } from '../runtime/context.ts';
 import { damagedBackupError, manifestName, verifyManifest, type Manifest } from './manifest.ts';
 import { isImageEntry, verifyImages } from './saved-images.ts';
 import { checkReadModels, isSnapshotEntry, type CheckedSnapshots } from './saved-read-models.ts';

@@ -1,8 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { UnpackSync } from 'tar';
-import type { OperationContext } from '../common/context.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { damagedBackupError } from './manifest.ts';
 
 const chunkBytes = 1024 * 1024;

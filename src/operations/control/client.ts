@@ -1,7 +1,7 @@
 import { type Socket, createConnection } from 'node:net';
 import { type ControlRequest, parseReply } from './protocol.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
-import type { Progress } from '../common/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import type { Progress } from '../runtime/context.ts';
 
 /** Nothing is listening on the control socket, so Starling is not running on that data directory. */
 export class NotRunning extends Error {

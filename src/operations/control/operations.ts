@@ -1,6 +1,6 @@
 import type { Node } from '../../node/node.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
-import type { Operation } from '../common/operation.ts';
+import type { Operation } from '../runtime/operation.ts';
 import type { OperationName } from './protocol.ts';
 import type { RunOperation } from './server.ts';
 

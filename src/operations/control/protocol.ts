@@ -1,6 +1,6 @@
 import { isRecord, parseRecord } from '../../platform/json.ts';
-import type { Progress } from '../common/context.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import type { Progress } from '../runtime/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 
 // The control socket protocol. The client sends one request as a line of JSON. The node replies with progress lines and then one result
 // line. Closing the connection cancels the operation.

@@ -3,8 +3,8 @@ import { rm } from 'node:fs/promises';
 import { type Socket, createServer } from 'node:net';
 import type { Logger } from '../../platform/logger.ts';
 import { type ControlReply, type ControlRequest, parseRequest } from './protocol.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
-import type { OperationContext } from '../common/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import type { OperationContext } from '../runtime/context.ts';
 import { ImportFileError } from '../../import/text/import-file-error.ts';
 
 export const controlRequestBytesMax = 64 * 1024;

@@ -3,7 +3,7 @@ import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { createPasswords, hashPassword } from '../../gateway/sessions/passwords.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { seededRandom } from '../../platform/random.ts';
-import { findFirstRegistration } from '../common/first-registration.ts';
+import { findFirstRegistration } from '../runtime/first-registration.ts';
 import { readExamples } from './examples.ts';
 import { forEachConcurrently, simulateActivity, seedTown } from './simulation.ts';
 import { formerHandles, handles, people } from './people.ts';

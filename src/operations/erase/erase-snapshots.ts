@@ -1,5 +1,5 @@
 import type { Node } from '../../node/node.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 
 /**
  * Deletes the actor snapshots of all nodes, which contain hashes of command ids and of text such as muted words. Call it once the former

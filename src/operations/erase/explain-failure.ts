@@ -1,6 +1,6 @@
 import { LogUnavailable } from '../../events/event-log.ts';
 import type { Node } from '../../node/node.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 
 /** From the operating system and from PostgreSQL. */
 const diskFullCodes = new Set<unknown>(['ENOSPC', 'EDQUOT', '53100']);

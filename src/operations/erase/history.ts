@@ -4,11 +4,11 @@ import { readErasureState } from '../../network/instance/erasure/state.ts';
 import { printableReason } from '../../network/instance/health/describe.ts';
 import { appendSystemEvent } from '../../network/model/settings/system-stream.ts';
 import type { Node } from '../../node/node.ts';
-import type { OperationContext } from '../common/context.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { explainFailure } from './explain-failure.ts';
 import type { ErasureScope } from './plan.ts';
-import { systemStreamsOf } from '../common/system-streams.ts';
+import { systemStreamsOf } from '../runtime/system-streams.ts';
 
 /** Records the start of `work`, and its failure, for `status` and for the schedule on every node. */
 export async function recordAttempt<T>(node: Node, deletedBy: number, { signal }: OperationContext, work: () => Promise<T>): Promise<T> {

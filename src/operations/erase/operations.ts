@@ -1,12 +1,12 @@
 import { limits } from '../../config/limits.ts';
 import { readSchedule, setSchedule } from '../../network/instance/erasure/schedule.ts';
 import type { Node } from '../../node/node.ts';
-import { defineOperation, integerArg, optional, requireReadSide } from '../common/operation.ts';
+import { defineOperation, integerArg, optional, requireReadSide } from '../runtime/operation.ts';
 import { readErasureStatus } from '../status/erasure-status.ts';
 import { requireEditions } from './preconditions.ts';
 import { previewErasure } from './preview.ts';
 import { erase } from './run.ts';
-import { systemStreamsOf } from '../common/system-streams.ts';
+import { systemStreamsOf } from '../runtime/system-streams.ts';
 
 const periodArg = (min: number) => optional(integerArg(min, min, limits.erasurePeriodMsMax));
 

@@ -7,10 +7,10 @@ import type { Node } from '../../node/node.ts';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import { freeBytes } from '../../platform/disk/disk-space.ts';
 import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
-import type { OperationContext } from '../common/context.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
-import { requireReadSide } from '../common/operation.ts';
-import { waitUntilReadable } from '../common/wait.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import { requireReadSide } from '../runtime/operation.ts';
+import { waitUntilReadable } from '../runtime/wait.ts';
 import { megabytes } from '../../text/megabytes.ts';
 
 const legacyRowsPollMs = 100;

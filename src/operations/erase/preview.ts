@@ -1,7 +1,7 @@
 import type { Node } from '../../node/node.ts';
-import type { OperationContext } from '../common/context.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
-import { waitUntilReadable } from '../common/wait.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import { waitUntilReadable } from '../runtime/wait.ts';
 import { assertNoObstacle } from './preconditions.ts';
 import { redactLog } from './redact-log.ts';
 import { chooseScope, planFor } from './scope.ts';

@@ -4,9 +4,9 @@ import { withoutTimeouts } from '../../projections/postgres/database.ts';
 import { load } from '../../projections/replay/load.ts';
 import type { ReplayProgress } from '../../projections/replay/progress.ts';
 import { rebuild, type ProjectionReplay } from '../../projections/replay/replay.ts';
-import { openBackground } from '../common/background.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
-import { requireReadSide } from '../common/operation.ts';
+import { openBackground } from '../runtime/background.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import { requireReadSide } from '../runtime/operation.ts';
 import type { LockedErasure } from './redact-log.ts';
 
 /**

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { Node } from '../../node/node.ts';
 import { createPauser } from '../../platform/throttle.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { OperationContext } from '../runtime/context.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import type { ErasurePlan, ErasureScope } from './plan.ts';
 import { writeInGroups } from './write-in-groups.ts';

@@ -1,7 +1,7 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { createPauser } from '../../platform/throttle.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
-import { requireReadSide } from '../common/operation.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import { requireReadSide } from '../runtime/operation.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { compareLiveData } from './checks/compare-live-data.ts';
 import { requireEditions } from './preconditions.ts';

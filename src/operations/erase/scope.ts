@@ -1,6 +1,6 @@
 import type { Node } from '../../node/node.ts';
 import { createPauser } from '../../platform/throttle.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { OperationContext } from '../runtime/context.ts';
 import type { ErasurePlan, ErasureScope } from './plan.ts';
 import { planErasure } from './planning/plan-erasure.ts';
 import { isInFuture, readErasureState } from '../../network/instance/erasure/state.ts';

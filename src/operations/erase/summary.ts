@@ -1,7 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
 import { live } from '../../network/model/sql/live-schema.ts';
 import type { Node } from '../../node/node.ts';
-import { requireReadSide } from '../common/operation.ts';
+import { requireReadSide } from '../runtime/operation.ts';
 import type { ErasurePlan, ErasureScope, Hold } from './plan.ts';
 import type { EventCounts } from './redact-log.ts';
 

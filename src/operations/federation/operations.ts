@@ -1,14 +1,14 @@
-import { booleanArg, optional, defineOperation, textArg } from '../common/operation.ts';
+import { booleanArg, optional, defineOperation, textArg } from '../runtime/operation.ts';
 import { listPeers, retryDeliveries } from '../../network/federation/stores/peers/service.ts';
 import { createServerKey } from '../../network/federation/server/identity.ts';
 import { ensureSiteKey } from '../../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../../platform/site-key.ts';
 import { normalizeAddress } from '../../text/addresses.ts';
 import { asOperator, toOperationError } from '../admin/as-operator.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { checkFederation } from './check.ts';
 import { parseDomain } from '../../text/domain-rule.ts';
-import { systemStreamsOf } from '../common/system-streams.ts';
+import { systemStreamsOf } from '../runtime/system-streams.ts';
 import { serverKeySetting } from '../../network/federation/server/setting.ts';
 import { listServerBudgets } from '../../network/federation/stores/budgets/service.ts';
 import { listPurges, purgeDomain } from '../../network/federation/stores/purges/service.ts';

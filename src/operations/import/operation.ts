@@ -2,7 +2,7 @@ import { noPassword } from '../../network/identity/accounts/login-methods.ts';
 import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { limits } from '../../config/limits.ts';
 import type { Node } from '../../node/node.ts';
-import { waitUntilReadable, waitUntilProjected } from '../common/wait.ts';
+import { waitUntilReadable, waitUntilProjected } from '../runtime/wait.ts';
 import {
   handleArg,
   integerArg,
@@ -14,8 +14,8 @@ import {
   optional,
   invalidArgument,
   parseArguments,
-} from '../common/operation.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+} from '../runtime/operation.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import type { ColumnValue } from '../../import/columns/chosen-values.ts';
 import { ImportFailed } from '../../import/import-failed.ts';
 import { importNetwork } from '../../import/import-network.ts';

@@ -13,7 +13,7 @@ import { findNatsServer } from '../cluster/nats-server-binary.ts';
 import { countNatsServers } from '../cluster/nats-servers.ts';
 import { openPidFiles } from '../cluster/orphans.ts';
 import { startSharedServers } from '../cluster/start-servers.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import type { LogPorts } from './log-address.ts';
 import { givenSettings, type SystemLocation } from './system-location.ts';
 

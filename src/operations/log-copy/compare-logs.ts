@@ -1,7 +1,7 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { OperationContext } from '../runtime/context.ts';
 import { describeDifference } from './copy-log.ts';
 import { iterateCommits } from './read-commits.ts';
 

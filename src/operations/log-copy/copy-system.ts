@@ -3,7 +3,7 @@ import { readSiteKey, siteKeyFile, writeSiteKey } from '../../platform/disk/site
 import type { EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
 import { createShutdownStack, type ShutdownStack } from '../../node/shutdown-stack.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { copyLog, type CopySummary } from './copy-log.ts';
 import { copyImages } from './copy-images.ts';
 import { copyTables } from './copy-tables.ts';

@@ -1,7 +1,7 @@
 import type { EventLog } from '../../events/event-log.ts';
 import type { ErasurePlan } from '../erase/plan.ts';
 import { planErasure } from '../erase/planning/plan-erasure.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { OperationContext } from '../runtime/context.ts';
 
 /** Identifies what was redacted, so that data outside the log can be filtered too. */
 export type Redactions = Pick<ErasurePlan, 'hasAccount' | 'hasImage' | 'holds'>;

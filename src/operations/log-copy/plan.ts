@@ -1,6 +1,6 @@
 import type { LogId } from '../../events/ids.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { OperationContext } from '../runtime/context.ts';
 import type { Redactions } from './forget.ts';
 import type { LogAddress, LogPorts } from './log-address.ts';
 

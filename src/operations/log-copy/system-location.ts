@@ -9,7 +9,7 @@ import { exists } from '../../platform/disk/exists.ts';
 import { readSiteKey } from '../../platform/disk/site-key-file.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
 import { countNatsServers } from '../cluster/nats-servers.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { parseLogAddress, type LogAddress } from './log-address.ts';
 import type { CopyPlan } from './plan.ts';
 

@@ -5,9 +5,9 @@ import type { Rejected } from '../../network/integration/migration/outcome.ts';
 import { readSiteKey } from '../../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../../platform/site-key.ts';
 import { withReport } from '../import/report-file.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
-import { defineOperation, optional, pathArg, requireReadSide } from '../common/operation.ts';
-import { waitUntilProjected, waitUntilReadable } from '../common/wait.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import { defineOperation, optional, pathArg, requireReadSide } from '../runtime/operation.ts';
+import { waitUntilProjected, waitUntilReadable } from '../runtime/wait.ts';
 import { createSpill } from '../sort/spill.ts';
 import { migrateFile } from './migrate-file.ts';
 

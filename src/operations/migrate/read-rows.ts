@@ -2,7 +2,7 @@ import { ImportFileError } from '../../import/text/import-file-error.ts';
 import { readLines } from '../../import/text/lines.ts';
 import type { Rejected } from '../../network/integration/migration/outcome.ts';
 import { parseLines, type MigrationRow } from '../../network/integration/migration/rows.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { OperationContext } from '../runtime/context.ts';
 
 /** How many invalid or rejected lines a message lists. */
 export const examplesMax = 20;

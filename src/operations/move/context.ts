@@ -1,7 +1,7 @@
 import type { Config } from '../../config/config.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
-import type { OperationContext } from '../common/context.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import type { LogPorts } from '../log-copy/log-address.ts';
 
 export interface MoveContext {

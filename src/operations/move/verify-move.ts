@@ -9,7 +9,7 @@ import { readFiles } from '../../media/store/read-files.ts';
 import { stateTables } from '../../network/state-tables.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { readRows } from '../backup/saved-tables.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { compareLogs } from '../log-copy/compare-logs.ts';
 import { copiedTablesName } from '../log-copy/copied-tables.ts';
 import { openLogToRead } from '../log-copy/log-address.ts';

@@ -11,8 +11,8 @@ import { stateTables } from '../../network/state-tables.ts';
 import type { Node } from '../../node/node.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { detectLostCommits } from '../../projections/runner/checkpoints.ts';
-import type { OperationContext } from '../common/context.ts';
-import { requireReadSide } from '../common/operation.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { requireReadSide } from '../runtime/operation.ts';
 import { createRowRewinder, type RowRewinder } from './rewind-rows.ts';
 import { surveyLog } from './survey.ts';
 

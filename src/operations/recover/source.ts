@@ -6,7 +6,7 @@ import { findLockHolder } from '../../platform/disk/directory-lock.ts';
 import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.ts';
 import { restoreBackup } from '../backup/restore.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { OperationContext } from '../runtime/context.ts';
 import { locateCluster, startClusterServers } from '../log-copy/cluster-servers.ts';
 import { openLogToRead, type LogPorts } from '../log-copy/log-address.ts';
 import { givenSettings, requireSystem, type SystemAddress, type SystemLocation } from '../log-copy/system-location.ts';

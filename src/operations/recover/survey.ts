@@ -11,8 +11,8 @@ import { legacyRowsGeneration } from '../../network/model/legacy-rows/legacy-row
 import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
 import { isErasedImage } from '../../network/model/values/image.ts';
 import type { Handle } from '../../platform/handle.ts';
-import type { OperationContext } from '../common/context.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { ErasedContent, type Repair } from './erased-content.ts';
 import { trackImports, type ImportRun } from './imports.ts';

@@ -5,7 +5,7 @@ import { newLogId, rewindsStream, type StreamName } from '../../events/ids.ts';
 import { openLmdbImport, openLmdbLog } from '../../events/lmdb/log.ts';
 import { eventTypes } from '../../network/events.ts';
 import { outboundStream } from '../../network/instance/outbound/events.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import type { RecoveryContext } from './source.ts';
 import { createRedactionDigest, type Survey } from './survey.ts';

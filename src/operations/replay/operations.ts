@@ -4,10 +4,10 @@ import { dropExtensionTables, extensionProjectionName, findOtherSchemas } from '
 import { projections as builtInProjections } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
 import { replay, rollback } from '../../projections/replay/replay.ts';
-import { openBackground } from '../common/background.ts';
-import { booleanArg, defineOperation, oneOf, optional, requireReadSide } from '../common/operation.ts';
-import type { OperationContext } from '../common/context.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { openBackground } from '../runtime/background.ts';
+import { booleanArg, defineOperation, oneOf, optional, requireReadSide } from '../runtime/operation.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 import { acceptLostCommits } from '../recover/accept-lost-commits.ts';
 
 export const projectionNames = [...builtInProjections.map(({ name }) => name), extensionProjectionName];

@@ -7,7 +7,7 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import { streamOwner, userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
 import type { Node } from '../../node/node.ts';
 import { createPauser } from '../../platform/throttle.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { OperationContext } from '../runtime/context.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { createSorter, type Sorter } from '../sort/sorter.ts';
 import { createSpill } from '../sort/spill.ts';

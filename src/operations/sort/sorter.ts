@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Spill } from './spill.ts';
-import type { ThrottledOperation } from '../common/context.ts';
+import type { ThrottledOperation } from '../runtime/context.ts';
 
 // An external merge sort. Instead of holding every user and post in memory, an operation emits records while it reads the log, and then
 // processes them grouped by subject. It does not use PostgreSQL, because a log can be verified without a database.

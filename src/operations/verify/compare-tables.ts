@@ -4,7 +4,7 @@ import type { Queryable } from '../../projections/postgres/database.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { digestTable } from '../../projections/replay/digest.ts';
 import type { FaultKind, Findings } from './findings.ts';
-import type { ThrottledOperation } from '../common/context.ts';
+import type { ThrottledOperation } from '../runtime/context.ts';
 
 /** `live` and `rebuilt` accept the same SQL and are at the same commit. */
 export interface Comparison extends ThrottledOperation {

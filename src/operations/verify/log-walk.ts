@@ -2,7 +2,7 @@ import { commitsPerBatchMax } from '../../events/batches.ts';
 import { LogCorrupt, type EventLog, type RecordedCommit } from '../../events/event-log.ts';
 import { lastPositionOf, type Position } from '../../events/position.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
-import type { ThrottledOperation } from '../common/context.ts';
+import type { ThrottledOperation } from '../runtime/context.ts';
 
 /** Reads a log incrementally from the start. Unlike other readers, it skips undecodable commits, so that verify can count them. */
 export interface LogWalk {

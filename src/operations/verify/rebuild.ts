@@ -6,7 +6,7 @@ import { tableSql, type Projection } from '../../projections/projection.ts';
 import { eventsPerReplayBatchMax } from '../../projections/replay/catch-up.ts';
 import { startLoad } from '../../projections/replay/shadow.ts';
 import { createLogWalk } from './log-walk.ts';
-import type { ThrottledOperation } from '../common/context.ts';
+import type { ThrottledOperation } from '../runtime/context.ts';
 
 // Rebuilds rows like a replay, but in temporary tables. These are invisible to other connections, are not replicated, and are dropped when
 // the connection closes.

@@ -6,7 +6,7 @@ import { parsePosition, type Position } from '../../events/position.ts';
 import { parseCursor } from '../../gateway/cursors.ts';
 import { parseRecord } from '../../platform/json.ts';
 import { limits } from '../../config/limits.ts';
-import { OperationFailed } from '../common/operation-failed.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 
 // Load clients record their responses and subscription events as NDJSON, and verify compares them with the log. Line order matters only
 // within one subscriber.

@@ -5,7 +5,7 @@ import type { PauseIfDue } from '../../platform/throttle.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { projections as builtInProjections } from '../../network/tables.ts';
-import type { OperationContext } from '../common/context.ts';
+import type { OperationContext } from '../runtime/context.ts';
 import { createAcknowledgedCheck } from './acknowledged.ts';
 import { compareReadModels } from './compare-read-models.ts';
 import { createEventsCheck } from './events-check.ts';

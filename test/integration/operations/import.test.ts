@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Progress } from '../../../src/operations/common/context.ts';
+import type { Progress } from '../../../src/operations/runtime/context.ts';
 import type { ImportSummary } from '../../../src/import/import-network.ts';
 import { gql, register } from '../../support/graphql-client.ts';
 import { tempDir } from '../../support/temp-dir.ts';

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { live as liveSchema } from '../../../src/network/model/sql/live-schema.ts';
-import type { OperationContext } from '../../../src/operations/common/context.ts';
+import type { OperationContext } from '../../../src/operations/runtime/context.ts';
 import { readCommandRecords, readPushRecords, type CommandRecord, type PushRecord } from '../../../src/operations/verify/records.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';

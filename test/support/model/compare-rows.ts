@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Queryable } from '../../../src/projections/postgres/database.ts';
-import type { OperationContext } from '../../../src/operations/common/context.ts';
+import type { OperationContext } from '../../../src/operations/runtime/context.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 import type { NetworkModel } from './network-model.ts';
 import { digestOf, digestsOf, type ModelUser } from './model-rows.ts';

@@ -3,7 +3,7 @@ import { positionParameter, unpackCommitNumber, type Position } from '../../../e
 import { live } from '../../../network/model/sql/live-schema.ts';
 import { listNeededEvidence, type NeededEvidence } from '../../../network/moderation/evidence/needed.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
-import { OperationFailed } from '../../common/operation-failed.ts';
+import { OperationFailed } from '../../runtime/operation-failed.ts';
 import type { Comparison } from './comparison.ts';
 import { nameCommit, unsafe } from './difference.ts';
 

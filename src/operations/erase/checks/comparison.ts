@@ -1,7 +1,7 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import type { PauseIfDue } from '../../../platform/throttle.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import type { OperationContext } from '../../common/context.ts';
+import type { OperationContext } from '../../runtime/context.ts';
 
 export interface Comparison {
   readonly original: EventLog;

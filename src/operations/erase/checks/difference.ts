@@ -1,5 +1,5 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import { OperationFailed } from '../../common/operation-failed.ts';
+import { OperationFailed } from '../../runtime/operation-failed.ts';
 
 /** The same commit in the log and in its redacted copy. */
 export type CommitPair = readonly [original: RecordedCommit, copy: RecordedCommit];

@@ -1,7 +1,7 @@
 import { applyRetention } from '../../../network/retention.ts';
 import { stateTables } from '../../../network/state-tables.ts';
 import type { Node } from '../../../node/node.ts';
-import type { OperationContext } from '../../common/context.ts';
+import type { OperationContext } from '../../runtime/context.ts';
 import type { ErasurePlan, ErasureScope } from '../plan.ts';
 import { eraseFormerAltText } from './alt-text.ts';
 import { eraseImages } from './images.ts';

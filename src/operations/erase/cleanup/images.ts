@@ -11,7 +11,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
 import { counted } from '../../../text/counted.ts';
 import { findLocalCluster } from '../../cluster/local-cluster.ts';
-import { OperationFailed } from '../../common/operation-failed.ts';
+import { OperationFailed } from '../../runtime/operation-failed.ts';
 import type { ErasurePlan, ErasureScope } from '../plan.ts';
 import { markErasedImages } from './mark-images.ts';
 import { live } from '../../../network/model/sql/live-schema.ts';

@@ -7,7 +7,7 @@ import { live } from '../../../network/model/sql/live-schema.ts';
 import type { Node } from '../../../node/node.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
-import { waitUntilReadable } from '../../common/wait.ts';
+import { waitUntilReadable } from '../../runtime/wait.ts';
 import type { ErasurePlan, ErasureScope } from '../plan.ts';
 
 // The owner of a deleted post can attach its image to a new one, even during an erasure. So this follows the sweeper's protocol, except that

@@ -9,7 +9,7 @@ import { replaceStatistics } from '../../../projections/postgres/scrub/statistic
 import { vacuumFull } from '../../../projections/postgres/scrub/vacuum.ts';
 import { ScrubBlocked, waitForOlderTransactions, type ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
 import { overwriteWal } from '../../../projections/postgres/scrub/wal.ts';
-import type { OperationContext } from '../../common/context.ts';
+import type { OperationContext } from '../../runtime/context.ts';
 import { withScrubPorts } from './scrub-ports.ts';
 import { megabytes } from '../../../text/megabytes.ts';
 

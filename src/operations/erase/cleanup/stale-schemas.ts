@@ -3,7 +3,7 @@ import type { Node } from '../../../node/node.ts';
 import { retryWhileLocked, type ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
 import { dropSchema } from '../../../projections/replay/shadow.ts';
 import { findCheckpoint, lockSchemas, notifySwap } from '../../../projections/runner/checkpoints.ts';
-import { requireReadSide } from '../../common/operation.ts';
+import { requireReadSide } from '../../runtime/operation.ts';
 
 /** Long enough for autovacuum to yield. No request reads these tables, but a starting node waits for the schema lock. */
 const lockTimeoutMs = 1_500;

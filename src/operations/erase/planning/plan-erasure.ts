@@ -7,7 +7,7 @@ import { messageKey } from '../../../network/messaging/direct-messages/events.ts
 import { isErasedImage } from '../../../network/model/values/image.ts';
 import { HoldTracker, type Holds } from '../../../network/moderation/evidence/holds/tracker.ts';
 import type { PauseIfDue } from '../../../platform/throttle.ts';
-import type { OperationContext } from '../../common/context.ts';
+import type { OperationContext } from '../../runtime/context.ts';
 import { readCommits } from '../../log-copy/read-commits.ts';
 import type { ErasurePlan, ErasureScope, Hold } from '../plan.ts';
 import { DigestMap } from './digest-map.ts';

@@ -16,7 +16,7 @@ import { gql } from '../../../support/graphql-client.ts';
 import { signUp } from '../../../support/user-client.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { Endings } from '../../../../src/operations/erase/planning/endings.ts';
-import { systemStreamsOf } from '../../../../src/operations/common/system-streams.ts';
+import { systemStreamsOf } from '../../../../src/operations/runtime/system-streams.ts';
 
 let system: WholeSystem;
 beforeAll(async () => void (system = await startWholeSystem({ secondGateway: true })));

@@ -2,7 +2,7 @@ import { mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { importOperation } from '../../../../src/operations/import/operation.ts';
-import type { Progress, OperationContext } from '../../../../src/operations/common/context.ts';
+import type { Progress, OperationContext } from '../../../../src/operations/runtime/context.ts';
 import { createFingerprinter, importedPostId } from '../../../../src/import/authors.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { gql } from '../../../support/graphql-client.ts';

@@ -12,7 +12,7 @@ import { signUp } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startReceiver } from '../../../support/webhook-receiver.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
-import { systemStreamsOf } from '../../../../src/operations/common/system-streams.ts';
+import { systemStreamsOf } from '../../../../src/operations/runtime/system-streams.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 

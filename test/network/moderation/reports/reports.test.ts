@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
-import type { OperationContext } from '../../../../src/operations/common/context.ts';
+import type { OperationContext } from '../../../../src/operations/runtime/context.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import type { Node } from '../../../../src/node/node.ts';
