@@ -39,9 +39,10 @@ export async function packedTarballs(): Promise<Tarballs> {
 async function pack(folder: string): Promise<void> {
   const work = await mkdtemp(`${folder}.packing-`);
   try {
-    await promisify(execFile)('npm', ['pack', '--silent', '--ignore-scripts', '--pack-destination', work, '.', './client'], {
-      cwd: checkout,
-    });
+    const npm = (...args: string[]) => promisify(execFile)('npm', [...args, '--silent', '--pack-destination', work], { cwd: checkout });
+    // The `prepare` script would rebuild dist/ while other tests use it, so only `postpack` runs.
+    await npm('pack', '--ignore-scripts', '.', './client');
+    await npm('run', 'postpack');
     await rename(work, folder).catch((error: unknown) => existsSync(folder) || Promise.reject(error as Error));
   } finally {
     await rm(work, { recursive: true, force: true });
