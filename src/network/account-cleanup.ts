@@ -6,6 +6,7 @@ import { inSchema } from '../projections/tables/table-sql.ts';
 import type { CleanUp } from '../projections/projection.ts';
 import { applyRemovals } from '../projections/tables/row-fold.ts';
 import type { Table } from '../projections/tables/table.ts';
+import { authorIndexOrder } from './content/posts/tables.ts';
 
 // A deleted account is hidden immediately (identity/accounts/inactive-accounts.ts). Its rows may be numerous, so they are removed in steps
 // between event batches. Each step applies synthetic events, such as PostUnliked, that undo some of the user's actions and other users'
@@ -37,7 +38,7 @@ const selectRelations = (type: string, table: string, from: string, to: string) 
 
 /** Deleting a post cascades to all of its reactions, which could be too many for one step. The reactions are therefore removed first. */
 const selectRowsToUndo = `
-  with oldest as materialized (select id from schema.posts where author_id = $1 order by in_channel, history, place limit ${rowsPerStep})
+  with oldest as materialized (select id from schema.posts where author_id = $1 order by ${authorIndexOrder} limit ${rowsPerStep})
   select * from (
     (select 'PostDeleted' as type, $1::uuid as user_id, id as about, null::uuid as author_id from oldest
       where ${['likes', 'reposts', 'bookmarks'].map((table) => `not exists (select from schema.${table} where post_id = id)`).join(' and ')}

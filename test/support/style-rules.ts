@@ -154,6 +154,14 @@ const bans: readonly Ban[] = [
     ],
   },
   {
+    name: 'whose timeline a post is on is decided in one place',
+    pattern: /\bin_channel\b/,
+    instead: 'use a condition from src/network/visibility/timelines-sql.ts, or `hasCustomAudience`',
+    bad: "const text = 'select from posts where author_id = $1 and not in_channel';",
+    // `verify` must not share the mistakes of what it checks.
+    except: ['src/network/visibility', 'src/network/content/channels', 'src/network/content/posts/tables.ts', 'src/operations/verify'],
+  },
+  {
     name: 'randomness comes from a Random',
     pattern: /\bMath\.random\(|\brandomBytes\(|\brandomUUID\(|\brandomInt\(/,
     instead: 'take a Random as an argument, so that a seed reproduces a run',

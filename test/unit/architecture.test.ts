@@ -12,7 +12,7 @@ describe('the import order', () => {
 
   it.for([
     ['a later area', 'src/network/graph/a/x.ts', "import { y } from '../../feeds/b/y.ts';"],
-    ['a later folder of federation', 'src/network/federation/delivery/outbox/x.ts', "import { y } from '../inbox/y.ts';"],
+    ['a later layer of federation', 'src/network/federation/delivery/x.ts', "import { y } from '../inbox/y.ts';"],
     ['a type of a later layer', 'src/actors/x.ts', "import type { Y } from '../network/model/y.ts';"],
     ['a folder of the same rank', 'src/transport/x.ts', "await import('../events/y.ts');"],
     ['the assembly of all features', 'src/network/integration/a/x.ts', "import { y } from '../../y.ts';"],

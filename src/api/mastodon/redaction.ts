@@ -9,7 +9,7 @@ import { MastodonError } from './transport/errors.ts';
 // write-only bots do, but it must not learn the content that way.
 
 export function isOutsideScopes(post: PostRow, { session }: Context): boolean {
-  return post.followersOnly === true && session !== null && !hasScope(session, 'read:statuses');
+  return post.restrictedTo !== undefined && session !== null && !hasScope(session, 'read:statuses');
 }
 
 /** Removes the content from the response to a write, if the token may not read the post. */

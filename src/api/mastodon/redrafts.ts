@@ -4,6 +4,7 @@ import { channelUrl, type PostChannel } from '../../network/model/values/channel
 import type { Context } from '../../network/model/context.ts';
 import { handlesIn } from '../../text/addresses.ts';
 import { invalid } from './transport/errors.ts';
+import { isCustomAudience, type RestrictedAudience } from '../../network/model/values/audience.ts';
 
 // Apps know nothing of channels. The text that they get for editing or redrafting therefore ends with a line that names the channel, and a
 // post that still has the line returns there. A post without it is refused while it may be a redraft.
@@ -12,7 +13,7 @@ interface Editable {
   readonly id: string;
   readonly text: string;
   readonly channel?: PostChannel | undefined;
-  readonly followersOnly?: boolean | undefined;
+  readonly restrictedTo?: RestrictedAudience | undefined;
   /** They replace the mentions in the text. */
   readonly mentions?: readonly string[] | undefined;
 }
@@ -33,8 +34,8 @@ export function takeChannelLine(text: string): { readonly text: string; readonly
 }
 
 /** Call this before an app gets the text of the viewer's post, or deletes it. */
-export async function beforeRedraft({ id, text, channel, followersOnly, mentions }: Editable, context: Context): Promise<void> {
-  if (channel || (followersOnly && mentions && namesOthers(text, mentions)))
+export async function beforeRedraft({ id, text, channel, restrictedTo, mentions }: Editable, context: Context): Promise<void> {
+  if (isCustomAudience(restrictedTo) || (restrictedTo && mentions && namesOthers(text, mentions)))
     await expectRedraft(context, { id, channelId: channel?.id ?? null, visibility: channel?.open ? 'unlisted' : 'private' });
 }
 

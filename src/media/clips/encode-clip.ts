@@ -33,8 +33,8 @@ const waveform = [
  * Produces the same two files as for an image: `original` is the MP4, and `small` is its poster. The caller reserves the memory.
  * @throws {MediaError}
  */
-export async function encodeClip(tools: ClipTools, decoder: Decoder, input: ClipInput): Promise<Encoded> {
-  const { path, folder, source, onProgress } = input;
+export async function encodeClip(tools: ClipTools, decoder: Decoder, clip: ClipInput): Promise<Encoded> {
+  const { path, folder, source, onProgress } = clip;
   const output = join(folder, 'transcoded');
   const { type, video, durationMs = 0 } = await transcode(tools, { input: path, output, source, onProgress });
 
@@ -62,7 +62,7 @@ export async function encodeClip(tools: ClipTools, decoder: Decoder, input: Clip
       : render(path, { map: `0:${source.coverIndex}`, vf: shrink }).catch(drawWaveform);
   }
 
-  const poster = input.poster ?? (await createPoster());
+  const poster = clip.poster ?? (await createPoster());
   const original = await digestOf(createReadStream(output));
   await rename(output, join(folder, 'original'));
   const { width, height } = video ?? poster;

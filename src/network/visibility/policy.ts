@@ -11,7 +11,7 @@ import type { PostChannel } from '../model/values/channel.ts';
 
 /** The part of a `ResolvedPost` that visibility depends on. */
 export interface PostAccess {
-  readonly row: Pick<PostRow, 'parentAuthorId' | 'followersOnly' | 'unlisted' | 'channel'> & {
+  readonly row: Pick<PostRow, 'parentAuthorId' | 'restrictedTo' | 'unlisted' | 'channel'> & {
     readonly author: Pick<UserRow, 'id' | 'remote'> & { readonly handle?: string };
   };
   readonly mentionedIds: readonly UserId[];
@@ -32,11 +32,11 @@ export function isWithheld(viewer: Viewer, authorId: UserId, authorState: Accoun
   return authorState === 'limited' && authorId !== viewer.viewerId && !viewer.followees.has(authorId);
 }
 
-/** The audience that the author chose: the base audience, plus the users whom the current version mentions, except in a channel. */
+/** The audience that the author chose: the base audience and, for a followers-only post, the users whom the current version mentions. */
 export function isInAudience(viewer: Viewer, post: PostAccess): boolean {
   if (isHiddenFromVisitor(viewer, post)) return false;
   if (isInBaseAudience(viewer, post)) return true;
-  return post.row.channel === undefined && viewer.viewerId !== null && post.mentionedIds.includes(viewer.viewerId);
+  return post.row.restrictedTo === 'followers' && viewer.viewerId !== null && post.mentionedIds.includes(viewer.viewerId);
 }
 
 /** A remote author can keep their unlisted posts, or all of them, from readers who are not logged in. */
@@ -47,15 +47,18 @@ export function isHiddenFromVisitor({ viewerId }: Viewer, { row }: PostAccess): 
 }
 
 /**
- * The part of the audience that edits cannot change, and that may therefore read every version. For a followers-only post, that is the author, the
- * user it replies to and the author's current followers. In a channel, it is the channel's readers and the author, who must be able
- * to export and delete the post after leaving. For other posts it is everyone.
+ * The part of the audience that edits cannot change, and that may therefore read every version. It always includes the author, who must be
+ * able to export and delete the post, even after leaving its channel.
  */
 export function isInBaseAudience(viewer: Viewer, { row }: PostAccess): boolean {
-  if (!row.followersOnly) return true;
   const { viewerId, followees } = viewer;
-  if (row.channel !== undefined) return viewerId === row.author.id || canReadChannel(viewer, row.channel);
-  return viewerId !== null && (viewerId === row.author.id || viewerId === row.parentAuthorId || followees.has(row.author.id));
+  if (row.restrictedTo === undefined || viewerId === row.author.id) return true;
+  switch (row.restrictedTo) {
+    case 'followers':
+      return viewerId !== null && (viewerId === row.parentAuthorId || followees.has(row.author.id));
+    case 'channel':
+      return row.channel !== undefined && canReadChannel(viewer, row.channel);
+  }
 }
 
 /** Members follow a channel, and it blocks those who are banned. */
@@ -80,7 +83,7 @@ export function passesFeedRules(viewer: Viewer, post: PostAccess, authorState: A
   return passesMutesAndBlocks(viewer, post) && authorState !== 'inactive';
 }
 
-/** The complete rule for public and hashtag timelines. Followers-only posts are always unlisted. */
+/** The complete rule for public and hashtag timelines. Restricted posts are always unlisted. */
 export function isListedFor(viewer: Viewer, post: PostAccess, authorState: AccountState): boolean {
   return (
     !post.row.unlisted && passesFeedRules(viewer, post, authorState) && authorState !== 'limited' && !isHiddenFromVisitor(viewer, post)

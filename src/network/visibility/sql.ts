@@ -1,5 +1,6 @@
 import { live } from '../model/sql/live-schema.ts';
 import { blocksDomainOf, isBlocked, isMutedOrBlocked, isInactive, isLimited, type UserSql, doesFollow } from './accounts-sql.ts';
+import { byAudience, hasCustomAudience } from '../model/values/audience.ts';
 
 // Post visibility in SQL. policy.ts explains the rules, and has the same functions in the same order.
 //
@@ -23,7 +24,7 @@ export function isWithheld(viewer: string, author: UserSql): string {
 export function isInAudience(viewer: UserSql, post: string): string {
   return `(not ${isHiddenFromVisitor(viewer, post)} and (${isInBaseAudience(viewer, post)}
     or exists (select from ${live}.mentions named join ${live}.users reader using (handle)
-      where named.post_id = ${post}.id and not ${post}.in_channel and reader.id = ${viewer} offset 0)))`;
+      where named.post_id = ${post}.id and not ${hasCustomAudience(post)} and reader.id = ${viewer} offset 0)))`;
 }
 
 export function isHiddenFromVisitor(viewer: string, post: string): string {
@@ -32,9 +33,13 @@ export function isHiddenFromVisitor(viewer: string, post: string): string {
 }
 
 export function isInBaseAudience(viewer: UserSql, post: string): string {
-  return `(case when not ${post}.closed or ${viewer} = ${post}.author_id then true when ${post}.in_channel then ${canReadChannel(viewer, post)}
-    else coalesce(${viewer} = ${post}.parent_author_id, false)
-      or exists (select from ${live}.follows reads where reads.follower = ${viewer} and reads.followee = ${post}.author_id offset 0) end)`;
+  const isReader = byAudience(post, {
+    everyone: 'true',
+    followers: `coalesce(${viewer} = ${post}.parent_author_id, false)
+      or exists (select from ${live}.follows reads where reads.follower = ${viewer} and reads.followee = ${post}.author_id offset 0)`,
+    channel: canReadChannel(viewer, post),
+  });
+  return `(case when ${viewer} = ${post}.author_id then true else ${isReader} end)`;
 }
 
 /** For a post that is in a channel. */
@@ -50,6 +55,11 @@ export function canReadChannel(viewer: UserSql, post: string): string {
  */
 export function isShutOutOfChannel(viewer: UserSql, postId: string): string {
   return `exists (select from ${live}.posts inside where inside.id = ${postId} and inside.in_channel and not ${canReadChannel(viewer, 'inside')} offset 0)`;
+}
+
+/** `isInAudience` for a viewer who follows the post's author or channel. It spares each followers-only post a lookup of that follow. */
+export function isInAudienceAsFollower(viewer: UserSql, post = 'posts'): string {
+  return `(not ${hasCustomAudience(post)} or ${isInBaseAudience(viewer, post)})`;
 }
 
 // The rules for feeds read the row `posts`, and need `hiddenFrom(viewer)` in the statement's `with` clause.

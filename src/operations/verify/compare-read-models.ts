@@ -9,7 +9,7 @@ import type { Projection } from '../../projections/projection.ts';
 import { compareQueries } from './compare-queries.ts';
 import { compareSearch } from './compare-search.ts';
 import { compareTables, type Comparison } from './compare-tables.ts';
-import { checkFollowersOnlyPosts } from './followers-only-check.ts';
+import { checkRestrictedPosts } from './restricted-posts-check.ts';
 import { backgroundSettings, withRebuildConnection, type RebuildConnection } from './rebuild.ts';
 import type { Sample } from './sample.ts';
 
@@ -70,7 +70,7 @@ function compareSnapshot(projection: Projection, rebuilt: RebuildConnection, por
 export async function compareProjection(comparison: Comparison, projection: Projection, sample: Sample): Promise<void> {
   await compareTables(comparison, projection);
   await compareSearch(comparison, projection);
-  await checkFollowersOnlyPosts(comparison, projection);
+  await checkRestrictedPosts(comparison, projection);
   if (projection.name === 'network') await compareQueries(comparison, sample);
 }
 

@@ -1,10 +1,16 @@
+import type { RestrictedAudience } from '../../../src/network/model/values/audience.ts';
+
+/** How the steps name each restricted audience. `Scenario` turns the name into a post's details. */
+export const audienceSteps = { followers: 'followers-only', channel: 'in-channel' } as const satisfies Record<RestrictedAudience, string>;
+export type AudienceStep = 'public' | 'unlisted' | 'in-open-channel' | (typeof audienceSteps)[RestrictedAudience];
+
 export type Role = 'author' | 'viewer' | 'reposter' | 'other' | 'channel';
 
 /** One event. In a text, `@viewer` and `@other` stand for those users' handles. */
 export type Step =
   | `${Role} ${'follows' | 'unfollows' | 'accepts' | 'removes' | 'hides' | 'blocks' | 'unblocks' | 'mutes'} ${Role}`
   | `${Role} ${'registers' | 'locks' | 'is-limited' | 'is-suspended' | 'is-restored' | 'is-deleted' | 'reposts'}`
-  | `author ${'posts' | 'imports'} ${'public' | 'unlisted' | 'followers-only' | 'in-channel' | 'in-open-channel'}${'' | ` replying-to ${Role}`}${'' | `: ${string}`}`
+  | `author ${'posts' | 'imports'} ${AudienceStep}${'' | ` replying-to ${Role}`}${'' | `: ${string}`}`
   | `author edits: ${string}`
   | 'author deletes';
 

@@ -5,18 +5,18 @@ import { expect, test } from 'vitest';
 const exemptions = {
   'content/channels/queries.ts': 'the viewer’s own posts, and which pinned posts are gone',
   'content/edits/queries.ts': 'returns ids; the posts are then loaded for each viewer',
-  'content/remote-community-posts/queries.ts': 'lists only posts that are not followers-only, and its callers apply the viewer’s rules',
+  'content/remote-community-posts/queries.ts': 'lists only posts that are not restricted, and its callers apply the viewer’s rules',
   'content/interaction-policies/queries.ts': 'finds who must approve an interaction, and returns no post',
   'content/interaction-policies/rules.ts': 'conditions about posts that the caller has selected',
   'content/link-previews/queue.ts': 'finds the link to fetch, and shows nothing to a viewer',
   'content/polls/reported-totals.ts': 'deletes the totals of posts that are gone',
-  'content/posts/account-summary-queries.ts': 'the time of the last post that is not followers-only',
+  'content/posts/account-summary-queries.ts': 'the time of the last post that is not restricted',
   'content/posts/export.ts': 'the user’s own posts',
   'content/posts/position-queries.ts': 'converts between ids, positions and times, and returns no content',
   'content/posts/tagged-sql.ts': 'its callers supply the viewer’s rules',
   'content/threads/export.ts': 'the URLs of replies that the user has hidden',
   'federation/activities/documents/missing.ts': 'chooses the status for a post that the reader cannot see, and returns no content',
-  'federation/activities/documents/reply-policy.ts': 'ids and rules; it omits the mentions of a followers-only first post',
+  'federation/activities/documents/reply-policy.ts': 'ids and rules; it omits the mentions of a restricted first post',
   'federation/stores/expiry/queries.ts': 'finds posts to delete, and shows nothing to a viewer',
   'federation/activities/fetches/backfill/thread.ts': 'finds posts to fetch again from their own servers, and shows nothing to a viewer',
   'federation/activities/groups/feature.ts': 'deletes the groups of posts that are gone',
@@ -26,16 +26,15 @@ const exemptions = {
   'federation/delivery/outbox/enqueue.ts': 'compares the time of a post; each activity is then written for its own audience',
   'federation/delivery/outbox/interruptions.ts': 'finds the posts of an interruption, to withhold them',
   'federation/delivery/outbox/queue.ts': 'drops the deliveries of posts that were written during a suspension',
-  'federation/activities/posts/forwarding.ts': 'finds the local author of a parent, unless either post is followers-only',
+  'federation/activities/posts/forwarding.ts': 'finds the local author of a parent, unless either post is restricted',
   'federation/activities/posts/quote-approvals.ts': 'finds the authorization to verify, and shows nothing to a viewer',
   'federation/stores/purges/queries.ts': 'finds posts to delete, and shows an operator only their number',
   'federation/stores/remote-content/save-counts.ts': 'reads only the counts of a post',
-  'feeds/directory/queries.ts': 'sorts members by their last post that is not followers-only',
-  'feeds/notifications/new-posts.ts': 'the recipient follows the author',
+  'feeds/directory/queries.ts': 'sorts members by their last post that is not restricted',
   'feeds/search/queries.ts': 'only public posts are indexed',
   'feeds/search/search-hashtags.ts': 'only public posts have hashtag rows',
   'feeds/suggestions/queries.ts': 'public posts, and those that mention the viewer',
-  'feeds/timelines/fetched-posts.ts': 'the viewer follows the author, or a group has listed the post, which is then not followers-only',
+  'feeds/timelines/fetched-posts.ts': 'applies the home timeline’s rule, or a community has listed the post, which is then not restricted',
   'feeds/timelines/hydration/queries.ts': 'the cache applies policy.ts',
   'feeds/timelines/log/queries.ts': 'the index and subscriptions apply policy.ts',
   'feeds/timelines/memory/load.ts': 'pages from memory apply policy.ts',
@@ -51,7 +50,10 @@ test('SQL that reads posts checks their audience, or is listed with a reason', (
   const folder = new URL('../../../src/network/', import.meta.url);
   const unchecked = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => {
     const text = path.endsWith('.ts') ? readFileSync(new URL(path, folder), 'utf8') : '';
-    return /\}\.posts\b/.test(text) && !/\b(canViewPost|isMeantFor|isInAudience|isInBaseAudience|isListedFor|canReadChannel)\(/.test(text);
+    return (
+      /\}\.posts\b/.test(text) &&
+      !/\b(canViewPost|isMeantFor|isInAudience|isInAudienceAsFollower|isInBaseAudience|isListedFor|canReadChannel)\(/.test(text)
+    );
   });
   expect(unchecked.toSorted()).toEqual(Object.keys(exemptions).toSorted());
 });

@@ -5,7 +5,7 @@ import { type PostDetails, inChannel } from '../../../src/network/content/posts/
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { extractEntities } from '../../../src/text/entities.ts';
 import { handleOf, postIdOf, type Writer } from '../../integration/projections/writer.ts';
-import type { Case, Role, Step } from './cases.ts';
+import type { AudienceStep, Case, Role, Step } from './cases.ts';
 import { deriveChannelId } from '../../../src/network/model/values/channel.ts';
 
 const roles: readonly Role[] = ['author', 'viewer', 'reposter', 'other'];
@@ -54,7 +54,7 @@ export class Scenario {
   #eventOf(verb: string, [object, , repliedTo]: readonly string[], text: string): DomainEvent {
     const { postId, authorId } = this;
     if (verb === 'posts' || verb === 'imports') {
-      this.#content = { text, ...(object !== 'public' && { details: this.#audienceOf(object) }) };
+      this.#content = { text, ...(object !== 'public' && { details: this.#audienceOf(object as Exclude<AudienceStep, 'public'>) }) };
       const inReplyTo = repliedTo && { postId: postIdOf(this.#numberOf(repliedTo)), authorId: this.#idOf(repliedTo) };
       return { type: 'PostCreated', postId, ...this.#content, ...(inReplyTo && { inReplyTo }), ...(verb === 'imports' && { history: {} }) };
     }
@@ -84,10 +84,14 @@ export class Scenario {
     return events[verb]!;
   }
 
-  #audienceOf(name: string | undefined): PostDetails {
-    if (name === 'in-channel') return inChannel({ id: this.channelId });
-    if (name === 'in-open-channel') return inChannel({ id: this.channelId, open: true });
-    return { visibility: name === 'unlisted' ? name : 'followers' };
+  #audienceOf(name: Exclude<AudienceStep, 'public'>): PostDetails {
+    const details: Record<typeof name, PostDetails> = {
+      unlisted: { visibility: 'unlisted' },
+      'followers-only': { visibility: 'followers' },
+      'in-channel': inChannel({ id: this.channelId }),
+      'in-open-channel': inChannel({ id: this.channelId, open: true }),
+    };
+    return details[name];
   }
 
   #numberOf(role: string | undefined): number {

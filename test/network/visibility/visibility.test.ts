@@ -13,7 +13,7 @@ import { createMetrics } from '../../../src/platform/metrics.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { usePostgres, type Projected } from '../../integration/projections/setup.ts';
 import { createWriter, startTime } from '../../integration/projections/writer.ts';
-import { cases, type Surface } from './cases.ts';
+import { audienceSteps, cases, type Surface } from './cases.ts';
 import { subscribe, visibleInMemory, visibleInSql } from './read-paths.ts';
 import { Scenario } from './scenario.ts';
 
@@ -49,6 +49,11 @@ test.each(Object.entries(cases))('%s', (name, { steps, visible, live }) => {
     subscriptionWithoutIndex: live ?? inTimelines,
     resumedSubscription: inTimelines,
   });
+});
+
+test.each(Object.values(audienceSteps))('the cases for %s posts include a reader and an outsider', (audience) => {
+  const own = Object.values(cases).filter(({ steps, as }) => !as && steps.some((step) => step.startsWith(`author posts ${audience}`)));
+  expect(new Set(own.map(({ visible }) => visible.includes('link')))).toEqual(new Set([true, false]));
 });
 
 async function observeWhileRunning(projected: Projected): Promise<void> {

@@ -104,7 +104,7 @@ async function edit(call: Call) {
   };
   const policy = parseQuotePolicy(params);
   const { isLate } = await completeWrite(context, editPost(context, input));
-  if (post.followersOnly) await settleRedraft(context, post.id);
+  if (post.restrictedTo) await settleRedraft(context, post.id);
   if (policy && policy !== quotePolicyOf(post)) await changeQuotePolicy(post, policy, context);
   const { text, contentWarning } = content;
   return toPostStatus(isLate ? { ...post, text, contentWarning } : orNotFound(await context.loaders.posts.load(post.id)), context);
@@ -120,8 +120,8 @@ async function setInteractionPolicy(call: Call) {
 }
 
 /** Like Mastodon, this ignores the policy that an app sends for a followers-only post. */
-async function changeQuotePolicy({ id, followersOnly }: PostRow, policy: QuotePolicy, context: Context): Promise<void> {
-  if (!followersOnly) await completeWrite(context, setQuotePolicy(context, { id, policy }));
+async function changeQuotePolicy({ id, restrictedTo }: PostRow, policy: QuotePolicy, context: Context): Promise<void> {
+  if (!restrictedTo) await completeWrite(context, setQuotePolicy(context, { id, policy }));
 }
 
 function parseContent(params: Params) {
@@ -146,7 +146,7 @@ function parsePoll(params: Params) {
 /** Returns null to let `createPost` choose the default. */
 async function resolveVisibility(requested: string | undefined, parent: PostRow | undefined, context: Context) {
   if (requested !== undefined && !visibilities.has(requested)) throw invalid('"visibility" must be public, unlisted, private or direct.');
-  if (requested !== undefined || parent?.followersOnly) return visibilities.get(requested) ?? null;
+  if (requested !== undefined || parent?.restrictedTo) return visibilities.get(requested) ?? null;
   const { privacy } = await getPostingDefaults(context, { exact: true });
   return privacy === 'public' ? null : visibilities.get(privacy)!;
 }

@@ -1,5 +1,5 @@
 import type { CreatePostInput } from '../../../network/content/posts/service/create.ts';
-import { isPublicOrUnlisted } from '../../../network/content/posts/details.ts';
+import { restrictionOf } from '../../../network/content/posts/details.ts';
 import type { ScheduledPost } from '../../../network/content/scheduled-posts/queries.ts';
 import {
   cancelScheduledPost,
@@ -41,7 +41,7 @@ async function reschedule(call: Call): Promise<object> {
 
 async function cancel(call: Call): Promise<object> {
   const { id, text, details } = await requireScheduled(call);
-  await beforeRedraft({ ...details, id, text, followersOnly: !isPublicOrUnlisted(details) }, call.context);
+  await beforeRedraft({ ...details, id, text, restrictedTo: restrictionOf(details) }, call.context);
   await completeWrite(call.context, cancelScheduledPost(call.context, { id }));
   return {};
 }

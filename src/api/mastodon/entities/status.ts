@@ -54,7 +54,7 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     toCard(post, context),
     post.channel && loadChannel(context, post.channel.id),
   ]);
-  const isQuotable = post.quotePolicy ? await canQuote(context, post) : !post.followersOnly;
+  const isQuotable = post.quotePolicy ? await canQuote(context, post) : !post.restrictedTo;
   const viewerState = viewerId && summary;
   const id = context.services.numericIds.format(post.position);
   const mentions = mentioned.length === 0 ? [] : await toMentions(mentioned, context);

@@ -16,7 +16,7 @@ export async function toStreamedStatus(post: PostRow, context: Context): Promise
   const differsByViewer =
     post.entry?.repostedBy ||
     post.inReplyTo ||
-    post.followersOnly ||
+    post.restrictedTo ||
     post.quotedId ||
     post.poll ||
     post.mentions?.length ||

@@ -68,7 +68,7 @@ export const resolvers = {
     channel: ({ details: { channel } }, _, context) => channel && loadChannel(context, channel.id),
   },
   Evidence: {
-    channel: ({ inChannel }, _, context) => inChannel && loadChannel(context, inChannel.id),
+    channel: ({ channel }, _, context) => channel && loadChannel(context, channel.id),
   },
   EvidenceChannel: {
     url: ({ id }, _, { clientInfo }) => channelUrl(clientInfo.publicUrl, id),

@@ -29,7 +29,7 @@ function importedVersion({ text, contentWarning, sensitive, language, poll, data
 
 /** Someone who can see a followers-only post only because it mentions them may read it from the version that added the mention. */
 async function countReadableVersions(post: PostRow, { services, viewerId }: Context): Promise<number> {
-  if (!post.followersOnly) return Infinity;
+  if (!post.restrictedTo) return Infinity;
   const [found] = await services.database.query<{ readsAll: boolean | null; sinceMention: number }>({
     name: 'readable versions',
     text: `select ${isInBaseAudience('$2', 'posts')} or mentions.place = posts.place as "readsAll",

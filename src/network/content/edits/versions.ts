@@ -71,14 +71,14 @@ export interface PostVersion extends Omit<Version, 'sensitive' | 'media'> {
 /** Omits the images that the `current` post no longer has, because their files are no longer served. */
 export function toPostVersion(
   { media = [], sensitive, ...version }: Version,
-  current: Pick<PostRow, 'media' | 'followersOnly'>,
+  current: Pick<PostRow, 'media' | 'restrictedTo'>,
 ): PostVersion {
   const remaining = media.filter(({ id }) => current.media?.some((each) => each.id === id));
   return {
     ...version,
     sensitive: sensitive ?? false,
     pollOptions: version.poll?.options ?? [],
-    media: remaining.map((image) => ({ ...image, signed: current.followersOnly })),
+    media: remaining.map((image) => ({ ...image, signed: current.restrictedTo && true })),
     removedMediaCount: media.length - remaining.length,
   };
 }

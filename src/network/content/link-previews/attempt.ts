@@ -77,10 +77,14 @@ async function attach(
   post: WaitingPost,
   preview: LinkPreview,
 ): Promise<AttemptResult> {
-  const { version, followersOnly } = post;
+  const { version, isRestricted } = post;
   if (preview.image) await images.uploads.claim(userId, preview.image.id);
   const options = { commandId: `preview-${postId}-${version}` as CommandId, clientChose: false };
-  const { reply } = await commands.send(userId, { type: 'AttachLinkPreview', postId, version, followersOnly, preview }, options);
+  const { reply } = await commands.send(
+    userId,
+    { type: 'AttachLinkPreview', postId, version, followersOnly: isRestricted, preview },
+    options,
+  );
   if (reply.outcome === 'rejected' && preview.image) await images.uploads.discard(preview.image.id);
   const isDecided = reply.outcome === 'accepted' || reply.outcome === 'rejected';
   // Attempts are limited, because each one stores another image.

@@ -13,10 +13,10 @@ const attachLinkPreview = defineCommand('AttachLinkPreview', {
   // A retry may have fetched the page again.
   fingerprint: ['postId', 'version'],
   conflictKey: ({ postId }) => postId,
-  decide({ postId, version, followersOnly, preview }, state: PostsState & EditsState) {
+  decide({ postId, version, followersOnly: isRestricted, preview }, state: PostsState & EditsState) {
     if (!state.posts?.has(postId)) return reject('post-not-found');
     if (version !== (state.editCounts?.[postId] ?? 0) || state.postsWithoutPreview?.has(postId)) return reject('edited-meanwhile');
-    return accept({ type: 'LinkPreviewAttached', postId, version, followersOnly, preview });
+    return accept({ type: 'LinkPreviewAttached', postId, version, followersOnly: isRestricted, preview });
   },
 });
 

@@ -26,7 +26,7 @@ export const linkPreviewEvents = {
       postId: field.id(parsePostId),
       /** The number of edits before this version. */
       version: field.matching((value): value is number => Number.isInteger(value)),
-      /** Repeated from the post, because it decides who may download the image. */
+      /** True for every restricted post, despite its stored name. It decides who may download the image. */
       followersOnly: field.boolean,
       preview: field.matching(isLinkPreview).personal(),
     },

@@ -18,7 +18,7 @@ export interface PreviewJob {
 export interface WaitingPost {
   readonly text: string;
   readonly version: number;
-  readonly followersOnly: boolean;
+  readonly isRestricted: boolean;
 }
 
 export const previewQueue: QueueDefinition = {
@@ -56,7 +56,7 @@ export async function findWaitingPost(
 ): Promise<WaitingPost | undefined> {
   const [post] = await db.query<WaitingPost>({
     name: 'post-without-preview',
-    text: `select text, coalesce(edit_count, 0) as version, closed as "followersOnly" from ${live}.posts
+    text: `select text, coalesce(edit_count, 0) as version, closed as "isRestricted" from ${live}.posts
       where id = $1 and link_preview is null and media is null and not ${isInactive('posts.author_id')}
         and not exists (select from ${live}.removed_previews removed where (removed.author_id, post_id) = (posts.author_id, $1))
         and not exists (select from ${live}.post_edits where post_id = $1 and place > $2)`,

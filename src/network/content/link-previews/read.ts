@@ -12,8 +12,8 @@ export interface ShownPreview extends LinkPreview {
   readonly image?: Attachment;
 }
 
-export function previewOf({ linkPreview, followersOnly }: PostRow): ShownPreview | undefined {
-  return followersOnly && linkPreview?.image ? { ...linkPreview, image: { ...linkPreview.image, signed: true } } : linkPreview;
+export function previewOf({ linkPreview, restrictedTo }: PostRow): ShownPreview | undefined {
+  return restrictedTo && linkPreview?.image ? { ...linkPreview, image: { ...linkPreview.image, signed: true } } : linkPreview;
 }
 
 /** Reads from the log, so it also finds the previews of former versions and deleted posts. This checks no permissions. */

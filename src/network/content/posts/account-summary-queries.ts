@@ -2,6 +2,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import { sharedStatement } from '../../model/sql/shared-statement.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import type { AccountSummary } from '../../model/rows/summaries.ts';
+import { isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 /**
  * `posted_at` ignores followers-only posts. The scan is limited to this many recent posts, because a private account may have thousands of
@@ -18,7 +19,7 @@ export const readAccountSummaries = sharedStatement<AccountSummary, 'ids'>(
     not ${hasChosen('wanted.id', 'notSuggested')} as discoverable,
     ${hasChosen('wanted.id', 'indexable')} as indexable,
     (select max(created_at)::float8 from (
-      (select created_at, closed from ${live}.posts where author_id = wanted.id and not in_channel and not history order by place desc limit ${lastPostsMax})
+      (select created_at, closed from ${live}.posts where author_id = wanted.id and ${isOnAuthorsTimeline} order by place desc limit ${lastPostsMax})
       union all
       (select created_at, closed from ${live}.posts where author_id = wanted.id and history order by created_at desc limit ${lastPostsMax})
     ) recent where not closed) as posted_at

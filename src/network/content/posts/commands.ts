@@ -25,6 +25,7 @@ import { importedTextRejection, postTextRejection } from './text-rules.ts';
 import { isQuotePolicy, isQuoteRestriction, type QuoteRestriction } from '../../model/values/quote-policy.ts';
 import { isPostChannel } from '../../model/values/channel.ts';
 import { areValidTopics } from './topics.ts';
+import { isRestrictedAudience } from '../../model/values/audience.ts';
 
 /** The longest language tag that BCP 47 asks implementations to support. */
 const languageLengthMax = 35;
@@ -57,7 +58,7 @@ export const postFields = {
   channel: field.matching(isPostChannel).optional(),
   /** Overrides the author's default. */
   quotePolicy: field.matching(isQuotePolicy).orElse('nobody').optional(),
-  /** The quoted post or the channel is unavailable, so only a retry is accepted. */
+  /** The quoted post or the channel is unavailable, so only a retry is accepted. Nodes of earlier releases know it by this name. */
   quotesNothing: field.flag,
   /** The product's rule did not accept the post, so only a retry is accepted. */
   refused: field.flag,
@@ -123,7 +124,7 @@ function decidePost(
     closed,
     channel,
     quotePolicy,
-    quotesNothing,
+    quotesNothing: isTargetUnavailable,
     refused,
     holdsQuote,
     lengthMax,
@@ -131,7 +132,7 @@ function decidePost(
   state: PostingState,
   history?: PostHistory,
 ): Decision<(typeof rejections)[number]> {
-  if (quotesNothing) return reject('post-not-found');
+  if (isTargetUnavailable) return reject('post-not-found');
   const withAudience = detailsWithAudience({ details: requestedDetails, channel, closed: closed ?? state.locked });
   const policy = quotePolicy ?? requestedDetails?.quotePolicy ?? state.defaultQuotePolicy;
   const details = isQuoteRestriction(policy) && isPublicOrUnlisted(withAudience) ? { ...withAudience, quotePolicy: policy } : withAudience;
@@ -197,8 +198,8 @@ export function parseDetails(details: unknown): PostDetails | undefined {
 
 /** Rejects a visibility that this version does not implement, because ignoring it could make a restricted post public. */
 function isSupported(details: PostDetails): boolean {
-  if (details.channel) return details.visibility === 'channel';
-  return isPublicOrUnlisted(details) || details.visibility === 'followers';
+  if ((details.channel !== undefined) !== (details.visibility === 'channel')) return false;
+  return isPublicOrUnlisted(details) || isRestrictedAudience(details.visibility);
 }
 
 const handlers: EventHandlers<PostsState> = {

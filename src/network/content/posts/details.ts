@@ -9,6 +9,8 @@ import { isQuoteRestriction, type QuoteRestriction } from '../../model/values/qu
 import { extractEntities } from '../../../text/entities.ts';
 import { isRemoteOrigin, type RemoteContent } from '../../model/values/remote.ts';
 import { type PostChannel, isPostChannel } from '../../model/values/channel.ts';
+import { isCustomAudience, isRestrictedAudience, type CustomAudience, type RestrictedAudience } from '../../model/values/audience.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 
 /** The optional parts of a post. A field is absent if it has its default value. */
 export interface PostDetails {
@@ -16,15 +18,15 @@ export interface PostDetails {
   readonly sensitive?: true;
   /** BCP 47. */
   readonly language?: string;
-  /** Use `isPublic` or `isPublicOrUnlisted`, which treat an unknown value as followers-only. */
-  readonly visibility?: 'unlisted' | 'followers' | 'channel';
+  /** Use `isPublic`, `isPublicOrUnlisted` or `restrictionOf`, which treat an unknown value as followers-only. */
+  readonly visibility?: 'unlisted' | RestrictedAudience;
   /** Present if `visibility` is `channel`. Code that ignores it keeps such a post private, even in an open channel. */
   readonly channel?: PostChannel;
   /** Tags that only the product's server can set. */
   readonly topics?: readonly string[];
   readonly media?: readonly Image[];
   readonly quote?: { readonly postId: PostId; readonly authorId: UserId };
-  /** Absent if everyone can quote the post, and for a followers-only post. */
+  /** Absent if everyone can quote the post, and for a restricted post. */
   readonly quotePolicy?: QuoteRestriction;
   readonly poll?: Poll;
   readonly data?: DataJson;
@@ -41,8 +43,19 @@ export interface PostDetails {
 
 /** Whether the post appears in the public timeline, hashtag timelines, search and trackers. */
 export const isPublic = (details: PostDetails | undefined): boolean => details?.visibility === undefined;
-/** Whether everyone may read the post. Otherwise it is followers-only. */
+/** Whether the audience is everyone. Otherwise the post is restricted. */
 export const isPublicOrUnlisted = (details: PostDetails | undefined): boolean => isPublic(details) || details?.visibility === 'unlisted';
+
+/** The value of `PostRow.restrictedTo`. */
+export function restrictionOf(details: PostDetails | undefined): RestrictedAudience | undefined {
+  if (isPublicOrUnlisted(details)) return undefined;
+  return isRestrictedAudience(details?.visibility) ? details.visibility : 'followers';
+}
+
+/** The details that state a post's audience. Each new version repeats them. */
+export function audienceDetailsOf({ restrictedTo, unlisted, channel }: PostRow): PostDetails {
+  return { ...(unlisted && { visibility: restrictedTo ?? 'unlisted' }), ...(channel && { channel }) };
+}
 
 /** The details that put a post into a channel. */
 export const inChannel = (channel: PostChannel): PostDetails => ({ visibility: 'channel', channel });
@@ -53,12 +66,17 @@ export const ownerOf = (details: PostDetails | undefined, author: UserId): UserI
 /** Channels and topics need event generation 6. */
 export const hasChannelOrTopics = (details: PostDetails | undefined): boolean => (details?.channel ?? details?.topics) !== undefined;
 
-/** For the product's own code, which could show a `FOLLOWERS` post to the author's followers. It treats an unknown value as private. */
-export function audienceNameOf(details: PostDetails | undefined): ReturnType<typeof visibilityNameOf> | 'CHANNEL' {
-  return details?.channel ? 'CHANNEL' : visibilityNameOf(details);
+const customAudienceNames = { channel: 'CHANNEL' } as const satisfies Record<CustomAudience, string>;
+
+/** For the product's own code, which could show a `FOLLOWERS` post to the author's followers. */
+export function audienceNameOf(
+  details: PostDetails | undefined,
+): ReturnType<typeof visibilityNameOf> | (typeof customAudienceNames)[CustomAudience] {
+  const audience = restrictionOf(details);
+  return isCustomAudience(audience) ? customAudienceNames[audience] : visibilityNameOf(details);
 }
 
-/** Returns the name that clients know for a stored visibility. */
+/** Returns the nearest visibility that clients know. It only labels a post: never derive an audience from it. */
 export function visibilityNameOf(details: PostDetails | undefined): 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' {
   return isPublic(details) ? 'PUBLIC' : isPublicOrUnlisted(details) || details?.channel?.open ? 'UNLISTED' : 'FOLLOWERS';
 }

@@ -18,6 +18,8 @@ import { toImageObject, renderImage } from '../../model/export/images.ts';
 import { visiblePosts, otherColumns, selectActions, exportedPostUrl, targetPostUrl, type ExportedAction } from './export-links.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { channelUrl } from '../../model/values/channel.ts';
+import { authorIndexParts } from './tables.ts';
+import { hasCustomAudience, restrictedToSql, type RestrictedAudience } from '../../model/values/audience.ts';
 
 interface Post extends ExportedAction {
   readonly id: PostId;
@@ -27,7 +29,7 @@ interface Post extends ExportedAction {
   readonly sensitive: boolean;
   readonly language: string | null;
   readonly unlisted: boolean;
-  readonly closed: boolean;
+  readonly restricted_to: RestrictedAudience | null;
   readonly channel_id: UserId | null;
   readonly topics: string | null;
   readonly media: Image[] | null;
@@ -41,16 +43,14 @@ interface Post extends ExportedAction {
   readonly quoted: [handle: string, place: string] | null;
 }
 
-/** The index by author lists history and channels separately. `$2` is the position below which `readBatches` continues. */
+/** `$2` is the position below which `readBatches` continues. */
 const ownRows = mergeByPlace(
-  ['not in_channel and history', 'not in_channel and not history', 'in_channel and not history'].map(
-    (part) => `select * from ${live}.posts where author_id = $1 and ${part} and place < $2`,
-  ),
+  authorIndexParts.map((part) => `select * from ${live}.posts where author_id = $1 and ${part} and place < $2`),
   'desc',
 );
 
 const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
-    post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json, post.data, post.migrated_id,
+    post.text, post.content_warning, post.sensitive, post.language, post.unlisted, ${restrictedToSql('post')} as restricted_to, post.media::json, post.data, post.migrated_id,
     post.channel_id, post.topics, post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallySql('post.id', '$1')} end as tally,
     post.in_reply_to is not null or post.parent_unavailable as is_reply, post.quote_policy,
     (select rule from ${live}.answer_rules rules where thread_id = post.id order by rules.place desc limit 1) as reply_rule,
@@ -64,14 +64,14 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   const dates = createDateFormat(source);
   yield* renderPages(source, 'posts', source.t('posts.title'), readPosts(source), (post) => renderPost(source, post, dates));
   async function* activities(): AsyncGenerator<(Post | ExportedAction)[]> {
-    yield* readPosts(source, 'not post.in_channel');
+    yield* readPosts(source, `not ${hasCustomAudience('post')}`);
     yield* readBatches<ExportedAction>(source, selectActions('reposts'));
   }
   yield toCollectionFile('outbox.json', activities(), (entry) => toActivity(source, entry));
-  // No importer reads this file. In the outbox, a post from a channel would be published to the user's followers.
-  const text = `select from ${live}.posts where author_id = $1 and in_channel limit 1`;
+  // No importer reads this file. In the outbox, a post with a custom audience would be published to the user's followers.
+  const text = `select from ${live}.posts where author_id = $1 and ${hasCustomAudience('posts')} limit 1`;
   if ((await source.database.query({ text, values: [source.user.id] })).length > 0)
-    yield toCollectionFile('channel_posts.json', readPosts(source, 'post.in_channel'), (entry) => toActivity(source, entry));
+    yield toCollectionFile('channel_posts.json', readPosts(source, hasCustomAudience('post')), (entry) => toActivity(source, entry));
 }
 
 export async function* images(source: ExportSource): AsyncGenerator<Image> {
@@ -90,7 +90,7 @@ function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat
   return [
     html`<a href="${exportedPostUrl(source, source.user.handle, post.place)}">${dates.format(post.time)}</a>`,
     post.channel_id && html` · <a href="${channelUrl(source.publicUrl, post.channel_id)}">${source.t('export.inChannel')}</a>`,
-    post.closed && !post.channel_id ? ` · ${source.t('posts.followersOnly')}` : null,
+    post.restricted_to === 'followers' ? ` · ${source.t('posts.followersOnly')}` : null,
     parentUrl && html` · <a href="${parentUrl}">${source.t('export.replyTo', { handle: post.other_handle! })}</a>`,
     post.content_warning && html`<p dir="auto"><strong>${post.content_warning}</strong></p>`,
     html`<p dir="auto">${linkedText(post.text, source.publicUrl)}</p>`,
@@ -114,10 +114,10 @@ function toActivity(source: ExportSource, entry: Post | ExportedAction): object 
   const followers = `${actor}/followers`;
   const audience =
     'unlisted' in entry && entry.unlisted
-      ? { to: [followers], cc: entry.closed ? [] : [publicAudience] }
+      ? { to: [followers], cc: entry.restricted_to ? [] : [publicAudience] }
       : { to: [publicAudience], cc: [followers] };
   // Other software takes the public address literally. So a post for all members is addressed to followers, with its audience recorded beside.
-  const isForMembers = source.isClosedSite && !('closed' in entry && entry.closed);
+  const isForMembers = source.isClosedSite && !('restricted_to' in entry && entry.restricted_to);
   const channel = 'channel_id' in entry && entry.channel_id && channelUrl(publicUrl, entry.channel_id);
   const narrower = channel || (isForMembers && followers);
   const sent = { published: new Date(entry.time).toISOString(), ...(narrower ? { to: [narrower], cc: [] } : audience) };

@@ -2,7 +2,7 @@ import type { PostCreated } from './events.ts';
 import type { Position } from '../../../events/position.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
-import { isPublicOrUnlisted, isPublic } from './details.ts';
+import { isPublic, restrictionOf } from './details.ts';
 import type { Complete } from '../../model/sql/selection.ts';
 import { editedElsewhereAt } from './history.ts';
 
@@ -17,6 +17,7 @@ export function toNewPostRow(
   time: number,
 ): PostRow {
   const editedAt = editedElsewhereAt({ details }, time);
+  const restrictedTo = restrictionOf(details);
   const row = {
     id: postId,
     text,
@@ -32,7 +33,7 @@ export function toNewPostRow(
     replyCount: 0,
     repostCount: 0,
     likeCount: 0,
-    ...(!isPublicOrUnlisted(details) && { followersOnly: true }),
+    ...(restrictedTo && { restrictedTo }),
     ...(details?.channel && { channel: details.channel }),
     ...(details?.topics && { topics: details.topics }),
     ...(details?.media && { media: details.media }),

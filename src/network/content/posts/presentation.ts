@@ -13,10 +13,11 @@ export function displayTextOf({ text, data, media }: Pick<PostRow, 'text' | 'dat
   return data && !media?.length && text.trim() === '' ? t('posts.dataOnly') : text;
 }
 
-export function visibilityOf({ followersOnly, unlisted, channel }: PostRow): PostVisibility {
-  return followersOnly && !channel?.open ? 'FOLLOWERS' : unlisted ? 'UNLISTED' : 'PUBLIC';
+/** Like `visibilityNameOf`, it only labels a post. */
+export function visibilityOf({ restrictedTo, unlisted, channel }: PostRow): PostVisibility {
+  return restrictedTo && !channel?.open ? 'FOLLOWERS' : unlisted ? 'UNLISTED' : 'PUBLIC';
 }
 
-export function attachmentsOf({ media = [], followersOnly }: PostRow): readonly Attachment[] {
-  return followersOnly ? media.map((image) => ({ ...image, signed: true })) : media;
+export function attachmentsOf({ media = [], restrictedTo }: PostRow): readonly Attachment[] {
+  return restrictedTo ? media.map((image) => ({ ...image, signed: true })) : media;
 }

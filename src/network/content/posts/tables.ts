@@ -10,6 +10,7 @@ import { changedHandles } from '../edits/events.ts';
 import { isRemoteImage, uploadsAmong } from '../../model/values/image.ts';
 import { tagKeysOf } from '../../../text/tags.ts';
 import { publicTagsOf } from './parts.ts';
+import { isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 /** An SQL condition on a row of `posts`. */
 export const hasMedia = `media <> '[]'`;
@@ -17,6 +18,10 @@ export const hasMedia = `media <> '[]'`;
 function toTagColumns({ text, details }: Pick<PostContent, 'text' | 'details'>) {
   return { tag_keys: tagKeysOf(text, details?.topics).join(' ') || null, topics: details?.topics?.join(' ') ?? null };
 }
+
+/** For work on all posts of an author, whoever may read them. The index by author has this order, and so falls into these parts. */
+export const authorIndexOrder = 'in_channel, history, place';
+export const authorIndexParts = ['not in_channel and history', isOnAuthorsTimeline, 'in_channel and not history'] as const;
 
 /** The current version of every post that has not been deleted. */
 export const posts = readModelTable({
@@ -34,9 +39,9 @@ export const posts = readModelTable({
     content_warning: 'text',
     sensitive: 'boolean not null',
     language: 'text',
-    // Also true for followers-only posts.
+    // Also true for every restricted post.
     unlisted: 'boolean not null',
-    // True for followers-only posts and in channels. Use `canViewPost` to check access.
+    // The post is restricted: see `PostRow.restrictedTo`. Use `canViewPost` to check access.
     closed: 'boolean not null',
     // Imported from a personal archive: see `PostHistory`.
     history: 'boolean not null',
@@ -74,21 +79,20 @@ export const posts = readModelTable({
   uniqueIndexes: { posts_by_place: '(place)' },
   indexes: {
     // These two indexes set history and channels apart. Otherwise a timeline query would have to skip over such posts row by row.
-    posts_by_author: '(author_id, in_channel, history, place)',
-    regular_posts_by_place: '(place) where not history and not in_channel and remote is null',
+    posts_by_author: `(author_id, ${authorIndexOrder})`,
+    regular_posts_by_place: `(place) where ${isOnAuthorsTimeline} and remote is null`,
     remote_posts_by_place: '(place) where remote is not null',
     history_by_author: '(author_id, created_at, place) where history',
     // Lists a profile without skipping over its replies to other users.
-    profile_posts_by_author:
-      '(author_id, place) where not history and not in_channel and (in_reply_to is null or parent_author_id = author_id)',
+    profile_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and (in_reply_to is null or parent_author_id = author_id)`,
     posts_by_channel: '(channel_id, place) where in_channel',
     threads_by_channel: '(channel_id, place) where in_channel and in_reply_to is null',
     posts_by_migrated_id: '(migrated_id) where migrated_id is not null',
     // For filtered timelines. A post without media and hashtags enters none of these.
-    tagged_posts_by_author: '(author_id, place) where not history and not in_channel and tag_keys is not null',
-    media_posts_by_author: `(author_id, place) where not history and not in_channel and ${hasMedia}`,
+    tagged_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and tag_keys is not null`,
+    media_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and ${hasMedia}`,
     media_history_by_author: `(author_id, created_at, place) where history and ${hasMedia}`,
-    local_media_posts_by_place: `(place) where not history and not in_channel and remote is null and ${hasMedia}`,
+    local_media_posts_by_place: `(place) where ${isOnAuthorsTimeline} and remote is null and ${hasMedia}`,
     remote_media_posts_by_place: `(place) where not history and remote is not null and ${hasMedia}`,
   },
   addedBy: {
@@ -206,9 +210,9 @@ export const imageUses = readModelTable({
     PostEdited: toImageRows,
     PostScheduled: ({ scheduleId, details }, { user }) =>
       details?.media?.map(({ id }) => ({ id, ended: null, owner: user, shown_by: scheduleId, purpose: 'scheduled', open: false })) ?? [],
-    LinkPreviewAttached: ({ postId, preview: { image }, followersOnly }, { user }) =>
+    LinkPreviewAttached: ({ postId, preview: { image }, followersOnly: isRestricted }, { user }) =>
       image && !isRemoteImage(image)
-        ? { id: image.id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: !followersOnly }
+        ? { id: image.id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: !isRestricted }
         : [],
     ProfileChanged: (event, { user }) =>
       profileImageKinds.flatMap((purpose) =>

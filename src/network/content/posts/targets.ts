@@ -15,6 +15,7 @@ import { checkMembership, checkReader, findChannelToPostIn } from '../channels/s
 import type { PostOptions } from './input.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
+import type { RestrictedAudience } from '../../model/values/audience.ts';
 
 /** A post that a new post replies to or quotes. It has no fields if the new post does neither. */
 interface Target<Reference> {
@@ -29,7 +30,7 @@ interface Target<Reference> {
 interface ReplyTarget extends Target<CreatePost['inReplyTo']> {
   /** The other participants of the thread to notify, if there are any. */
   readonly addressees?: readonly UserId[];
-  readonly followersOnly?: true | undefined;
+  readonly restrictedTo?: RestrictedAudience | undefined;
   readonly channel?: PostChannel | undefined;
 }
 
@@ -64,7 +65,7 @@ export async function resolveReplyTarget(
   return {
     ok: true,
     reference: { postId, authorId: parent.author.id },
-    followersOnly: parent.followersOnly,
+    restrictedTo: parent.restrictedTo,
     channel: parent.channel,
     ...(addressees.length > 0 && { addressees }),
   };
@@ -92,7 +93,7 @@ export async function checkReaction(context: Context, post: PostRow, field: stri
   return (await checkReach(context, post.author, field)) ?? checkReader(context, post, field);
 }
 
-/** The reason why a post that is `followersOnly` cannot be reposted or quoted. */
+/** The reason why a restricted post cannot be reposted or quoted. */
 export function failToShare({ channel }: PostRow, field: string): Failure {
   return { ok: false, error: { code: 'post-closed', field: [field], ...(channel && { message: serverMessage('error.postInChannel') }) } };
 }
@@ -107,7 +108,7 @@ export async function resolveQuoteTarget(context: Context, id: string | null | u
   // The command requires an author id. The viewer's id is a placeholder that is never recorded.
   if (post === null)
     return { ok: true, reference: { postId, authorId: viewerOf(context) }, failureUnlessRetry: fail('post-not-found', 'quote') };
-  if (post.followersOnly) return failToShare(post, 'quote');
+  if (post.restrictedTo) return failToShare(post, 'quote');
   const unreachable = await checkReach(context, post.author, 'quote');
   if (unreachable) return unreachable;
   const isAllowed = await canQuote(context, post, { exact: true });

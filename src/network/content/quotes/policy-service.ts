@@ -20,7 +20,7 @@ export async function setQuotePolicy(context: Context, { id, policy, commandId }
   const post = await findPost(id, context);
   if (!post) return fail('post-not-found', 'id');
   if (post.author.id !== viewerId) return fail('not-the-author', 'id');
-  if (post.followersOnly) return failToShare(post, 'id');
+  if (post.restrictedTo) return failToShare(post, 'id');
   return toResult(await sendCommand(context, { type: 'SetQuotePolicy', postId: post.id, policy }, commandId), 'id', { postId: post.id });
 }
 

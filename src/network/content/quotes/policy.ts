@@ -3,8 +3,8 @@ import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import type { QuotePolicy } from '../../model/values/quote-policy.ts';
 
-export function quotePolicyOf({ followersOnly, quotePolicy }: PostRow): QuotePolicy {
-  return followersOnly ? 'nobody' : (quotePolicy ?? 'everybody');
+export function quotePolicyOf({ restrictedTo, quotePolicy }: PostRow): QuotePolicy {
+  return restrictedTo ? 'nobody' : (quotePolicy ?? 'everybody');
 }
 
 /**
@@ -12,7 +12,7 @@ export function quotePolicyOf({ followersOnly, quotePolicy }: PostRow): QuotePol
  * their own posts under any policy, except followers-only ones.
  */
 export function canQuote({ viewerId, loaders }: Context, post: PostRow, { exact = false } = {}): MaybePromise<boolean> {
-  if (post.followersOnly) return false;
+  if (post.restrictedTo) return false;
   if (post.quotePolicy === undefined || post.author.id === viewerId) return true;
   if (post.quotePolicy !== 'followers' || viewerId === null) return false;
   return exact ? loaders.relations.flag(post.author.id, 'follows') : loaders.shownRelation(post.author.id, 'follows');

@@ -96,5 +96,5 @@ async function loadQuote(context: Context, { id, remote }: PostRow, quotedId: Po
   const [state, post] = await Promise.all([loaders.cache?.quoteState(viewerId, id) ?? states.load(id), loaders.shownPost(quotedId)]);
   if (state === 'REVOKED' && remote && (await loadQuoteHold(id, context)).isHeld) return { state: 'UNAVAILABLE', isHeld: true };
   if (state !== 'SHOWN') return { state };
-  return post && !post.followersOnly ? { state, post } : { state: 'UNAVAILABLE' };
+  return post && !post.restrictedTo ? { state, post } : { state: 'UNAVAILABLE' };
 }

@@ -84,7 +84,7 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   viewerOf(context);
   const post = await findPost(id, context);
   if (post === undefined) return fail('post-not-found', 'id');
-  if (type === 'Repost' && post.followersOnly) return failToShare(post, 'id');
+  if (type === 'Repost' && post.restrictedTo) return failToShare(post, 'id');
   const interaction = type === 'Repost' ? 'repost' : type === 'LikePost' && 'like';
   const refusal = interaction && (await checkReaction(context, post, 'id'));
   if (refusal) return refusal;

@@ -69,7 +69,7 @@ export async function readAncestorIds(db: Queryable, post: PostId, count: number
 }
 
 /** Includes deleted replies. */
-export async function findFollowersOnlyReplies(db: Queryable, posts: readonly PostId[]): Promise<PostId[]> {
+export async function findRestrictedReplies(db: Queryable, posts: readonly PostId[]): Promise<PostId[]> {
   const text = `select post_id as id from ${live}.thread_links where post_id = any($1::uuid[]) and closed`;
   return (await db.query<{ id: PostId }>({ name: 'closed-answers', text, values: [plainArray(posts)] })).map(({ id }) => id);
 }

@@ -41,7 +41,7 @@ export const isHiddenReply = (post: string): string =>
 
 /** A condition on a row of `posts`. Only members can reply in a channel or control its threads, even if it is open. */
 export const canTakePart = (user: UserSql): string =>
-  `(not posts.in_channel or (${canReadChannel(user, 'posts')} and ${doesFollow(user, 'posts.channel_id')}))`;
+  `(posts.channel_id is null or (${canReadChannel(user, 'posts')} and ${doesFollow(user, 'posts.channel_id')}))`;
 
 export const isOutsideChannel = (user: UserSql, post: string): string =>
   `exists (select from ${live}.posts where posts.id = ${post} and not ${canTakePart(user)} offset 0)`;

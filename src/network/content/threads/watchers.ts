@@ -9,7 +9,7 @@ import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { changesAccount, otherUserOf } from '../../model/live/account-events.ts';
 import type { FeedEvent, LiveUpdates } from '../../model/live/watchers.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { findFollowersOnlyReplies, findThreadIds } from './queries.ts';
+import { findRestrictedReplies, findThreadIds } from './queries.ts';
 import { changesDomainBlocks } from '../../graph/domain-blocks/events.ts';
 
 // A queued event holds only a post id. Its line is read for each viewer at send time, so it is never stale and duplicates are harmless.
@@ -63,14 +63,14 @@ export class ThreadWatchers {
   async #planDeliveries(events: readonly FeedEvent[]): Promise<[FeedItem, ReadonlySet<Stream>][]> {
     const { database } = this.#ports;
     const posts = events.flatMap((feedEvent) => changedPostId(feedEvent) ?? []);
-    const [threadIds, followersOnlyIds] =
-      posts.length === 0 ? [[], []] : await Promise.all([findThreadIds(database, posts), findFollowersOnlyReplies(database, posts)]);
+    const [threadIds, restrictedIds] =
+      posts.length === 0 ? [[], []] : await Promise.all([findThreadIds(database, posts), findRestrictedReplies(database, posts)]);
     const threadByPost = new Map(posts.map((post, index) => [post, threadIds[index]!]));
     return events.flatMap((feedEvent) => {
       const postId = changedPostId(feedEvent);
       const streams = postId === null ? this.#streamsToReload(feedEvent) : this.#byThreadOrViewer.get(threadByPost.get(postId)!);
-      // Even the id of a followers-only reply is private.
-      const disclosedId = followersOnlyIds.some((id) => id === postId) ? null : postId;
+      // Even the id of a restricted reply is private.
+      const disclosedId = restrictedIds.some((id) => id === postId) ? null : postId;
       return streams.size === 0 ? [] : [[toFeedItem({ position: feedEvent.position, postId: disclosedId }), streams]];
     });
   }

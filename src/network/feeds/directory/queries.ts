@@ -7,6 +7,7 @@ import { hasChosen } from '../../identity/privacy/table.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
 import { isHidden, isLimited } from '../../visibility/accounts-sql.ts';
+import { isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 // `$3` is the viewer, and `$4` is the number of entries to skip.
 
@@ -35,7 +36,7 @@ export interface RecentAuthors {
 export async function findRecentAuthors(db: Queryable): Promise<RecentAuthors> {
   const [found] = await db.query<RecentAuthors>({
     text: `with newest as (
-        select author_id, place, closed from ${live}.posts where not history and not in_channel and remote is null order by place desc limit ${limits.directoryPostsMax})
+        select author_id, place, closed from ${live}.posts where ${isOnAuthorsTimeline} and remote is null order by place desc limit ${limits.directoryPostsMax})
       select coalesce(array_agg(id), '{}')::text as ids, coalesce(array_agg(place), '{}')::text as places, (select count(*)::int from newest) as "postsRead"
       from (select author_id as id, max(place) + ${authorsFirst} as place from newest where not closed group by 1) authors`,
   });

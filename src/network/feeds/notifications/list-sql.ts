@@ -77,7 +77,7 @@ const passesRulesOfKind = (recipient: UserSql): string => `case event.kind
   when 'RECORD' then ${showsRecordPost(recipient)} and (event.post_id is null or not ${hadLeftThread(recipient, 'event.post_id', 'event.place')})
   when 'FOLLOW_REQUEST' then event.is_renewal = exists (select from ${live}.follow_requests request
     where (request.follower, request.followee) = (event.actor, ${recipient}) and ${isRenewedRequest} offset 0)
-  else (event.kind not in ('REPLY', 'CONVERSATION', 'QUOTE')
+  else (event.kind not in ('REPLY', 'CONVERSATION', 'QUOTE', 'MENTION')
       or (select ${isInAudience(recipient, 'notified')} from ${live}.posts notified where notified.id = event.post_id) is not false)
     and (event.kind in ('LIKE', 'REPOST') or not ${hasMutedWord(recipient, 'event.post_id')})
     and (event.kind in ('EDIT', 'POLL') or not ${isNotificationSuppressed(recipient, 'event.kind', 'event.post_id', 'event.place')}) end`;

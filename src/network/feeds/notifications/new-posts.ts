@@ -9,11 +9,12 @@ import { clockSkewMsMax, idTimestamp } from '../../model/values/post-id.ts';
 import { isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
 import { wasNotifiedAt } from './table.ts';
 import { isSilent } from '../../content/posts/details.ts';
-import { isWithheld } from '../../visibility/sql.ts';
+import { isWithheld, isInAudienceAsFollower } from '../../visibility/sql.ts';
 import type { Order } from '../../../projections/pages.ts';
+import { isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 // Notifications for the follow option `notify`. Like the home timeline, they are merged on read, so a post costs no additional row however
-// many followers it notifies. The audience needs no check, because the recipient follows the author or the channel.
+// many followers it notifies.
 
 /** Whether the event is a post that is neither imported, nor a reply to someone else or in a channel. */
 export function mayNotifyFollowers(event: DomainEvent, author: UserId, committedAt: number): boolean {
@@ -33,9 +34,9 @@ const isImported = `(posts.migrated_id is not null or posts.remote is null and p
 /** `author.id` is a user or a channel, so one of the two is empty. */
 const selectPosts = (actor: string, condition: string): string[] =>
   [
-    `author_id = author.id and (author.id = ${actor}) is not false and not history and not in_channel
+    `author_id = author.id and (author.id = ${actor}) is not false and ${isOnAuthorsTimeline}
       and (in_reply_to is null or parent_author_id = author_id)`,
-    'channel_id = author.id and in_channel and in_reply_to is null',
+    `${isInChannel('author.id')} and in_reply_to is null`,
   ].map((source) => `select * from ${live}.posts where ${source} and place > author.since and ${condition}`);
 
 /** A post that also mentions, quotes or addresses the recipient counts only as that. `actor` may be null. */
@@ -54,7 +55,7 @@ export const newPostsFor = (
     where chosen.follower = ${recipient} and chosen.option = 'notify' and not ${hides('chosen.followee')} offset 0
   ) author cross join lateral (
     select place, 'POST'::text, author_id, posts.id, created_at from (${mergeByPlace(selectPosts(actor, condition), order)}) posts
-    where (not in_channel or (author_id <> ${recipient} and (author_id = ${actor}) is not false
+    where ${isInAudienceAsFollower(recipient)} and (channel_id is null or (author_id <> ${recipient} and (author_id = ${actor}) is not false
         and not ${hides('posts.author_id')} and not ${isWithheld(recipient, 'posts.author_id')}))
       -- The OR keeps PostgreSQL from planning a join, which would lose the index order and read all of the author's posts.
       and not (${isImported} or ${hadLeftThread(recipient, 'posts.id', 'posts.place')})

@@ -11,6 +11,7 @@ import { entryRows } from '../../model/rows/entry-row.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { readPagesWithHistory, type HistoryRange } from '../timelines/history-pages.ts';
+import { isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 /** The top results, best first. */
 export interface RankedResults<Row> {
@@ -109,8 +110,8 @@ const matches = (match: Match) => `
     order by place desc)`;
 
 /** Local and remote posts have separate indexes. */
-const newestOutsideChannels = ['not in_channel and remote is null', 'remote is not null']
-  .map((origin) => `(select * from ${live}.posts where not history and ${origin} and place < $1 and place > $2 order by place desc)`)
+const newestOutsideChannels = [`${isOnAuthorsTimeline} and remote is null`, 'not history and remote is not null']
+  .map((origin) => `(select * from ${live}.posts where ${origin} and place < $1 and place > $2 order by place desc)`)
   .join(' union all ');
 
 /**

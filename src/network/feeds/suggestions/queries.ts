@@ -8,6 +8,7 @@ import { moderationRecord } from '../../moderation/record/table.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
 import { isChannel } from '../../model/values/channel.ts';
+import { hasCustomAudience } from '../../model/values/audience.ts';
 
 // Each source reads a bounded number of rows, however large the site is. In all queries, `$1` is the viewer or null.
 
@@ -72,7 +73,7 @@ const hasNotified = (actor: string, recipient: string, kinds: string) =>
 
 /** The candidate replied to or mentioned the viewer, who never responded and may be avoiding them. */
 const isIgnored = `((${hasNotified('candidate.id', '$1', "'REPLY'")} or (candidate.id in (
-    select (select author_id from ${live}.posts where posts.id = post_id and not in_channel) from ${live}.mentions
+    select (select author_id from ${live}.posts where posts.id = post_id and not ${hasCustomAudience('posts')}) from ${live}.mentions
     where handle = (select handle from ${live}.users where id = $1) order by place desc limit ${postsMax})) is true)
   and not ${hasNotified('$1', 'candidate.id', "'REPLY', 'LIKE', 'REPOST'")})`;
 

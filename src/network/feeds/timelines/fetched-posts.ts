@@ -123,7 +123,7 @@ async function readFetched(
             where author_id = owner.id and owner.id <> $1 and history and remote is not null and ${isWantedInHome('$1')} and ${within} ${nearest})
           union all
           (select id, created_at, place from (${selectCommunityPosts('owner.id', within)}) posts
-            where not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters)
+            where not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters_and_channels)
               and ${passesFeedRules('$1')} and not ${isWithheld('$1', 'posts.author_id')} ${nearest})
         ) fetched ${nearest})
       select ${postColumns} from page join ${live}.posts post using (id) join ${live}.users on users.id = post.author_id

@@ -2,18 +2,18 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPage, type List, type Page, type PageRange } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
-import { allHiddenFrom, isMutedOrBlocked, isInactive } from '../../visibility/accounts-sql.ts';
-import { passesMutesAndBlocks, passesFeedRules, isWithheld, isListedFor } from '../../visibility/sql.ts';
+import { allHiddenFrom, isMutedOrBlocked, isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
+import { passesMutesAndBlocks, passesFeedRules, isWithheld, isListedFor, isInAudienceAsFollower } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/rows/entry-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { selectTaggedEntries } from '../../content/posts/tagged-sql.ts';
-import { selectHiddenReposters } from '../../graph/follow-options/queries.ts';
+import { selectHiddenRepostersAndChannels } from '../../graph/follow-options/queries.ts';
 import { isChannel } from '../../model/values/channel.ts';
 import { everyoneTag } from '../../../text/tags.ts';
+import { isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 // The home timeline in SQL. rules.ts selects the same entries for memory and subscriptions. Whether an entry appears depends on the
-// viewer's relationships, and never on other entries. Followers-only posts need no check: the viewer follows every owner, and they cannot
-// be reposted.
+// viewer's relationships, and never on other entries.
 //
 // Timelines are merged on read: the query takes each followee's newest entries from an index, picks the newest of those, and only then
 // reads their rows. Its cost depends only on the number of followees.
@@ -32,7 +32,7 @@ export function homeCtes(viewer: string, owners = viewerAndFollowees(viewer), re
   return `known as materialized (${owners}),
     reply_targets as not materialized (${replyTargets}),
     present as materialized (select id from known where not ${isInactive('known.id')}),
-    hidden_reposters as materialized (${selectHiddenReposters(viewer)}),
+    hidden_reposters_and_channels as materialized (${selectHiddenRepostersAndChannels(viewer)}),
     ${allHiddenFrom(viewer)}`;
 }
 
@@ -40,46 +40,46 @@ export function homeCtes(viewer: string, owners = viewerAndFollowees(viewer), re
  * History has no entry (but see fetched-posts.ts), and the viewer's other posts always do. Someone else's reply appears only if it addresses its own author
  * or a reply target.
  */
-const postShows = (viewer: string): string => `not posts.history and ${isWantedInHome(viewer)}`;
+const postShows = (viewer: UserSql): string => `not posts.history and ${isWantedInHome(viewer)}`;
 
-export const isWantedInHome = (viewer: string): string => `
+export const isWantedInHome = (viewer: UserSql): string => `
   (posts.author_id = ${viewer} or (
     (posts.parent_author_id is null or posts.parent_author_id = posts.author_id or posts.parent_author_id in (select id from reply_targets))
-    and ${passesMutesAndBlocks(viewer)}))`;
+    and ${passesMutesAndBlocks(viewer)} and ${isInAudienceAsFollower(viewer)}))`;
 
 /**
  * Selects the entries (place, post_id, reposted_by) of each user and channel in `known`. `condition` filters on `place`, and may end with
  * ORDER BY and LIMIT. `own` includes the viewer's entries.
  */
-export function ownerEntries(viewer: string, condition: string, own = true): string {
+export function ownerEntries(viewer: UserSql, condition: string, own = true): string {
   const from = own ? 'present' : `(select id from present where id <> ${viewer})`;
   const repostShows = `${passesFeedRules(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
     reacted_at - posts.created_at < ${repostDedupWindowMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `
     select newest.* from ${from} owner cross join lateral (
       (select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-        where author_id = owner.id and not in_channel and ${postShows(viewer)} and ${condition})
+        where author_id = owner.id and ${isOnAuthorsTimeline} and ${isWantedInHome(viewer)} and ${condition})
       union all
       (select place, id, null from ${live}.posts
-        where ${isChannel('owner.id')} and owner.id not in (select followee from hidden_reposters) and in_channel and channel_id = owner.id
+        where ${isChannel('owner.id')} and owner.id not in (select followee from hidden_reposters_and_channels) and ${isInChannel('owner.id')}
           and (${own} or author_id <> ${viewer}) and (${isWantedInHome(viewer)} and not ${isInactive('posts.author_id')}
           and not ${isWithheld(viewer, 'posts.author_id')}) is true and ${condition})
       union all
       (select place, post_id, user_id from ${live}.reposts
-        where user_id = owner.id and not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters)
+        where user_id = owner.id and not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters_and_channels)
           and exists (select from ${live}.posts where posts.id = post_id and ${repostShows}) and ${condition})
     ) newest`;
 }
 
 /** Selects the same entries as `ownerEntries`, plus the public posts that appear only because of a followed tag. */
-export function homeEntries(viewer: string, condition: string, own = true): string {
+export function homeEntries(viewer: UserSql, condition: string, own = true): string {
   const shows = `${isListedFor(viewer)} and not (posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `${ownerEntries(viewer, condition, own)}
     union all
     select distinct tagged.* from ${live}.followed_tags followed cross join lateral (
       ${selectTaggedEntries('followed.tag', shows, condition)}
       union all (select place, id, null from ${live}.posts where followed.tag = '${everyoneTag}'
-        and not history and not in_channel and remote is null and (parent_author_id is null and ${shows}) is true and ${condition})
+        and ${isOnAuthorsTimeline} and remote is null and (parent_author_id is null and ${shows}) is true and ${condition})
     ) tagged
     where followed.user_id = ${viewer}`;
 }

@@ -11,6 +11,7 @@ import { hasMedia } from '../../content/posts/tables.ts';
 import { postTagKeys } from '../../content/posts/tagged-sql.ts';
 import { readPagesWithHistory } from './history-pages.ts';
 import { publicEntriesSql, type TimelineScope } from './scope.ts';
+import { isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 // Each list selects entries of (place, post_id, reposted_by). `place` is the log position of the post, or of the repost, like or bookmark.
 
@@ -44,30 +45,31 @@ export function readPublicTimeline(
   return readPage(db, logId, publicTimeline(scope, onlyMedia), entryRows, range, [viewer]);
 }
 
-/** An SQL condition on a row of `posts`: the viewer `$4` sees it on the profile of `owner`. `$5` has the filter's tags, if any. */
-function isOnProfile({ replies, onlyMedia, tags }: ProfileFilter): string {
+/** An SQL condition on a row of `posts`: the viewer sees it on the profile of `owner`. `$5` has the filter's tags, if any. */
+function isOnProfile(viewer: UserSql, owner: UserSql, { replies, onlyMedia, tags }: ProfileFilter): string {
   const isTopLevel = 'in_reply_to is null and not parent_unavailable';
   const isWanted = replies === 'to-self' ? `(${isTopLevel} or parent_author_id = author_id)` : replies ? 'true' : isTopLevel;
   const hasTags = tags?.length ? `tag_keys is not null and ${postTagKeys} @> $5::text[]` : 'true';
-  return `author_id = owner.id and ${isMeantFor('$4::uuid')} and ${isWanted} and ${onlyMedia ? hasMedia : true} and ${hasTags}`;
+  return `author_id = ${owner} and ${isMeantFor(viewer)} and ${isWanted} and ${onlyMedia ? hasMedia : true} and ${hasTags}`;
 }
 
 const variantOf = ({ replies, reposts, onlyMedia, tags }: ProfileFilter): string =>
   `${replies}${reposts ? ' reposts' : ''}${onlyMedia ? ' media' : ''}${tags?.length ? ' tags' : ''}`;
 
-/** The posts and reposts of `owner` that the viewer `$4` may see. */
+/** Selects the posts and reposts of `owner` that the viewer may see. `showsOnProfile` has the same rule. */
+export function profileEntriesSql(viewer: UserSql, owner: UserSql, filter: ProfileFilter, condition: string): string {
+  const own = `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
+    where ${isOnAuthorsTimeline} and ${isOnProfile(viewer, owner, filter)} and ${condition}`;
+  const reposted = `select place, post_id, user_id from ${live}.reposts
+    where user_id = ${owner} and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost(viewer)}) and ${condition}`;
+  const all = filter.reposts ? `(${own}) union all (${reposted})` : own;
+  return `select * from (${all}) entries where not ${isBlocked(viewer, owner)} and ${condition}`;
+}
+
 const profile = (filter: ProfileFilter): List => ({
   name: `user-timelines ${variantOf(filter)}`,
   schema: live,
-  entries(condition) {
-    const own = `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-      where not history and not in_channel and ${isOnProfile(filter)} and ${condition}`;
-    const reposted = `select place, post_id, user_id from ${live}.reposts
-      where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost('$4::uuid')})
-        and ${condition}`;
-    const all = filter.reposts ? `(${own}) union all (${reposted})` : own;
-    return `select * from (${all}) entries where not ${isBlocked('$4::uuid', 'owner.id')} and ${condition}`;
-  },
+  entries: (condition) => profileEntriesSql('$4::uuid', 'owner.id', filter, condition),
 });
 
 /** Returns one page per user, in the same order. */
@@ -89,7 +91,7 @@ export function readUserTimelines(
         text: `
           select ${postColumns}, post.created_at, post.place, owner.id as owner_id
           from (select distinct unnest($3::uuid[]) as id) owner cross join lateral (
-            (select * from ${live}.posts where history and ${isOnProfile(filter)} and ${within} order by ${orderBy} limit ${limit})
+            (select * from ${live}.posts where history and ${isOnProfile('$4::uuid', 'owner.id', filter)} and ${within} order by ${orderBy} limit ${limit})
             union all
             (select * from (${selectCommunityPosts('owner.id', within)}) posts
               where author_id <> owner.id and ${filter.reposts} and ${canViewPost('$4::uuid')} order by ${orderBy} limit ${limit})
@@ -105,7 +107,7 @@ export function readUserTimelines(
 /** Selects the entries on the page of a channel. The statement needs `hiddenFrom(viewer)`. `showsOnProfile` has the same rule. */
 export function channelEntriesSql(viewer: UserSql, channel: string, replies: boolean, condition: string): string {
   return `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-    where in_channel and channel_id = ${channel} and ${replies ? true : 'in_reply_to is null'}
+    where ${isInChannel(channel)} and ${replies ? true : 'in_reply_to is null'}
       and (${canReadChannel(viewer, 'posts')} and ${canViewPost(viewer)} and ${passesMutesAndBlocks(viewer)}) is true and ${condition}`;
 }
 

@@ -3,7 +3,7 @@ import type { ReplyPolicy } from '../lists/events.ts';
 import type { Entry } from './entry.ts';
 import { repostDedupWindowMs } from './home.ts';
 import { isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from '../../visibility/accounts-policy.ts';
-import { canViewPost, isListedFor, isWithheld, passesFeedRules, canReadChannel, passesMutesAndBlocks } from '../../visibility/policy.ts';
+import { canViewPost, isListedFor, isMeantFor, passesFeedRules, canReadChannel, passesMutesAndBlocks } from '../../visibility/policy.ts';
 
 // These rules decide which entries belong in each timeline, for pages from memory and for subscriptions. home.ts and queries.ts select the
 // same entries in SQL. The caller picks the entries of the right owners, and omits those of inactive owners.
@@ -12,21 +12,18 @@ export interface TimelineView extends Viewer {
   /** The users whose entries the timeline shows. For a home timeline, they are the viewer and the viewer's followees. */
   readonly owners: Pick<ReadonlySet<UserId>, 'has'>;
   /** The users whose reposts the viewer hides, and the channels whose posts they hide. */
-  readonly hiddenReposters?: ReadonlySet<UserId>;
+  readonly hiddenRepostersAndChannels?: ReadonlySet<UserId>;
   /** Set only for list timelines. */
   readonly replyPolicy?: ReplyPolicy;
 }
 
-/**
- * Applies to home and list timelines. The audience needs no check: the viewer follows every owner, and followers-only posts cannot be
- * reposted.
- */
+/** Applies to home and list timelines. */
 export function showsInHome(view: TimelineView, entry: Entry, authorState: AccountState): boolean {
   const { row, repost } = entry;
-  if (!passesFeedRules(view, entry, authorState) || isWithheld(view, row.author.id, authorState)) return false;
-  if (row.channel !== undefined && view.hiddenReposters?.has(row.channel.id)) return false;
+  if (!passesFeedRules(view, entry, authorState) || !isMeantFor(view, entry, authorState)) return false;
+  if (row.channel !== undefined && view.hiddenRepostersAndChannels?.has(row.channel.id)) return false;
   if (repost === null) return belongsInHome(view, entry);
-  if (isMutedOrBlocked(view, repost.by) || view.hiddenReposters?.has(repost.by)) return false;
+  if (isMutedOrBlocked(view, repost.by) || view.hiddenRepostersAndChannels?.has(repost.by)) return false;
   const wasJustShown = repost.at - row.createdAt < repostDedupWindowMs && belongsInHome(view, entry) && view.owners.has(row.author.id);
   return !wasJustShown;
 }

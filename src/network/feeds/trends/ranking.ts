@@ -5,6 +5,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { canPostTrend, isCountedAccount, isRemoved } from './rules.ts';
 import { isTopicKeySql } from '../../../text/tags.ts';
+import { isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 // Ranks a bounded sample of the newest posts, so trends cost nothing when posts are written. Each account counts once, and its weight halves
 // every day. In the SQL, `$1` is the current time and `$2` the start of the first day.
@@ -42,7 +43,7 @@ const idTime = `('x' || left(replace(id::text, '-', ''), 12))::bit(48)::bigint`;
 
 const sample = `newest as materialized (
     select id, author_id, created_at, unlisted, sensitive, in_reply_to, like_count + repost_count as reactions
-    from ${live}.posts where not history and not in_channel and remote is null order by place desc limit ${limits.trendSamplePostsMax}),
+    from ${live}.posts where ${isOnAuthorsTimeline} and remote is null order by place desc limit ${limits.trendSamplePostsMax}),
   sample as materialized (
     select *, power(0.5, greatest($1::bigint - created_at, 0)::float8 / ${dayMs}) as weight from newest
     where created_at >= $2 and not unlisted and created_at - ${idTime} < ${importedAfterMs} and ${isCountedAccount('newest.author_id')})`;

@@ -12,7 +12,7 @@ export function followOptionColumns(follower: UserSql, followee: UserSql): strin
 }
 
 /** Selects the users whose reposts the viewer hides, as `followee`. */
-export const selectHiddenReposters = (viewer: string): string =>
+export const selectHiddenRepostersAndChannels = (viewer: string): string =>
   `select followee from ${live}.follow_options where follower = ${viewer} and option = 'hideReposts'`;
 
 /** Returns one result per followee, with null if there is neither a follow nor a request. */

@@ -10,6 +10,7 @@ import type { QuoteRestriction } from '../values/quote-policy.ts';
 import { postTime, type PostId } from '../values/post-id.ts';
 import type { RemoteContent } from '../values/remote.ts';
 import type { PostChannel } from '../values/channel.ts';
+import { restrictedToSql, type RestrictedAudience } from '../values/audience.ts';
 
 /** A post with its author. If you add a field, the compiler points at each function that has to set it. */
 export interface PostRow extends PostCounts {
@@ -25,10 +26,10 @@ export interface PostRow extends PostCounts {
   readonly sensitive: boolean;
   /** BCP 47. */
   readonly language: string | null;
+  /** Left out of public timelines, hashtags and search. That includes every restricted post. */
   readonly unlisted: boolean;
-  /** A followers-only post is always `unlisted` too. The SQL column is named `closed`. */
-  readonly followersOnly?: true;
-  /** A post in a channel is always `followersOnly` too, so that it gets the same protection. Its audience is the channel's. */
+  /** Set if the audience is not simply everyone, as in any channel, even an open one. `canViewPost` decides who is in it. */
+  readonly restrictedTo?: RestrictedAudience;
   readonly channel?: PostChannel;
   readonly topics?: readonly string[];
   /** Set if the post was imported from a personal archive. */
@@ -90,7 +91,7 @@ const selection = {
   sensitive: column<boolean>('post.sensitive'),
   language: column<string | null>('post.language'),
   unlisted: column<boolean>('post.unlisted'),
-  closed: column<boolean>('post.closed'),
+  restricted_to: column<RestrictedAudience | null>(restrictedToSql('post')),
   channel_id: column<UserId | null>('post.channel_id'),
   in_open_channel: column<boolean>('post.in_open_channel'),
   topics: column<string | null>('post.topics'),
@@ -134,7 +135,7 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     sensitive: found.sensitive,
     language: found.language,
     unlisted: found.unlisted,
-    ...(found.closed && { followersOnly: true }),
+    ...(found.restricted_to !== null && { restrictedTo: found.restricted_to }),
     ...(found.channel_id !== null && { channel: { id: found.channel_id, ...(found.in_open_channel && { open: true }) } }),
     ...(found.topics !== null && { topics: found.topics.split(' ') }),
     ...(found.history && { history: found.parent_unavailable ? { parentUnavailable: true } : {} }),
@@ -167,7 +168,7 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
     sensitive: row.sensitive,
     language: row.language,
     unlisted: row.unlisted,
-    followersOnly: row.followersOnly,
+    restrictedTo: row.restrictedTo,
     channel: row.channel,
     topics: row.topics,
     history: row.history,

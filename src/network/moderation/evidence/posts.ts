@@ -9,13 +9,14 @@ import { live } from '../../model/sql/live-schema.ts';
 import { isErasedImage, type Image } from '../../model/values/image.ts';
 import { findPreviewOfVersion } from '../../content/link-previews/read.ts';
 import type { LinkPreview } from '../../model/values/link-preview.ts';
-import { isPublicOrUnlisted, type PostDetails } from '../../content/posts/details.ts';
+import { isPublicOrUnlisted, type PostDetails, restrictionOf } from '../../content/posts/details.ts';
 import { isErasedPost } from '../../content/posts/redaction.ts';
 import { postTime, type PostId } from '../../model/values/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { isHeldPost } from '../../visibility/holds-sql.ts';
 import type { PostChannel } from '../../model/values/channel.ts';
+import type { RestrictedAudience } from '../../model/values/audience.ts';
 
 // Evidence is read from the event log, so editing or deleting a post cannot destroy it. Erasure can, once no hold applies.
 
@@ -49,7 +50,8 @@ export interface Evidence {
   readonly deleted: boolean;
   readonly erased: boolean;
   readonly isPrivate?: boolean;
-  readonly inChannel?: PostChannel | undefined;
+  readonly restrictedTo?: RestrictedAudience | undefined;
+  readonly channel?: PostChannel | undefined;
   readonly isMessage?: true;
   readonly createdAt: number;
   readonly text: string;
@@ -92,7 +94,8 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
     erased,
     quotedId: details?.quote?.postId,
     isPrivate: !isPublicOrUnlisted(details),
-    inChannel: details?.channel,
+    restrictedTo: restrictionOf(details),
+    channel: details?.channel,
     createdAt: postTime(id, time, details?.migratedId),
     text,
     contentWarning: shown.contentWarning,

@@ -6,19 +6,18 @@ import type { VersionRange } from './events.ts';
 import type { Viewer } from '../../visibility/accounts-policy.ts';
 import { canViewPost, isInBaseAudience, type PostAccess } from '../../visibility/policy.ts';
 import { mentionedHandles } from '../../content/posts/details.ts';
-import type { PostChannel } from '../../model/values/channel.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { otherUserOf } from '../../model/live/account-events.ts';
 
-// A followers-only post must stay reportable after a block, an edit or a deletion, but a report must not reveal text that the reporter
+// A restricted post must stay reportable after a block, an edit or a deletion, but a report must not reveal text that the reporter
 // never had access to. The read model stores only current access, and a history of all follows would slow every follow and replay. This
 // check is rare and counts against the rate limit for reports, so it reads the event streams of the two users, and of the post's channel, instead.
 
-export interface AccessQuery {
+export interface AccessQuery extends Pick<PostRow, 'restrictedTo' | 'channel'> {
   readonly postId: PostId;
   readonly authorId: UserId;
   readonly readerId: UserId;
   readonly readerHandle: string;
-  readonly channel?: PostChannel | undefined;
 }
 
 export interface PastAccess {
@@ -47,7 +46,7 @@ interface State {
 
 type Change = (state: State) => void;
 
-/** Returns undefined if the reader never had access to this followers-only post. */
+/** Returns undefined if the reader never had access to this restricted post. */
 export async function findPastAccess(log: Pick<EventLog, 'read'>, query: AccessQuery): Promise<PastAccess | undefined> {
   // Users cannot report their own posts.
   if (query.readerId === query.authorId) return undefined;
@@ -89,12 +88,12 @@ function readerAt({ relations }: State, { readerId }: AccessQuery): Viewer {
   };
 }
 
-function postAt({ repliedTo, mention }: State, { readerId, authorId, channel }: AccessQuery): PostAccess {
+function postAt({ repliedTo, mention }: State, { readerId, authorId, restrictedTo, channel }: AccessQuery): PostAccess {
   return {
     row: {
       author: { id: authorId },
       parentAuthorId: repliedTo ? readerId : null,
-      followersOnly: true,
+      restrictedTo,
       unlisted: true,
       ...(channel && { channel }),
     },

@@ -9,9 +9,8 @@ import { fail, type Failure } from '../../model/result.ts';
 import { findEvidence } from '../evidence/posts.ts';
 import type { MakeReport } from './commands.ts';
 import { explainUnreportable } from './deleted-content.ts';
-import { findPastAccess } from './past-access.ts';
+import { findPastAccess, type AccessQuery } from './past-access.ts';
 import { isMessageDeleted } from './queries.ts';
-import type { PostChannel } from '../../model/values/channel.ts';
 
 /** With the handle of its `author`, a post can be reported even if the reporter can no longer see it. */
 export type ReportTarget =
@@ -46,27 +45,34 @@ async function findPostSubject(id: string, author: string | null, context: Conte
   const visible = await findPost(id, context);
   if (visible) {
     const subject = { userId: visible.author.id, postId: visible.id };
-    return (visible.followersOnly && visible.edited && (await withReadableVersions(subject, visible.channel, context))) ?? subject;
+    return (visible.restrictedTo && visible.edited && (await withReadableVersions(subject, visible, context))) ?? subject;
   }
   const postId = parsePostId(id);
   const post = postId && author && (await findEvidence(context.services, postId));
   if (!post || post.isMessage || post.authorId !== parseUserInput(author, context.services)) return undefined;
   const subject = { userId: post.authorId, postId };
-  const readable = post.isPrivate ? await withReadableVersions(subject, post.inChannel, context) : subject;
+  const readable = post.restrictedTo ? await withReadableVersions(subject, post, context) : subject;
   const message = readable && post.deleted && (await explainUnreportable(context.services, postId, post.place));
   return message ? { ok: false, error: { code: 'post-not-found', message, field: ['postId'] } } : readable;
 }
 
-/** Limits the report of a followers-only post to the versions that the viewer could read. Returns undefined if they never had access. */
+/** Limits the report of a restricted post to the versions that the viewer could read. Returns undefined if they never had access. */
 async function withReadableVersions(
   subject: Required<Omit<Subject, 'versions'>>,
-  channel: PostChannel | undefined,
+  { restrictedTo, channel }: Pick<AccessQuery, 'restrictedTo' | 'channel'>,
   context: Context,
 ): Promise<Subject | undefined> {
   const { services, loaders } = context;
   const reader = await loaders.users.load(viewerOf(context));
   if (reader === null) return undefined;
-  const query = { postId: subject.postId, authorId: subject.userId, readerId: reader.id, readerHandle: reader.handle, channel };
+  const query = {
+    postId: subject.postId,
+    authorId: subject.userId,
+    readerId: reader.id,
+    readerHandle: reader.handle,
+    restrictedTo,
+    channel,
+  };
   const access = await findPastAccess(services.evidenceLog, query);
   if (access === undefined) return undefined;
   if (access.coversAllVersions) return subject;

@@ -15,12 +15,11 @@ import type { PostRow } from '../../../model/rows/post-row.ts';
 import { checkStorable } from '../../../model/values/storable.ts';
 import { editPoll, type PollEditInput } from '../../polls/edit.ts';
 import { normalizeText, parsePostOptions, type PostActionInput, type PostOptions } from '../../posts/input.ts';
-import { visibilityOf } from '../../posts/presentation.ts';
 import type { PostResult } from '../../posts/result.ts';
 import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
 import type { EditPost } from '../commands.ts';
 import { rowAfterEdit } from '../events.ts';
-import { mentionedHandles, inChannel } from '../../posts/details.ts';
+import { mentionedHandles, audienceDetailsOf } from '../../posts/details.ts';
 import { resolveMentions, resolveListedMentions, hasListedMentions } from '../../posts/mentions.ts';
 import { parseServerData } from '../../../model/values/data-input.ts';
 import { parseTopics } from '../../posts/topics.ts';
@@ -110,7 +109,7 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
   } = input;
   // A content warning makes a post sensitive, so removing the warning also removes the flag.
   const { sensitive = post.sensitive && post.contentWarning === null } = input;
-  const options = parsePostOptions({ contentWarning, sensitive, language, visibility: visibilityOf(post) });
+  const options = parsePostOptions({ contentWarning, sensitive, language });
   const attached = input.media === undefined ? undefined : await claimAttachments(context, input.media ?? [], post.media);
   if (attached && !attached.ok) return attached;
   const { media = [] } = attached ?? post;
@@ -125,7 +124,7 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
     text: newText,
     details: {
       ...options,
-      ...(post.channel && inChannel(post.channel)),
+      ...audienceDetailsOf(post),
       ...(topics && { topics }),
       ...(mentions && { mentions }),
       ...(poll && { poll }),

@@ -3,9 +3,8 @@ import { apiError } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
 import type { Poll } from '../../../model/values/poll.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { mentionedHandles } from '../../posts/details.ts';
+import { mentionedHandles, audienceDetailsOf } from '../../posts/details.ts';
 import { parsePostOptions } from '../../posts/input.ts';
-import { visibilityOf } from '../../posts/presentation.ts';
 import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
 import type { ReceivedPost } from '../../posts/service/receive.ts';
 import type { EditPost } from '../commands.ts';
@@ -35,7 +34,7 @@ export async function receiveEdit(context: Context, version: ReceivedVersion): P
     if (post === null || newerByMs < 0) return 'outdated';
     const { poll, quote: _quote, visibility: _visibility, ...rest } = version.details;
     const replacesPoll = isPollEdited(post.poll, poll, context.services.clock.now());
-    const details = { ...rest, ...parsePostOptions({ visibility: visibilityOf(post) }), ...(replacesPoll && poll && { poll }) };
+    const details = { ...rest, ...audienceDetailsOf(post), ...(replacesPoll && poll && { poll }) };
     // Some servers change `updated` with every vote or view. Which mentions are known here can change at any time.
     const visible = { ...details, remote: post.remote!, ...(newerByMs === 0 && { mentions: post.mentions }) };
     if (!replacesPoll && hasContent(post, { text, details: visible })) return 'unchanged';

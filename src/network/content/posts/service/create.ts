@@ -109,7 +109,8 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
     ...(quoted.reference && { quote: quoted.reference }),
     ...(attached.media.length > 0 && { media: attached.media }),
   };
-  const followersOnly = input.visibility === 'PUBLIC' ? false : (parent.followersOnly ?? (await findDefaultAudience(context)));
+  // This applies only if neither the input nor a channel states a narrower audience.
+  const followersOnly = input.visibility === 'PUBLIC' ? false : parent.restrictedTo !== undefined || (await findDefaultAudience(context));
   const command: CreatePost = {
     type: 'CreatePost',
     postId: newPostId(clock, random),

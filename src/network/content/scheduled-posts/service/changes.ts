@@ -6,6 +6,7 @@ import { claimAttachments, type MediaInput } from '../../../instance/media/servi
 import { parsePoll, type PollInput } from '../../polls/input.ts';
 import { parsePostOptions, type PostOptions } from '../../posts/input.ts';
 import { type PostDetails, visibilityNameOf } from '../../posts/details.ts';
+import { isCustomAudience } from '../../../model/values/audience.ts';
 
 /** The parts of a scheduled post besides its time and text. An omitted field keeps its value, and null removes it. */
 export interface DetailChanges extends Pick<PostOptions, 'contentWarning' | 'sensitive' | 'visibility'> {
@@ -22,7 +23,7 @@ export async function applyChanges(
   const {
     contentWarning: oldWarning = null,
     sensitive: wasSensitive,
-    visibility: _visibility,
+    visibility: oldVisibility,
     quotePolicy,
     poll: oldPoll,
     media: oldMedia = [],
@@ -31,8 +32,9 @@ export async function applyChanges(
   // A content warning makes a post sensitive, so removing the warning also removes the flag.
   const { contentWarning = oldWarning, sensitive = wasSensitive === true && oldWarning === null } = changes;
   const visibility = changes.visibility ?? visibilityNameOf(before);
-  if (before.channel && visibility !== visibilityNameOf(before))
-    throw badUserInput('A post in a channel has the visibility of the channel.');
+  const keepsAudience = isCustomAudience(oldVisibility);
+  if (keepsAudience && visibility !== visibilityNameOf(before))
+    throw badUserInput(before.channel ? 'A post in a channel has the visibility of the channel.' : 'The audience of this post is fixed.');
   const poll = changes.poll === undefined ? oldPoll : changes.poll && parsePoll(changes.poll, context.services.clock);
   const attached = changes.media === undefined ? undefined : await claimAttachments(context, changes.media ?? [], oldMedia);
   if (attached && !attached.ok) return attached;
@@ -40,6 +42,7 @@ export async function applyChanges(
   const details = {
     ...unchanged,
     ...parsePostOptions({ contentWarning, sensitive, visibility }),
+    ...(keepsAudience && { visibility: oldVisibility }),
     ...(quotePolicy && visibility !== 'FOLLOWERS' && { quotePolicy }),
     ...(poll && { poll }),
     ...(media.length > 0 && { media }),

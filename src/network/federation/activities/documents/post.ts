@@ -25,10 +25,11 @@ import { writeQuotePolicy, type Audience } from '../../protocol/vocabulary/audie
 import { findApprovalUri } from '../../../content/interaction-policies/queries.ts';
 import { writeInteractionPolicy } from '../../protocol/vocabulary/interaction-policy.ts';
 import { writeReplyRule } from './reply-policy.ts';
+import { isCustomAudience } from '../../../model/values/audience.ts';
 
 /** Writes a local post. The result is the same for every reader, so the caller must check who may see it. Its `data` never leaves. */
 export async function writePost(services: FederatingServices, post: PostRow): Promise<Document> {
-  assert(post.channel === undefined, 'a post in a channel must not reach other servers');
+  assert(!isCustomAudience(post.restrictedTo), 'a post with a custom audience must not reach other servers');
   const { origin } = services.federation;
   const context = contextFor(services, post.author.id);
   const [audience, addressees, inReplyTo, { language }] = await Promise.all([
@@ -67,7 +68,7 @@ export async function writePost(services: FederatingServices, post: PostRow): Pr
 
 /** A post that visitors cannot see, such as one of a limited account, is followers-only elsewhere. */
 export async function audienceOf(services: FederatingServices, post: PostRow): Promise<Audience> {
-  if (post.followersOnly || (await contextFor(services, null).loaders.posts.load(post.id)) === null) return 'followers';
+  if (post.restrictedTo || (await contextFor(services, null).loaders.posts.load(post.id)) === null) return 'followers';
   return post.unlisted ? 'unlisted' : 'public';
 }
 

@@ -37,7 +37,7 @@ export async function getReplies(
   } = services;
   const [post, visitor] = [await findPost(id, contextFor(services, reader)), contextFor(services, null)];
   if (post === undefined) return hiddenWith(database, parsePostId(id));
-  if (post.remote || post.followersOnly || (await isLocalOnly(services, post.author.id))) return undefined;
+  if (post.remote || post.restrictedTo || (await isLocalOnly(services, post.author.id))) return undefined;
   const before = page === undefined ? undefined : numericIds.parse(page);
   if (!before && (page ?? firstPage) !== firstPage) return undefined;
 

@@ -20,6 +20,7 @@ import { explainMissingPost } from './missing.ts';
 import { findActorById } from '../../stores/actors/queries.ts';
 import { watchFormerFollowers } from '../../delivery/outbox/audience.ts';
 import { hostOf, type Document } from '../../protocol/document.ts';
+import { isCustomAudience } from '../../../model/values/audience.ts';
 
 /** What other servers can fetch. `gone` means status 410, `hidden` 403, `held` 503 and undefined 404. */
 export type Served = Document | 'gone' | 'hidden' | 'held' | undefined;
@@ -76,9 +77,9 @@ export async function getObject(services: FederatingServices, id: string, reader
     const message = reader && (await writeMessage(services, reader, parseMessageId(id)!));
     return message ?? explainMissingPost(services.database, postId);
   }
-  if (post.remote || post.channel || (await isLocalOnly(services, post.author.id))) return undefined;
+  if (post.remote || isCustomAudience(post.restrictedTo) || (await isLocalOnly(services, post.author.id))) return undefined;
   const note = await writePost(services, post);
-  const server = reader && post.followersOnly && (await findActorById(services.database, reader));
+  const server = reader && post.restrictedTo && (await findActorById(services.database, reader));
   if (!server) return note;
   const countsFormerFollower = await watchFormerFollowers(services, post.author.id);
   return (await countsFormerFollower(services.database, hostOf(server.uri))) ? 'held' : note;

@@ -30,12 +30,12 @@ export const syncPostTask: Task<string> = {
   async run(services, uri) {
     const known = await findObject(services, uri);
     const post = known && (await contextFor(services, known.authorId).loaders.posts.load(known.id));
-    const budget = createBudget(true, post?.followersOnly ? await signedByFollower(services, post.author.id) : {});
+    const budget = createBudget(true, post?.restrictedTo ? await signedByFollower(services, post.author.id) : {});
     try {
       await storeFetched(services, await services.federation.client.fetchDocument(uri, budget), budget);
     } catch (error) {
       // Mastodon responds with 404 for a deleted post, but so it does for a restricted one. Status 403 means a suspended author.
-      const isDeleted = error instanceof FetchFailed && (error.kind === 'gone' || (error.kind === 'missing' && !post?.followersOnly));
+      const isDeleted = error instanceof FetchFailed && (error.kind === 'gone' || (error.kind === 'missing' && !post?.restrictedTo));
       const author = post && isDeleted && (await findActorById(services.database, post.author.id));
       if (!author) throw error;
       await recordRetraction(services.database, { actorUri: author.uri, uri }, 'fetch');

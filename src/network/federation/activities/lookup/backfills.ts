@@ -15,8 +15,8 @@ export function createBackfills(services: FederatingServices): Pick<Fediverse, '
   }
 
   return {
-    async backfillThread(context, { id, author, remote, followersOnly }) {
-      if (!remote || followersOnly) return null;
+    async backfillThread(context, { id, author, remote, restrictedTo }) {
+      if (!remote || restrictedTo) return null;
       return forMember(context, (admit) => backfillThread(services, { id, userId: author.id, uri: remote.uri }, admit));
     },
     async backfillProfile(context, { id, remote }, wantsOlder) {

@@ -10,7 +10,7 @@ import type { Note } from '../../protocol/vocabulary/note.ts';
 
 /** Ends the post if `note` is a version of it for fewer readers, and not an older one. Returns whether it did. */
 export async function endIfNarrowed(context: Context, post: PostRow, { audience, details }: Note): Promise<boolean> {
-  const isNarrower = audience === 'direct' || (audience === 'followers' && !post.followersOnly);
+  const isNarrower = audience === 'direct' || (audience === 'followers' && !post.restrictedTo);
   if (!isNarrower || (details.remote.updatedAt ?? 0) < (post.remote?.updatedAt ?? 0)) return false;
   const reply = await sendCommand(context, { type: 'ExpirePost', postId: post.id }, null);
   await waitForLogTail(context.services);

@@ -41,10 +41,14 @@ export const previewTask: Task<PreviewInput> = {
     if (page === null) return;
     // Access to an image depends on its post, so each post has another id for it.
     const image = page.image && describeFile({ name: page.image.description }, page.image.source!, postId);
-    const { version, followersOnly } = post;
+    const { version, isRestricted } = post;
     const preview = { url: url.href, ...page, ...(image && { image }) };
     const options = { commandId: `preview-${postId}-${version}` as CommandId, clientChose: false };
-    const { reply } = await commands.send(userId, { type: 'AttachLinkPreview', postId, version, followersOnly, preview }, options);
+    const { reply } = await commands.send(
+      userId,
+      { type: 'AttachLinkPreview', postId, version, followersOnly: isRestricted, preview },
+      options,
+    );
     if (reply.outcome !== 'accepted' && reply.outcome !== 'rejected') throw new FetchFailed('unavailable', 'the preview was not stored');
   },
 };

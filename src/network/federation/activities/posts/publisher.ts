@@ -13,6 +13,7 @@ import { idTimestamp, clockSkewMsMax, type PostId } from '../../../model/values/
 import { isKeptLocal } from '../../stores/objects/kept-local.ts';
 import { isSilent } from '../../../content/posts/details.ts';
 import { addresseesOf } from '../../../feeds/notifications/recipients.ts';
+import { isCustomAudience } from '../../../model/values/audience.ts';
 
 export interface PostJob {
   readonly type: 'Create' | 'Update' | 'Refresh' | 'Delete' | 'Add' | 'Remove';
@@ -26,10 +27,10 @@ export const postPublisher: Publisher<PostJob> = {
     const stateOf = (type: PostJob['type'], postId: PostId) => ({ ...about(type, postId), isState: true, postId });
     switch (event.type) {
       case 'PostCreated':
-        if (event.details?.channel || isSilent(event) || !isWrittenHere(event.postId, time)) return undefined;
+        if (isCustomAudience(event.details?.visibility) || isSilent(event) || !isWrittenHere(event.postId, time)) return undefined;
         return { ...about('Create', event.postId), broadcast: 'followers', to: addresseesOf(event, namespace) };
       case 'PostEdited':
-        return event.history || event.details?.channel
+        return event.history || isCustomAudience(event.details?.visibility)
           ? undefined
           : { ...stateOf('Update', event.postId), broadcast: 'everyone', to: newlyMentioned(event, namespace) };
       case 'PollEnded':
@@ -59,7 +60,7 @@ export const postPublisher: Publisher<PostJob> = {
         ? undefined
         : { activity: { type, to: [publicCollection], object: { id, type: 'Tombstone' } } };
     const post = await context.loaders.posts.load(postId);
-    if (post === null || post.channel) return undefined;
+    if (post === null || isCustomAudience(post.restrictedTo)) return undefined;
     if (type === 'Add' || type === 'Remove') return { activity: { type, object: id, target: `${actor}/featured` } };
     if (type === 'Refresh' && (await predatesFederation(services, post, isRetraction))) return undefined;
     const note = await writePost(services, post);

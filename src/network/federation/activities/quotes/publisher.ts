@@ -11,6 +11,7 @@ import { renderQuoteLink } from '../../../model/html/text-html.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import { ignoreFetchFailure, isTemporary } from '../../delivery/tasks/task.ts';
 import { statesQuotePolicy } from '../../protocol/vocabulary/interaction-policy.ts';
+import { isCustomAudience } from '../../../model/values/audience.ts';
 
 type QuoteJob =
   | { readonly type: 'request' | 'revoke'; readonly postId: PostId }
@@ -25,7 +26,7 @@ export const quotePublisher: Publisher<QuoteJob> = {
     if (
       event.type === 'PostCreated' &&
       event.details?.quote &&
-      !event.details.channel &&
+      !isCustomAudience(event.details.visibility) &&
       !event.history &&
       isWrittenHere(event.postId, time)
     )

@@ -6,6 +6,7 @@ import type { Logged } from './publisher.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { addresseesOf } from '../../../feeds/notifications/recipients.ts';
+import { isCustomAudience } from '../../../model/values/audience.ts';
 
 // A user's reach is the set of servers that may have a copy of their content, and therefore get their deletions.
 
@@ -42,7 +43,7 @@ function othersOf(event: DomainEvent, namespace: string): readonly UserId[] {
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
   if (event.type === 'MessageSent') return event.to;
-  return event.type === 'PostCreated' && !event.details?.channel ? addresseesOf(event, namespace) : [];
+  return event.type === 'PostCreated' && !isCustomAudience(event.details?.visibility) ? addresseesOf(event, namespace) : [];
 }
 
 /** Restores what the log can tell: a backup lacks the reach of deleted accounts, and a new database has none. */

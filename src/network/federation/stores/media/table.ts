@@ -66,8 +66,8 @@ export const remoteImages = readModelTable({
   addedBy: {
     PostCreated: toPostRows,
     PostEdited: toPostRows,
-    LinkPreviewAttached: ({ postId, preview, followersOnly }, { user }) =>
-      toRows({ owner: user, shown_by: postId, is_public: !followersOnly }, 'attachment', [preview.image]),
+    LinkPreviewAttached: ({ postId, preview, followersOnly: isRestricted }, { user }) =>
+      toRows({ owner: user, shown_by: postId, is_public: !isRestricted }, 'attachment', [preview.image]),
     MessageSent: ({ messageId, media, remote }, { user }) =>
       remote ? toContentRows({ owner: user, shown_by: messageId, is_public: false }, media, remote) : [],
     RemoteActorChanged: ({ actor }, { user }) => toEmojiRows(profileUse(user), actor?.shown),

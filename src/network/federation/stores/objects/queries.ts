@@ -8,6 +8,7 @@ import { shortHash } from '../actors/commands.ts';
 import { objectUri, parseObjectUri } from '../../protocol/local-uris.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import { isKeptLocal } from './kept-local.ts';
+import { hasCustomAudience } from '../../../model/values/audience.ts';
 
 /** A post or a direct message, whoever may see it. */
 export interface KnownObject {
@@ -41,7 +42,7 @@ export async function findObject(services: FederatingServices, uri: string): Pro
 }
 
 function findLocalObjects(db: Queryable, id: string): Promise<readonly KnownObject[]> {
-  const text = `select id, author_id as "authorId", false as "isMessage", null as "updatedAt" from ${live}.posts where id = $1 and not in_channel
+  const text = `select id, author_id as "authorId", false as "isMessage", null as "updatedAt" from ${live}.posts where id = $1 and not ${hasCustomAudience('posts')}
     union all select id, sender, true, null from ${live}.messages where id = $1`;
   return db.query({ name: 'local-objects', text, values: [id] });
 }

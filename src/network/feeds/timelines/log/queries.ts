@@ -6,6 +6,7 @@ import type { PostId } from '../../../model/values/post-id.ts';
 import { postColumns, postRow, type PostColumns } from '../../../model/rows/post-row.ts';
 import { isInactive, isLimited } from '../../../visibility/accounts-sql.ts';
 import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
+import { isInInactiveChannel } from '../../../visibility/timelines-sql.ts';
 
 // These posts are read once for all viewers. The caller applies visibility/policy.ts for each of them.
 
@@ -18,10 +19,7 @@ export interface ResolvedPosts {
 
 /** Omits the posts of inactive authors and channels, and marks those of limited authors. */
 export function findPostsToDeliver(db: Queryable, logId: LogId, ids: readonly PostId[]): Promise<ResolvedPosts> {
-  const [condition, limited] = [
-    `not ${isInactive('post.author_id')} and not (post.in_channel and ${isInactive('post.channel_id')})`,
-    isLimited('post.author_id'),
-  ];
+  const [condition, limited] = [`not ${isInactive('post.author_id')} and not ${isInInactiveChannel('post')}`, isLimited('post.author_id')];
   return readPosts(db, logId, ids, { name: 'posts-to-push', condition, limited });
 }
 

@@ -88,14 +88,14 @@ function homeView({ relations }: TimelineIndex, viewerId: UserId): TimelineView 
     blockedBy,
     muted,
     blockedDomains,
-    hiddenReposters: relations.hiddenReposters.get(viewerId),
+    hiddenRepostersAndChannels: relations.hiddenRepostersAndChannels.get(viewerId),
     owners: { has: (other) => other === viewerId || followees.has(other) },
   };
 }
 
 function homeOwners({ relations }: TimelineIndex, viewer: UserId, own: boolean): Int32Array {
   // Leaving out a hidden channel spares the merge all of its entries.
-  const hidden = relations.hiddenReposters.get(viewer);
+  const hidden = relations.hiddenRepostersAndChannels.get(viewer);
   const hiddenChannels = hidden.size === 0 ? undefined : new Set([...hidden].filter(isChannelId).map((id) => relations.numberOf(id)));
   const all = relations.followees(viewer);
   const followees = hiddenChannels?.size ? all.filter((owner) => !hiddenChannels.has(owner)) : all;

@@ -20,7 +20,7 @@ export class Relations {
   readonly #mutedBy = new SetsByKey<UserId, UserId>();
   readonly blockedDomains = new SetsByKey<UserId, string>();
   readonly tags = new SetsByKey<UserId, string>();
-  readonly hiddenReposters = new SetsByKey<UserId, UserId>();
+  readonly hiddenRepostersAndChannels = new SetsByKey<UserId, UserId>();
   /** The users about whose posts a follower has asked to be notified. It only saves queries, so nobody is ever removed. */
   readonly notifyingAuthors = new LargeSet<UserId>();
   readonly limited = new LargeSet<UserId>();
@@ -59,7 +59,9 @@ export class Relations {
       blocked: [...this.blocked.get(user)],
       blockedBy: [...this.blockedBy.get(user)],
       muted: [...this.muted.get(user)],
-      ...(this.hiddenReposters.get(user).size > 0 && { hiddenReposters: [...this.hiddenReposters.get(user)] }),
+      ...(this.hiddenRepostersAndChannels.get(user).size > 0 && {
+        hiddenRepostersAndChannels: [...this.hiddenRepostersAndChannels.get(user)],
+      }),
       ...(this.blockedDomains.get(user).size > 0 && { blockedDomains: [...this.blockedDomains.get(user)] }),
       ...(this.tags.get(user).size > 0 && { tags: [...this.tags.get(user)] }),
     };
@@ -124,7 +126,7 @@ export class Relations {
 
   addFollowOption(follower: UserId, followee: UserId, option: FollowOption): void {
     if (option === 'notify') this.notifyingAuthors.add(followee);
-    else this.hiddenReposters.add(follower, followee);
+    else this.hiddenRepostersAndChannels.add(follower, followee);
   }
 
   addBlock(blocker: UserId, blocked: UserId): void {
@@ -150,11 +152,11 @@ export class Relations {
 
   #chooseOption(user: UserId, { followeeId, option, on }: FollowOptionChosen): void {
     if (on) this.addFollowOption(user, followeeId, option);
-    else if (option === 'hideReposts') this.hiddenReposters.remove(user, followeeId);
+    else if (option === 'hideReposts') this.hiddenRepostersAndChannels.remove(user, followeeId);
   }
 
   #unfollow(user: UserId, other: UserId): void {
-    this.hiddenReposters.remove(user, other);
+    this.hiddenRepostersAndChannels.remove(user, other);
     this.#followees.delete(this.numberOf(user), this.numberOf(other));
   }
 

@@ -26,7 +26,7 @@ interface MutableView extends AudienceView {
   readonly owners: Set<UserId>;
   readonly followees: Set<UserId>;
   tags?: Set<string>;
-  hiddenReposters?: Set<UserId>;
+  hiddenRepostersAndChannels?: Set<UserId>;
   blockedDomains?: Set<string>;
   replyPolicy?: ReplyPolicy;
   readonly blocked: Set<UserId>;
@@ -104,7 +104,7 @@ export class Audiences {
         blockedBy: new Set(blockedBy),
         muted: new Set(muted),
         ...(view.blockedDomains && { blockedDomains: new Set(view.blockedDomains) }),
-        ...(view.hiddenReposters && { hiddenReposters: new Set(view.hiddenReposters) }),
+        ...(view.hiddenRepostersAndChannels && { hiddenRepostersAndChannels: new Set(view.hiddenRepostersAndChannels) }),
         // A home timeline's owners are its followees and the viewer, so one set serves as both.
         followees: isHome(timeline) ? owners : new Set(followees),
       };
@@ -148,8 +148,8 @@ export class Audiences {
       if (follows) view.followees.add(to);
       if (follows && isHome(timeline)) this.#addOwner(audience, to);
       if (event.type === 'UserUnfollowed') this.#endFollow(audience, to);
-      if (event.type === 'FollowOptionChosen' && event.on) (view.hiddenReposters ??= new Set()).add(to);
-      if (event.type === 'FollowOptionChosen' && !event.on) view.hiddenReposters?.delete(to);
+      if (event.type === 'FollowOptionChosen' && event.on) (view.hiddenRepostersAndChannels ??= new Set()).add(to);
+      if (event.type === 'FollowOptionChosen' && !event.on) view.hiddenRepostersAndChannels?.delete(to);
       if (event.type === 'UserBlocked') this.#block(audience, view.blocked, to);
       if (event.type === 'UserUnblocked') view.blocked.delete(to);
       if (event.type === 'UserMuted') view.muted.add(to);
@@ -173,7 +173,7 @@ export class Audiences {
   }
 
   #endFollow(audience: MutableAudience, otherId: UserId): void {
-    audience.view.hiddenReposters?.delete(otherId);
+    audience.view.hiddenRepostersAndChannels?.delete(otherId);
     audience.view.followees.delete(otherId);
     if (audience.timeline.kind !== 'user') this.#removeOwner(audience, otherId);
   }

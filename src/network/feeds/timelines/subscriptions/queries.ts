@@ -2,16 +2,16 @@ import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { positionParameter, unpackPosition, positionOrNull, type Position } from '../../../../events/position.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
-import { hiddenFrom, isMutedOrBlocked, isBlocked } from '../../../visibility/accounts-sql.ts';
+import { hiddenFrom, isMutedOrBlocked } from '../../../visibility/accounts-sql.ts';
 import { selectTaggedEntries } from '../../../content/posts/tagged-sql.ts';
 import { homeEntries, homeCtes } from '../home.ts';
 import { entryRows, type EntryColumns } from '../../../model/rows/entry-row.ts';
 import { live } from '../../../model/sql/live-schema.ts';
-import { isMeantFor, canViewPost, isListedFor } from '../../../visibility/sql.ts';
+import { isListedFor } from '../../../visibility/sql.ts';
 import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { publicEntriesSql, type TimelineScope } from '../scope.ts';
 import { timelineOwner } from '../tables.ts';
-import { channelEntriesSql } from '../queries.ts';
+import { channelEntriesSql, profileEntriesSql } from '../queries.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
 
 /** A deleted post or an undone repost. */
@@ -35,7 +35,7 @@ export interface CatchUp {
   /** The domains that the viewer blocks, if there are any. */
   readonly blockedDomains?: readonly string[];
   /** The users whose reposts the viewer hides, if there are any. */
-  readonly hiddenReposters?: readonly UserId[];
+  readonly hiddenRepostersAndChannels?: readonly UserId[];
   /** Keys of the followed hashtags, if there are any. */
   readonly tags?: readonly string[];
   /** The entries between the cursor and R, oldest first. At most `limit + 1`, so that the caller can detect an overflow. */
@@ -93,15 +93,7 @@ const homeChanges: CatchUpQuery = {
 /** `$4` is the profile's owner. */
 const userTimeline: CatchUpQuery = {
   name: 'user-hand-over',
-  entries: `
-    select * from (
-      (select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-        where author_id = $4 and not in_channel and not history and ${isMeantFor('$1::uuid')} and ${afterCursor})
-      union all
-      (select place, post_id, user_id from ${live}.reposts
-        where user_id = $4 and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost('$1::uuid')})
-          and ${afterCursor})
-    ) entries where not ${isBlocked('$1::uuid', '$4::uuid')} order by place limit $3`,
+  entries: profileEntriesSql('$1::uuid', '$4::uuid', { replies: true, reposts: true }, afterCursor),
 };
 
 /** `$4` is the channel. */
@@ -220,7 +212,7 @@ interface ViewerRelations {
   readonly blocked_by: string | null;
   readonly muted: string | null;
   readonly blocked_domains: string | null;
-  readonly hidden_reposters: string | null;
+  readonly hidden_reposters_and_channels: string | null;
   readonly tags: string | null;
 }
 
@@ -245,7 +237,7 @@ export async function readCatchUp<More extends object>(
           ${ids('followee', 'follows where follower')} as followees,
           ${ids('blocked', 'blocks where blocker')} as blocked,
           ${ids('blocker', 'blocks where blocked')} as blocked_by,
-          ${ids('followee', "follow_options where option = 'hideReposts' and follower")} as hidden_reposters,
+          ${ids('followee', "follow_options where option = 'hideReposts' and follower")} as hidden_reposters_and_channels,
           ${ids('domain', 'domain_blocks where user_id')} as blocked_domains,
           ${ids('tag', 'followed_tags where user_id')} as tags,
           ${ids('muted', 'mutes where muter')} as muted
@@ -264,7 +256,7 @@ export async function readCatchUp<More extends object>(
     blocked: splitIds(relations?.blocked),
     blockedBy: splitIds(relations?.blocked_by),
     muted: splitIds(relations?.muted),
-    ...(relations?.hidden_reposters ? { hiddenReposters: splitIds(relations.hidden_reposters) } : {}),
+    ...(relations?.hidden_reposters_and_channels ? { hiddenRepostersAndChannels: splitIds(relations.hidden_reposters_and_channels) } : {}),
     ...(relations?.blocked_domains ? { blockedDomains: relations.blocked_domains.split(',') } : {}),
     ...(relations?.tags ? { tags: relations.tags.split(',') } : {}),
     entries: found.filter(({ place }) => place !== null).map((columns) => resolvedPost(entryRows.toRow(logId, columns), columns)),

@@ -33,7 +33,7 @@ export async function readSnapshot(
     const view = {
       ...createView(viewerId, owners, found),
       ...((timeline.kind === 'user' || timeline.kind === 'list') && { followees: new Set(found.followees) }),
-      ...(found.hiddenReposters && { hiddenReposters: new Set(found.hiddenReposters) }),
+      ...(found.hiddenRepostersAndChannels && { hiddenRepostersAndChannels: new Set(found.hiddenRepostersAndChannels) }),
       ...(found.blockedDomains && { blockedDomains: new Set(found.blockedDomains) }),
       ...(found.tags && { tags: new Set(found.tags) }),
     };

@@ -5,7 +5,7 @@ import { PostItem } from './post-item.ts';
 import { showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } from '../rules.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
-import { isListedFor, isMeantFor } from '../../../visibility/policy.ts';
+import { isListedFor } from '../../../visibility/policy.ts';
 import { isInScope, type TimelineScope } from '../scope.ts';
 
 /** The timeline that a subscription watches. `viewerId` is null for an anonymous viewer. */
@@ -49,7 +49,7 @@ export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, {
       isListedFor(view, entry, authorState) &&
       (timeline.tag === null ? isInScope(entry.row, timeline.scope) : entry.tagKeys.includes(timeline.tag))
     );
-  if (view.owners.has(ownerId) && isMeantFor(view, entry, authorState) && showsInHome(view, entry, authorState)) return true;
+  if (view.owners.has(ownerId) && showsInHome(view, entry, authorState)) return true;
   return view.tags !== undefined && showsByFollowedTag(view, entry, authorState, view.tags);
 }
 

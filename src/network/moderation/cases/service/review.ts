@@ -118,6 +118,6 @@ async function findCase(context: Context, viewerId: UserId, input: CaseInput): P
   if (post?.authorId !== account.id) return undefined;
   const postCase = { userId: account.id, postId: post.postId };
   if (await findCaseEvidence(context, postCase)) return postCase;
-  const isAuthorSecret = post.inChannel && !post.inChannel.open && !(await isKnownToStaff(context.services.database, postCase));
+  const isAuthorSecret = post.channel && !post.channel.open && !(await isKnownToStaff(context.services.database, postCase));
   return isAuthorSecret ? undefined : accountCase;
 }

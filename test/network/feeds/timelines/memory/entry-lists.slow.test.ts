@@ -26,7 +26,7 @@ const rare: readonly Partial<PostRow>[] = [
   {},
   { inReplyTo: 'parent' as PostId, parentAuthorId: idOf(3), replyCount: 1, repostCount: 2, likeCount: 3 },
   { contentWarning: '"\\', sensitive: true, language: 'ja' },
-  { unlisted: true, followersOnly: true, quotedId: 'quoted' as PostId },
+  { unlisted: true, restrictedTo: 'followers', quotedId: 'quoted' as PostId },
 ];
 
 test.each([1, 2, 3])('packed entries match a plain array after random operations (seed %i)', (seed) => {

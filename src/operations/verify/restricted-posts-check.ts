@@ -10,8 +10,8 @@ const publicTables: Readonly<Record<string, Readonly<Record<string, string>>>> =
   [searchSchema]: { post_words: 'post_id = posts.id' },
 };
 
-/** Finds followers-only posts in public indexes. Comparing with rebuilt rows would miss this, because they would have the same bug. */
-export async function checkFollowersOnlyPosts({ live, findings }: Comparison, { schema }: Projection): Promise<void> {
+/** Finds restricted posts in public indexes. Comparing with rebuilt rows would miss this, because they would have the same bug. */
+export async function checkRestrictedPosts({ live, findings }: Comparison, { schema }: Projection): Promise<void> {
   const tables = publicTables[schema];
   if (tables === undefined || (await findTables(live, networkSchema, ['posts'])).length === 0) return;
   for (const [table, condition] of Object.entries(tables)) {

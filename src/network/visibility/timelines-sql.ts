@@ -1,0 +1,12 @@
+import { isInactive } from './accounts-sql.ts';
+
+// Whose timeline a row of `posts` belongs to. These conditions choose a list, and say nothing about who may read it: add a rule from sql.ts.
+// The partial indexes of `posts` use the same text, so a query that omits a condition also loses its index.
+
+/** The only way to list posts by their author, or all authors' posts by position. It leaves out channels and imported history. */
+export const isOnAuthorsTimeline = 'not history and not in_channel';
+
+export const isInChannel = (channel: string): string => `in_channel and channel_id = ${channel}`;
+
+/** The post is on no timeline, because its channel is suspended or deleted. */
+export const isInInactiveChannel = (post: string): string => `(${post}.in_channel and ${isInactive(`${post}.channel_id`)})`;
