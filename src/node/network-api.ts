@@ -52,7 +52,7 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 import { actAs } from '../network/identity/external-users/service/sessions.ts';
 import { guardFields } from '../api/access/fields.ts';
 import { noteFederationOff } from '../network/federation/delivery/outbox/checkpoint.ts';
-import { startMediaProxy } from './start-media-proxy.ts';
+import { startMediaProxy } from './services/remote-media.ts';
 import { CurrentSettings } from '../network/model/settings/current-settings.ts';
 import type { SystemCommit } from '../network/model/settings/system-stream.ts';
 import { followedSettings, openSystemStreams } from '../network/system-streams.ts';
@@ -207,7 +207,7 @@ async function start(
   const preloading = services.popular.preload();
   stack.push('popular users and hashtags', () => preloading);
   if (config.federation) {
-    const { startFederation } = await import('./start-federation.ts');
+    const { startFederation } = await import('./services/federation.ts');
     await startFederation(services, { ...ports, outbound, internet: internetFor('federation') }, config, stack);
   } else await noteFederationOff(database);
   await startMediaProxy(services, ports.log, config, stack);

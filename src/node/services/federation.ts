@@ -1,20 +1,20 @@
 import { createPublicKey } from 'node:crypto';
-import type { Config } from '../config/config.ts';
-import { FederationClient } from '../network/federation/protocol/client.ts';
-import { loadServerKey } from '../network/federation/server/identity.ts';
-import { isFederating, type Federation } from '../network/federation/server/services.ts';
-import type { OutboundGate } from '../network/instance/outbound/gate.ts';
-import type { NetworkServices } from '../network/model/context.ts';
-import type { Internet } from '../platform/http/internet.ts';
-import type { GatewayPorts } from './application.ts';
-import type { ShutdownStack } from './shutdown-stack.ts';
-import { limits } from '../config/limits.ts';
-import { Authenticator } from '../network/federation/inbox/authenticator.ts';
-import { MinuteCounter } from '../network/federation/server/minute-counter.ts';
-import { domainRulesSetting } from '../network/federation/stores/domains/rules.ts';
-import { createLookups } from '../network/federation/activities/lookup/service.ts';
-import type { Fediverse } from '../network/model/ports/fediverse.ts';
-import { Budgets } from '../network/federation/stores/budgets/budgets.ts';
+import type { Config } from '../../config/config.ts';
+import { FederationClient } from '../../network/federation/protocol/client.ts';
+import { loadServerKey } from '../../network/federation/server/identity.ts';
+import { isFederating, type Federation } from '../../network/federation/server/services.ts';
+import type { OutboundGate } from '../../network/instance/outbound/gate.ts';
+import type { NetworkServices } from '../../network/model/context.ts';
+import type { Internet } from '../../platform/http/internet.ts';
+import type { GatewayPorts } from '../application.ts';
+import type { ShutdownStack } from '../shutdown-stack.ts';
+import { limits } from '../../config/limits.ts';
+import { Authenticator } from '../../network/federation/inbox/authenticator.ts';
+import { MinuteCounter } from '../../network/federation/server/minute-counter.ts';
+import { domainRulesSetting } from '../../network/federation/stores/domains/rules.ts';
+import { createLookups } from '../../network/federation/activities/lookup/service.ts';
+import type { Fediverse } from '../../network/model/ports/fediverse.ts';
+import { Budgets } from '../../network/federation/stores/budgets/budgets.ts';
 
 type Ports = GatewayPorts & { readonly outbound: OutboundGate; readonly internet: Internet };
 
