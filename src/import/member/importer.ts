@@ -16,8 +16,8 @@ import { runReader } from './reader.ts';
 import { findUndoneAccounts } from './undone-accounts.ts';
 import { normalizeAddress } from '../../text/addresses.ts';
 import { importAccountList } from '../../network/federation/activities/list-import/service.ts';
-import { isSiteFederating } from '../../network/model/ports/fediverse.ts';
 import { isClosedSite } from '../../network/instance/members-only/setting.ts';
+import { isSiteFederating } from '../../network/instance/members-only/federating.ts';
 
 type Ports = Parameters<typeof watchThrottle>[0] & Parameters<typeof openUploader>[0] & { readonly log: EventLog };
 

@@ -1,36 +1,29 @@
 import { createPublicKey } from 'node:crypto';
-import type { Config } from '../../config/config.ts';
 import { FederationClient } from '../../network/federation/protocol/client.ts';
 import { loadServerKey } from '../../network/federation/server/identity.ts';
 import { isFederating, type Federation } from '../../network/federation/server/services.ts';
-import type { OutboundGate } from '../../network/instance/outbound/gate.ts';
-import type { NetworkServices } from '../../network/model/context.ts';
-import type { Internet } from '../../platform/http/internet.ts';
-import type { GatewayPorts } from '../application.ts';
-import type { ShutdownStack } from '../shutdown-stack.ts';
 import { limits } from '../../config/limits.ts';
 import { Authenticator } from '../../network/federation/inbox/authenticator.ts';
 import { MinuteCounter } from '../../network/federation/server/minute-counter.ts';
 import { domainRulesSetting } from '../../network/federation/stores/domains/rules.ts';
 import { createLookups } from '../../network/federation/activities/lookup/service.ts';
-import type { Fediverse } from '../../network/model/ports/fediverse.ts';
 import { Budgets } from '../../network/federation/stores/budgets/budgets.ts';
+import type { JobServices } from '../../network/model/jobs/job.ts';
+import { internetFor, type Wiring } from './wiring.ts';
 
-type Ports = GatewayPorts & { readonly outbound: OutboundGate; readonly internet: Internet };
-
-/** Adds federation to a gateway's services. Its client and lookups call use cases, so it starts after the other services. */
-export async function startFederation(local: NetworkServices, ports: Ports, config: Config, stack: ShutdownStack): Promise<void> {
+/** Adds two services: `federation` is for federation's own code, and `fediverse` is the small interface that use cases call. */
+export async function addFederation({ ports, config, stack }: Wiring, local: JobServices): Promise<void> {
   const origin = config.publicUrl!;
   const { privateKey, commit } = await loadServerKey(local, origin);
   // Until the rules are loaded they allow nobody, and enforcing that would suspend every remote account.
   await local.settings.refresh(domainRulesSetting);
   const client = new FederationClient({
     clock: ports.clock,
-    internet: ports.internet,
+    internet: internetFor('federation', config),
     privateOrigins: config.federationOrigins,
     origin,
     privateKey,
-    isOpen: async () => isFederating(local) && (await ports.outbound.isOpen()),
+    isOpen: async () => isFederating(local) && (await local.outbound.isOpen()),
     allowsHost: (host) => federation.domains.allows(host),
   });
   stack.push('federation client', async () => client.close());
@@ -50,7 +43,6 @@ export async function startFederation(local: NetworkServices, ports: Ports, conf
     newAccounts: new MinuteCounter(ports.clock, limits.remoteAccountsPerMinuteMax),
   };
   const services = Object.assign(local, { federation });
-  const fediverse: Fediverse = { isActive: () => isFederating(services), ...createLookups(services) };
-  Object.assign(services, { fediverse });
+  Object.assign(services, { fediverse: createLookups(services) });
   if (services.membersOnly.isOn) ports.logger.warn({}, 'federation is paused while the site is members-only');
 }

@@ -6,7 +6,7 @@ import { readSiteInfo } from './site-info.ts';
 import { serverActorName } from '../../../network/federation/activities/documents/actor.ts';
 import { activityMediaType } from '../../../network/federation/protocol/document.ts';
 import { actorUri, serverActorUri } from '../../../network/federation/protocol/local-uris.ts';
-import { isFederating } from '../../../network/federation/server/services.ts';
+import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';
 import { isLocalOnly } from '../../../network/identity/privacy/reach.ts';
 import { findSuspendedUser, wasDeletedUser } from '../../../network/federation/server/local-users.ts';
 
@@ -23,7 +23,7 @@ export const wellKnownRoutes = [
     return {
       version: '2.0',
       software: { name: 'starling', version },
-      protocols: isFederating(context.services) ? ['activitypub'] : [],
+      protocols: isSiteFederating(context.services) ? ['activitypub'] : [],
       services: { inbound: [], outbound: [] },
       usage: { users: { total: counts.users, activeMonth: counts.activeUsers }, localPosts: counts.posts },
       openRegistrations: isOpen,
@@ -42,7 +42,7 @@ export const wellKnownRoutes = [
   route('GET /.well-known/webfinger', null, async ({ context, params, reply }) => {
     const root = context.clientInfo.publicUrl;
     const requested = parseResourceHandle(params.required('resource'), root) ?? '';
-    const federates = isFederating(context.services);
+    const federates = isSiteFederating(context.services);
     const send = (name: string, aliases: string[], links: object[]) =>
       reply.type('application/jrd+json; charset=utf-8').send({ subject: `acct:${name}@${new URL(root).host}`, aliases, links });
     if (federates && requested === serverActorName) return send(requested, [serverActorUri(root)], [actorLink(serverActorUri(root))]);

@@ -22,9 +22,9 @@ import { getDefaultQuotePolicy, setQuotePolicy } from '../../../network/content/
 import { parseQuotePolicy } from '../quote-policy.ts';
 import { refusePossibleRedraft, takeChannelLine } from '../redrafts.ts';
 import { settleRedraft } from '../../../network/content/redrafts/service.ts';
-import { isSiteFederating } from '../../../network/model/ports/fediverse.ts';
 import { redactStatus } from '../redaction.ts';
 import type { QuotePolicy } from '../../../network/model/values/quote-policy.ts';
+import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';
 
 const visibilities = new Map<unknown, PostVisibility>([
   ['public', 'PUBLIC'],

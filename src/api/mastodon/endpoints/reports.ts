@@ -7,8 +7,8 @@ import { route, type Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
 import { parseIds } from './accounts.ts';
-import { isSiteFederating } from '../../../network/model/ports/fediverse.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
+import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';
 
 /** Each status becomes a separate report, and counts against the reporter's rate limit. */
 const statusesMax = 10;

@@ -16,9 +16,9 @@ import { resolveMedia } from './media.ts';
 import { loadOwnUser } from './profile.ts';
 import { postUrl } from '../../../network/content/posts/presentation.ts';
 import { limits } from '../../../config/limits.ts';
-import { isSiteFederating } from '../../../network/model/ports/fediverse.ts';
 import type { UserRow } from '../../../network/model/rows/user-row.ts';
 import { handlesIn, isRemoteHandle } from '../../../text/addresses.ts';
+import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';
 
 /** Sends a status with `direct` visibility as a direct message. */
 export async function sendDirect(call: Call, input: string, parent: PostRow | MessageRow | undefined) {

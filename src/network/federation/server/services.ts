@@ -2,6 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import type { FederationClient } from '../protocol/client.ts';
 import type { Jobs, JobServices } from '../../model/jobs/job.ts';
+import { isSiteFederating } from '../../instance/members-only/federating.ts';
 
 /** The long-lived parts of federation in one gateway process. Features add theirs with `declare module`. */
 export interface Federation {
@@ -28,9 +29,9 @@ export function federationJobs(create: Jobs<FederatingJobServices>): Jobs {
   return (services, config) => (services.federation ? create(services as FederatingJobServices, config) : []);
 }
 
-/** False while the site is members-only, which can change at any time. */
+/** `isSiteFederating` as a type guard, for code that goes on to use `services.federation`. */
 export function isFederating(services: NetworkServices): services is FederatingServices {
-  return services.federation !== undefined && !services.membersOnly.isOn;
+  return isSiteFederating(services);
 }
 
 /** The context for calling use cases as a user who has no session, or as an anonymous reader. */

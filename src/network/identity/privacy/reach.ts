@@ -1,10 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import { isSiteFederating } from '../../model/ports/fediverse.ts';
 import { fail, type Failure } from '../../model/result.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
 import { findPrivacySettings } from './queries.ts';
+import { isSiteFederating } from '../../instance/members-only/federating.ts';
 
 export async function isLocalOnly({ database }: Pick<NetworkServices, 'database'>, userId: UserId): Promise<boolean> {
   return (await findPrivacySettings(database, userId)).localOnly;

@@ -1,6 +1,6 @@
 import type { NetworkServices } from '../../model/context.ts';
 import type { PrivacyFacts } from '../../../i18n/privacy.ts';
-import { isSiteFederating } from '../../model/ports/fediverse.ts';
+import { isSiteFederating } from '../members-only/federating.ts';
 
 /** The settings on which the text of the privacy page depends. */
 export async function readPrivacyFacts(services: NetworkServices): Promise<PrivacyFacts> {

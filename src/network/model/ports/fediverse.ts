@@ -1,12 +1,10 @@
-import type { NetworkServices, Context } from '../context.ts';
+import type { Context } from '../context.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { PostRow } from '../rows/post-row.ts';
 import type { UserRow } from '../rows/user-row.ts';
 
 /** What use cases need from federation, which is built on top of them. */
 export interface Fediverse {
-  /** False while federation is paused. */
-  isActive(): boolean;
   /**
    * Fetches the account or post that a remote address or URL names. It finds nothing for any other text.
    * @throws UNAUTHENTICATED, RATE_LIMITED, or BAD_USER_INPUT if the server is blocked or does not respond.
@@ -39,5 +37,3 @@ declare module '../context.ts' {
     readonly fediverse?: Fediverse;
   }
 }
-
-export const isSiteFederating = ({ fediverse }: NetworkServices): boolean => fediverse?.isActive() ?? false;

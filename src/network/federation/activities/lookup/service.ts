@@ -28,7 +28,7 @@ import { fetchDocumentOfPage } from '../../protocol/alternate.ts';
 const accountWaitMs = 5_000;
 
 /** Looks things up on other servers for local users. */
-export function createLookups(services: FederatingServices): Omit<Fediverse, 'isActive'> {
+export function createLookups(services: FederatingServices): Fediverse {
   const { clock } = services;
   const lookups = new MinuteCounter(clock, limits.lookupsPerMinuteMax);
   const admit = (context: Context): boolean => lookups.add(viewerOf(context)) <= limits.lookupsPerMinuteMax;

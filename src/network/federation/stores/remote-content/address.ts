@@ -3,8 +3,8 @@ import type { UserId } from '../../../../events/ids.ts';
 import { fullAddress } from '../../../../text/addresses.ts';
 import { findLocalOnly } from '../../../identity/privacy/queries.ts';
 import type { Context } from '../../../model/context.ts';
-import { isSiteFederating } from '../../../model/ports/fediverse.ts';
 import { remoteAddressOf, type UserRow } from '../../../model/rows/user-row.ts';
+import { isSiteFederating } from '../../../instance/members-only/federating.ts';
 
 /** Returns null if other servers cannot find the user. */
 export async function findFediverseAddress({ services, loaders }: Context, { id, handle, remote }: UserRow): Promise<string | null> {

@@ -1,10 +1,10 @@
 import type { Resolvers } from '../../../model/graphql/resolvers.ts';
 import { imageUrl } from '../../../instance/media/urls.ts';
-import { isSiteFederating } from '../../../model/ports/fediverse.ts';
 import type { CustomEmoji, RemoteOrigin } from '../../../model/values/remote.ts';
 import { when } from '../../../../platform/maybe-promise.ts';
 import { findFediverseAddress } from './address.ts';
 import { shownPostCounts, shownUserCounts } from './counts.ts';
+import { isSiteFederating } from '../../../instance/members-only/federating.ts';
 
 declare module '../../../model/graphql/sources.ts' {
   interface Sources {

@@ -13,8 +13,8 @@ import { checkStorable } from '../../../model/values/storable.ts';
 import { notifyStaff } from '../../decisions/notify.ts';
 import { readOpenReports } from '../open-reports.ts';
 import { findSubject, type ReportTarget } from '../subject.ts';
-import { isSiteFederating } from '../../../model/ports/fediverse.ts';
 import { lengthMessage } from '../../../model/values/length-message.ts';
+import { isSiteFederating } from '../../../instance/members-only/federating.ts';
 
 /** Needs exactly one of `postId`, `messageId` and `handle`. */
 export interface ReportInput extends IdempotentInput {

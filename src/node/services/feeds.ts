@@ -1,0 +1,67 @@
+import { noSiblings } from '../../gateway/siblings.ts';
+import { eventsAffecting } from '../../network/events.ts';
+import { createReadMarkers } from '../../network/feeds/notifications/read-markers.ts';
+import { ReadWatchers } from '../../network/feeds/notifications/read-watchers.ts';
+import { SearchIndexReader } from '../../network/feeds/search/index-reader.ts';
+import { PopularityCache } from '../../network/feeds/search/popular.ts';
+import { createTimelineReads } from '../../network/feeds/timelines/reads.ts';
+import { startTimelines } from '../../network/feeds/timelines/start.ts';
+import { startWebPush } from '../../network/feeds/web-push/web-push.ts';
+import type { JobServices } from '../../network/model/jobs/job.ts';
+import { type Wiring, internetFor } from './wiring.ts';
+
+type Earlier = Pick<JobServices, 'settings' | 'numericIds' | 'siteKey' | 'about' | 'outbound' | 'health' | 'mutedWords' | 'dashboard'>;
+type TimelineServices = Pick<JobServices, 'timelinePages' | 'hydration' | 'liveFeed' | 'liveUpdates' | 'postWatchers'>;
+type FeedsServices = TimelineServices &
+  Pick<JobServices, 'readMarkers' | 'readWatchers' | 'webPush' | 'pushNotifier' | 'popular' | 'searchIndex' | 'suggested'>;
+
+export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
+  const { engine, ports, config, stack } = wiring;
+  const { outbound, about, health, siteKey, numericIds } = earlier;
+  const timelines = startTimelineServices(wiring, earlier);
+  const readMarkers = createReadMarkers(ports.database, engine.logId);
+  const readWatchers = new ReadWatchers(ports);
+  stack.push('watchers of read notifications', () => readWatchers.close());
+  const webPush = startWebPush(
+    { ...ports, outbound, about, health, siteKey, readMarkers, numericIds },
+    { internet: internetFor('push', config), privateOrigins: config.pushServices },
+  );
+  stack.push('Web Push', () => webPush.close());
+  const popular = new PopularityCache(ports.database, ports.clock);
+  const preloading = popular.preload();
+  stack.push('popular users and hashtags', () => preloading);
+  return {
+    ...timelines,
+    readMarkers,
+    readWatchers,
+    webPush,
+    pushNotifier: webPush,
+    popular,
+    searchIndex: new SearchIndexReader(engine),
+    suggested: config.suggested,
+  };
+}
+
+function startTimelineServices({ engine, ports, config, stack }: Wiring, { settings, mutedWords, dashboard }: Earlier): TimelineServices {
+  const { metrics, sessions, throughput, siblings = noSiblings } = engine;
+  const bytesPerGateway = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
+  const { timelinePages, liveFeed, close } = startTimelines({
+    ...ports,
+    eventsAffecting,
+    readModel: createTimelineReads(ports.database, ports.log.id),
+    indexBytesMax: bytesPerGateway(config.timelineMemoryMb),
+    postsBytesMax: bytesPerGateway(config.postsMemoryMb),
+    mutedWords,
+    throughput,
+    sessions,
+    posts: dashboard.posts,
+    followers: [settings],
+  });
+  stack.push('timelines', close);
+  // Initialize the series to 0, because a Prometheus rate would otherwise miss the first increment.
+  for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
+    metrics.pushes.inc({ field }, 0);
+    metrics.subscribers.inc({ field }, 0);
+  }
+  return { timelinePages, hydration: timelinePages, liveFeed, liveUpdates: liveFeed, postWatchers: liveFeed.posts };
+}
