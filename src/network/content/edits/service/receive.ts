@@ -4,7 +4,6 @@ import type { Context } from '../../../model/context.ts';
 import type { Poll } from '../../../model/values/poll.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { mentionedHandles, audienceDetailsOf } from '../../posts/details.ts';
-import { parsePostOptions } from '../../posts/input.ts';
 import { draftOfEdit, sendPostCommand } from '../../posts/rule.ts';
 import type { ReceivedPost } from '../../posts/service/receive.ts';
 import type { EditPost } from '../commands.ts';
