@@ -5,7 +5,7 @@ import type { Scope } from './route.ts';
 import { hasScope } from './transport/access.ts';
 import { MastodonError } from './transport/errors.ts';
 
-// Writes return the status that they changed, and ids are easy to guess. A token without `read:statuses` can still act on a followers-only post, as
+// Writes return the status that they changed, and ids are easy to guess. A token without `read:statuses` can still act on a restricted post, as
 // write-only bots do, but it must not learn the content that way.
 
 export function isOutsideScopes(post: PostRow, { session }: Context): boolean {

@@ -119,7 +119,7 @@ async function setInteractionPolicy(call: Call) {
   return redactStatus(await toPostStatus(rowAfterPolicyChange(post, { policy }), context), post, context);
 }
 
-/** Like Mastodon, this ignores the policy that an app sends for a followers-only post. */
+/** Like Mastodon, this ignores the policy that an app sends for a restricted post. */
 async function changeQuotePolicy({ id, restrictedTo }: PostRow, policy: QuotePolicy, context: Context): Promise<void> {
   if (!restrictedTo) await completeWrite(context, setQuotePolicy(context, { id, policy }));
 }

@@ -52,7 +52,7 @@ async function revoke(call: Call) {
   const { context, params } = call;
   if (await findPostByNumericId(params.required('id'), context)) return react(revokeQuote, { quote: { state: 'revoked' } })(call);
   const quoted = await findPostByNumericId(params.required('quoted'), context);
-  // Followers-only posts cannot be quoted, and a write scope must not reveal them.
+  // Restricted posts cannot be quoted, and a write scope must not reveal them.
   const status = await toPostStatus(orNotFound(quoted?.restrictedTo ? null : quoted), context);
   const position = orNotFound(context.services.numericIds.parse(params.required('id')));
   await completeWrite(context, revokeQuoteAt(context, position));

@@ -5,8 +5,8 @@ import type { AccountSummary } from '../../model/rows/summaries.ts';
 import { isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 /**
- * `posted_at` ignores followers-only posts. The scan is limited to this many recent posts, because a private account may have thousands of
- * posts that are all followers-only.
+ * `posted_at` ignores restricted posts. The scan is limited to this many recent posts, because a private account may have thousands of
+ * posts that are all restricted.
  */
 const lastPostsMax = 20;
 

@@ -17,7 +17,7 @@ export interface PostOptions {
   readonly sensitive?: boolean | null;
   /** A BCP 47 tag. */
   readonly language?: string | null;
-  /** Defaults to FOLLOWERS for a private account and for a reply to a followers-only post, and otherwise to PUBLIC. */
+  /** Defaults to FOLLOWERS for a private account and for a reply to a restricted post, and otherwise to PUBLIC. */
   readonly visibility?: PostVisibility | null;
 }
 

@@ -9,7 +9,7 @@ export function quotePolicyOf({ restrictedTo, quotePolicy }: PostRow): QuotePoli
 
 /**
  * Whether the viewer may quote a post that they can see. Pass `exact` before a command, to bypass the hydration cache. Authors can quote
- * their own posts under any policy, except followers-only ones.
+ * their own posts under any policy, except restricted ones.
  */
 export function canQuote({ viewerId, loaders }: Context, post: PostRow, { exact = false } = {}): MaybePromise<boolean> {
   if (post.restrictedTo) return false;

@@ -36,7 +36,7 @@ export const reposts = readModelTable({
   uniqueIndexes: { reposts_by_place: '(place)' },
   indexes: { reposts_by_post: '(post_id, place)', reposts_by_user: '(user_id, place)' },
   addedBy: { PostReposted: ({ postId }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: time }) },
-  // Timelines assume that a followers-only post is never reposted.
+  // Timelines assume that a restricted post is never reposted.
   unless: [isPostDeleted, 'exists (select from schema.posts where posts.id = new.post_id and closed)'],
   removedBy: {
     RepostUndone: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),

@@ -29,7 +29,7 @@ export async function readVisibleDescendantIds(db: Queryable, { viewer, post, co
 }
 
 /**
- * Returns the descendants that follow `after`, including deleted ones. A followers-only reply that the viewer may not see is omitted,
+ * Returns the descendants that follow `after`, including deleted ones. A restricted reply that the viewer may not see is omitted,
  * unless one of its own descendants is included. Returns undefined if `after` is not an included descendant.
  */
 export async function readDescendantIds(

@@ -32,7 +32,7 @@ export interface RecentAuthors {
   readonly postsRead: number;
 }
 
-/** Reading the newest posts spares every new post an index update. Followers-only posts must not reveal that their author was active. */
+/** Reading the newest posts spares every new post an index update. Restricted posts must not reveal that their author was active. */
 export async function findRecentAuthors(db: Queryable): Promise<RecentAuthors> {
   const [found] = await db.query<RecentAuthors>({
     text: `with newest as (

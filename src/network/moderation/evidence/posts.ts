@@ -147,13 +147,13 @@ async function findReportedMessage(sources: EvidenceServices, id: PostId): Promi
   };
 }
 
-/** The nearest ancestors, oldest first. The list stops at a deleted or followers-only post, which nobody reported. */
+/** The nearest ancestors, oldest first. The list stops at a deleted or restricted post, which nobody reported. */
 export async function readAncestors(sources: EvidenceServices, post: Evidence, count = ancestorsMax): Promise<Evidence[]> {
   const parent = count > 0 && (await findRelated(sources, post, post.inReplyTo));
   return parent ? [...(await readAncestors(sources, parent, count - 1)), parent] : [];
 }
 
-/** The post that `post` quotes or replies to, as it was at the time. Deleted and followers-only posts need a report of their own. */
+/** The post that `post` quotes or replies to, as it was at the time. Deleted and restricted posts need a report of their own. */
 export async function findRelated(sources: EvidenceServices, post: Evidence, id: PostId | undefined): Promise<Evidence | undefined> {
   const related = id && (await findEvidence(sources, id, { shown: post.cutoff.shown, history: null }));
   return related && isPubliclyReadable(related) ? related : undefined;

@@ -8,7 +8,7 @@ import { isAppealable, type RecordEntry } from '../record/entry.ts';
 import { readDecidedProfiles, type ReportedProfile } from './profiles.ts';
 
 // Moderators may read the version of a post that was reported, or that action was taken against. Beyond that, their role gives them no access to
-// followers-only or deleted text.
+// restricted or deleted text.
 
 /** The parts of a record entry that determine which version of its post may be shown. */
 interface RecordedAction extends Case {
@@ -58,7 +58,7 @@ export async function findActionEvidence(
   return (measures.length > 0 && existedAtDecision) || (await isReadable?.(post)) ? post : undefined;
 }
 
-/** The versions of an edited post, newest first, without images. The edit history of a followers-only post needs a report. */
+/** The versions of an edited post, newest first, without images. The edit history of a restricted post needs a report. */
 export async function listEvidenceVersions(
   { services }: { readonly services: EvidenceServices },
   { postId, isPrivate, cutoff }: Evidence,
@@ -71,7 +71,7 @@ export async function listEvidenceVersions(
     .map((version) => toPostVersion(version, {}));
 }
 
-/** Whether a decision would add a followers-only post to the record that the viewer is not allowed to read. */
+/** Whether a decision would add a restricted post to the record that the viewer is not allowed to read. */
 export async function isHiddenFromModerator(context: Context, subject: Case): Promise<boolean> {
   const post = subject.postId && (await findEvidence(context.services, subject.postId));
   return Boolean(post?.isPrivate) && (await findCaseEvidence(context, subject)) === undefined;

@@ -89,7 +89,7 @@ async function tryUpdate(context: Context, current: ScheduledPost, input: Omit<U
   const text = normalizeText(input.text ?? current.text, context);
   const prepared = await prepareScheduledPost(context, { ...current, text, details: changed.details });
   if (!prepared.ok) return fail(prepared.error.code, 'id');
-  // A followers-only post has no quote policy, so the author's default applies if it becomes public.
+  // A restricted post has no quote policy, so the author's default applies if it becomes public.
   const { quotePolicy: _policy, ...withDefaultPolicy } = prepared.command;
   const command = isPublicOrUnlisted(current.details) ? prepared.command : withDefaultPolicy;
   const asked = hashChanges(input);
