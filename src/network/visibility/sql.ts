@@ -1,6 +1,6 @@
 import { live } from '../model/sql/live-schema.ts';
 import { blocksDomainOf, isBlocked, isMutedOrBlocked, isInactive, isLimited, type UserSql, doesFollow } from './accounts-sql.ts';
-import { byAudience, hasCustomAudience } from '../model/values/audience.ts';
+import { byAudience, hasCustomAudience, type ByAudience } from '../model/values/audience.ts';
 
 // Post visibility in SQL. policy.ts explains the rules, and has the same functions in the same order.
 //
@@ -33,14 +33,21 @@ export function isHiddenFromVisitor(viewer: string, post: string): string {
 }
 
 export function isInBaseAudience(viewer: UserSql, post: string): string {
-  const isReader = byAudience(post, {
+  return isAuthorOr(viewer, post, readerRules(viewer, post));
+}
+
+/** Who besides its author may read a post, by its audience. */
+function readerRules(viewer: UserSql, post: string): ByAudience {
+  return {
     everyone: 'true',
     followers: `coalesce(${viewer} = ${post}.parent_author_id, false)
       or exists (select from ${live}.follows reads where reads.follower = ${viewer} and reads.followee = ${post}.author_id offset 0)`,
     channel: canReadChannel(viewer, post),
-  });
-  return `(case when ${viewer} = ${post}.author_id then true else ${isReader} end)`;
+  };
 }
+
+const isAuthorOr = (viewer: UserSql, post: string, rules: ByAudience): string =>
+  `(case when ${viewer} = ${post}.author_id then true else ${byAudience(post, rules)} end)`;
 
 /** For a post that is in a channel. */
 export function canReadChannel(viewer: UserSql, post: string): string {
@@ -57,9 +64,12 @@ export function isShutOutOfChannel(viewer: UserSql, postId: string): string {
   return `exists (select from ${live}.posts inside where inside.id = ${postId} and inside.in_channel and not ${canReadChannel(viewer, 'inside')} offset 0)`;
 }
 
-/** `isInAudience` for a viewer who follows the post's author or channel. It spares each followers-only post a lookup of that follow. */
+/**
+ * `isInAudience` for a viewer who follows the post's author or channel. It skips the audiences that include every such viewer, because their
+ * subqueries would slow down each home timeline.
+ */
 export function isInAudienceAsFollower(viewer: UserSql, post = 'posts'): string {
-  return `(not ${hasCustomAudience(post)} or ${isInBaseAudience(viewer, post)})`;
+  return isAuthorOr(viewer, post, { ...readerRules(viewer, post), followers: 'true', channel: 'true' });
 }
 
 // The rules for feeds read the row `posts`, and need `hiddenFrom(viewer)` in the statement's `with` clause.

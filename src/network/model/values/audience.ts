@@ -16,7 +16,7 @@ export const isRestrictedAudience = (name: unknown): name is RestrictedAudience 
 export const isCustomAudience = (name: RestrictedAudience | 'unlisted' | undefined): name is CustomAudience =>
   name !== undefined && name !== 'unlisted' && name !== 'followers';
 
-/** How SQL recognizes each custom audience in a row of `posts`, and in a row of `entries`, which outlives its post. */
+/** How SQL recognizes each custom audience in a row of `posts`, and in a row of `entries`, which outlives its post. The first match counts. */
 const conditions: Readonly<Record<CustomAudience, (row: string) => string>> = {
   channel: (row) => `${row}.channel_id is not null`,
 };
@@ -27,8 +27,11 @@ export const hasCustomAudience = (row: string): string =>
     .map((condition) => condition(row))
     .join(' or ')})`;
 
-/** An SQL expression on a row of `posts`, with one value for each audience. */
-export function byAudience(post: string, values: Readonly<Record<RestrictedAudience | 'everyone', string>>): string {
+/** An SQL expression for each audience. */
+export type ByAudience = Readonly<Record<RestrictedAudience | 'everyone', string>>;
+
+/** An SQL expression on a row of `posts`, which has the value for the post's audience. */
+export function byAudience(post: string, values: ByAudience): string {
   const custom = Object.entries(conditions).map(([name, condition]) => `when ${condition(post)} then ${values[name as CustomAudience]}`);
   return `(case when not ${post}.closed then ${values.everyone} ${custom.join(' ')} else ${values.followers} end)`;
 }
