@@ -21,7 +21,10 @@ const requestErrors: Readonly<Record<ErrorCode, readonly [cause: string, remedy:
     `A resumed subscription has missed more than ${limits.resumeEntriesMax.toLocaleString('en')} entries.`,
     'Query the list again, and subscribe from its newest cursor.',
   ],
-  FORBIDDEN: ['The operation requires the moderator or operator role.', 'Use an account that has the role.'],
+  FORBIDDEN: [
+    'The credentials do not allow the operation. For example, it requires a staff role, a server key or a token scope.',
+    'Use credentials that allow it.',
+  ],
   INTERNAL: ['The server hit a bug.', 'Report it with `extensions.errorId`, which identifies the error in the server log.'],
   NOT_CAUGHT_UP: [
     `The read models did not reach the required position within ${limits.caughtUpTimeoutMs / 1000} seconds.`,

@@ -58,7 +58,7 @@ export const spec: CommandSpec = {
   notes: [
     'To move a site, prefer "starling move", which never skips a part and verifies all of them.',
     'To erase deleted content without "starling erase", stop Starling, run "starling log copy OLD NEW --forget" with an empty directory NEW, and start Starling on NEW. If you use DATABASE_URL, give the copy a new, empty database. Check the copy with "starling verify --media", then remove the old directory, database and backups. Positions, ids, handles and timestamps are not erased. Neither is the evidence for an open report or a possible appeal.',
-    'The state tables contain data such as sessions and email addresses (see docs/reference/data.md). Each run replaces the tables that the previous run copied. The command never changes a database that a node has used.',
+    'The state tables contain data such as sessions and read markers (see docs/reference/data.md). Each run replaces the tables that the previous run copied. The command never changes a database that a node has used.',
     'Anything that could not be copied is listed after "NOT COPIED", with instructions. Keep FROM until you have dealt with these lines.',
     'Run the command again to resume an interrupted copy, or to add the commits that FROM has received since. If FROM has erased content that TO still contains, the command fails, and you need an empty TO. Starling does not start on an incomplete copy.',
     'After the final copy, write to only one of the two logs. Otherwise the same position could refer to two different events.',

@@ -150,7 +150,7 @@ export const apiLimits = {
   siteRulesMax: 30,
   /** The longest delay before a gateway whose read models lag notices a change of a site setting, such as members-only. */
   siteSettingsPollMs: 1_000,
-  /** How long a media URL of a members-only site stays the same. It then works for as long again, because apps store their timelines. */
+  /** Days for which a media URL of a members-only site stays the same. It then works for as long again, because apps store their timelines. */
   memberMediaUrlDays: 7,
   /** Announcements that have not ended. Every member receives all of them at once. */
   announcementsMax: 10,

@@ -42,7 +42,7 @@ export const backendLimits = {
   feedPageBytesMax: 1024 * 1024,
   /** Commits after which a request to the event feed stops scanning, even if no event has matched. */
   feedScanCommitsMax: 20_000,
-  /** Longest `wait` of a request to the event feed. Many proxies close a connection that is silent for a minute. */
+  /** Longest `wait` of a request to the event feed, in seconds. Many proxies close a connection that is silent for a minute. */
   feedWaitSecondsMax: 50,
   /** How long the event feed waits for the log to deliver existing commits. */
   feedReadTimeoutMs: 10_000,

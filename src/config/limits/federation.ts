@@ -24,7 +24,7 @@ export const federationLimits = {
   budgetActivityBytesMin: 2 * 1024,
   /** A server can file one report a day for each multiple of this in `--federation-budget`. */
   budgetMegabytesPerReport: 8,
-  /** Daily time for downloading and decoding a server's media, for each megabyte of `--federation-budget`. */
+  /** Seconds per day for downloading and decoding a server's media, for each megabyte of `--federation-budget`. */
   budgetMediaSecondsPerMegabyte: 30,
   /** The least that a download counts toward that time. */
   budgetDownloadMsMin: 250,
