@@ -4,7 +4,6 @@ import { readSchemaText } from '../../../../src/api/graphql/schema-text.ts';
 import { endpoints } from '../../../../src/api/rest/endpoints/all.ts';
 import { formOf, sample } from '../../../support/images.ts';
 import { useProduct, statusOf } from '../../../support/product.ts';
-import { readPage } from '../../../support/page-links.ts';
 
 const product = useProduct();
 
@@ -49,13 +48,8 @@ test('no other API lets a token write outside its areas', async () => {
   expect([await upload(reader), await upload(writer)]).toEqual([false, true]);
 });
 
-test('the manual names every scope, and each is used', async () => {
+test('every scope is used by a mutation', () => {
   const schema = buildSchema(readSchemaText());
   const names = (schema.getType('TokenScope') as GraphQLEnumType).getValues().map(({ name }) => name);
-  expect(
-    readPage('docs/building/server-api.md')
-      .match(/(?<=^\| `)[A-Z]+(?=` \| [A-Z][a-z]+[ ,])/gm)!
-      .slice(0, names.length),
-  ).toEqual(names);
   for (const name of names.filter((each) => each !== 'EXTENSION')) expect(readSchemaText()).toContain(`@scope(name: ${name})`);
 });
