@@ -264,14 +264,6 @@ export const contentLimits = {
   mediaStoreJobRetryMs: 120_000,
   /** Disk space that uploads must leave free. The event log may be on the same disk. */
   mediaFreeBytesMin: 256 * 1024 * 1024,
-  /** Disk space that a backup must leave free for the data directory. The event log and PostgreSQL must be able to grow. */
-  backupFreeBytesMin: 256 * 1024 * 1024,
-  /** Percentage of free disk space below which `starling status` warns. */
-  lowDiskPercent: 10,
-  /** Lowest threshold of that warning, for small disks. */
-  lowDiskBytesMin: 1024 * 1024 * 1024,
-  /** Highest threshold of that warning, for large disks. */
-  lowDiskBytesMax: 10 * 1024 * 1024 * 1024,
   /** Timeout for an upload. This allows for a video on a mobile connection. */
   uploadTimeoutMs: 30 * 60_000,
   /** Concurrent uploads per node. */

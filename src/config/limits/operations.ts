@@ -42,6 +42,10 @@ export const operationsLimits = {
   erasureOverdueMs: 24 * 3_600_000,
   /** How far in the future an erasure or a deletion can be dated before it counts as recorded by a wrong clock. */
   erasureClockSkewMsMax: 3_600_000,
+  /** How long an erasure waits for another PostgreSQL session's transaction or lock. It then fails and names that session. */
+  erasureDatabaseWaitMs: 120_000,
+  /** How long an erasure locks a state table. Tables that take longer to rewrite are copied in the background. */
+  erasureTableLockMs: 1_000,
 
   // ---- Moves and point-in-time recovery
   /** How long `move` and `recover` wait for a NATS server of a stopped `starling cluster`, which may have a large log to check. */
@@ -62,6 +66,28 @@ export const operationsLimits = {
   bulkLoadCommitsMin: 10_000,
   /** How often a snapshot or the bulk loader is tried during outages, before a read model is built in a slower way. */
   initialLoadAttemptsMax: 3,
+
+  // ---- Disk space
+  /** Disk space that a backup must leave free for the data directory. The event log and PostgreSQL must be able to grow. */
+  backupFreeBytesMin: 256 * 1024 * 1024,
+  /** Percentage of free disk space below which `starling status` warns. */
+  lowDiskPercent: 10,
+  /** Lowest threshold of that warning, for small disks. */
+  lowDiskBytesMin: 1024 * 1024 * 1024,
+  /** Highest threshold of that warning, for large disks. */
+  lowDiskBytesMax: 10 * 1024 * 1024 * 1024,
+
+  // ---- Tracing
+  /** Spans that a gateway records for one request. Further spans are omitted. */
+  tracingSpansPerRequestMax: 1_000,
+  /** Spans that a process queues for the collector, unless `OTEL_BSP_MAX_QUEUE_SIZE` is set. Further spans are dropped. */
+  tracingQueuedSpansDefault: 8_192,
+  /** Spans in one request to the collector, unless `OTEL_BSP_MAX_EXPORT_BATCH_SIZE` is set. */
+  tracingBatchSpansDefault: 512,
+  /** Traced commits that a projection can fall behind and still add its span to their traces. */
+  tracingCommitsMax: 10_000,
+  /** How long a stopping process waits for the collector to accept its last spans. */
+  tracingFlushMs: 2_000,
 
   // ---- Command line
   /** Default number of concurrent commands in an import. */
@@ -98,20 +124,6 @@ export const operationsLimits = {
   verifyEntriesPerUserMax: 1_000,
   /** Records in a `verify --pushes` file. They are held in memory. */
   verifyRecordsMax: 5_000_000,
-  /** Spans that a gateway records for one request. Further spans are omitted. */
-  tracingSpansPerRequestMax: 1_000,
-  /** Spans that a process queues for the collector, unless `OTEL_BSP_MAX_QUEUE_SIZE` is set. Further spans are dropped. */
-  tracingQueuedSpansDefault: 8_192,
-  /** Spans in one request to the collector, unless `OTEL_BSP_MAX_EXPORT_BATCH_SIZE` is set. */
-  tracingBatchSpansDefault: 512,
-  /** Traced commits that a projection can fall behind and still add its span to their traces. */
-  tracingCommitsMax: 10_000,
-  /** How long a stopping process waits for the collector to accept its last spans. */
-  tracingFlushMs: 2_000,
-  /** How long an erasure waits for another PostgreSQL session's transaction or lock. It then fails and names that session. */
-  erasureDatabaseWaitMs: 120_000,
-  /** How long an erasure locks a state table. Tables that take longer to rewrite are copied in the background. */
-  erasureTableLockMs: 1_000,
   /** Timeout for a graceful shutdown. */
   stopTimeoutMs: 20_000,
   /** Nodes per role in `starling cluster`. One machine does not have the cores for more. */
