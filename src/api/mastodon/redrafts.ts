@@ -5,6 +5,7 @@ import type { Context } from '../../network/model/context.ts';
 import { handlesIn } from '../../text/addresses.ts';
 import { invalid } from './transport/errors.ts';
 import { isCustomAudience, type RestrictedAudience } from '../../network/model/values/audience.ts';
+import type { PostRow } from '../../network/model/rows/post-row.ts';
 
 // Apps know nothing of channels. The text that they get for editing or redrafting therefore ends with a line that names the channel, and a
 // post that still has the line returns there. A post without it is refused while it may be a redraft.
@@ -48,10 +49,17 @@ export async function beforeMessageRedraft({ id, text }: MessageRow, recipients:
   if (namesOthers(text, handles)) await expectRedraft(context, { id, channelId: null, visibility: 'direct' });
 }
 
-/** @throws {MastodonError} if a new thread or conversation with this visibility may be a redraft that has lost its audience. */
-export async function refusePossibleRedraft(visibility: string | undefined, context: Context): Promise<void> {
-  // No channel's post is shown as public, so the author has chosen that.
-  const waitMs = visibility === 'public' ? undefined : await holdBackRedraft(context, visibility);
+/** @throws {MastodonError} if a new status with this visibility may be a redraft that has lost its audience. */
+export async function refusePossibleRedraft(
+  visibility: string | undefined,
+  parent: PostRow | MessageRow | undefined,
+  context: Context,
+): Promise<void> {
+  // No restricted post is shown as public, so the author has chosen that.
+  if (visibility === 'public') return;
+  // Such a reply takes its audience from its parent, whomever its text names.
+  if (parent && ('sender' in parent || (isCustomAudience(parent.restrictedTo) && visibility !== 'direct'))) return;
+  const waitMs = await holdBackRedraft(context, { visibility, isReply: parent !== undefined });
   if (waitMs === undefined) return;
   const original = visibility === 'direct' ? 'a direct message' : 'a post in a channel or for chosen readers';
   throw invalid(

@@ -46,7 +46,7 @@ async function create(call: Call) {
     : undefined;
   refuseOtherAudiences(call);
   const { channelId, ...content } = parseContent(params);
-  if (!parent && !channelId) await refusePossibleRedraft(params.text('visibility'), context);
+  if (!channelId) await refusePossibleRedraft(params.text('visibility'), parent, context);
   if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) {
     if (params.has('scheduled_at')) throw unsupported('scheduling direct messages');
     return sendDirect(call, content.text, parent);

@@ -25,15 +25,18 @@ export async function expectRedraft(context: Context, { id, channelId, visibilit
 
 /**
  * Returns for how many more milliseconds a new post with this visibility must be refused, or undefined if it cannot be a redraft. The
- * refusal tells the author, so the remaining time then becomes short.
+ * refusal tells the author, so the remaining time then becomes short. The redraft of a channel's post can only reply within that channel.
  */
-export async function holdBackRedraft(context: Context, visibility: string | undefined): Promise<number | undefined> {
+export async function holdBackRedraft(
+  context: Context,
+  { visibility, isReply }: { readonly visibility: string | undefined; readonly isReply: boolean },
+): Promise<number | undefined> {
   const held = await context.services.database.query<{ waitMs: number }>({
     name: 'hold-back-redraft',
     text: `update starling.redrafts set expires_at = least(expires_at, now() + interval '${limits.redraftRefusedMs} milliseconds')
-      where user_id = $1 and expires_at > now() and visibility = coalesce($2, visibility)
+      where user_id = $1 and expires_at > now() and visibility = coalesce($2, visibility) and (channel_id is null or not $3)
       returning (extract(epoch from expires_at - now()) * 1000)::float8 as "waitMs"`,
-    values: [viewerOf(context), visibility ?? null],
+    values: [viewerOf(context), visibility ?? null, isReply],
   });
   return held.length > 0 ? held.reduce((longest, { waitMs }) => Math.max(longest, waitMs), 0) : undefined;
 }

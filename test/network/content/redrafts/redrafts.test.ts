@@ -101,13 +101,34 @@ test('the redraft of a direct message does not go to someone whom it only talks 
   expect(await carl.app.get('conversations')).toEqual([]);
 });
 
-test('the redraft of a followers-only post does not reach someone whom its list of mentions left out', async () => {
-  const [ann, carl] = [await join(), await join()];
-  await ann.post(`About @${carl.handle}`, { visibility: 'FOLLOWERS', mentions: [] });
-  await site.system.caughtUp();
-  const [status] = await ann.app.get('timelines/home');
-  const { text, visibility } = await ann.app.delete(`statuses/${status.id}`);
-  expect(await ann.app.refusal('POST', 'statuses', { status: text, visibility })).toEqual(refused);
+test.for(['post', 'reply'])(
+  'the redraft of a followers-only %s does not reach someone whom its list of mentions left out',
+  async (kind) => {
+    const [ann, carl] = [await join(), await join()];
+    const parent = kind === 'reply' && { inReplyTo: (await ann.post('First')).id };
+    await ann.post(`About @${carl.handle}`, { visibility: 'FOLLOWERS', mentions: [], ...parent });
+    await site.system.caughtUp();
+    const [status] = await ann.app.get('timelines/home');
+    const { text, visibility, in_reply_to_id } = await ann.app.delete(`statuses/${status.id}`);
+    const redraft = { status: text, visibility, ...(parent && { in_reply_to_id }) };
+    expect(await ann.app.refusal('POST', 'statuses', redraft)).toEqual(refused);
+  },
+);
+
+test('the redraft of a direct message does not reach an outsider if it is sent as a reply to a post', async () => {
+  const [ann, ben, carl] = [await join(), await join(), await join()];
+  const { id: in_reply_to_id } = await ben.app.post('statuses', { status: 'First' });
+  await ann.act('sendMessage', `to: ["${ben.handle}"] text: "Do not tell @${carl.handle}"`);
+  const [message] = await ann.app.get('timelines/direct');
+  const { text, visibility } = await ann.app.delete(`statuses/${message.id}`);
+  expect(await ann.app.refusal('POST', 'statuses', { status: text, visibility, in_reply_to_id })).toEqual(refused);
+});
+
+test("a reply outside a channel is not mistaken for the redraft of a channel's post", async () => {
+  const { app, status, outsider } = await makeTypo();
+  const { id: in_reply_to_id } = await outsider.app.post('statuses', { status: 'First' });
+  await app.delete(`statuses/${status.id}`);
+  expect(await app.refusal('POST', 'statuses', { status: 'Second', visibility: status.visibility, in_reply_to_id })).toMatch(/^200/);
 });
 
 test("a parameter that narrows the audience on another server is refused, and REST's channel is used", async () => {
