@@ -8,16 +8,12 @@ type Declared = Pick<EventDefinition<never, readonly unknown[]>, 'version' | 'ge
 
 /**
  * Completes the definition of an event whose latest version appended an optional field. An event without that field is still written as the
- * previous version, which nodes of `previousGeneration` can read, unless `hasNewValue` finds something else that they do not know.
+ * previous version, which nodes of `previousGeneration` can read.
  */
-export function withAddedField<Definition extends Declared>(
-  previousGeneration: number,
-  definition: Definition,
-  hasNewValue: (event: never) => boolean = () => false,
-): Definition {
+export function withAddedField<Definition extends Declared>(previousGeneration: number, definition: Definition): Definition {
   const { version, generation, fields } = definition;
   const added = Object.keys(fields).at(-1)!;
-  const usesField = (event: Readonly<Record<string, unknown>>) => event[added] !== undefined || hasNewValue(event as never);
+  const usesField = (event: Readonly<Record<string, unknown>>) => event[added] !== undefined;
   return {
     ...definition,
     oldest: (event: never) => (usesField(event) ? { version, generation } : { version: version - 1, generation: previousGeneration }),

@@ -1,4 +1,5 @@
 import { isInactive } from './accounts-sql.ts';
+import { hasCustomAudience } from '../model/values/audience.ts';
 
 // Whose timeline a row of `posts` belongs to. These conditions choose a list, and say nothing about who may read it: add a rule from sql.ts.
 // The partial indexes of `posts` use the same text, so a query that omits a condition also loses its index.
@@ -10,3 +11,6 @@ export const isInChannel = (channel: string): string => `in_channel and channel_
 
 /** The post is on no timeline, because its channel is suspended or deleted. */
 export const isInInactiveChannel = (post: string): string => `(${post}.in_channel and ${isInactive(`${post}.channel_id`)})`;
+
+/** A condition on a row of `entries`: it is on its author's timeline, although some of the author's followers may not read it. */
+export const isWithheldFromSomeFollowers = (entry: string): string => `(${entry}.channel_id is null and ${hasCustomAudience(entry)})`;

@@ -39,7 +39,7 @@ export function relayPosts<Item extends FeedItem>(
   isWanted: (post: PostRow) => boolean = () => true,
 ): void {
   relay(listener, field, stream, async (item, context) => {
-    if (item instanceof Removal) return [['delete', context.services.numericIds.format(item.entry.position)]];
+    if (item instanceof Removal) return item.entry.isSecret ? [] : [['delete', context.services.numericIds.format(item.entry.position)]];
     const post = item instanceof PostItem && item.entry?.row;
     return post && isWanted(post) ? [['update', await toStreamedStatus(post, context)]] : [];
   });

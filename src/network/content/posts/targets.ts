@@ -12,10 +12,10 @@ import { canQuote } from '../quotes/policy.ts';
 import { checkReach } from '../../identity/privacy/reach.ts';
 import { type PostChannel, parseChannelId } from '../../model/values/channel.ts';
 import { checkMembership, checkReader, findChannelToPostIn } from '../channels/service/access.ts';
-import type { PostOptions } from './input.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
-import type { RestrictedAudience } from '../../model/values/audience.ts';
+import { type RestrictedAudience, isCustomAudience } from '../../model/values/audience.ts';
+import type { PostOptions } from './input.ts';
 
 /** A post that a new post replies to or quotes. It has no fields if the new post does neither. */
 interface Target<Reference> {
@@ -74,7 +74,7 @@ export async function resolveReplyTarget(
 /** Finds the channel of a new post, if it has one, and checks that the viewer may post there. */
 export async function resolveChannelTarget(
   context: Context,
-  { channel: wanted, visibility, commandId }: IdempotentInput & Pick<PostOptions, 'visibility'> & { readonly channel?: string | null },
+  { channel: wanted, visibility, commandId }: IdempotentInput & Pick<PostDetails, 'visibility'> & { readonly channel?: string | null },
   parent: ReplyTarget,
 ): Promise<Result<Target<PostChannel>>> {
   if (parent.failureUnlessRetry || (wanted == null && !parent.channel)) return { ok: true };
@@ -84,8 +84,20 @@ export async function resolveChannelTarget(
   const found = parent.channel ? ({ ok: true, channel: parent.channel } as const) : await findChannelToPostIn(context, id);
   if (!found.ok) return typeof commandId === 'string' ? { ok: true, reference: { id }, failureUnlessRetry: found } : found;
   // Any other visibility is at least as wide as the channel's. Apps send one with every reply.
-  if (found.channel.open && visibility === 'FOLLOWERS') return fail('channel-audience-differs', 'visibility');
+  if (isCustomAudience(visibility) || (found.channel.open && visibility === 'followers'))
+    return fail('channel-audience-differs', 'visibility');
   return { ok: true, reference: found.channel };
+}
+
+/**
+ * Clients know a custom audience as `FOLLOWERS`, and repeat that in a reply. Such a reply, and one that states no visibility, therefore gets
+ * its parent's audience. `resolveChannelTarget` does the same for a channel.
+ */
+export function inheritAudience(
+  { restrictedTo, channel }: ReplyTarget,
+  stated: PostOptions['visibility'],
+): Pick<PostDetails, 'visibility'> {
+  return isCustomAudience(restrictedTo) && !channel && (stated ?? 'FOLLOWERS') === 'FOLLOWERS' ? { visibility: restrictedTo } : {};
 }
 
 /** Checks that the viewer may like, repost or vote in a post that they can see. */

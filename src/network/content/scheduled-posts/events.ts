@@ -19,41 +19,55 @@ const keepUnpublished: CarryOver = {
   },
 };
 
+function oldestScheduled({ details, withServerKey }: { readonly details?: PostDetails; readonly withServerKey?: true }) {
+  if (withServerKey || hasChannelOrTopics(details)) return { version: 2, generation: 6 };
+  return { version: 1, generation: 5 };
+}
+
+const latestScheduled = defineEvent('PostScheduled', {
+  version: 2,
+  generation: 6,
+  oldest: oldestScheduled,
+  // Version 1 had no `withServerKey`, channel or topics.
+  upcasters: { 1: (stored) => [...stored, null] },
+  fields: {
+    scheduleId: field.id(parseScheduleId),
+    revision: field.integer,
+    /** Milliseconds since the epoch. */
+    scheduledAt: field.integer,
+    text: field.text.personal(),
+    parentId: field.id(parsePostId).optional().personal(),
+    /** A poll's `endsAt` is calculated again when the post is published. */
+    details: field.matching(isPostDetails).optional().personal(),
+    /** The post is published with the same credential. */
+    withServerKey: field.flag,
+  },
+  affects: [],
+  ifUndone: keepUnpublished,
+  redaction: {
+    ends: scheduleKey,
+    rules: [
+      {
+        fields: ['text', 'parentId', 'details'],
+        until: scheduleKey,
+        repair: (post) => isErasedPost(post) && { type: 'ScheduledPostCanceled', scheduleId: post.scheduleId },
+        redact: ({ details, parentId: _parentId, ...post }) => ({ ...post, ...eraseContent(details) }),
+      },
+    ],
+  },
+});
+
+/** Version 1 is written without the last field. */
+const postScheduled: typeof latestScheduled = {
+  ...latestScheduled,
+  toFields: (event) => latestScheduled.toFields(event).slice(0, oldestScheduled(event).version === 1 ? -1 : undefined),
+  // It must also accept what `toFields` returns.
+  fromFields: (stored) => latestScheduled.fromFields([...stored, null]),
+};
+
 export const scheduledPostEvents = {
   /** Replaces any earlier revision. */
-  PostScheduled: withAddedField(
-    5,
-    defineEvent('PostScheduled', {
-      version: 2,
-      generation: 6,
-      fields: {
-        scheduleId: field.id(parseScheduleId),
-        revision: field.integer,
-        /** Milliseconds since the epoch. */
-        scheduledAt: field.integer,
-        text: field.text.personal(),
-        parentId: field.id(parsePostId).optional().personal(),
-        /** A poll's `endsAt` is calculated again when the post is published. */
-        details: field.matching(isPostDetails).optional().personal(),
-        /** The post is published with the same credential. */
-        withServerKey: field.flag,
-      },
-      affects: [],
-      ifUndone: keepUnpublished,
-      redaction: {
-        ends: scheduleKey,
-        rules: [
-          {
-            fields: ['text', 'parentId', 'details'],
-            until: scheduleKey,
-            repair: (post) => isErasedPost(post) && { type: 'ScheduledPostCanceled', scheduleId: post.scheduleId },
-            redact: ({ details, parentId: _parentId, ...post }) => ({ ...post, ...eraseContent(details) }),
-          },
-        ],
-      },
-    }),
-    ({ details }: { readonly details?: PostDetails }) => hasChannelOrTopics(details),
-  ),
+  PostScheduled: postScheduled,
   ScheduledPostCanceled: defineEvent('ScheduledPostCanceled', {
     generation: 5,
     fields: { scheduleId: field.id(parseScheduleId) },

@@ -13,7 +13,7 @@ import type { PostDetails } from '../details.ts';
 import { normalizeText, parsePostOptions, type PostOptions } from '../input.ts';
 import type { PostResult } from '../result.ts';
 import { draftOfNewPost, findDefaultAudience, sendPostCommand, type PostDraft } from '../rule.ts';
-import { resolveQuoteTarget, resolveReplyTarget, resolveChannelTarget } from '../targets.ts';
+import { resolveQuoteTarget, resolveReplyTarget, resolveChannelTarget, inheritAudience } from '../targets.ts';
 import type { QuotePolicy } from '../../../model/values/quote-policy.ts';
 import { resolveMentions, resolveListedMentions } from '../mentions.ts';
 import { parseServerData } from '../../../model/values/data-input.ts';
@@ -90,7 +90,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
   if (listed && !listed.ok) return listed;
   const parent = await resolveReplyTarget(context, input, { text, mentions: listed?.mentions });
   if (!parent.ok) return parent;
-  const channel = await resolveChannelTarget(context, input, parent);
+  const channel = await resolveChannelTarget(context, { ...input, visibility: options.visibility }, parent);
   if (!channel.ok) return channel;
   const poll = input.poll && parsePoll(input.poll, clock);
   const quoted = await resolveQuoteTarget(context, input.quote);
@@ -100,6 +100,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
 
   const details: PostDetails = {
     ...options,
+    ...inheritAudience(parent, input.visibility),
     ...(listed ? { mentions: listed.mentions } : await resolveMentions(context, text, channel.reference)),
     ...(topics && { topics }),
     ...(replyRestriction && { answers: replyRestriction }),
@@ -109,7 +110,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
     ...(quoted.reference && { quote: quoted.reference }),
     ...(attached.media.length > 0 && { media: attached.media }),
   };
-  // This applies only if neither the input nor a channel states a narrower audience.
+  // This applies only if neither the details nor a channel state a narrower audience.
   const followersOnly = input.visibility === 'PUBLIC' ? false : parent.restrictedTo !== undefined || (await findDefaultAudience(context));
   const command: CreatePost = {
     type: 'CreatePost',

@@ -33,7 +33,8 @@ export async function applyChanges(
   const { contentWarning = oldWarning, sensitive = wasSensitive === true && oldWarning === null } = changes;
   const visibility = changes.visibility ?? visibilityNameOf(before);
   const keepsAudience = isCustomAudience(oldVisibility);
-  if (keepsAudience && visibility !== visibilityNameOf(before))
+  const options = parsePostOptions({ contentWarning, sensitive, visibility });
+  if (keepsAudience && visibility !== visibilityNameOf(before) && options.visibility !== oldVisibility)
     throw badUserInput(before.channel ? 'A post in a channel has the visibility of the channel.' : 'The audience of this post is fixed.');
   const poll = changes.poll === undefined ? oldPoll : changes.poll && parsePoll(changes.poll, context.services.clock);
   const attached = changes.media === undefined ? undefined : await claimAttachments(context, changes.media ?? [], oldMedia);
@@ -41,7 +42,7 @@ export async function applyChanges(
   const media = attached?.media ?? oldMedia;
   const details = {
     ...unchanged,
-    ...parsePostOptions({ contentWarning, sensitive, visibility }),
+    ...options,
     ...(keepsAudience && { visibility: oldVisibility }),
     ...(quotePolicy && visibility !== 'FOLLOWERS' && { quotePolicy }),
     ...(poll && { poll }),

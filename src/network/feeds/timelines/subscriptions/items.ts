@@ -92,7 +92,8 @@ export class Removal implements FeedItem {
   }
 
   get homeTimelineChanges() {
-    const { postId, position } = this.entry;
+    const { postId, position, isSecret } = this.entry;
+    if (isSecret) return new Reset(this.resumeSince).homeTimelineChanges;
     return { __typename: 'PostRemoved', id: postId, cursor: formatCursor('home', position, postId), position: this.resumeSince };
   }
 }

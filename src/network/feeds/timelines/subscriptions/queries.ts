@@ -13,6 +13,7 @@ import { publicEntriesSql, type TimelineScope } from '../scope.ts';
 import { timelineOwner } from '../tables.ts';
 import { channelEntriesSql, profileEntriesSql } from '../queries.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
+import { isWithheldFromSomeFollowers } from '../../../visibility/timelines-sql.ts';
 
 /** A deleted post or an undone repost. */
 export interface RemovedEntry {
@@ -21,6 +22,8 @@ export interface RemovedEntry {
   readonly ownerId: UserId;
   readonly position: Position;
   readonly endedAt: Position;
+  /** Every follower of the owner is told about a removal, but some of them must not learn this post's id. */
+  readonly isSecret?: true;
 }
 
 /** The state that a subscription starts from, read in one snapshot. See catch-up.ts. */
@@ -72,9 +75,10 @@ const homeChanges: CatchUpQuery = {
   ...home,
   name: 'home-changes-hand-over',
   more: `,
-    (select string_agg(concat_ws(' ', post_id, owner_id, place, ended), ',') from (
+    (select string_agg(concat_ws(' ', post_id, owner_id, place, ended, is_secret), ',') from (
       select entries.* from known cross join lateral (
-        select post_id, known.id as owner_id, place, ended from ${live}.entries where ${timelineOwner} = known.id and ended > $2 order by ended limit $3
+        select post_id, known.id as owner_id, place, ended, ${isWithheldFromSomeFollowers('entries')} as is_secret
+        from ${live}.entries where ${timelineOwner} = known.id and ended > $2 order by ended limit $3
       ) entries where not ${isMutedOrBlocked('known.id')} order by ended limit $3
     ) entries) as gone,
     exists (
@@ -135,8 +139,8 @@ export async function readHomeChangesCatchUp(
 ): Promise<ChangesCatchUp> {
   const { catchUp, more } = await readCatchUp<ChangesColumns>(db, logId, homeChanges, [viewer, positionParameter(after), limit + 1]);
   const gone = (more?.gone?.split(',') ?? []).map((text): RemovedEntry => {
-    const [postId, ownerId, place, ended] = text.split(' ') as [PostId, UserId, string, string];
-    return { postId, ownerId, position: unpackPosition(logId, place), endedAt: unpackPosition(logId, ended) };
+    const [post_id, owner_id, place, ended, isSecret] = text.split(' ') as [PostId, UserId, string, string, 't' | 'f'];
+    return toRemovedEntry(logId, { post_id, owner_id, place, ended, is_secret: isSecret === 't' });
   });
   return { ...catchUp, gone, reset: more?.reset ?? false };
 }
@@ -152,14 +156,11 @@ export async function findRemovedEntries(
     text: `
       select always.read_at, entries.*
       from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
-      left join (select post_id, ${timelineOwner} as owner_id, place, ended from ${live}.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
+      left join (select post_id, ${timelineOwner} as owner_id, place, ended, ${isWithheldFromSomeFollowers('entries')} as is_secret
+        from ${live}.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
     values: [plainArray(posts)],
   });
-  const entries = found.flatMap((columns): RemovedEntry[] => {
-    if (columns.post_id === null) return [];
-    const { post_id: postId, owner_id: ownerId, place, ended } = columns;
-    return [{ postId, ownerId, position: unpackPosition(logId, place), endedAt: unpackPosition(logId, ended) }];
-  });
+  const entries = found.flatMap((columns) => (columns.post_id === null ? [] : toRemovedEntry(logId, columns)));
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), entries };
 }
 
@@ -168,6 +169,12 @@ interface RemovedColumns {
   readonly owner_id: UserId;
   readonly place: string;
   readonly ended: string;
+  readonly is_secret: boolean;
+}
+
+function toRemovedEntry(logId: LogId, { post_id: postId, owner_id: ownerId, place, ended, is_secret }: RemovedColumns): RemovedEntry {
+  const [position, endedAt] = [unpackPosition(logId, place), unpackPosition(logId, ended)];
+  return { postId, ownerId, position, endedAt, ...(is_secret && { isSecret: true }) };
 }
 
 interface ChangesColumns {
