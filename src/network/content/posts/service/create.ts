@@ -18,6 +18,7 @@ import type { QuotePolicy } from '../../../model/values/quote-policy.ts';
 import { resolveMentions, resolveListedMentions } from '../mentions.ts';
 import { parseServerData } from '../../../model/values/data-input.ts';
 import { parseTopics } from '../topics.ts';
+import { isCustomAudience } from '../../../model/values/audience.ts';
 
 export interface CreatePostInput extends PostOptions, IdempotentInput {
   readonly text: string;
@@ -100,7 +101,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
 
   const details: PostDetails = {
     ...options,
-    ...inheritAudience(parent, input.visibility),
+    ...(!isCustomAudience(options.visibility) && inheritAudience(parent, input.visibility)),
     ...(listed ? { mentions: listed.mentions } : await resolveMentions(context, text, channel.reference)),
     ...(topics && { topics }),
     ...(replyRestriction && { answers: replyRestriction }),
