@@ -36,7 +36,7 @@ export function isInBaseAudience(viewer: UserSql, post: string): string {
   return isAuthorOr(viewer, post, readerRules(viewer, post));
 }
 
-/** Who besides its author may read a post, by its audience. */
+/** For each audience, the condition under which a viewer other than the author can read the post. */
 function readerRules(viewer: UserSql, post: string): ByAudience {
   return {
     everyone: 'true',

@@ -3,8 +3,9 @@ import { live } from '../../../model/sql/live-schema.ts';
 import { hasCustomAudience } from '../../../model/values/audience.ts';
 
 /**
- * SQL condition: the post has a custom audience, such as a channel, or the author of the post or message has kept their account local from before it until now. No other server
- * knows it, so none may learn its id, not even from a retraction. This still holds after it was deleted.
+ * SQL condition: the post has a custom audience, such as a channel, or the author of the post or message has kept their account local
+ * from before it until now. No other server knows it, so none may learn its id, not even from a retraction. This still holds after it was
+ * deleted.
  */
 export function keptLocal(id: string): string {
   return `exists (select from (
