@@ -29,7 +29,7 @@ export interface Growth {
 export async function measureGrowth(data: string, chosen = probes): Promise<Growth[]> {
   const site = new Site(data);
   try {
-    await site.restart({ caches: true });
+    await site.start();
     await disableAutovacuum(site.database);
     await createOwners(site);
     const small = await measureAt(site, sizes.small, chosen);

@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict';
 import { readConfig } from '../../../src/config/config.ts';
+import { positionParameter } from '../../../src/events/position.ts';
+import { outboundBlock } from '../../../src/network/instance/outbound/gate.ts';
 import { freePorts } from '../../../src/operations/cluster/free-ports.ts';
 import { runNode } from '../../../src/operations/run-node.ts';
+import { systemStreamsOf } from '../../../src/operations/runtime/system-streams.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { directWrites } from '../direct-writes.ts';
-import { untilSettled } from '../federation/settled.ts';
 import { gql, type AnyData } from '../graphql-client.ts';
+import { eventually } from '../wait-for.ts';
 import { schema } from './operations.ts';
 
 const serverKey = 'the-server-key-of-the-growth-test';
@@ -33,7 +36,17 @@ export class Site {
     return directWrites(this.#running!.node);
   }
 
-  /** Without `caches`, every request reaches PostgreSQL. With them, the site also federates, although it can reach no other server. */
+  /**
+   * Starts the new site with outbound traffic blocked. It can reach no other server, and the retries of its deliveries would be measured
+   * together with a request.
+   */
+  async start(): Promise<void> {
+    await this.restart({ caches: true });
+    await outboundBlock.change(systemStreamsOf(this.#running!.node), () => [{ type: 'OutboundBlocked' }]);
+    await this.restart({ caches: true });
+  }
+
+  /** Without `caches`, every request reaches PostgreSQL. With them, the site also federates. */
   async restart({ caches }: { readonly caches: boolean }): Promise<void> {
     await this.stop();
     const port = (this.#port ??= String((await freePorts(1))[0]));
@@ -56,10 +69,12 @@ export class Site {
       throw new Error('the read models did not catch up with the log');
   }
 
-  /** Waits until federation has nothing left to do, because its statements would be measured too. */
-  settled(): Promise<void> {
-    const { log } = this.#running!.node;
-    return untilSettled({ database: this.database, logTail: async () => (await log.tail())!.position }, { duringOutage: true });
+  /** Waits until federation has read the whole log, because its statements would be measured too. */
+  async settled(): Promise<void> {
+    const tail = (await this.#running!.node.log.tail())!.position;
+    const text = 'select from starling.federation_checkpoints where log_id = $1 and place >= $2';
+    const hasRead = async () => (await this.database.query({ text, values: [tail.logId, positionParameter(tail)] })).length > 0;
+    await eventually(hasRead, 'federation has read the log', 45_000, 40);
   }
 
   /** Creates an account without a password, which would be slow to hash. Returns its handle. */
