@@ -9,7 +9,7 @@ export interface DatabaseCost {
   readonly statements: number;
   /** Accesses to shared buffers, whether or not the page was cached. */
   readonly buffers: number;
-  /** Rows read from tables and indexes. An index-only scan can read hundreds of them in one buffer access. */
+  /** Rows read from tables and indexes, at least one per search. An index-only scan can read hundreds of them in one buffer access. */
   readonly rows: number;
   /** Each statement, the most expensive first. */
   readonly details: readonly StatementCost[];
@@ -127,8 +127,9 @@ function costOf(text: string, nodes: readonly PlanNode[]): StatementCost {
   for (const node of nodes) {
     const source = node['Index Name'] ?? node['Relation Name'];
     const rowsPerLoop = node['Actual Rows'] + (node['Rows Removed by Filter'] ?? 0) + (node['Rows Removed by Index Recheck'] ?? 0);
-    if (source && rowsPerLoop > 0 && node['Node Type'].endsWith('Scan'))
-      scans[source] = (scans[source] ?? 0) + Math.round(rowsPerLoop * node['Actual Loops']);
+    // A search for the next key finds another user's row or none, depending on the random ids, so both count as one row.
+    if (source && node['Actual Loops'] > 0 && node['Node Type'].endsWith('Scan'))
+      scans[source] = (scans[source] ?? 0) + Math.round(Math.max(rowsPerLoop, 1) * node['Actual Loops']);
   }
   // The root includes the buffers of its children, except for the writes in a `with` clause whose results nothing reads.
   const read = new Set(nodes.filter((node) => node['Actual Loops'] > 0).map((node) => `CTE ${node['CTE Name']}`));
