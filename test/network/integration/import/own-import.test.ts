@@ -54,13 +54,17 @@ beforeAll(async () => {
 });
 afterEach(async () => {
   vi.unstubAllGlobals();
-  const incoming = join((system.node.media as { folder: string }).folder, 'incoming');
-  await eventually(async () => (await readdir(incoming)).length === 0, 'the temporary files are removed');
+  await untilFilesAreRemoved();
 });
 afterAll(async () => {
   await system?.stop();
   await folder.remove();
 });
+
+async function untilFilesAreRemoved(): Promise<void> {
+  const incoming = join((system.node.media as { folder: string }).folder, 'incoming');
+  await eventually(async () => (await readdir(incoming)).length === 0, 'the temporary files are removed');
+}
 
 async function member(handle: string) {
   const [user] = await signUp(system.urls[0], handle);
@@ -266,19 +270,31 @@ describe('rules', () => {
 
   test.for([
     ['suspend', 'account-inactive'],
-    ['delete', 'account-inactive'],
     ['cancel', 'canceled'],
   ] as const)('stops midway: %s', async ([action, outcome]) => {
     const user = await member(`to_${action}`);
     vi.stubGlobal('onWait', () =>
       action === 'cancel'
         ? user.elsewhere.cancel()
-        : system.runOperation({ job: `${action}-user`, arguments: { handle: user.handle } }, quiet),
+        : system.runOperation({ job: 'suspend-user', arguments: { handle: user.handle } }, quiet),
     );
     const file = await mastodon(Array.from({ length: 40 }, (_, at) => ({ content: at === 16 ? 'wait' : 'Post' })));
     const { id } = (await user.upload(file)).import;
     const read = () => sql(`select outcome, report->'imported' as imported from starling.imports where id = $1`, id);
     await expect.poll(read, { timeout: 30_000 }).toEqual([{ outcome, imported: { posts: 16 } }]);
+  });
+
+  // The retention job may delete the row of a deleted account at any moment, so this test watches the rule instead.
+  test('stops midway when the account is deleted', async () => {
+    const user = await member('to_delete');
+    const onWait = vi.fn<() => Promise<unknown>>(() =>
+      system.runOperation({ job: 'delete-user', arguments: { handle: user.handle } }, quiet),
+    );
+    vi.stubGlobal('onWait', onWait);
+    await user.upload(await mastodon(Array.from({ length: 40 }, (_, at) => ({ content: at === 16 || at === 39 ? 'wait' : 'Post' }))));
+    await untilFilesAreRemoved();
+    expect(onWait).toHaveResolvedTimes(1);
+    expect(onWait).toHaveBeenCalledOnce();
   });
 });
 
