@@ -165,6 +165,22 @@ describe.skipIf(!hasStrace || !isRoot)('a switch of the embedded log (strace)', 
   });
 });
 
+test.skipIf(!hasStrace || !isRoot).each([
+  ['a reader', true],
+  ['a writer', false],
+])('%s opens the log while its last user is closing it (strace)', async (_, readOnly) => {
+  const [directory, trace] = [await tempDir('log'), join(await tempDir('trace'), 'trace')];
+  // The delay keeps the closing process in the moment when it has the lock table to itself.
+  const closing = runWriter(directory, { rewrites: 0, strace: ['-o', trace, '--trace=fcntl', '--inject=fcntl:delay_exit=500ms'] });
+  await expect.poll(() => readFile(trace, 'utf8'), { timeout: 20_000, interval: 10 }).toMatch(/F_WRLCK.*l_start=0,/);
+  const log = await openLmdbLog({ eventTypes, directory, readOnly, random: systemRandom, logger: silentLogger });
+  onTestFinished(() => log.close());
+  const acknowledged = (await closing).filter((line) => line.startsWith('ack'));
+  expect((await allCommits(log)).map(ackOf)).toEqual(expect.arrayContaining(acknowledged));
+  // The lock table works for other processes too.
+  if (readOnly) expect(await runWriter(directory)).toContain('rewritten');
+});
+
 test('readers that start during switches never see the log shrink', async () => {
   const directory = await tempDir('log');
   await runWriter(directory);

@@ -1,5 +1,5 @@
 import { chmod, open as openFile } from 'node:fs/promises';
-import { open, type Database, type RootDatabase } from 'lmdb';
+import type { Database, RootDatabase } from 'lmdb';
 import type { StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
@@ -9,6 +9,7 @@ import { syncPath } from '../../platform/disk/sync-path.ts';
 import { assertFreeSpace, toOpenError, toWriteError } from './failures.ts';
 import { assertLmdbFile } from './check-file.ts';
 import { parseDescriptor, serializeDescriptor, type LogDescriptor } from '../log-descriptor.ts';
+import { openEnvironment } from './environment.ts';
 import { commitKey, commitOfKey, encodeHead, type EncodedCommit } from './format.ts';
 import {
   parseIndexCheckpoint,
@@ -64,7 +65,7 @@ export interface LmdbStore extends CommitStore {
 }
 
 /**
- * Opens the file of an embedded log. This is the only module that calls LMDB.
+ * Opens the file of an embedded log. Only this module and `environment.ts` call LMDB.
  * @throws {LogUnavailable} with a suggested fix.
  * @throws {LogCorrupt}
  */
@@ -99,11 +100,6 @@ export function openForReading(options: LmdbStoreOptions): LmdbStore {
 /** Returns the path of the lock table, through which the processes that use a file share its readers and its latest transaction. */
 export function lockFileOf(path: string): string {
   return `${path}-lock`;
-}
-
-function openEnvironment(path: string, readOnly: boolean): RootDatabase {
-  // Without `overlappingSync: false` a write resolves when it is visible, which is before it is on disk.
-  return open({ path, noSubdir: true, readOnly, overlappingSync: false, eventTurnBatching: false, maxDbs: 4 });
 }
 
 type Tables = ReturnType<typeof openTables>;
