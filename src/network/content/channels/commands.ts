@@ -1,7 +1,7 @@
 import { field } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
 import { isImage } from '../../model/values/image.ts';
-import { channelAccesses, channelPostings } from '../../model/values/channel.ts';
+import { channelAccesses, channelPostings, parseChannelId } from '../../model/values/channel.ts';
 import { defineCommand, accept, reject } from '../../../actors/decider.ts';
 import { parseExternalId } from '../../identity/external-users/external-id.ts';
 import { type ChannelState, byField, initialChannelState, channelHandlers, checkChannelCommand } from './state.ts';
@@ -112,12 +112,24 @@ export const channelCommands = {
 const removeChannelPost = defineCommand('RemoveChannelPost', {
   rateLimit: 'unlimited',
   format: 8,
-  fields: { postId: field.id(parsePostId), managerId: field.userId.optional(), byOperator: operatorOnly },
+  requiredFormat: ({ channelId }) => channelId && 9,
+  fields: {
+    postId: field.id(parsePostId),
+    managerId: field.userId.optional(),
+    byOperator: operatorOnly,
+    /** Set if the author is to be notified. */
+    channelId: field.id(parseChannelId).optional(),
+    reason: field.nonEmptyText.where((reason) => reason.length <= limits.moderationWordsBytesMax).optional(),
+  },
   fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,
-  decide({ postId, managerId, byOperator }, { posts }: PostsState) {
+  decide({ postId, managerId, byOperator, channelId, reason }, { posts }: PostsState) {
     if (!posts?.has(postId)) return accept();
-    return accept({ type: 'ChannelPostRemoved', postId, ...(managerId && { by: managerId }) }, { type: 'PostDeleted', postId, byOperator });
+    const notice = channelId && { channelId, ...(reason && { reason }) };
+    return accept(
+      { type: 'ChannelPostRemoved', postId, ...(managerId && { by: managerId }), ...notice },
+      { type: 'PostDeleted', postId, byOperator },
+    );
   },
 });
 

@@ -1,5 +1,5 @@
 import { field } from '../../../events/fields.ts';
-import { channelAccesses, channelPostings } from '../../model/values/channel.ts';
+import { channelAccesses, channelPostings, parseChannelId } from '../../model/values/channel.ts';
 import { defineEvent } from '../../../events/event-types.ts';
 import { withAddedField } from '../../../events/added-field.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
@@ -9,12 +9,24 @@ import { keepDemotions, keepStricterRules } from './recovery.ts';
 
 export const channelCreatorNames = ['EVERYONE', 'STAFF', 'NOBODY'] as const;
 
-export const admissionGeneration = 7;
+/** From this generation on, a channel records admissions, the senders of invitations, and the answers that notify someone. */
+export const answersGeneration = 7;
 
 export const memberRoleField = field.oneOf(['MEMBER', 'MANAGER'] as const);
 
 const rules = { access: field.oneOf(channelAccesses), posting: field.oneOf(channelPostings) };
-const aboutUser = { generation: 6, fields: { userId: field.userId }, affects: [] } as const;
+const managerChange = {
+  generation: 6,
+  fields: { userId: field.userId },
+  affects: ['cache', 'timelines'],
+  ifUndone: keepDemotions,
+} as const;
+const answer = {
+  generation: answersGeneration,
+  fields: { userId: field.userId, accepted: field.boolean },
+  affects: ['subscriptions'],
+  ifUndone: 'harmless',
+} as const;
 
 // A channel's stream also has events of accounts: `ProfileChanged` for its name, description and picture, `FollowerAccepted` and
 // `FollowerRemoved` for its members, `UserBlocked` for bans, `PostPinned`, and those that suspend and delete an account.
@@ -27,23 +39,33 @@ export const channelEvents = {
     affects: ['cache'],
     ifUndone: keepStricterRules,
   }),
-  /** The invitation lasts until the user is accepted, removed or banned. */
+  /** The invitation lasts until the user is accepted, removed or banned. A later one replaces it. */
   ChannelInvitationSent: withAddedField(
     6,
     defineEvent('ChannelInvitationSent', {
       version: 2,
-      generation: admissionGeneration,
+      generation: answersGeneration,
       fields: {
         userId: field.userId,
         /** The product is adding the user with this role, and accepts the invitation for them in the same request. */
         admitsAs: memberRoleField.optional(),
+        /** The manager who sent it, or the channel itself for a server key. Without it, the user is not notified. */
+        by: field.userId.optional(),
       },
-      affects: [],
+      affects: ['subscriptions'],
       ifUndone: 'harmless',
     }),
+    2,
   ),
-  ChannelManagerAdded: defineEvent('ChannelManagerAdded', { ...aboutUser, affects: ['cache'], ifUndone: keepDemotions }),
-  ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', { ...aboutUser, affects: ['cache'], ifUndone: keepDemotions }),
+  /** Follows `FollowerAccepted` or `FollowerRemoved` in the same commit. After a refusal, managers cannot invite the user again. */
+  ChannelInvitationAnswered: defineEvent('ChannelInvitationAnswered', {
+    ...answer,
+    fields: { ...answer.fields, senderId: field.userId.optional() },
+  }),
+  /** Follows the events with which a manager approved or declined the user's request. */
+  ChannelRequestAnswered: defineEvent('ChannelRequestAnswered', answer),
+  ChannelManagerAdded: defineEvent('ChannelManagerAdded', managerChange),
+  ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', managerChange),
   /** Precedes `AccountSuspended` or `AccountRestored` in the same commit. `by` is absent for a server key. */
   ChannelModerated: defineEvent('ChannelModerated', {
     generation: 6,
@@ -55,12 +77,24 @@ export const channelEvents = {
    * Precedes `PostDeleted` in the author's stream. A deletion that begins its commit would enter the moderation record, and thus show the post
    * to staff.
    */
-  ChannelPostRemoved: defineEvent('ChannelPostRemoved', {
-    generation: 6,
-    fields: { postId: field.id(parsePostId), by: field.userId.optional() },
-    affects: [],
-    ifUndone: 'harmless',
-  }),
+  ChannelPostRemoved: withAddedField(
+    6,
+    defineEvent('ChannelPostRemoved', {
+      version: 2,
+      generation: answersGeneration,
+      fields: {
+        postId: field.id(parsePostId),
+        by: field.userId.optional(),
+        /** Set if the author is notified. */
+        channelId: field.id(parseChannelId).optional(),
+        reason: field.text.personal().optional(),
+      },
+      affects: ['subscriptions'],
+      ifUndone: 'harmless',
+      redaction: { rules: [{ fields: ['reason'] }] },
+    }),
+    2,
+  ),
   ChannelCreatorsSet: defineEvent('ChannelCreatorsSet', {
     generation: 6,
     fields: { creators: field.oneOf(channelCreatorNames) },

@@ -8,6 +8,7 @@ import { type Rows, type PageRange, type Page, readPage, type List } from '../..
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { entryRows } from '../../model/rows/entry-row.ts';
 import type { PostId } from '../../model/values/post-id.ts';
+import { isShownInvitation } from './invitations/rules.ts';
 
 const channelColumns = `channels.id, name, description, picture::json, access, posting,
   array(select user_id::text from ${live}.channel_managers where channel_id = channels.id) as "managerIds",
@@ -39,7 +40,7 @@ const sources: Readonly<Record<ChannelList, string>> = {
   all: `select id, place from ${live}.channels where not deleted and ($3::uuid is null or true)`,
   joined: `select followee as id, place from ${live}.follows
     where follower = $3 and ${isChannel('followee')} and ${isDeleted('follows.followee')} is not true`,
-  invited: `select channel_id as id, place from ${live}.channel_invitations where user_id = $3`,
+  invited: `select channel_id as id, place from ${live}.channel_invitations own where user_id = $3 and ${isShownInvitation('own')} is true`,
 };
 
 export interface ListedChannel {
@@ -84,7 +85,7 @@ export interface ChannelEntry {
   readonly isDeleted: boolean;
 }
 
-/** Also finds a post that was deleted, or that a block hides from a manager. */
+/** Also finds a post that was deleted, or whose author is suspended. */
 export async function findChannelEntry(db: Queryable, postId: PostId): Promise<ChannelEntry | undefined> {
   const text = `select channel_id as "channelId", owner_id as "authorId", ended is not null as "isDeleted" from ${live}.entries
     where post_id = $1 and not reposted and channel_id is not null and not ${isDeleted('entries.owner_id')}`;

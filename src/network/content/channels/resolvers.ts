@@ -11,6 +11,8 @@ import {
   listMembers,
   showsDetails,
   getRoleInChannel,
+  getOwner,
+  getInviter,
 } from './service/read.ts';
 import { listOwnChannelPosts, pinChannelPost, removeChannelPost, listChannelPins } from './service/posts.ts';
 import { mayCreateChannels, setChannelCreators } from './service/creators.ts';
@@ -52,7 +54,7 @@ export const resolvers = {
     setChannelOptions: (_, { input }, context) => toPayload(setChannelOptions(context, input)),
     setChannelRole: (_, { input }, context) => toPayload(setChannelRole(context, input)),
     pinChannelPost: (_, { input }, context) => toPayload(pinChannelPost(context, input)),
-    removeChannelPost: (_, { input }, context) => toPayload(removeChannelPost(context, input)),
+    removeChannelPost: (_, { input, reason }, context) => toPayload(removeChannelPost(context, { ...input, reason })),
     async setChannelCreators(_, { creators }, context) {
       await setChannelCreators(context, creators);
       return { about: await context.services.about.read(), userErrors: [] };
@@ -84,6 +86,10 @@ export const resolvers = {
     hasManager: async (channel, _, context) => (await getMembership(context, channel)).hasManager,
     requestCount: async (channel, _, context) => (await getMembership(context, channel)).requestCount,
     viewerRole: (channel, _, context) => getRoleInChannel(context, channel),
+    owner: (channel, _, context) => getOwner(context, channel),
+    viewerIsOwner: async (channel, _, context) =>
+      context.viewerId !== null && (await getMembership(context, channel)).ownerId === context.viewerId,
+    viewerInvitedBy: (channel, _, context) => getInviter(context, channel),
     viewerMayPost: async (channel, _, context) => mayStartThread({ channel, ...(await getMembership(context, channel)) }),
     async viewerOptions(channel, _, context) {
       const { role, notify, hideReposts } = await getMembership(context, channel);

@@ -5,7 +5,8 @@ import { memberRoleField } from './events.ts';
 import type { BlocksState } from '../../graph/blocks/commands.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
-import { defineCommand, reject, accept } from '../../../actors/decider.ts';
+import { defineCommand, reject, accept, type ActorState } from '../../../actors/decider.ts';
+import { directCharge, ownCharge } from '../../instance/rate-limits/charges.ts';
 import { operatorOnly } from '../../model/values/operator-flag.ts';
 
 // A user joins by following the channel, in their own stream. Everything else is recorded in the channel's stream, so that leaving ends a
@@ -13,6 +14,12 @@ import { operatorOnly } from '../../model/values/operator-flag.ts';
 
 /** The managers who cannot act, because their account is suspended or deleted. Their own actors recorded that. */
 const absentField = field.userId.list(limits.channelManagersMax);
+
+/** The manager who sent the invitation, and is told the answer. The actor does not keep the senders. */
+const senderField = field.userId.optional();
+
+/** The user's earlier invitation has lapsed, so the new one replaces it. */
+const renewsField = field.flag;
 
 type State = ChannelState & BlocksState;
 
@@ -36,8 +43,14 @@ const hasRoomForManager = ({ managers, invitedManagers }: ChannelState, userId: 
   managers?.has(userId) || invitedManagers?.has(userId) || (managers?.size ?? 0) + (invitedManagers?.size ?? 0) < limits.channelManagersMax;
 
 const setChannelRole = defineCommand('SetChannelRole', {
-  rateLimit: 'own-counter',
+  rateLimit: {
+    charges: ({ userId, role }, sender) => [
+      ownCharge('SetChannelRole', sender),
+      ...(role === 'INVITED' ? [directCharge(sender, userId)] : []),
+    ],
+  },
   format: 8,
+  requiredFormat: ({ notifies }) => notifies && 9,
   fields: {
     by: byField,
     userId: field.userId,
@@ -47,30 +60,39 @@ const setChannelRole = defineCommand('SetChannelRole', {
     isWaiting: field.flag,
     /** Staff send it, which they may only do for a channel without a manager. */
     ifUnmanaged: field.flag,
+    /** The command invites the user or answers their request, and every node can read the events that tell them so. */
+    notifies: field.flag,
+    /** How many of the channel's invitations have lapsed with their sender's rights, if that matters. See invitations/rules.ts. */
+    lapsedCount: field.integer.optional(),
+    renews: renewsField,
   },
   fingerprint: ['userId', 'role'],
-  decide({ by, userId, role, absent, isWaiting, ifUnmanaged }, state: State) {
+  decide({ by, userId, role, absent, isWaiting, ifUnmanaged, notifies, lapsedCount = 0, renews }, state: State & ActorState) {
     if (ifUnmanaged && countManagers(state, [...absent, userId]) > 0) return reject('not-a-channel-manager');
     if (by && role !== 'MANAGER' && role !== 'INVITED' && isLastManager(state, userId, absent)) return reject('last-channel-manager');
     const removed = { type: 'FollowerRemoved', followerId: userId } as const;
     const accepted = isWaiting ? [{ type: 'FollowerAccepted', followerId: userId } as const] : [];
+    const answered = notifies ? [{ type: 'ChannelRequestAnswered', userId, accepted: isWaiting === true } as const] : [];
     switch (role) {
       case 'NONE':
-        return accept(...demote(state, userId), removed, ...unban(state, userId));
+        return accept(...demote(state, userId), removed, ...unban(state, userId), ...answered);
       case 'BANNED':
         return state.blocked?.has(userId)
           ? accept()
-          : accept(...demote(state, userId), removed, { type: 'UserBlocked', blockedId: userId });
+          : accept(...demote(state, userId), removed, { type: 'UserBlocked', blockedId: userId }, ...answered);
       case 'INVITED':
-        if (state.invited?.has(userId)) return accept();
-        if ((state.invited?.size ?? 0) >= limits.channelInvitationsMax) return reject('too-many-channel-invitations');
-        return accept(...unban(state, userId), { type: 'ChannelInvitationSent', userId });
+        if (state.invited?.has(userId) && !renews) return accept();
+        if (by && state.declined?.has(userId)) return reject('channel-invitation-declined');
+        if ((state.invited?.size ?? 0) - lapsedCount >= limits.channelInvitationsMax) return reject('too-many-channel-invitations');
+        return accept(...unban(state, userId), { type: 'ChannelInvitationSent', userId, ...(notifies && { by: by ?? state.userId }) });
       case 'MEMBER':
-        return accept(...demote(state, userId), ...accepted);
+        return accept(...demote(state, userId), ...accepted, ...answered);
       case 'MANAGER':
         // The ban overtook this command. It would otherwise give a manager's rights to someone who is not shown as one.
         if (state.blocked?.has(userId)) return reject('user-not-in-channel');
-        return hasRoomForManager(state, userId) ? accept(...accepted, ...promote(state, userId)) : reject('too-many-channel-managers');
+        return hasRoomForManager(state, userId)
+          ? accept(...accepted, ...promote(state, userId), ...answered)
+          : reject('too-many-channel-managers');
     }
   },
 });
@@ -79,13 +101,13 @@ const setChannelRole = defineCommand('SetChannelRole', {
 const admitToChannel = defineCommand('AdmitToChannel', {
   rateLimit: 'unlimited',
   format: 9,
-  fields: { userId: field.userId, role: memberRoleField },
+  fields: { userId: field.userId, role: memberRoleField, renews: renewsField },
   fingerprint: ['userId', 'role'],
   fingerprintType: 'SetChannelRole',
-  decide({ userId, role }, state: State) {
+  decide({ userId, role, renews }, state: State) {
     const isManager = role === 'MANAGER';
     if (isManager && !hasRoomForManager(state, userId)) return reject('too-many-channel-managers');
-    const isInvited = state.invited?.has(userId) && isManager === (state.invitedManagers?.has(userId) ?? false);
+    const isInvited = !renews && state.invited?.has(userId) && isManager === (state.invitedManagers?.has(userId) ?? false);
     const invited: UserEvent[] = isInvited ? [] : [{ type: 'ChannelInvitationSent', userId, admitsAs: role }];
     return accept(...(isManager ? [] : demote(state, userId)), ...unban(state, userId), ...invited);
   },
@@ -95,11 +117,15 @@ const admitToChannel = defineCommand('AdmitToChannel', {
 const useChannelInvitation = defineCommand('UseChannelInvitation', {
   rateLimit: 'unlimited',
   format: 8,
-  fields: { userId: field.userId },
+  requiredFormat: ({ senderId }) => senderId && 9,
+  fields: { userId: field.userId, senderId: senderField },
   fingerprint: ['userId'],
-  decide({ userId }, state: ChannelState) {
+  decide({ userId, senderId }, state: ChannelState) {
     if (!state.invited?.has(userId)) return accept();
-    return accept({ type: 'FollowerAccepted', followerId: userId }, ...(state.invitedManagers?.has(userId) ? promote(state, userId) : []));
+    const events: UserEvent[] = [{ type: 'FollowerAccepted', followerId: userId }];
+    if (state.invitedManagers?.has(userId)) events.push(...promote(state, userId));
+    if (senderId) events.push({ type: 'ChannelInvitationAnswered', userId, accepted: true, senderId });
+    return accept(...events);
   },
 });
 
@@ -107,11 +133,22 @@ const useChannelInvitation = defineCommand('UseChannelInvitation', {
 const leaveChannel = defineCommand('LeaveChannel', {
   rateLimit: 'own-counter',
   format: 8,
-  fields: { userId: field.userId, absent: absentField, byOperator: operatorOnly },
+  requiredFormat: ({ declines }) => declines && 9,
+  fields: {
+    userId: field.userId,
+    absent: absentField,
+    byOperator: operatorOnly,
+    /** The user was shown an invitation, and every node can read the event that records their answer. */
+    declines: field.flag,
+    senderId: senderField,
+  },
   fingerprint: ['userId'],
-  decide({ userId, absent }, state: ChannelState) {
+  decide({ userId, absent, declines, senderId }, state: ChannelState) {
     if (isLastManager(state, userId, absent)) return reject('last-channel-manager');
-    return accept(...demote(state, userId), { type: 'FollowerRemoved', followerId: userId });
+    const events: UserEvent[] = [...demote(state, userId), { type: 'FollowerRemoved', followerId: userId }];
+    if (declines && state.invited?.has(userId))
+      events.push({ type: 'ChannelInvitationAnswered', userId, accepted: false, ...(senderId && { senderId }) });
+    return accept(...events);
   },
 });
 
@@ -122,6 +159,7 @@ export const channelRoleCommands = {
     'last-channel-manager',
     'too-many-channel-managers',
     'too-many-channel-invitations',
+    'channel-invitation-declined',
     'user-not-in-channel',
   ],
   commands: [setChannelRole, admitToChannel, useChannelInvitation, leaveChannel],

@@ -1,12 +1,13 @@
 import type { FollowOptions } from '../../graph/follow-options/events.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { doesFollow, isInactive } from '../../visibility/accounts-sql.ts';
+import { doesFollow, isDeleted, isInactive } from '../../visibility/accounts-sql.ts';
 import { limits } from '../../../config/limits.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { followOptionColumns } from '../../graph/follow-options/queries.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
+import { isShownInvitation, isValidInvitation } from './invitations/rules.ts';
 
 export type ChannelRole = 'NONE' | 'INVITED' | 'REQUESTED' | 'MEMBER' | 'MANAGER' | 'BANNED';
 
@@ -15,6 +16,12 @@ export interface Membership extends FollowOptions {
   readonly role: ChannelRole;
   /** Also true for a member whose invitation to an open channel was not completed. */
   readonly isInvited: boolean;
+  /** The manager who sent the invitation, if there is one and it names them. */
+  readonly invitedBy: UserId | null;
+  /** The channel's actor has an invitation that is not valid any more. */
+  readonly hasLapsedInvitation: boolean;
+  /** The longest-serving manager. Only members may learn who it is. */
+  readonly ownerId: UserId | null;
   readonly memberCount: number;
   readonly hasManager: boolean;
   /** Only a manager may see it. */
@@ -25,7 +32,11 @@ export interface Membership extends FollowOptions {
 
 export const isMember = (role: ChannelRole): role is 'MEMBER' | 'MANAGER' => role === 'MEMBER' || role === 'MANAGER';
 
-const has = (table: string) => `exists (select from ${live}.${table} where (channel_id, user_id) = (channels.id, $2) offset 0)`;
+const isManager = `exists (select from ${live}.channel_managers where (channel_id, user_id) = (channels.id, $2) offset 0)`;
+
+/** A suspended owner stays the owner, so that nobody can take the channel while they are away. */
+const ownerId = `(select user_id from (select * from ${live}.channel_managers where channel_id = channels.id order by place offset 0) manager
+  where (${doesFollow('manager.user_id', 'manager.channel_id')} and not ${isDeleted('manager.user_id')}) is true limit 1)`;
 
 /** An SQL condition on the row `manager`. Someone who has not joined yet, or whose account is inactive, cannot act. */
 const canAct = `(${doesFollow('manager.user_id', 'manager.channel_id')} and not ${isInactive('manager.user_id')})`;
@@ -40,15 +51,18 @@ export async function findMemberships(db: Queryable, user: UserId | null, ids: r
   const found = await db.query<Membership & { id: UserId }>({
     name: 'channel-memberships',
     text: `select id, member_count::float8 as "memberCount", ${followOptionColumns('$2::uuid', 'channels.id')},
-        case when ${doesFollow('$2', 'channels.id')} then case when ${has('channel_managers')} then 'MANAGER' else 'MEMBER' end
+        case when ${doesFollow('$2', 'channels.id')} then case when ${isManager} then 'MANAGER' else 'MEMBER' end
           when exists (select from ${live}.blocks where (blocker, blocked) = (channels.id, $2) offset 0) then 'BANNED'
-          when ${has('channel_invitations')} then 'INVITED'
+          when invitation.is_valid then 'INVITED'
           when ${hasRequested('$2', 'channels.id')} then 'REQUESTED' else 'NONE' end as role,
-        ${has('channel_invitations')} as "isInvited",
+        invitation.is_valid is true as "isInvited", invitation.is_valid is false as "hasLapsedInvitation",
+        case when invitation.is_valid then invitation.invited_by end as "invitedBy", ${ownerId} as "ownerId",
         exists (select from ${live}.channel_managers manager where channel_id = channels.id and ${canAct} is true offset 0) as "hasManager",
-        case when ${has('channel_managers')} then ${countUpToPage(selectRequests('channels.id'))} else 0 end as "requestCount",
+        case when ${isManager} then ${countUpToPage(selectRequests('channels.id'))} else 0 end as "requestCount",
         (select handle from ${live}.users where users.id = moderated_by) as "moderatedBy"
-      from ${live}.channels where id = any($1::uuid[])`,
+      from ${live}.channels left join lateral (select invited_by, ${isValidInvitation('own')} as is_valid from ${live}.channel_invitations own
+        where (channel_id, user_id) = (channels.id, $2) offset 0) invitation on true
+      where id = any($1::uuid[])`,
     values: [plainArray(ids), user],
   });
   return ids.map((id) => found.find((row) => row.id === id) ?? null);
@@ -61,7 +75,8 @@ export async function findAbsentManagers(db: Queryable, channelId: UserId): Prom
 
 /** The user's invitations, and the requests to the channels that they manage. */
 export async function countPending(db: Queryable, user: UserId): Promise<number> {
-  const pending = `select from ${live}.channel_invitations where user_id = $1 and ${isInactive('channel_invitations.channel_id')} is not true
+  const pending = `select from ${live}.channel_invitations own
+      where user_id = $1 and (not ${isInactive('own.channel_id')} and ${isShownInvitation('own')}) is true
     union all select from ${live}.channel_managers manager, lateral (${selectRequests('manager.channel_id')} offset 0) request
       where user_id = $1 and ${isInactive('manager.channel_id')} is not true`;
   const [found] = await db.query<{ count: number }>({

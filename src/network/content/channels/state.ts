@@ -14,9 +14,17 @@ export interface ChannelState extends AccountState {
   invited: IdSet | undefined;
   /** Those of `invited` who become managers when they join. */
   invitedManagers: IdSet | undefined;
+  /** The users who declined an invitation, and have not been admitted since. */
+  declined: IdSet | undefined;
 }
 
-export const initialChannelState = { channel: null, managers: undefined, invited: undefined, invitedManagers: undefined } as ChannelState;
+export const initialChannelState = {
+  channel: null,
+  managers: undefined,
+  invited: undefined,
+  invitedManagers: undefined,
+  declined: undefined,
+} as ChannelState;
 
 export const channelHandlers: EventHandlers<ChannelState> = {
   ChannelCreated(state, { access, posting }) {
@@ -31,7 +39,13 @@ export const channelHandlers: EventHandlers<ChannelState> = {
     if (admitsAs === 'MANAGER') (state.invitedManagers ??= new IdSet()).add(userId);
     else state.invitedManagers?.delete(userId);
   },
-  FollowerAccepted: endInvitation,
+  ChannelInvitationAnswered(state, { userId, accepted }) {
+    if (!accepted) (state.declined ??= new IdSet()).add(userId);
+  },
+  FollowerAccepted(state, event) {
+    endInvitation(state, event);
+    state.declined?.delete(event.followerId);
+  },
   FollowerRemoved: endInvitation,
 };
 

@@ -81,10 +81,17 @@ const endInvitation = ({ followerId }: { readonly followerId: UserId }, context:
 const invitations = readModelTable({
   ...ofUser,
   name: 'channel_invitations',
+  // `invited_by` is null for a server key, and for an invitation from before senders were recorded.
+  columns: { ...ofUser.columns, invited_by: 'uuid' },
   indexes: { channel_invitations_by_user: '(user_id, place)', channel_invitations_by_place: '(channel_id, place)' },
-  addedBy: { ChannelInvitationSent: toRow },
+  addedBy: {
+    ChannelInvitationSent: (event, context) => ({
+      ...toRow(event, context),
+      invited_by: event.by === context.user ? null : (event.by ?? null),
+    }),
+  },
   unless: wasDeleted('new.user_id'),
-  removedBy: { FollowerAccepted: endInvitation, FollowerRemoved: endInvitation },
+  removedBy: { ChannelInvitationSent: toRow, FollowerAccepted: endInvitation, FollowerRemoved: endInvitation },
 });
 
 export const channelTables = [channels, managers, invitations];

@@ -7,6 +7,7 @@ import { isInactive, isBlocked } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isChannel } from '../../model/values/channel.ts';
+import { isValidInvitation } from '../../content/channels/invitations/rules.ts';
 import { isShutOutOfChannel } from '../../visibility/sql.ts';
 
 /** The lists of users that belong to a user, a post or a channel. */
@@ -32,6 +33,7 @@ function defineUserList(name: UserList, table: string, ownerColumn: string, user
     blocked: blockListFilter,
     followers: profileFilter,
     following: `${profileFilter} and not ${isChannel(other)}`,
+    invited: `${defaultFilter} and ${isValidInvitation(table)} is true`,
     likedBy: `${defaultFilter} and not ${isShutOutOfChannel('$4::uuid', 'owner.id')}`,
   };
   const filter = filters[name] ?? defaultFilter;

@@ -16,6 +16,9 @@ export interface Charge {
 
 export const createCharge = (rate: RateName, user: UserId, amount = 1): Charge => ({ rate, key: `${rate} ${user}`, amount });
 
+/** The separate counter of one type of command. */
+export const ownCharge = (type: string, user: UserId): Charge => ({ rate: 'commands', key: `${type} ${user}`, amount: 1 });
+
 const directKey = (from: UserId, to: UserId): string => `${from} ${to}`;
 const bystanderKey = (from: UserId, to: UserId): string => `thread ${from} ${to}`;
 

@@ -1,7 +1,7 @@
 import { definitionOf, type Command, type Decider } from '../../../actors/decider.ts';
 import type { RateName } from '../../../config/rate-settings.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { createCharge, type Charge } from './charges.ts';
+import { createCharge, ownCharge, type Charge } from './charges.ts';
 
 /**
  * How a command counts against an account's hourly limits.
@@ -33,7 +33,7 @@ export function policyOf(command: Command, decider: Decider): RateLimitPolicy<Co
 export function computeCharges(policy: RateLimitPolicy<Command>, command: Command, user: UserId, namespace: string): Charge[] {
   if (typeof policy === 'object') return policy.charges(command, user, namespace);
   if (policy === 'unlimited') return [];
-  if (policy === 'own-counter') return [{ rate: 'commands', key: `${command.type} ${user}`, amount: 1 }];
+  if (policy === 'own-counter') return [ownCharge(command.type, user)];
   return [createCharge(policy, user)];
 }
 

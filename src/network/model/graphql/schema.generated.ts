@@ -936,6 +936,7 @@ export interface ObjectTypes {
     readonly memberCount?: number | null;
     readonly members: Source<'UserConnection'>;
     readonly name: string;
+    readonly owner?: Source<'User'> | null;
     readonly picture?: Source<'Media'> | null;
     readonly pinnedPosts: ReadonlyArray<Source<'Post'>>;
     readonly posting: ChannelPosting;
@@ -944,6 +945,8 @@ export interface ObjectTypes {
     readonly status: ChannelStatus;
     readonly suspendedBy?: string | null;
     readonly url: string;
+    readonly viewerInvitedBy?: Source<'User'> | null;
+    readonly viewerIsOwner: boolean;
     readonly viewerMayPost: boolean;
     readonly viewerOptions?: Source<'ChannelOptions'> | null;
     readonly viewerRole: ChannelRole;
@@ -2698,6 +2701,7 @@ export interface FieldArguments {
   };
   'Mutation.removeChannelPost': {
     readonly input: DeletePostInput;
+    readonly reason?: string | null;
   };
   'Mutation.removeEmail': {
     readonly input: RemoveEmailInput;

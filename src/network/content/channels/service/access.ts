@@ -18,6 +18,10 @@ export interface ChannelView extends Membership {
 /** The product's server acts for itself. With `Starling-User`, it has that user's rights in a channel. */
 export const isProduct = ({ hasServerKey, viewerId }: Context): boolean => hasServerKey && viewerId === null;
 
+/** Only the owner can take another manager's rights away or delete the channel, so promoting someone never risks the channel. */
+export const hasOwnersRights = (context: Context, { ownerId }: Membership): boolean =>
+  isProduct(context) || (ownerId !== null && ownerId === context.viewerId);
+
 /** Checks no permissions. Null if the channel never existed. */
 export function loadChannel({ loaders, services }: Context, id: UserId): MaybePromise<ChannelRow | null> {
   const read = async (ids: readonly UserId[]) => {

@@ -7,7 +7,7 @@ import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { parseClientCommandId } from '../../../../gateway/send-command.ts';
 import { newCommandId, type UserId } from '../../../../events/ids.ts';
-import { findCurrentView, loadChannel, isProduct } from './access.ts';
+import { findCurrentView, hasOwnersRights, loadChannel, isProduct } from './access.ts';
 import { acceptInvitationFor } from './membership.ts';
 import { asOneAction } from '../../../../gateway/context.ts';
 import { findExternalChannelId } from './read.ts';
@@ -82,8 +82,9 @@ export async function updateChannel(context: Context, input: UpdateInput): Promi
 export async function deleteChannel(context: Context, { id, commandId }: ChannelInput): Promise<ChannelResult> {
   const manager = managerOf(context);
   const channelId = parseChannelId(id);
-  const isKnown = (await findCurrentView(context, id)) !== undefined;
-  if (!channelId || !(isKnown || (await loadChannel(context, channelId))?.status === 'DELETED')) return fail('channel-not-found', 'id');
+  const view = await findCurrentView(context, id);
+  if (view?.role === 'MANAGER' && !hasOwnersRights(context, view)) return fail('not-the-channel-owner', 'id');
+  if (!channelId || !(view || (await loadChannel(context, channelId))?.status === 'DELETED')) return fail('channel-not-found', 'id');
   return sendToChannel(
     context,
     channelId,

@@ -1,13 +1,13 @@
 import type { Context } from '../../../model/context.ts';
-import { type ChannelInput, type ChannelResult, sendToChannel, unchanged } from './send.ts';
-import { viewerOf } from '../../../../gateway/context.ts';
-import { findCurrentView } from './access.ts';
+import { type ChannelInput, type ChannelResult, recordsAnswers, sendToChannel, unchanged } from './send.ts';
+import { asOneAction, viewerOf } from '../../../../gateway/context.ts';
+import { findCurrentView, isStaff } from './access.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import { sendFollow } from '../../../graph/follows/service.ts';
 import { parseChannelId } from '../../../model/values/channel.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { findAbsentManagers, findMemberships, isMember } from '../role-queries.ts';
+import { findAbsentManagers, findMemberships, isMember, type Membership } from '../role-queries.ts';
 import { pickOptions } from '../../../graph/follow-options/commands.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 
@@ -16,13 +16,21 @@ export async function joinChannel(context: Context, { id, commandId }: ChannelIn
   const userId = viewerOf(context);
   const view = await findCurrentView(context, id);
   if (view === undefined || (view.channel.access === 'INVITATION' && view.role === 'NONE')) return fail('channel-not-found', 'id');
-  if (view.role === 'BANNED') return fail('banned-from-channel', 'id');
+  const isBanned = view.role === 'BANNED';
+  if (isBanned && !(view.channel.access === 'OPEN' && (await isStaff(context)))) return fail('banned-from-channel', 'id');
   if (view.channel.status === 'SUSPENDED') return fail('channel-suspended', 'id');
   const channelId = view.channel.id;
-  const followed = toResult(await sendFollow(context, userId, channelId, commandId), 'id', { channelId });
+  const action = asOneAction(context);
+  // Staff must be able to read an open channel, even if they were banned before they became staff.
+  const lifted = isBanned && (await sendToChannel(action, channelId, { type: 'SetChannelRole', userId, role: 'NONE', absent: [] }, null));
+  if (lifted && !lifted.ok) return lifted;
+  const followed = toResult(await sendFollow(action, userId, channelId, commandId), 'id', { channelId });
   if (!followed.ok || !view.isInvited) return followed;
-  return { ...(await sendToChannel(context, channelId, { type: 'UseChannelInvitation', userId }, null)), commandId: followed.commandId! };
+  const accepted = await sendToChannel(action, channelId, { type: 'UseChannelInvitation', userId, ...senderOf(view) }, null);
+  return { ...accepted, commandId: followed.commandId! };
 }
+
+const senderOf = ({ invitedBy }: Membership) => invitedBy && { senderId: invitedBy };
 
 /**
  * Completes a creation or an admission, which the channel has recorded as an invitation. If this step is lost, the user finds that
@@ -43,10 +51,11 @@ export async function leaveChannel(context: Context, { id, commandId }: ChannelI
   const userId = viewerOf(context);
   const channelId = parseChannelId(id);
   if (channelId === undefined) return fail('channel-not-found', 'id');
-  const { role = 'NONE' } = (await findCurrentView(context, id)) ?? {};
-  if (role === 'NONE' || role === 'BANNED') return unchanged(context, channelId, commandId);
+  const view = await findCurrentView(context, id);
+  if (view === undefined || view.role === 'NONE' || view.role === 'BANNED') return unchanged(context, channelId, commandId);
+  const answer = view.role === 'INVITED' && recordsAnswers(context) && ({ declines: true, ...senderOf(view) } as const);
   const absent = await findAbsentManagers(context.services.database, channelId);
-  return sendToChannel(context, channelId, { type: 'LeaveChannel', userId, absent, byOperator: true }, commandId);
+  return sendToChannel(context, channelId, { type: 'LeaveChannel', userId, absent, byOperator: true, ...answer }, commandId);
 }
 
 interface OptionsInput extends ChannelInput {

@@ -10,9 +10,10 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { readOwnChannelPosts, findDeletedPins, type ChannelEntry, findChannelEntry } from '../queries.ts';
 import { postEdge } from '../../../model/rows/edges.ts';
 import type { PostActionInput } from '../../posts/input.ts';
-import { type ChannelResult, sendToChannel, managerOf } from './send.ts';
+import { type ChannelResult, sendToChannel, managerOf, recordsAnswers } from './send.ts';
 import { fail, type Result, toResult } from '../../../model/result.ts';
 import { type PostId, parsePostId } from '../../../model/values/post-id.ts';
+import { parseModerationText } from '../../../moderation/decisions/input.ts';
 import { parseClientCommandId, sendCommand } from '../../../../gateway/send-command.ts';
 
 export async function listChannelPins(context: Context, channel: ChannelRow): Promise<PostRow[]> {
@@ -41,19 +42,25 @@ export async function pinChannelPost(context: Context, input: PostActionInput & 
   );
 }
 
-/** Removing a post again succeeds, so the author's actor gets no idempotency key that could collide with their own. */
+/**
+ * Removing a post again succeeds, so the author's actor gets no idempotency key that could collide with their own.
+ * @throws BAD_USER_INPUT
+ */
 export async function removeChannelPost(
   context: Context,
-  { id, commandId }: PostActionInput,
+  { id, commandId, reason: entered }: PostActionInput & { readonly reason?: string | null | undefined },
 ): Promise<Result<{ readonly deletedId: PostId }>> {
   const key = parseClientCommandId(commandId);
+  const reason = parseModerationText(entered, 'reason');
   const found = await findManagedPost(context, id);
   if (!found.ok) return found;
-  const { postId, authorId } = found;
+  const { postId, authorId, channelId } = found;
   const { by: managerId } = managerOf(context);
+  // During a rolling upgrade, a removal with a reason is refused instead of losing the reason.
+  const notice = managerId !== authorId && (recordsAnswers(context) || reason !== '') && { channelId, ...(reason && { reason }) };
   const reply = await sendCommand(
     context,
-    { type: 'RemoveChannelPost', postId, ...(managerId && { managerId }), byOperator: true },
+    { type: 'RemoveChannelPost', postId, ...(managerId && { managerId }), byOperator: true, ...notice },
     null,
     authorId,
   );

@@ -90,6 +90,16 @@ export async function countMembers(context: Context, channel: ChannelRow): Promi
   return isProduct(context) || canRead(channel, role) ? memberCount : null;
 }
 
+export async function getOwner(context: Context, channel: ChannelRow): Promise<UserRow | null> {
+  const { role, ownerId } = await getMembership(context, channel);
+  return ownerId && (isProduct(context) || canRead(channel, role)) ? context.loaders.users.load(ownerId) : null;
+}
+
+export async function getInviter(context: Context, channel: ChannelRow): Promise<UserRow | null> {
+  const { role, invitedBy } = await getMembership(context, channel);
+  return invitedBy && role === 'INVITED' ? context.loaders.users.load(invitedBy) : null;
+}
+
 const userLists = { MEMBER: 'followers', MANAGER: 'managers', INVITED: 'invited', REQUESTED: 'requests', BANNED: 'blocked' } as const;
 
 /** @throws BAD_USER_INPUT */

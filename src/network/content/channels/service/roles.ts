@@ -1,8 +1,8 @@
-import { type ChannelInput, type ChannelResult, managerOf, unchanged, sendToChannel } from './send.ts';
+import { type ChannelInput, type ChannelResult, managerOf, recordsAnswers, unchanged, sendToChannel } from './send.ts';
 import { type ChannelRole, findMemberships, isMember, findAbsentManagers } from '../role-queries.ts';
 import type { Context } from '../../../model/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { findCurrentView, isStaff, isProduct } from './access.ts';
+import { findCurrentView, hasOwnersRights, isStaff, isProduct } from './access.ts';
 import { fail } from '../../../model/result.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { findUserId } from '../../../model/lookups.ts';
@@ -10,7 +10,8 @@ import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts';
 import { findCredentials } from '../../../identity/accounts/queries.ts';
 import type { Command } from '../../../../actors/decider.ts';
-import { admissionGeneration } from '../events.ts';
+import { findRole } from '../../../identity/roles/roles.ts';
+import { invite, type Invitation } from '../invitations/service.ts';
 import { acceptInvitationFor } from './membership.ts';
 
 interface RoleInput extends ChannelInput {
@@ -33,19 +34,24 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const channelId = view.channel.id;
   const userId = await findLocalUser(context, user, wanted);
   if (userId === undefined) return fail('user-not-found', 'user');
-  const { role: current, isInvited } = (await findMemberships(database, userId, [channelId]))[0]!;
+  const { role: current, isInvited, hasLapsedInvitation } = (await findMemberships(database, userId, [channelId]))[0]!;
   if (isProduct(context) && isMember(wanted) && (isInvited || current === 'NONE' || current === 'BANNED'))
-    return admit(context, channelId, userId, wanted, commandId);
+    return admit(context, { channelId, userId, hasLapsedInvitation, commandId }, wanted);
   if (wanted === current || (wanted === 'INVITED' && isMember(current))) return unchanged(context, channelId, commandId);
   const role = wanted === 'INVITED' && current === 'REQUESTED' ? 'MEMBER' : wanted;
-  if (role === 'INVITED' && (await hasBlock(context, userId))) return fail('blocked', 'user');
+  if (role === 'INVITED') return invite(context, { channelId, userId, hasLapsedInvitation, commandId });
+  if (current === 'MANAGER' && userId !== context.viewerId && !hasOwnersRights(context, view)) return fail('not-the-channel-owner', 'user');
+  if (role === 'BANNED' && view.channel.access === 'OPEN' && !isProduct(context) && (await findRole(context.services, userId)) !== null)
+    return fail('cannot-ban-staff', 'user');
 
   const isWaiting = isMember(role) && !isMember(current);
   // Staff cannot read a private channel, so they must not let anyone into one.
   if (isWaiting && (isByStaff || current !== 'REQUESTED')) return fail('user-not-in-channel', 'user');
   const command = { type: 'SetChannelRole', userId, role, absent: await findAbsentManagers(database, channelId) } as const;
   const sender = isByStaff ? ({ ifUnmanaged: true } as const) : manager;
-  return sendToChannel(context, channelId, { ...command, ...sender, ...(isWaiting && { isWaiting }) }, commandId, 'user');
+  const notifies = current === 'REQUESTED' && recordsAnswers(context);
+  const facts = { ...(isWaiting && { isWaiting }), ...(notifies && { notifies }) };
+  return sendToChannel(context, channelId, { ...command, ...sender, ...facts }, commandId, 'user');
 }
 
 /** A suspended user can be shut out before their suspension ends. */
@@ -54,29 +60,22 @@ async function findLocalUser(context: Context, input: string, role: ChannelRole)
   return userId && (await findCredentials(context.services.database, userId, 'id'))?.userId;
 }
 
-async function hasBlock({ viewerId, loaders }: Context, userId: UserId): Promise<boolean> {
-  const relation = viewerId && (await loaders.relations.load(userId));
-  return relation !== null && (relation.blocks || relation.blockedBy);
-}
-
 /** The product needs no consent from its users, so it invites one and accepts for them. */
 async function admit(
   context: Context,
-  channelId: UserId,
-  userId: UserId,
+  { channelId, userId, hasLapsedInvitation, commandId }: Invitation,
   role: 'MEMBER' | 'MANAGER',
-  commandId: RoleInput['commandId'],
 ): Promise<ChannelResult> {
   // The actor of a suspended user would refuse to follow the channel.
   if ((await findUserId(userId, context)) === undefined) return fail('user-not-found', 'user');
   const send = (command: Command, id: typeof commandId) => sendToChannel(context, channelId, command, id, 'user');
-  const { database, cluster } = context.services;
+  const { database } = context.services;
   const change = { type: 'SetChannelRole', userId, absent: await findAbsentManagers(database, channelId) } as const;
   // During a rolling upgrade, an ordinary invitation takes the place of the admission, and the role is set in a step of its own.
-  const isUpgrading = !cluster.understands(admissionGeneration);
+  const isUpgrading = !recordsAnswers(context);
   const invited = await (isUpgrading
     ? send({ ...change, role: 'INVITED' }, null)
-    : send({ type: 'AdmitToChannel', userId, role }, commandId));
+    : send({ type: 'AdmitToChannel', userId, role, ...(hasLapsedInvitation && { renews: true }) }, commandId));
   const joined = await acceptInvitationFor(context, userId, invited);
   if (!joined.ok) return joined;
   await waitForLogTail(context.services);

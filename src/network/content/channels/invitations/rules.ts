@@ -1,0 +1,18 @@
+import { acceptsMessagesFrom } from '../../../messaging/direct-messages/queries/rules.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import { isBlocked, isInactive } from '../../../visibility/accounts-sql.ts';
+
+// An invitation is a message from its sender, and rests on the sender's rights. Both are checked when it is read, so that it lapses and returns
+// with them without a write. These are SQL conditions on a row of `channel_invitations` with the given alias.
+
+/** The invitation can be accepted: its sender, if it has one, is still a manager whose account is active. */
+export const isValidInvitation = (invitation: string): string => `(${invitation}.invited_by is null
+  or exists (select from ${live}.channel_managers sender
+    where (sender.channel_id, sender.user_id) = (${invitation}.channel_id, ${invitation}.invited_by) and not ${isInactive('sender.user_id')} offset 0))`;
+
+/** The invitation is listed and counted. Like a direct message, it is not if its sender is blocked, muted or limited. */
+export function isShownInvitation(invitation: string): string {
+  const [user, sender] = [`${invitation}.user_id`, `${invitation}.invited_by`] as const;
+  return `(${invitation}.invited_by is null
+    or ${isValidInvitation(invitation)} and ${acceptsMessagesFrom(user, sender)} and not ${isBlocked(user, sender)})`;
+}
