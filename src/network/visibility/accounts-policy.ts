@@ -12,6 +12,8 @@ export interface Viewer {
   readonly blockedBy: ReadonlySet<UserId>;
   readonly muted: ReadonlySet<UserId>;
   readonly blockedDomains?: ReadonlySet<string> | undefined;
+  /** The channels that the viewer manages. Omit it for a home timeline, where a manager is an ordinary member. */
+  readonly managedChannels?: ReadonlySet<UserId> | undefined;
   /** The suspended and deleted channels. Omit it if their posts have already been left out. */
   readonly inactive?: Pick<ReadonlySet<UserId>, 'has'>;
 }

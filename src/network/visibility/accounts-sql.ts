@@ -17,8 +17,12 @@ export function isInactive(user: UserSql): string {
 }
 
 export function isBlocked(viewer: UserSql, other: UserSql): string {
-  return `(${isInactive(other)} or exists (
-    select from ${live}.blocks where (blocker, blocked) = (${viewer}, ${other}) or (blocker, blocked) = (${other}, ${viewer})))`;
+  return `(${isInactive(other)} or ${haveBlock(viewer, other)})`;
+}
+
+/** One of the two blocks the other. */
+export function haveBlock(one: UserSql, other: UserSql): string {
+  return `exists (select from ${live}.blocks where (blocker, blocked) = (${one}, ${other}) or (blocker, blocked) = (${other}, ${one}))`;
 }
 
 /** Most viewers block no domain. If `viewer` is a parameter, the first condition is evaluated once per statement. */

@@ -19,12 +19,19 @@ export interface PostAccess {
 
 /** Whether the viewer may read the post at all. Use this unless you have a reason to use one of its parts. */
 export function canViewPost(viewer: Viewer, post: PostAccess, authorState: AccountState): boolean {
-  return !isBlocked(viewer, post.row.author.id, authorState) && isMeantFor(viewer, post, authorState);
+  const isReachable = !isBlocked(viewer, post.row.author.id, authorState) || (authorState !== 'inactive' && managesChannelOf(viewer, post));
+  return isReachable && isMeantFor(viewer, post, authorState);
 }
 
 /** `canViewPost` for callers that have already excluded blocked and inactive authors. */
 export function isMeantFor(viewer: Viewer, post: PostAccess, authorState: AccountState): boolean {
-  return !isWithheld(viewer, post.row.author.id, authorState) && isInAudience(viewer, post) && !blocksDomainOf(viewer, post.row.author);
+  if (isWithheld(viewer, post.row.author.id, authorState) && !managesChannelOf(viewer, post)) return false;
+  return isInAudience(viewer, post) && !blocksDomainOf(viewer, post.row.author);
+}
+
+/** No block, mute or limit hides a post from the managers of its channel, who could not moderate it otherwise. */
+export function managesChannelOf({ managedChannels }: Viewer, { row }: PostAccess): boolean {
+  return row.channel !== undefined && managedChannels?.has(row.channel.id) === true;
 }
 
 /** The posts of a limited account are withheld from everyone but its followers and itself. */
@@ -80,7 +87,7 @@ export function passesMutesAndBlocks(viewer: Viewer, { row, mentionedIds }: Post
 
 /** Also excludes inactive authors. It does not check the audience: combine it with `isMeantFor`. */
 export function passesFeedRules(viewer: Viewer, post: PostAccess, authorState: AccountState): boolean {
-  return passesMutesAndBlocks(viewer, post) && authorState !== 'inactive';
+  return (passesMutesAndBlocks(viewer, post) || managesChannelOf(viewer, post)) && authorState !== 'inactive';
 }
 
 /** The complete rule for public and hashtag timelines. Restricted posts are always unlisted. */

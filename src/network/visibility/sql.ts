@@ -1,5 +1,5 @@
 import { live } from '../model/sql/live-schema.ts';
-import { blocksDomainOf, isBlocked, isMutedOrBlocked, isInactive, isLimited, type UserSql, doesFollow } from './accounts-sql.ts';
+import { blocksDomainOf, haveBlock, isMutedOrBlocked, isInactive, isLimited, type UserSql, doesFollow } from './accounts-sql.ts';
 import { byAudience, hasCustomAudience, type ByAudience } from '../model/values/audience.ts';
 
 // Post visibility in SQL. policy.ts explains the rules, and has the same functions in the same order.
@@ -8,12 +8,20 @@ import { byAudience, hasCustomAudience, type ByAudience } from '../model/values/
 // `offset 0` keeps a subquery a single index lookup. Without it, PostgreSQL may first collect all of the viewer's follows or mentions.
 
 export function canViewPost(viewer: UserSql, post = 'posts'): string {
-  return `(not ${isBlocked(viewer, `${post}.author_id`)} and ${isMeantFor(viewer, post)})`;
+  const author = `${post}.author_id` as const;
+  return `(not ${isInactive(author)} and ${isMeantForUnless(`${haveBlock(viewer, author)} or ${isWithheld(viewer, author)}`, viewer, post)})`;
 }
 
 export function isMeantFor(viewer: UserSql, post = 'posts'): string {
-  return `(not ${isWithheld(viewer, `${post}.author_id`)} and ${isInAudience(viewer, post)}
+  return isMeantForUnless(isWithheld(viewer, `${post}.author_id`), viewer, post);
+}
+
+const isMeantForUnless = (isHidden: string, viewer: UserSql, post: string): string =>
+  `((not (${isHidden}) or ${managesChannelOf(viewer, post)}) and ${isInAudience(viewer, post)}
     and not ${blocksDomainOf(viewer, `${post}.author_id`)})`;
+
+export function managesChannelOf(viewer: string, post: string): string {
+  return `exists (select from ${live}.channel_managers managing where (managing.channel_id, managing.user_id) = (${post}.channel_id, ${viewer}) offset 0)`;
 }
 
 export function isWithheld(viewer: string, author: UserSql): string {
@@ -83,10 +91,15 @@ export function passesMutesAndBlocks(viewer: string): string {
 }
 
 export function passesFeedRules(viewer: string): string {
+  return `((${passesMutesAndBlocks(viewer)} or ${managesChannelOf(viewer, 'posts')}) and not ${isInactive('posts.author_id')})`;
+}
+
+/** `passesFeedRules` without the exception for managers: for home timelines, and for lists that have no posts of channels. */
+export function passesHomeRules(viewer: string): string {
   return `(${passesMutesAndBlocks(viewer)} and not ${isInactive('posts.author_id')})`;
 }
 
 export function isListedFor(viewer: string): string {
-  return `(not posts.unlisted and ${passesFeedRules(viewer)} and not ${isLimited('posts.author_id')}
+  return `(not posts.unlisted and ${passesHomeRules(viewer)} and not ${isLimited('posts.author_id')}
     and (posts.remote is null or not ${isHiddenFromVisitor(viewer, 'posts')}))`;
 }

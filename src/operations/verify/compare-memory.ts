@@ -59,6 +59,7 @@ function rowsFor(viewers: readonly Viewer[]): TableSource {
     absences: `user_id in (${shown})`,
     limitations: `user_id in (${shown})`,
     blocks: `blocker = any(${ids}) or blocked = any(${ids})`,
+    channel_managers: `user_id = any(${ids})`,
     domain_blocks: `user_id = any(${ids})`,
     mutes: `muter = any(${ids})`,
     followed_tags: `user_id = any(${ids})`,

@@ -8,7 +8,7 @@ export type Role = 'author' | 'viewer' | 'reposter' | 'other' | 'channel';
 
 /** One event. In a text, `@viewer` and `@other` stand for those users' handles. */
 export type Step =
-  | `${Role} ${'follows' | 'unfollows' | 'accepts' | 'removes' | 'hides' | 'blocks' | 'unblocks' | 'mutes'} ${Role}`
+  | `${Role} ${'follows' | 'unfollows' | 'accepts' | 'removes' | 'hides' | 'blocks' | 'unblocks' | 'mutes' | 'promotes' | 'demotes'} ${Role}`
   | `${Role} ${'registers' | 'locks' | 'is-limited' | 'is-suspended' | 'is-restored' | 'is-deleted' | 'reposts'}`
   | `author ${'posts' | 'imports'} ${AudienceStep}${'' | ` replying-to ${Role}`}${'' | `: ${string}`}`
   | `author edits: ${string}`
@@ -37,6 +37,8 @@ const inChannel = ['link', 'home', 'channel'] as const;
 const following = 'viewer follows author';
 const joined = 'viewer follows channel';
 const admitted = ['channel locks', joined, 'channel accepts viewer'] as const;
+const managing = [...admitted, 'channel promotes viewer'] as const;
+const exceptChannelInHome = ['link', 'channel'] as const;
 
 export const cases: Readonly<Record<string, Case>> = {
   // Audiences.
@@ -202,5 +204,23 @@ export const cases: Readonly<Record<string, Case>> = {
   'open channel, anonymous': { steps: ['author posts in-open-channel'], visible: ['link', 'channel'], as: 'anonymous' },
   'open channel, follower of the author': { steps: [following, 'author posts in-open-channel'], visible: ['link', 'channel'] },
   'open channel, banned': { steps: ['channel blocks viewer', 'author posts in-open-channel'], visible: nowhere },
+  'manager, blocked by the author': {
+    steps: [...managing, 'author blocks viewer', 'author posts in-channel'],
+    visible: exceptChannelInHome,
+  },
+  'manager, author blocked': { steps: [...managing, 'viewer blocks author', 'author posts in-channel'], visible: exceptChannelInHome },
+  'manager, author muted': { steps: [...managing, 'viewer mutes author', 'author posts in-channel'], visible: exceptChannelInHome },
+  'manager, author limited': { steps: [...managing, 'author is-limited', 'author posts in-channel'], visible: exceptChannelInHome },
+  'manager, post mentions someone who blocks them': {
+    steps: [...managing, 'other blocks viewer', 'author posts in-channel: @other'],
+    visible: exceptChannelInHome,
+  },
+  'manager, author suspended': { steps: [...managing, 'author posts in-channel', 'author is-suspended'], visible: nowhere },
+  'manager, channel suspended': { steps: [...managing, 'author posts in-channel', 'channel is-suspended'], visible: nowhere },
+  'manager, blocked outside the channel': { steps: [...managing, 'author blocks viewer', 'author posts public'], visible: nowhere },
+  'former manager, blocked by the author': {
+    steps: [...managing, 'author blocks viewer', 'author posts in-channel', 'channel demotes viewer'],
+    visible: nowhere,
+  },
   'open channel suspended': { steps: ['author posts in-open-channel', 'channel is-suspended'], visible: nowhere, as: 'anonymous' },
 };

@@ -73,6 +73,8 @@ export class Scenario {
       blocks: { type: 'UserBlocked', blockedId: target },
       unblocks: { type: 'UserUnblocked', blockedId: target },
       mutes: { type: 'UserMuted', mutedId: target },
+      promotes: { type: 'ChannelManagerAdded', userId: target },
+      demotes: { type: 'ChannelManagerRemoved', userId: target },
       locks: { type: 'AccountLocked' },
       reposts: { type: 'PostReposted', postId, authorId },
       deletes: { type: 'PostDeleted', postId },

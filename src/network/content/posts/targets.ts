@@ -11,7 +11,7 @@ import type { PostDetails } from './details.ts';
 import { canQuote } from '../quotes/policy.ts';
 import { checkReach } from '../../identity/privacy/reach.ts';
 import { type PostChannel, parseChannelId } from '../../model/values/channel.ts';
-import { checkMembership, checkReader, findChannelToPostIn } from '../channels/service/access.ts';
+import { checkBlockInChannel, checkMembership, checkReader, findChannelToPostIn } from '../channels/service/access.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { type RestrictedAudience, isCustomAudience } from '../../model/values/audience.ts';
@@ -55,7 +55,9 @@ export async function resolveReplyTarget(
   if (parent === null) return unlessRetry(fail('post-not-found', 'inReplyTo'));
   const unreachable = await checkReach(context, parent.author, 'inReplyTo');
   if (unreachable) return unlessRetry(unreachable);
-  const excluded = parent.channel && (await checkMembership(context, parent.channel.id, 'inReplyTo'));
+  const excluded =
+    parent.channel &&
+    ((await checkMembership(context, parent.channel.id, 'inReplyTo')) ?? (await checkBlockInChannel(context, parent, 'inReplyTo')));
   if (excluded) return unlessRetry(excluded);
   const [thread, addressees] = await Promise.all([
     loadThreadState(postId, context),

@@ -11,7 +11,7 @@ import { postEdge } from '../../model/rows/edges.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
 import { doesFollow, isInactive, isMutedOrBlocked } from '../../visibility/accounts-sql.ts';
-import { isWithheld, passesFeedRules } from '../../visibility/sql.ts';
+import { isWithheld, passesHomeRules } from '../../visibility/sql.ts';
 import { homeCtes, isWantedInHome } from './home.ts';
 
 // Following a local user shows their earlier posts in the home timeline, where they would have been all along. The earlier posts of a remote user
@@ -124,7 +124,7 @@ async function readFetched(
           union all
           (select id, created_at, place from (${selectCommunityPosts('owner.id', within)}) posts
             where not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters_and_channels)
-              and ${passesFeedRules('$1')} and not ${isWithheld('$1', 'posts.author_id')} ${nearest})
+              and ${passesHomeRules('$1')} and not ${isWithheld('$1', 'posts.author_id')} ${nearest})
         ) fetched ${nearest})
       select ${postColumns} from page join ${live}.posts post using (id) join ${live}.users on users.id = post.author_id
       order by page.created_at desc, page.place desc`,

@@ -3,7 +3,7 @@ import { readPage, type List, type Page, type PageRange } from '../../../project
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { allHiddenFrom, isMutedOrBlocked, isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
-import { passesMutesAndBlocks, passesFeedRules, isWithheld, isListedFor, isInAudienceAsFollower } from '../../visibility/sql.ts';
+import { passesMutesAndBlocks, passesHomeRules, isWithheld, isListedFor, isInAudienceAsFollower } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/rows/entry-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { selectTaggedEntries } from '../../content/posts/tagged-sql.ts';
@@ -53,7 +53,7 @@ export const isWantedInHome = (viewer: UserSql): string => `
  */
 export function ownerEntries(viewer: UserSql, condition: string, own = true): string {
   const from = own ? 'present' : `(select id from present where id <> ${viewer})`;
-  const repostShows = `${passesFeedRules(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
+  const repostShows = `${passesHomeRules(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
     reacted_at - posts.created_at < ${repostDedupWindowMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `
     select newest.* from ${from} owner cross join lateral (

@@ -4,7 +4,7 @@ import { hiddenFrom, isBlocked, type UserSql } from '../../visibility/accounts-s
 import { entryRows } from '../../model/rows/entry-row.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { isMeantFor, canViewPost, passesMutesAndBlocks, canReadChannel } from '../../visibility/sql.ts';
+import { isMeantFor, canViewPost, passesFeedRules, canReadChannel } from '../../visibility/sql.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { selectCommunityPosts } from '../../content/remote-community-posts/queries.ts';
 import { hasMedia } from '../../content/posts/tables.ts';
@@ -108,7 +108,7 @@ export function readUserTimelines(
 export function channelEntriesSql(viewer: UserSql, channel: string, replies: boolean, condition: string): string {
   return `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
     where ${isInChannel(channel)} and ${replies ? true : 'in_reply_to is null'}
-      and (${canReadChannel(viewer, 'posts')} and ${canViewPost(viewer)} and ${passesMutesAndBlocks(viewer)}) is true and ${condition}`;
+      and (${canReadChannel(viewer, 'posts')} and ${isMeantFor(viewer)} and ${passesFeedRules(viewer)}) is true and ${condition}`;
 }
 
 /** For an outsider, this examines every post of the channel, so check access first. */

@@ -3,7 +3,7 @@ import type { ReplyPolicy } from '../lists/events.ts';
 import type { Entry } from './entry.ts';
 import { repostDedupWindowMs } from './home.ts';
 import { isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from '../../visibility/accounts-policy.ts';
-import { canViewPost, isListedFor, isMeantFor, passesFeedRules, canReadChannel, passesMutesAndBlocks } from '../../visibility/policy.ts';
+import { canViewPost, isListedFor, isMeantFor, passesFeedRules, canReadChannel } from '../../visibility/policy.ts';
 
 // These rules decide which entries belong in each timeline, for pages from memory and for subscriptions. home.ts and queries.ts select the
 // same entries in SQL. The caller picks the entries of the right owners, and omits those of inactive owners.
@@ -36,7 +36,7 @@ export function showsByFollowedTag(viewer: Viewer, entry: Entry, authorState: Ac
 /** Mutes do not apply, because the viewer chose to open the profile. They do on the page of a channel, which has many authors. */
 export function showsOnProfile(viewer: Viewer, entry: Entry, authorState: AccountState): boolean {
   const { channel } = entry.row;
-  if (channel !== undefined && !(canReadChannel(viewer, channel) && passesMutesAndBlocks(viewer, entry))) return false;
+  if (channel !== undefined && !(canReadChannel(viewer, channel) && passesFeedRules(viewer, entry, authorState))) return false;
   return canViewPost(viewer, entry, authorState) && !isBlocked(viewer, entry.ownerId, 'active');
 }
 

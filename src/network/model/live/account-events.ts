@@ -18,3 +18,7 @@ export function changesAccount({ type }: DomainEvent): boolean {
     type === 'AccountUnlimited'
   );
 }
+
+export function changesManagers(event: DomainEvent): event is Extract<DomainEvent, { type: `ChannelManager${'Added' | 'Removed'}` }> {
+  return event.type === 'ChannelManagerAdded' || event.type === 'ChannelManagerRemoved';
+}

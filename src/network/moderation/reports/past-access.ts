@@ -7,7 +7,7 @@ import type { Viewer } from '../../visibility/accounts-policy.ts';
 import { canViewPost, isInBaseAudience, type PostAccess } from '../../visibility/policy.ts';
 import { mentionedHandles } from '../../content/posts/details.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
-import { otherUserOf } from '../../model/live/account-events.ts';
+import { changesManagers, otherUserOf } from '../../model/live/account-events.ts';
 
 // A restricted post must stay reportable after a block, an edit or a deletion, but a report must not reveal text that the reporter
 // never had access to. The read model stores only current access, and a history of all follows would slow every follow and replay. This
@@ -31,6 +31,7 @@ interface Relation {
   locked: boolean;
   blocks: boolean;
   blockedBy: boolean;
+  manages?: boolean;
 }
 
 interface State {
@@ -85,6 +86,7 @@ function readerAt({ relations }: State, { readerId }: AccessQuery): Viewer {
     blocked: those(({ blocks }) => blocks),
     blockedBy: those(({ blockedBy }) => blockedBy),
     muted: new Set(),
+    managedChannels: those(({ manages = false }) => manages),
   };
 }
 
@@ -133,6 +135,7 @@ function audienceChange(event: DomainEvent, user: UserId, { readerId }: AccessQu
   if (event.type === 'AccountLimited' || event.type === 'AccountUnlimited') return set({ limited: event.type === 'AccountLimited' });
   if (event.type === 'FollowerAccepted' && event.followerId === readerId) return update(user, acceptRequest);
   if (event.type === 'FollowerRemoved' && event.followerId === readerId) return update(user, () => ({ follow: 'none' }));
+  if (changesManagers(event) && event.userId === readerId) return update(user, () => ({ manages: event.type === 'ChannelManagerAdded' }));
   if ('blockedId' in event && event.blockedId === readerId) return update(user, () => ({ blockedBy: event.type === 'UserBlocked' }));
   return undefined;
 }

@@ -8,6 +8,7 @@ import { findMemberships, type ChannelRole, isMember, type Membership } from '..
 import { findRole } from '../../../identity/roles/roles.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import { type Failure, type Result, fail } from '../../../model/result.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
 import DataLoader from 'dataloader';
 
 /** A channel, with the viewer's place in it. */
@@ -62,10 +63,18 @@ export async function findCurrentView(context: Context, input: string): Promise<
 }
 
 /** Returns the reason why the viewer cannot react to a post that they can see. Authors still see theirs after they have lost the channel. */
-export async function checkReader(context: Context, { channel, author }: PostRow, field: string): Promise<Failure | undefined> {
-  if (channel === undefined || author.id !== context.viewerId) return undefined;
+export async function checkReader(context: Context, post: PostRow, field: string): Promise<Failure | undefined> {
+  const { channel, author } = post;
+  if (channel === undefined || author.id !== context.viewerId) return checkBlockInChannel(context, post, field);
   const view = await findView(context, channel.id);
   return view && canRead(view.channel, view.role) ? undefined : checkMembership(context, channel.id, field);
+}
+
+/** A manager sees a post despite a block in order to moderate it. The block still keeps them from replying or reacting. */
+export async function checkBlockInChannel(context: Context, { channel, author }: PostRow, field: string): Promise<Failure | undefined> {
+  if (channel === undefined || !(await loadChannel(context, channel.id))?.managerIds.includes(viewerOf(context))) return undefined;
+  const { blocks, blockedBy } = await context.loaders.relations.load(author.id);
+  return blocks || blockedBy ? fail('blocked', field) : undefined;
 }
 
 /** Returns the reason why the viewer cannot reply, edit or control a thread in a channel, if there is one. */

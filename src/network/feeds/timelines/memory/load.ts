@@ -18,6 +18,7 @@ export type TableSource = (
   table:
     | 'absences'
     | 'blocks'
+    | 'channel_managers'
     | 'domain_blocks'
     | 'mutes'
     | 'limitations'
@@ -67,6 +68,9 @@ async function loadRelations(db: Queryable, { relations }: TimelineIndex, rowsOf
   type DomainBlock = { user_id: UserId; domain: string };
   for await (const rows of fetchBatches<DomainBlock>(db, `select user_id, domain from ${rowsOf('domain_blocks')}`))
     for (const row of rows) relations.blockedDomains.add(row.user_id, row.domain);
+  type Manager = { user_id: UserId; channel_id: UserId };
+  for await (const rows of fetchBatches<Manager>(db, `select user_id, channel_id from ${rowsOf('channel_managers')}`))
+    for (const row of rows) relations.managedChannels.add(row.user_id, row.channel_id);
   type ChosenOption = { follower: UserId; followee: UserId; option: FollowOption };
   for await (const rows of fetchBatches<ChosenOption>(db, `select follower, followee, option from ${rowsOf('follow_options')}`))
     for (const row of rows) relations.addFollowOption(row.follower, row.followee, row.option);

@@ -21,6 +21,7 @@ export class Relations {
   readonly blockedDomains = new SetsByKey<UserId, string>();
   readonly tags = new SetsByKey<UserId, string>();
   readonly hiddenRepostersAndChannels = new SetsByKey<UserId, UserId>();
+  readonly managedChannels = new SetsByKey<UserId, UserId>();
   /** The users about whose posts a follower has asked to be notified. It only saves queries, so nobody is ever removed. */
   readonly notifyingAuthors = new LargeSet<UserId>();
   readonly limited = new LargeSet<UserId>();
@@ -78,6 +79,7 @@ export class Relations {
       blockedBy: this.blockedBy.get(viewerId),
       muted: this.muted.get(viewerId),
       blockedDomains: this.blockedDomains.get(viewerId),
+      managedChannels: this.managedChannels.get(viewerId),
       inactive,
     };
   }
@@ -107,6 +109,8 @@ export class Relations {
     else if (event.type === 'DomainUnblocked') this.blockedDomains.remove(user, event.domain);
     else if (event.type === 'TagFollowed') this.tags.add(user, toTagKey(event.tag));
     else if (event.type === 'TagUnfollowed') this.tags.remove(user, toTagKey(event.tag));
+    else if (event.type === 'ChannelManagerAdded') this.managedChannels.add(event.userId, user);
+    else if (event.type === 'ChannelManagerRemoved') this.managedChannels.remove(event.userId, user);
     else if (event.type === 'AccountSuspended') this.addInactive(user, 'suspended');
     else if (event.type === 'AccountRestored') this.#inactive.delete(user);
     else if (event.type === 'AccountLimited') this.limited.add(user);

@@ -11,7 +11,7 @@ import { toTagKey } from '../../../graph/followed-tags/events.ts';
 import type { ReplyPolicy } from '../../lists/events.ts';
 import { SetsByKey } from '../../../../platform/collections/large-collections.ts';
 import { NotificationItem, Removal } from './items.ts';
-import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
+import { otherUserOf, changesAccount, changesManagers } from '../../../model/live/account-events.ts';
 import { changesPreferences, type DeliveryEvent } from './delivery-event.ts';
 import { shows, stillShows, isHome, timelineKey, type Timeline, type FeedStream, type AudienceView, type Audience } from './timeline.ts';
 import { isMutedOrBlocked } from '../../../visibility/accounts-policy.ts';
@@ -28,6 +28,7 @@ interface MutableView extends AudienceView {
   tags?: Set<string>;
   hiddenRepostersAndChannels?: Set<UserId>;
   blockedDomains?: Set<string>;
+  managedChannels?: ReadonlySet<UserId> | undefined;
   replyPolicy?: ReplyPolicy;
   readonly blocked: Set<UserId>;
   readonly blockedBy: Set<UserId>;
@@ -97,7 +98,7 @@ export class Audiences {
     const key = timelineKey(timeline);
     let audience = this.#byTimeline.get(key);
     if (audience === undefined) {
-      const { viewerId, blocked, blockedBy, muted, followees, replyPolicy } = view;
+      const { viewerId, blocked, blockedBy, muted, followees, managedChannels, replyPolicy } = view;
       const owners = new Set<UserId>();
       const sets = {
         blocked: new Set(blocked),
@@ -108,7 +109,11 @@ export class Audiences {
         // A home timeline's owners are its followees and the viewer, so one set serves as both.
         followees: isHome(timeline) ? owners : new Set(followees),
       };
-      audience = { timeline, view: { viewerId, owners, ...sets, ...(replyPolicy && { replyPolicy }) }, streams: new Map() };
+      audience = {
+        timeline,
+        view: { viewerId, owners, managedChannels, ...sets, ...(replyPolicy && { replyPolicy }) },
+        streams: new Map(),
+      };
       this.#byTimeline.set(key, audience);
       if (viewerId !== null) this.#byViewer.add(viewerId, audience);
       for (const ownerId of view.owners) this.#addOwner(audience, ownerId);
@@ -139,6 +144,12 @@ export class Audiences {
     if (changesPreferences(event) || 'listId' in event) {
       for (const audience of this.#byViewer.get(from)) this.#applyPreference(audience, event);
       return [from];
+    }
+    if (changesManagers(event)) {
+      for (const { timeline, view } of this.#byViewer.get(event.userId))
+        if (timeline.kind === 'user' && timeline.ownerId === from)
+          view.managedChannels = event.type === 'ChannelManagerAdded' ? new Set([from]) : undefined;
+      return [event.userId];
     }
     const to = otherUserOf(event);
     if (to === undefined) return [];

@@ -12,7 +12,7 @@ import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { Audiences } from './audiences.ts';
 import { stillShows, type Timeline } from './timeline.ts';
 import { collectInvalidations } from './invalidations.ts';
-import { otherUserOf } from '../../../model/live/account-events.ts';
+import { changesManagers, otherUserOf } from '../../../model/live/account-events.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 import { readSnapshot, type Snapshot } from './snapshot.ts';
 import type { TimelineReads } from '../reads.ts';
@@ -114,7 +114,7 @@ export class CatchUps {
     let backlog = [...missed];
     for (const event of delivered) {
       for (const [item] of joined.route(event, log.namespace)) backlog.push(item);
-      const other = otherUserOf(event.event);
+      const other = changesManagers(event.event) ? event.event.userId : otherUserOf(event.event);
       if (other === undefined || (event.user !== timeline.viewerId && other !== timeline.viewerId)) continue;
       backlog = backlog.filter((item) => stillShows(joined.find(timeline)!, item));
     }

@@ -39,6 +39,8 @@ export interface CatchUp {
   readonly blockedDomains?: readonly string[];
   /** The users whose reposts the viewer hides, if there are any. */
   readonly hiddenRepostersAndChannels?: readonly UserId[];
+  /** Only for the page of a channel: that channel, if the viewer manages it. */
+  readonly managedChannels?: readonly UserId[];
   /** Keys of the followed hashtags, if there are any. */
   readonly tags?: readonly string[];
   /** The entries between the cursor and R, oldest first. At most `limit + 1`, so that the caller can detect an overflow. */
@@ -105,6 +107,7 @@ const channelTimeline: CatchUpQuery = {
   name: 'channel-hand-over',
   with: hiddenFrom('$1::uuid'),
   entries: channelEntriesSql('$1::uuid', '$4::uuid', true, afterCursor),
+  more: `, exists (select from ${live}.channel_managers where (channel_id, user_id) = ($4, $1)) as is_manager`,
 };
 
 const publicTimeline = (scope: TimelineScope): CatchUpQuery => ({
@@ -190,8 +193,9 @@ export async function readUserCatchUp(
   after: Position | undefined,
   limit: number,
 ): Promise<CatchUp> {
-  return (await readCatchUp(db, logId, isChannelId(owner) ? channelTimeline : userTimeline, [viewer, placeOrNull(after), limit + 1, owner]))
-    .catchUp;
+  const query = isChannelId(owner) ? channelTimeline : userTimeline;
+  const { catchUp, more } = await readCatchUp<{ is_manager: boolean }>(db, logId, query, [viewer, placeOrNull(after), limit + 1, owner]);
+  return more?.is_manager ? { ...catchUp, managedChannels: [owner] } : catchUp;
 }
 
 export async function readPublicCatchUp(

@@ -35,6 +35,7 @@ export async function readSnapshot(
       ...((timeline.kind === 'user' || timeline.kind === 'list') && { followees: new Set(found.followees) }),
       ...(found.hiddenRepostersAndChannels && { hiddenRepostersAndChannels: new Set(found.hiddenRepostersAndChannels) }),
       ...(found.blockedDomains && { blockedDomains: new Set(found.blockedDomains) }),
+      ...(found.managedChannels && { managedChannels: new Set(found.managedChannels) }),
       ...(found.tags && { tags: new Set(found.tags) }),
     };
     return { position, view, missed: sortByPosition([...posts, ...otherItems]) };
