@@ -10,7 +10,7 @@ import { readEvents, readNotifications } from './read-feed.ts';
 import { request } from './request.ts';
 import { createSharedSocket, type OpenWebSocket } from './socket.ts';
 import { runSubscription } from './subscribe.ts';
-import type { Client, ClientOptions, CreateClient, EventsOptions, ServerClientOptions, FeedOptions } from './types.ts';
+import type { Client, ClientOptions, CreateClient, EventsOptions, ServerClientOptions, NotificationsOptions } from './types.ts';
 import { upload } from './upload.ts';
 
 /** Returns `createClient` for a platform's WebSocket implementation. */
@@ -32,7 +32,7 @@ export function createClientFactory(openWebSocket: OpenWebSocket): CreateClient 
     if (serverKey === undefined) return client;
     return Object.assign(client, {
       events: (selection?: EventsOptions<string>) => readEvents(context, selection),
-      notifications: (selection?: FeedOptions) => readNotifications(context, selection),
+      notifications: (selection?: NotificationsOptions) => readNotifications(context, selection),
       migrate: (rows: Iterable<MigrationRow> | AsyncIterable<MigrationRow>, settings?: MigrateOptions) => migrate(context, rows, settings),
       asUser(externalId: string | number): Client {
         if (typeof externalId === 'string' ? externalId === '' : !Number.isSafeInteger(externalId))

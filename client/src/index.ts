@@ -11,6 +11,7 @@ export type {
   ClientOptions,
   EventsOptions,
   FeedOptions,
+  NotificationsOptions,
   RequestOptions,
   ServerClient,
   ServerClientOptions,

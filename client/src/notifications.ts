@@ -17,7 +17,14 @@ export interface FeedNotification {
     | 'POLL'
     | 'POST'
     | 'RECORD'
-    | 'MESSAGE';
+    | 'MESSAGE'
+    | 'CHANNEL_INVITATION'
+    | 'CHANNEL_INVITATION_ACCEPTED'
+    | 'CHANNEL_INVITATION_DECLINED'
+    | 'CHANNEL_REQUEST'
+    | 'CHANNEL_REQUEST_APPROVED'
+    | 'CHANNEL_REQUEST_DECLINED'
+    | 'CHANNEL_POST_REMOVED';
   /** When it happened, in ISO 8601 format. */
   readonly time: string;
   /** Pass it as `atLeast` to a query that must reflect the notification. */
@@ -26,7 +33,7 @@ export interface FeedNotification {
   readonly userId: string;
   /** That user's id in your product, or null if they have none. */
   readonly externalId: string | null;
-  /** The user who caused the notification. */
+  /** The user who caused the notification. For a decision of a channel's managers or of a server key, it is the notified user. */
   readonly actor: { readonly id: string; readonly externalId: string | null; readonly name: string; readonly data: Data | null };
   /** The `Notification.id` for `markNotificationRead`. Null for a direct message. */
   readonly notificationId: string | null;
@@ -35,4 +42,6 @@ export interface FeedNotification {
   readonly conversationId: string | null;
   /** Set for the kind `RECORD`. */
   readonly record: { readonly collection: string; readonly key: string; readonly data: Data | null } | null;
+  /** Present for the kinds that begin with `CHANNEL_`, which need `includeChannels`. `reason` says why a post was removed. */
+  readonly channel?: { readonly id: string; readonly externalId: string | null; readonly name: string; readonly reason: string | null };
 }

@@ -6,7 +6,7 @@ import { defaultTimeoutMs, feedWaitSeconds } from './limits.ts';
 import type { FeedNotification } from './notifications.ts';
 import { retryDelayMs, withRetries } from './retry.ts';
 import { sleep } from './signals.ts';
-import type { EventsOptions, FeedOptions, RetryOptions } from './types.ts';
+import type { EventsOptions, FeedOptions, NotificationsOptions, RetryOptions } from './types.ts';
 
 export async function* readEvents(context: ClientContext, options: EventsOptions<string> = {}): AsyncGenerator<FeedEvent, void> {
   const { types, user } = options;
@@ -18,8 +18,10 @@ export async function* readEvents(context: ClientContext, options: EventsOptions
   yield* readFeed<FeedEvent>(context, url, 'events', options);
 }
 
-export function readNotifications(context: ClientContext, options: FeedOptions = {}): AsyncGenerator<FeedNotification, void> {
-  return readFeed(context, new URL('events/notifications', context.url), 'notifications', options);
+export function readNotifications(context: ClientContext, options: NotificationsOptions = {}): AsyncGenerator<FeedNotification, void> {
+  const url = new URL('events/notifications', context.url);
+  if (options.includeChannels) url.searchParams.set('includeChannels', 'true');
+  return readFeed(context, url, 'notifications', options);
 }
 
 /** Reads one page at a time, so a slow consumer needs no buffer. `list` is the property of a page that has its items. */

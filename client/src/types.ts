@@ -97,6 +97,11 @@ export interface EventsOptions<Type> extends FeedOptions {
   readonly user?: string | undefined;
 }
 
+export interface NotificationsOptions extends FeedOptions {
+  /** Also reads the kinds that begin with `CHANNEL_`. */
+  readonly includeChannels?: boolean | undefined;
+}
+
 export interface FeedOptions {
   /** The `id` of the last item that you handled, or `now`. By default, the feed starts at the beginning. */
   readonly after?: string | null | undefined;
@@ -145,7 +150,7 @@ export interface ServerClient extends Client {
     options?: EventsOptions<Type>,
   ): AsyncIterableIterator<Extract<FeedEvent, { readonly type: Type }>>;
   /** Reads every user's notifications in order, with blocks, mutes and filters applied. */
-  notifications(options?: FeedOptions): AsyncIterableIterator<FeedNotification>;
+  notifications(options?: NotificationsOptions): AsyncIterableIterator<FeedNotification>;
   /** Imports your existing data. Pass the users first, and the posts oldest first. It is safe to repeat, also after an error. */
   migrate(rows: Iterable<MigrationRow> | AsyncIterable<MigrationRow>, options?: MigrateOptions): Promise<MigrationTotals>;
 }

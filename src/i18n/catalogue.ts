@@ -3,6 +3,7 @@ import { announcementsTexts } from './catalogue/announcements.ts';
 import { appTexts } from './catalogue/app.ts';
 import { blocksTexts } from './catalogue/blocks.ts';
 import { channelMembersTexts } from './catalogue/channel-members.ts';
+import { channelNoticesTexts } from './catalogue/channel-notices.ts';
 import { channelsTexts } from './catalogue/channels.ts';
 import { generalTexts } from './catalogue/general.ts';
 import { composerTexts } from './catalogue/composer.ts';
@@ -66,6 +67,7 @@ export const catalogue = {
   ...appTexts,
   ...blocksTexts,
   ...channelMembersTexts,
+  ...channelNoticesTexts,
   ...channelsTexts,
   ...generalTexts,
   ...composerTexts,

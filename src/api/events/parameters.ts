@@ -10,21 +10,26 @@ interface Accepted {
 }
 
 export const eventParameters: Accepted = { names: ['after', 'types', 'user', 'limit', 'wait'], limitMax: limits.feedPageSizeMax };
-export const notificationParameters: Accepted = { names: ['after', 'limit', 'wait'], limitMax: limits.notificationFeedPageSizeMax };
+export const notificationParameters: Accepted = {
+  names: ['after', 'limit', 'wait', 'includeChannels'],
+  limitMax: limits.notificationFeedPageSizeMax,
+};
 
 /** @throws BAD_USER_INPUT for an unknown parameter too, because ignoring a mistyped `after` would return the whole log again. */
 export function parseParameters(
   query: QueryString,
   { names, limitMax }: Accepted,
-): EventsInput & { readonly limit: number; readonly waitMs: number } {
+): EventsInput & { readonly limit: number; readonly waitMs: number; readonly includeChannels: boolean } {
   for (const [name, value] of Object.entries(query)) {
     if (!names.includes(name)) throw badUserInput(`Unknown parameter "${name.slice(0, 50)}". The parameters are ${names.join(', ')}.`);
     if (Array.isArray(value))
       throw badUserInput(`Specify "${name}" only once.${name === 'types' ? ' Separate the types with commas.' : ''}`);
   }
-  const { after, types, user, limit, wait } = query as Readonly<Record<string, string>>;
+  const { after, types, user, limit, wait, includeChannels = 'false' } = query as Readonly<Record<string, string>>;
+  if (includeChannels !== 'true' && includeChannels !== 'false') throw badUserInput('"includeChannels" must be true or false.');
   return {
     after,
+    includeChannels: includeChannels === 'true',
     types: types?.split(',').map((type) => type.trim()),
     user,
     limit: limit === undefined ? limits.feedPageSizeDefault : parseCount('limit', limit, 'events', 1, limitMax),

@@ -32,10 +32,11 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
     role: turn.pick(['NONE', 'INVITED', 'MEMBER', 'MANAGER', 'BANNED']),
     absent: [],
     isWaiting: true,
+    notifies: true,
   }),
   AdmitToChannel: (turn) => ({ userId: applicant(turn), role: turn.pick(['MEMBER', 'MANAGER']) }),
-  UseChannelInvitation: ({ own }) => own('ChannelInvitationSent'),
-  LeaveChannel: (turn) => ({ userId: applicant(turn), absent: [], byOperator: true }),
+  UseChannelInvitation: ({ own, otherId }) => ({ ...own('ChannelInvitationSent'), senderId: otherId }),
+  LeaveChannel: (turn) => ({ userId: applicant(turn), absent: [], byOperator: true, declines: true, senderId: turn.otherId }),
   PinChannelPost: ({ all, pick, state, oneIn }) => ({
     ...pick(all('PostCreated').filter(({ details }) => details?.channel?.id === state.userId)),
     pinned: !oneIn(4),

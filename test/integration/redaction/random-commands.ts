@@ -169,11 +169,10 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   FailScheduledPost: ({ own, marker }) => ({ ...own('PostScheduled'), code: 'post-rejected', ruleMessage: marker() }),
   DeletePost: ownPost,
   ExpirePost: ownPost,
-  RemoveChannelPost: ({ all, pick, state, otherId }) => ({
-    ...pick(all('PostCreated').filter(({ owner, details }) => owner === state.userId && details?.channel)),
-    managerId: otherId,
-    byOperator: true,
-  }),
+  RemoveChannelPost({ all, pick, state, otherId, marker }) {
+    const post = pick(all('PostCreated').filter(({ owner, details }) => owner === state.userId && details?.channel));
+    return { ...post, managerId: otherId, byOperator: true, channelId: post?.details?.channel?.id, reason: marker() };
+  },
   PurgeMessage: ({ own }) => own('MessageSent'),
   PurgeReaction: ({ own }) => ({ ...own('PostLiked'), isRepost: false }),
   PurgeProfile: newRemoteActor,

@@ -61,7 +61,7 @@ export async function growChannels({ ids, direct }: Site, step: Step): Promise<v
   });
   await step(async (fan) => {
     await create(`unlisted ${fan}`, 'INVITATION');
-    await setRole(channelIdOf(`unlisted ${fan}`), 'joiner', 'INVITED');
+    await setRole(channelIdOf(`unlisted ${fan}`), 'joiner', 'INVITED', { notifies: true });
   });
   await step(() => post('star', { channel, text: 'Between us #birds', hasMedia: true }));
   await step(() => post('star', { channel: forum, inReplyTo: { postId: ids['thread']!, authorId: idOf('star') } }));

@@ -9,6 +9,7 @@ const notifications = edges(`kind actor { ${user} } post { ${post} }`);
 const conversations = edges('unread isRequest others { handle } lastMessage { text }');
 const ofPost = (selection: string, id = '<post>') => `post(id: "${id}") { ${selection} }`;
 const ofUser = (handle: string, selection: string) => `user(handle: "${handle}") { ${selection} }`;
+const channelNotices = edges('kind channel { name viewerInvitedBy { handle } }');
 const ofChannel = (selection: string, id = '<channel>') => `channel(id: "${id}") { ${selection} }`;
 const channels = edges('name viewerRole memberCount hasManager');
 const search = (type: string, text: string) => `search(type: ${type}, text: "${text}", $page) ${edges('__typename')}`;
@@ -87,6 +88,9 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Channel.members, banned', 'star', ofChannel(`members(role: BANNED, $page) ${users}`, '<closed>')),
   fieldPages('Query.homeTimeline, channel', 'listener', `homeTimeline($page) ${posts}`),
   fieldPages('Query.homeTimeline, hidden channel', 'hider', `homeTimeline($page) ${posts}`),
+  fieldPages('Query.notifications, requests to join', 'star', `notifications(includeChannels: true, $page) ${channelNotices}`),
+  fieldPages('Query.notifications, invitations', 'joiner', `notifications(includeChannels: true, $page) ${channelNotices}`),
+  field('Query.unreadNotifications, invitations', 'joiner', 'unreadNotifications(includeChannels: true)'),
   fieldPages('Query.notifications, channel threads', 'member', `notifications($page) ${notifications}`),
   field('Query.unreadNotifications, channel threads', 'member', 'unreadNotifications'),
   fieldPages('User.following, behind channels', 'reader', ofUser('joiner', `following($page) ${users}`), { share: 0 }),

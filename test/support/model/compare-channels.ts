@@ -6,7 +6,7 @@ import { findMemberships, type ChannelRole } from '../../../src/network/content/
 import { readChannelTimeline } from '../../../src/network/feeds/timelines/queries.ts';
 import type { CompareContext } from './compare-rows.ts';
 import { showsUsers } from './compare-timelines.ts';
-import { canReadChannel, digestOf, type ModelChannel, type ModelUser } from './model-rows.ts';
+import { canReadChannel, digestOf, isInvited, type ModelChannel, type ModelUser } from './model-rows.ts';
 import type { NetworkModel } from './network-model.ts';
 
 /** Compares each channel, and each viewer's role and first page in it, with the model, using the gateway's queries. */
@@ -30,7 +30,7 @@ export async function compareChannels(comparing: CompareContext, logId: LogId, v
     for (const viewer of viewers.map((each) => model.users.get(each)!)) {
       const [membership] = await findMemberships(session, viewer.id, [id]);
       const label = `channel ${id}, as ${viewer.handle} sees it`;
-      compare(label, [membership?.role, membership?.memberCount], [roleOf(channel, viewer), followers]);
+      compare(label, [membership?.role, membership?.memberCount], [roleOf(model, channel, viewer), followers]);
       const page = await readChannelTimeline(session, logId, viewer.id, id, true, { take: 'first', count: limits.pageSizeMax });
       compare(
         label,
@@ -41,19 +41,24 @@ export async function compareChannels(comparing: CompareContext, logId: LogId, v
   }
 }
 
-function roleOf({ id, standing, managers, blocked, invited, requests }: ModelChannel, user: ModelUser): ChannelRole {
+function roleOf({ users }: NetworkModel, channel: ModelChannel, user: ModelUser): ChannelRole {
+  const { id, standing, managers, blocked, requests } = channel;
   if (standing === 'deleted') return 'NONE';
   if (user.followees.has(id)) return managers.has(user.id) ? 'MANAGER' : 'MEMBER';
   if (blocked.has(user.id)) return 'BANNED';
-  if (invited.has(user.id)) return 'INVITED';
+  if (isInvited(channel, user.id, users)) return 'INVITED';
   return requests?.has(user.id) ? 'REQUESTED' : 'NONE';
 }
 
 function expectedPage({ users }: NetworkModel, channel: ModelChannel, viewer: ModelUser): string[] {
   if (!canReadChannel(channel, viewer)) return [];
+  const isManager = channel.managers.has(viewer.id);
   return [...channel.posts.values()]
     .filter(({ author }) => users.get(author)!.standing === 'active')
-    .filter(({ author, parentAuthor, mentioned }) => author === viewer.id || showsUsers([author, parentAuthor, ...mentioned], viewer))
+    .filter(
+      ({ author, parentAuthor, mentioned }) =>
+        isManager || author === viewer.id || showsUsers([author, parentAuthor, ...mentioned], viewer),
+    )
     .map(({ id }) => id)
     .toReversed()
     .slice(0, limits.pageSizeMax);

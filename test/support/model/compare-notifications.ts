@@ -4,6 +4,7 @@ import { limits } from '../../../src/config/limits.ts';
 import { readNotifications } from '../../../src/network/feeds/notifications/queries.ts';
 import type { CompareContext } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
+import { channelNotificationsOf } from './channel-model.ts';
 import { canReadChannel } from './model-rows.ts';
 import { showsUsers } from './compare-timelines.ts';
 import type { MarksModel, ModelNotification } from './marks-model.ts';
@@ -20,12 +21,18 @@ export async function compareNotifications(
     signal.throwIfAborted();
     const expected = new Set(
       newest(
-        [...marks.notificationsOf(recipient), ...newThreadsFor(model, recipient)].filter((notification) =>
-          isVisible(model, recipient, notification),
+        [...marks.notificationsOf(recipient), ...newThreadsFor(model, recipient), ...channelNotificationsOf(model, recipient)].filter(
+          (notification) => isVisible(model, recipient, notification),
         ),
       ).map(nameOf),
     );
-    const { rows } = await readNotifications(session, logId, recipient, { take: 'first', count: limits.pageSizeMax });
+    const { rows } = await readNotifications(
+      session,
+      logId,
+      recipient,
+      { take: 'first', count: limits.pageSizeMax },
+      { includeChannels: true },
+    );
     const label = `notifications of ${model.users.get(recipient)!.handle}`;
     for (const { kind, actor, postId, position } of rows) {
       const isPending = kind === 'FOLLOW_REQUEST' && model.users.get(recipient)!.requests?.has(actor.id);
@@ -69,6 +76,7 @@ function isVisible({ users, channels, posts }: NetworkModel, recipient: UserId, 
   const { blocked, blockedBy, muted } = users.get(recipient)!;
   if (blocked.has(actor) || blockedBy.has(actor) || muted.has(actor)) return false;
   if (users.get(actor)!.standing !== 'active') return false;
+  if (kind.startsWith('CHANNEL_')) return true;
   if (postId === null) return users.get(actor)!.followees.has(recipient) || users.get(recipient)!.requests?.has(actor) === true;
   const post = posts.get(postId);
   if (post === undefined) return false;

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import type { Handle } from '../../../src/platform/handle.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
+import type { ChannelKind } from '../../../src/network/feeds/notifications/notification.ts';
 
 // The reference model's records of users, channels and posts.
 
@@ -35,7 +36,19 @@ export interface ModelChannel extends ModelUser {
   access: string;
   posting: string;
   readonly managers: Set<UserId>;
-  readonly invited: Set<UserId>;
+  /** Maps each invited user to the manager who sent the invitation, if it names one. */
+  readonly invited: Map<UserId, UserId | undefined>;
+  /** The notifications that its events have caused, in the order of the log. */
+  notices: ModelNotice[];
+  /** How often each user has asked to join since they were last accepted. */
+  readonly requestCounts: Map<UserId, number>;
+}
+
+export interface ModelNotice {
+  readonly recipient: UserId;
+  readonly kind: ChannelKind;
+  readonly actor: UserId;
+  readonly place: string;
 }
 
 export interface ModelPost {
@@ -70,6 +83,12 @@ export interface UserTexts {
 
 export function canReadChannel({ id, access, standing, blocked }: ModelChannel, reader: ModelUser): boolean {
   return standing === 'active' && (access === 'OPEN' ? !blocked.has(reader.id) : reader.followees.has(id));
+}
+
+/** An invitation lapses with its sender's rights. */
+export function isInvited({ invited, managers }: ModelChannel, user: UserId, users: ReadonlyMap<UserId, ModelUser>): boolean {
+  const sender = invited.get(user);
+  return invited.has(user) && (sender === undefined || (managers.has(sender) && users.get(sender)!.standing === 'active'));
 }
 
 export function digestsOf({ name, bio, password_hash }: UserTexts): UserTexts {

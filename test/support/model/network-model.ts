@@ -6,6 +6,7 @@ import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { packPosition } from '../../../src/events/position.ts';
 import { extractEntities } from '../../../src/text/entities.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
+import { applyToChannels } from './channel-model.ts';
 import { digestOf, digestsOf, type ModelChannel, type ModelPost, type ModelUser, type UserTexts, type When } from './model-rows.ts';
 import { applyReport, type ReportModel } from './reports.ts';
 import { findSystemStream } from '../../../src/network/system-streams.ts';
@@ -70,8 +71,7 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
   if (event.type === 'ChannelCreated') return createChannel(state, id, event, when);
   const user = state.accounts.get(id);
   if (user === undefined) return 'comes before its user has registered';
-  const channel = state.channels.get(id);
-  if (channel) changeChannel(channel, event);
+  applyToChannels(state.channels, id, event, when.place);
   switch (event.type) {
     case 'UserFollowed':
       return follow(state, user, event.followeeId, when);
@@ -165,21 +165,10 @@ function register(state: State, id: UserId, { handle, name, passwordHash }: Even
 function createChannel(state: State, id: UserId, { access, posting }: EventOf<'ChannelCreated'>, when: When): string | undefined {
   if (state.accounts.has(id)) return 'reuses the id of another account';
   const account = newAccount(state, id, '' as Handle, { name: '', bio: '', password_hash: '' }, when);
-  const channel = { ...account, access, posting, managers: new Set<UserId>(), invited: new Set<UserId>() };
+  const channel = { ...account, access, posting, managers: new Set<UserId>(), invited: new Map(), notices: [], requestCounts: new Map() };
   state.channels.set(id, channel);
   state.accounts.set(id, channel);
   return undefined;
-}
-
-/** Applies what only a channel has. The rest is the same as for a user. */
-function changeChannel(channel: ModelChannel, event: UserEvent): void {
-  if (event.type === 'ChannelRulesChanged') Object.assign(channel, { access: event.access, posting: event.posting });
-  if (event.type === 'ChannelManagerAdded') channel.managers.add(event.userId);
-  if (event.type === 'ChannelManagerRemoved') channel.managers.delete(event.userId);
-  if (event.type === 'ChannelInvitationSent') channel.invited.add(event.userId);
-  if (event.type === 'FollowerAccepted' || event.type === 'FollowerRemoved') channel.invited.delete(event.followerId);
-  // The posts of a deleted channel stay with their authors.
-  if (event.type === 'AccountDeleted') for (const collection of [channel.managers, channel.invited, channel.posts]) collection.clear();
 }
 
 function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated'>, { commit, place, time }: When): string | undefined {

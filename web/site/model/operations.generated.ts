@@ -53,12 +53,12 @@ export const userErrorFragment = "fragment UserError on UserError{code message m
 
 export type ViewerQuery = { readonly viewer: Profile | null; readonly unreadNotifications: number };
 export const viewerQuery = (
-  "{viewer{...Profile}unreadNotifications}" + profileFragment + userFragment
+  "{viewer{...Profile}unreadNotifications(includeChannels:true)}" + profileFragment + userFragment
 ) as Operation<ViewerQuery, Record<string, never>>;
 
 export type UnreadNotificationsQuery = { readonly unreadNotifications: number };
 export const unreadNotificationsQuery = (
-  "{unreadNotifications}"
+  "{unreadNotifications(includeChannels:true)}"
 ) as Operation<UnreadNotificationsQuery, Record<string, never>>;
 
 export type UnreadConversationsQuery = {

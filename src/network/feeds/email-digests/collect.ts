@@ -3,7 +3,7 @@ import { packEventPosition } from '../../../events/position.ts';
 import { msFromNow } from '../../instance/mail/tables.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { CreateSteps } from '../../model/jobs/log-consumer.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { streamOwner, type UserId } from '../../../events/ids.ts';
 import { namedRecipients } from '../notifications/recipients.ts';
 
 type Concerned = readonly { readonly user_id: UserId; readonly place: number; readonly time: number }[];
@@ -21,9 +21,9 @@ export const steps: CreateSteps<Concerned> = ({ log, database, clock }) => ({
   collect: (commits) =>
     commits
       .filter(({ time }) => time > clock.now() - limits.mailKeptMs)
-      .flatMap(({ commit, time, events }) =>
+      .flatMap(({ stream, commit, time, events }) =>
         events.flatMap((event, index) => {
-          const [reason, users] = namedRecipients({ event, time }, log.namespace);
+          const [reason, users] = namedRecipients({ event, user: streamOwner(stream)!, time }, log.namespace);
           if (reason !== 'addressed' && reason !== 'message') return [];
           return users.map((user) => ({ user_id: user, place: packEventPosition(commit, index), time }));
         }),

@@ -9,12 +9,13 @@ import { notificationCommands } from './commands.ts';
 import { notificationEvents } from './events.ts';
 import { clampPositions } from '../../model/declarations/recovery.ts';
 import { recordNotifications } from './of-records.ts';
+import { channelNotifications } from './of-channels/table.ts';
 import type { ReadWatchers } from './read-watchers.ts';
 
 export const notificationsFeature: Feature<'notifications'> = {
   events: notificationEvents,
   commands: [notificationCommands],
-  tables: [postPatterns, pollPatterns, postUpdates, notifications, recordNotifications, unfollows, acceptedSenders],
+  tables: [postPatterns, pollPatterns, postUpdates, notifications, recordNotifications, channelNotifications, unfollows, acceptedSenders],
   state: {
     migrations: [readMarkersTable, singleMarksTable],
     tables: [

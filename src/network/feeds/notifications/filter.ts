@@ -2,18 +2,23 @@ import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, positionParameter, type Position } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { PostId } from '../../model/values/post-id.ts';
-import { notificationKinds, type NotificationKind, type NotificationList } from './notification.ts';
+import {
+  everyInclusion,
+  includedKinds,
+  notificationKinds,
+  type Inclusions,
+  type NotificationKind,
+  type NotificationList,
+} from './notification.ts';
 
 // The notification statements are large, and every connection keeps their plans. All lists and filters therefore share one statement, and
 // differ only in its parameters.
 
-export interface NotificationFilter {
+export interface NotificationFilter extends Inclusions {
   /** The default is `ALL`. */
   readonly list?: NotificationList;
   /** Adds the list `STRANGERS`. */
   readonly includesStrangers?: boolean;
-  /** Adds the kind `RECORD`. */
-  readonly includesRecords?: boolean | null | undefined;
   readonly kinds?: readonly NotificationKind[];
   readonly actorId?: UserId | undefined;
   /** Only for likes and reposts. */
@@ -57,9 +62,9 @@ export const filterParameters: FilterSql = {
   excluded: '$9::jsonb',
 };
 
-/** The whole list `ALL`, with records. */
+/** The whole list `ALL`, with every kind. */
 export const noFilter: FilterSql = {
-  kinds: `'${plainArray([...notificationKinds, 'RECORD'])}'::text[]`,
+  kinds: `'${plainArray([...notificationKinds, ...includedKinds(everyInclusion)])}'::text[]`,
   includesOrdinary: 'true',
   includesStrangers: 'false',
   actor: 'null::uuid',
@@ -83,16 +88,16 @@ export function withoutCleared<Range extends { readonly before?: Position }>(ran
 export function filterValues({
   list = 'ALL',
   includesStrangers,
-  includesRecords,
   kinds,
   actorId,
   postId,
   except = [],
+  ...inclusions
 }: NotificationFilter): unknown[] {
   return [
     plainArray([
       ...kindsByList[list].filter((kind) => kinds?.includes(kind) ?? true),
-      ...(includesRecords && list !== 'MENTIONS' ? ['RECORD'] : []),
+      ...(list === 'MENTIONS' ? [] : includedKinds(inclusions)),
     ]),
     list !== 'STRANGERS',
     list === 'STRANGERS' || includesStrangers === true,

@@ -19,6 +19,7 @@ import { filterParameters, matchesFilter, type FilterSql } from './filter.ts';
 import { newPostsFor } from './new-posts.ts';
 import { isRenewedRequest } from './repeated-requests.ts';
 import { selectSources } from './sources-sql.ts';
+import { requestsFor } from './of-channels/sql.ts';
 import { showsRecordPost } from './of-records.ts';
 
 /** Whose notifications a statement reads, and which of them. */
@@ -50,22 +51,29 @@ export const notificationList = {
 export function notificationsSql(reader: ReaderSql, within: string, order: Order, limit: string): string {
   const { recipient, hides, filter } = reader;
   const nearest = `order by place ${order} limit ${limit}`;
-  const isWantedPost = `(${filter.excluded} ? place::text) is not true and ${within}`;
+  const isWanted = `(${filter.excluded} ? place::text) is not true and ${within}`;
   // `is true` keeps the conditions in this order, and keeps them from becoming joins.
   return `select * from (
     (select place, kind, actor, post_id, notified_at from (${mergeByPlace(selectSources(recipient, within, filter), order)}) event
       where (${isFromWantedActor(reader)} and ${passesRulesOfKind(recipient)}) is true ${nearest})
     union all
-    select * from (${newPostsFor(recipient, hides, filter.actor, isWantedPost, order, limit)}) new_posts where 'POST' = any(${filter.kinds})
+    select * from (${newPostsFor(recipient, hides, filter.actor, isWanted, order, limit)}) new_posts where 'POST' = any(${filter.kinds})
+    union all
+    select * from (${requestsFor(recipient, hides, isWanted, order, limit)}) requests
+      where 'CHANNEL_REQUEST' = any(${filter.kinds}) and ${filter.includesOrdinary}
   ) events ${nearest}`;
 }
 
-/** An SQL condition on the row `event` of a source. A limited account only notifies its own followers, and a channel only its readers. */
+/**
+ * An SQL condition on the row `event` of a source. A limited account only notifies its own followers, and a channel's post only its readers.
+ * The answer to the recipient's own invitation or request never counts as coming from a stranger.
+ */
 export function isFromWantedActor({ recipient, hides, filter }: ReaderSql): string {
   const isFollowed = doesFollow(recipient, 'event.actor');
   return `event.is_valid and ${matchesFilter(filter)} and not ${hides('event.actor')}
     and not (exists (select from ${live}.channels) and ${isShutOutOfChannel(recipient, 'event.post_id')}) and case
     when event.kind in ('EDIT', 'POLL') then true
+    when starts_with(event.kind, 'CHANNEL_') and (event.kind <> 'CHANNEL_INVITATION' or event.actor = ${recipient}) then ${filter.includesOrdinary}
     when ${isLimited('event.actor')} then ${filter.includesOrdinary} and ${isFollowed}
     when ${filter.includesOrdinary} and not ${hasChosen(recipient, 'strangersApart')} then true
     when ${isFollowed} or ${hasAcceptedSender(recipient, 'event.actor')} then ${filter.includesOrdinary}
@@ -73,11 +81,10 @@ export function isFromWantedActor({ recipient, hides, filter }: ReaderSql): stri
 }
 
 const passesRulesOfKind = (recipient: UserSql): string => `case event.kind
-  when 'FOLLOW' then true
   when 'RECORD' then ${showsRecordPost(recipient)} and (event.post_id is null or not ${hadLeftThread(recipient, 'event.post_id', 'event.place')})
   when 'FOLLOW_REQUEST' then event.is_renewal = exists (select from ${live}.follow_requests request
     where (request.follower, request.followee) = (event.actor, ${recipient}) and ${isRenewedRequest} offset 0)
-  else (event.kind not in ('REPLY', 'CONVERSATION', 'QUOTE', 'MENTION')
+  else event.post_id is null or (event.kind not in ('REPLY', 'CONVERSATION', 'QUOTE', 'MENTION')
       or (select ${isInAudience(recipient, 'notified')} from ${live}.posts notified where notified.id = event.post_id) is not false)
     and (event.kind in ('LIKE', 'REPOST') or not ${hasMutedWord(recipient, 'event.post_id')})
     and (event.kind in ('EDIT', 'POLL') or not ${isNotificationSuppressed(recipient, 'event.kind', 'event.post_id', 'event.place')}) end`;

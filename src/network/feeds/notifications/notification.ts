@@ -4,23 +4,52 @@ import type { Position } from '../../../events/position.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
 import { Edge } from '../../../gateway/connections.ts';
 import type { NotifyingRecord } from './of-records.ts';
+import type { ChannelNotice } from './of-channels/sql.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
 
 /** The kinds that are rows of the table `notifications`. */
 export const storedKinds = ['FOLLOW', 'LIKE', 'REPOST', 'REPLY', 'CONVERSATION', 'QUOTE'] as const;
 
-/** The kinds that every client knows. `RECORD` is returned only to those that ask for it. */
+/** The kinds that every client knows. The others are returned only to those that ask for them. */
 export const notificationKinds = [...storedKinds, 'FOLLOW_REQUEST', 'MENTION', 'EDIT', 'POLL', 'POST'] as const;
 
-export type NotificationKind = (typeof notificationKinds)[number] | 'RECORD';
+export const channelKinds = [
+  'CHANNEL_INVITATION',
+  'CHANNEL_INVITATION_ACCEPTED',
+  'CHANNEL_INVITATION_DECLINED',
+  'CHANNEL_REQUEST',
+  'CHANNEL_REQUEST_APPROVED',
+  'CHANNEL_REQUEST_DECLINED',
+  'CHANNEL_POST_REMOVED',
+] as const;
+
+export type CommonKind = (typeof notificationKinds)[number];
+export type ChannelKind = (typeof channelKinds)[number];
+export type NotificationKind = CommonKind | ChannelKind | 'RECORD';
+
+/** The further kinds that a client has asked for. */
+export interface Inclusions {
+  readonly includeRecords?: boolean | null | undefined;
+  readonly includeChannels?: boolean | null | undefined;
+}
+
+export const includedKinds = ({ includeRecords, includeChannels }: Inclusions): NotificationKind[] => [
+  ...(includeRecords ? (['RECORD'] as const) : []),
+  ...(includeChannels ? channelKinds : []),
+];
+
+export const everyInclusion = { includeRecords: true, includeChannels: true } satisfies Required<Inclusions>;
+
+export const isCommonKind = (kind: NotificationKind): kind is CommonKind => (notificationKinds as readonly string[]).includes(kind);
 
 export interface NotificationRow {
   readonly recipient: UserId;
   readonly kind: NotificationKind;
   readonly actor: UserRow;
-  /** Null for a follow or a follow request. */
+  /** Null for a follow, a follow request and the kinds about channels. */
   readonly postId: PostId | null;
   readonly record?: NotifyingRecord;
+  readonly channel?: ChannelNotice;
   readonly createdAt: number;
   readonly position: Position;
 }

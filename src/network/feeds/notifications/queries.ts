@@ -6,12 +6,13 @@ import { plainArray, type Queryable } from '../../../projections/postgres/databa
 import { hiddenFrom, isHidden, type UserSql } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow, type UserColumns } from '../../model/rows/user-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import type { NotificationKind, NotificationRow } from './notification.ts';
+import type { Inclusions, NotificationKind, NotificationRow } from './notification.ts';
 import { notificationsSql, notificationList, type ReaderSql } from './list-sql.ts';
 import { filterValues, noFilter, withoutCleared, type NotificationFilter } from './filter.ts';
 import { filterCheckSql, needsFilterCheck, passesFilters, type FilterCheck } from './new-posts.ts';
 import { limits } from '../../../config/limits.ts';
 import { recordSql, type NotifyingRecord } from './of-records.ts';
+import { channelNoticeSql, type ChannelNotice } from './of-channels/sql.ts';
 import type { ReadState } from './read-markers.ts';
 
 /** Identifies a notification. An event notifies each user at most once. */
@@ -31,12 +32,13 @@ interface Columns extends UserColumns {
   readonly notified_post: PostId | null;
   readonly notified_at: string;
   readonly record: NotifyingRecord | null;
+  readonly channel: ChannelNotice | null;
   readonly filter_check: FilterCheck | null;
 }
 
 const columnsOf = (recipient: UserSql): string => `
   page.place, page.kind, ${recipient} as recipient, page.post_id as notified_post, page.notified_at, ${userColumns},
-  ${recordSql(recipient)} as record, ${filterCheckSql(recipient)} as filter_check`;
+  ${recordSql(recipient)} as record, ${channelNoticeSql(recipient)} as channel, ${filterCheckSql(recipient)} as filter_check`;
 
 const rows: Rows<Columns, NotificationRow> = {
   columns: columnsOf('$3::uuid'),
@@ -47,6 +49,7 @@ const rows: Rows<Columns, NotificationRow> = {
     actor: userRow(found),
     postId: found.notified_post,
     ...(found.record && { record: found.record }),
+    ...(found.channel && { channel: found.channel }),
     createdAt: Number(found.notified_at),
     position: unpackPosition(logId, found.place),
   }),
@@ -135,7 +138,7 @@ export async function countNotifications(
   recipient: UserId,
   read: ReadState,
   max: number,
-  selection: Pick<NotificationFilter, 'list' | 'includesRecords'> = {},
+  selection: Pick<NotificationFilter, 'list' | keyof Inclusions> = {},
 ): Promise<number> {
   const range: PageRange = { take: 'first', count: max, before: read.upTo };
   const filter = { ...selection, except: read.singles.map((position) => ({ position })) };

@@ -4,6 +4,7 @@ import { type Queryable, plainArray } from '../../../projections/postgres/databa
 import { newlyMentioned } from '../../content/edits/events.ts';
 import { isSilent, mentionedHandles, ownerOf } from '../../content/posts/details.ts';
 import type { PostCreated } from '../../content/posts/events.ts';
+import { hasRequested } from '../../graph/follow-requests/queries.ts';
 import { messageTime } from '../../messaging/direct-messages/events.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { postTime } from '../../model/values/post-id.ts';
@@ -31,9 +32,10 @@ export interface Cause {
  * - `addressed`: a post replies to, quotes or mentions the recipient, or continues their thread.
  * - `backdated`: the same, for a post that was imported with its date. It appears among the notifications, but should alert no device.
  * - `update`: a post that the recipient reposted, quoted or voted in was edited, or its poll has ended.
+ * - `channel`: an invitation, a request to join, the answer to either, or the removal of the recipient's post.
  * - `new-post`: the recipient has asked to be notified about the posts of the author or of the channel.
  */
-export type Reason = 'addressed' | 'backdated' | 'message' | 'follow' | 'reaction' | 'record' | 'update' | 'new-post';
+export type Reason = 'addressed' | 'backdated' | 'message' | 'follow' | 'reaction' | 'record' | 'update' | 'new-post' | 'channel';
 
 export interface Candidate<Source extends Cause = Cause> {
   readonly cause: Source;
@@ -67,9 +69,9 @@ export async function findRecipients<Source extends Cause>(
   const stored = await selectStoredRecipients(database, causes, bound);
   const candidates = causes.flatMap((cause, index) => {
     const reasons = new Map<UserId, Reason>();
-    for (const recipient of stored.get(index) ?? []) reasons.set(recipient, cause.event.type === 'PostCreated' ? 'new-post' : 'update');
+    for (const recipient of stored.get(index) ?? []) reasons.set(recipient, storedReasons[cause.event.type] ?? 'update');
     const [reason, named] = namedRecipients(cause, namespace);
-    for (const recipient of named) if (recipient !== cause.user) reasons.set(recipient, reason);
+    for (const recipient of named) if (recipient !== cause.user || reason === 'channel') reasons.set(recipient, reason);
     const after = (index === 0 && 'after' in bound && bound.after) || '';
     const recipients = [...reasons.keys()].filter((recipient) => recipient > after).toSorted();
     return recipients.map((recipient) => ({ cause, recipient, reason: reasons.get(recipient)! }));
@@ -78,7 +80,10 @@ export async function findRecipients<Source extends Cause>(
 }
 
 /** The candidates that the event itself names. Finding them needs no query. */
-export function namedRecipients({ event, time }: Pick<Cause, 'event' | 'time'>, namespace: string): readonly [Reason, readonly UserId[]] {
+export function namedRecipients(
+  { event, user, time }: Pick<Cause, 'event' | 'user' | 'time'>,
+  namespace: string,
+): readonly [Reason, readonly UserId[]] {
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- most events notify nobody
   switch (event.type) {
     case 'PostCreated':
@@ -95,10 +100,20 @@ export function namedRecipients({ event, time }: Pick<Cause, 'event' | 'time'>, 
       return ['reaction', [event.authorId]];
     case 'RecordCreated':
       return ['record', event.notifies ? [event.notifies.userId] : []];
+    case 'ChannelInvitationSent':
+      return ['channel', event.by ? [event.userId] : []];
+    case 'ChannelInvitationAnswered':
+      return ['channel', event.senderId ? [event.senderId] : []];
+    case 'ChannelRequestAnswered':
+      return ['channel', [event.userId]];
+    case 'ChannelPostRemoved':
+      return ['channel', event.channelId ? [user] : []];
     default:
       return nobody;
   }
 }
+
+const storedReasons: Partial<Record<DomainEvent['type'], Reason>> = { PostCreated: 'new-post', UserFollowed: 'channel' };
 
 const nobody = ['update', []] as const;
 
@@ -114,6 +129,7 @@ export function addresseesOf(post: PostCreated, namespace: string): UserId[] {
 
 /** Whether only the read model knows all of the event's recipients. */
 export function needsReadModel({ event, user, time, hasFollowersToNotify = true }: Cause): boolean {
+  if (event.type === 'UserFollowed') return isChannelId(event.followeeId);
   return event.type === 'PostEdited' || event.type === 'PollEnded' || (hasFollowersToNotify && mayNotifyFollowers(event, user, time));
 }
 
@@ -128,10 +144,13 @@ export function causesIn(logId: LogId, commits: readonly RecordedCommit[]): Caus
 /** By the index of the cause. */
 async function selectStoredRecipients(db: Queryable, causes: readonly Cause[], bound: Bound): Promise<Map<number, UserId[]>> {
   const asked = causes.flatMap((cause, number) => {
-    if (!needsReadModel(cause) || !('postId' in cause.event)) return [];
-    const subject =
-      cause.event.type === 'PostCreated' ? { author: ownerOf(cause.event.details, cause.user) } : { post: cause.event.postId };
-    return { number, place: positionParameter(cause.position), ...subject, after: number === 0 && 'after' in bound ? bound.after : null };
+    if (!needsReadModel(cause)) return [];
+    return {
+      number,
+      place: positionParameter(cause.position),
+      ...subjectOf(cause),
+      after: number === 0 && 'after' in bound ? bound.after : null,
+    };
   });
   if (asked.length === 0 || ('among' in bound && bound.among.length === 0)) return new Map();
   const limit = 'limit' in bound ? bound.limit : 'all';
@@ -141,16 +160,23 @@ async function selectStoredRecipients(db: Queryable, causes: readonly Cause[], b
     // Unnamed, because the best plan depends on the bound.
     text: `select number, json_agg(recipient) as recipients from (
       select number, recipient
-      from (select * from json_to_recordset($1) as event (number int, place bigint, author uuid, post uuid, after uuid) order by number) event
+      from (select * from json_to_recordset($1) as event (number int, place bigint, author uuid, post uuid, channel uuid, follower uuid, after uuid) order by number) event
       cross join lateral (
-        (select follower as recipient from ${live}.follow_options chosen
-          where followee = event.author and option = 'notify' and chosen.place < event.place and ${isWanted('follower')} order by 1 limit ${limit})
+        (select chosen.follower as recipient from ${live}.follow_options chosen
+          where followee = event.author and option = 'notify' and chosen.place < event.place and ${isWanted('chosen.follower')} order by 1 limit ${limit})
         union all (select distinct recipient from ${live}.post_news news
-          where post_id = event.post and news.place = event.place and ${isWanted('recipient')} order by 1 limit ${limit})) found
+          where post_id = event.post and news.place = event.place and ${isWanted('recipient')} order by 1 limit ${limit})
+        union all (select user_id from ${live}.channel_managers manager where channel_id = event.channel and ${isWanted('manager.user_id')}
+          and ${hasRequested('event.follower', 'event.channel')} order by 1 limit ${limit})) found
       order by number, recipient limit ${limit}) nearest group by number`,
     values: [JSON.stringify(asked), ...('among' in bound ? [plainArray(bound.among)] : [])],
   });
   return new Map(rows.map(({ number, recipients }) => [number, recipients]));
+}
+
+function subjectOf({ event, user }: Cause) {
+  if (event.type === 'UserFollowed') return { channel: event.followeeId, follower: user };
+  return event.type === 'PostCreated' ? { author: ownerOf(event.details, user) } : 'postId' in event && { post: event.postId };
 }
 
 const nilId = '00000000-0000-0000-0000-000000000000';

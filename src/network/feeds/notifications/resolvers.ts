@@ -15,6 +15,8 @@ import {
 } from './service.ts';
 import { isRead } from './read-markers.ts';
 import type { NotifyingRecord } from './of-records.ts';
+import { loadChannel } from '../../content/channels/service/access.ts';
+import { idTimestamp } from '../../model/values/post-id.ts';
 import { decodeData } from '../../model/values/data.ts';
 
 declare module '../../model/graphql/sources.ts' {
@@ -54,6 +56,8 @@ export const resolvers = {
   Notification: {
     id: (notification, _, { services }) => notificationId(services.numericIds, notification),
     post: ({ postId }, _, { loaders }) => (postId === null ? null : loaders.posts.load(postId)),
+    channel: ({ channel }, _, context) => channel && loadChannel(context, channel.id),
+    removal: ({ channel }) => channel?.removal && { reason: channel.removal.reason, postedAt: idTimestamp(channel.removal.postId) },
     group: ({ kind, postId }) => (kind === 'LIKE' || kind === 'REPOST' ? `${kind}-${postId}` : null),
     async isNew({ position }, { since = null }, context) {
       const read = await getReadState(context);

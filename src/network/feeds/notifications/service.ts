@@ -12,7 +12,7 @@ import type { NotificationItem } from '../timelines/subscriptions/items.ts';
 import { countNotifications, readNotifications } from './queries.ts';
 import type { NotificationFilter, ReactionGroup } from './filter.ts';
 import { findGroupBounds, findSkippingBound, summarizeGroups, type Bounds, type GroupSummary } from './group-queries.ts';
-import type { NotificationList, NotificationRow } from './notification.ts';
+import { everyInclusion, type Inclusions, type NotificationList, type NotificationRow } from './notification.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../../graph/relationships/service.ts';
 import type { ReadState } from './read-markers.ts';
 
@@ -21,21 +21,26 @@ const unreadMax = 100;
 
 const notificationIdPattern = /^(\d{18})-(.+)$/;
 
-interface ListSelection {
+interface ListSelection extends Inclusions {
   readonly only?: NotificationList | null;
-  readonly includeRecords?: boolean | null;
 }
+
+const toSelection = ({ only, includeRecords, includeChannels }: ListSelection) => ({
+  list: only ?? 'ALL',
+  includeRecords,
+  includeChannels,
+});
 
 export async function listNotifications(
   context: Context,
   range: PageRange,
-  { only, includeRecords, exceptGroups, atLeast }: ListSelection & AtLeast & { readonly exceptGroups?: readonly string[] | null },
+  { exceptGroups, atLeast, ...selection }: ListSelection & AtLeast & { readonly exceptGroups?: readonly string[] | null },
 ): Promise<Page<NotificationRow>> {
   const { database, logId } = context.services;
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
   const except = checkGroups(exceptGroups ?? []).map((group) => ({ group }));
-  return readNotifications(database, logId, viewerId, range, { list: only ?? 'ALL', includesRecords: includeRecords, except });
+  return readNotifications(database, logId, viewerId, range, { ...toSelection(selection), except });
 }
 
 export function filterNotifications(context: Context, range: PageRange, filter: NotificationFilter): Promise<Page<NotificationRow>> {
@@ -46,14 +51,14 @@ export function filterNotifications(context: Context, range: PageRange, filter: 
 export async function getNotification(
   { services, viewerId }: Context,
   id: string,
-  includesRecords = false,
+  inclusions: Inclusions = {},
 ): Promise<NotificationRow | null> {
   const [, number = '', recipient] = notificationIdPattern.exec(id) ?? [];
   const position = services.numericIds.parse(number);
   if (position === undefined || viewerId === null || recipient !== viewerId) return null;
   const range = { take: 'first', count: 1, after: shifted(position, 1), before: shifted(position, -1), isOneWay: true } as const;
   return (
-    (await readNotifications(services.database, services.logId, viewerId, range, { includesStrangers: true, includesRecords })).rows[0] ??
+    (await readNotifications(services.database, services.logId, viewerId, range, { includesStrangers: true, ...inclusions })).rows[0] ??
     null
   );
 }
@@ -80,19 +85,19 @@ export function acceptNotificationSender(context: Context, input: OtherUserInput
   return changeRelationship(context, input, (senderId) => ({ type: 'AcceptNotificationSender', senderId }));
 }
 
-export async function countUnreadNotifications(
-  context: Context,
-  { only, includeRecords, atLeast }: ListSelection & AtLeast,
-): Promise<number> {
+export async function countUnreadNotifications(context: Context, { atLeast, ...selection }: ListSelection & AtLeast): Promise<number> {
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  const selection = { list: only ?? 'ALL', includesRecords: includeRecords };
-  return countNotifications(context.services.database, viewerId, await getReadState(context), unreadMax, selection);
+  return countNotifications(context.services.database, viewerId, await getReadState(context), unreadMax, toSelection(selection));
 }
 
-export function watchNotifications(context: Context, args: ResumeArguments & ListSelection): LiveStream<NotificationItem> {
+export function watchNotifications(context: Context, args: ResumeArguments & Inclusions): LiveStream<NotificationItem> {
   const { services } = context;
-  return services.liveFeed.notifications(viewerOf(context), resumePosition(args, 'notifications', services), args.includeRecords === true);
+  const { includeRecords, includeChannels } = args;
+  return services.liveFeed.notifications(viewerOf(context), resumePosition(args, 'notifications', services), {
+    includeRecords,
+    includeChannels,
+  });
 }
 
 export function getReadState(context: Context): Promise<ReadState> {
@@ -117,7 +122,7 @@ export async function markNotificationRead(context: Context, id: string): Promis
   const viewerId = viewerOf(context);
   const { readMarkers, readWatchers } = context.services;
   if (!notificationIdPattern.test(id)) throw badUserInput('"id" must be the id of a notification.');
-  const notification = await getNotification(context, id, true);
+  const notification = await getNotification(context, id, everyInclusion);
   if (notification === null) return { ok: true };
   await readMarkers.add(viewerId, notification.position);
   readWatchers.publish(viewerId);

@@ -17,8 +17,11 @@ export async function beginCollecting(database: Queryable, tail: Position | unde
   });
 }
 
-/** Browsers are not alerted to reactions and updates. Only the product knows how to word the notification of a record. */
-const devicesByReason: Readonly<Record<Reason, 'all' | 'apps' | 'none'>> = {
+/**
+ * Browsers are not alerted to reactions and updates. Only the product knows how to word the notification of a record. Notifications
+ * about channels go to the browsers that have asked for them.
+ */
+const devicesByReason: Readonly<Record<Reason, 'all' | 'apps' | 'channels' | 'none'>> = {
   addressed: 'all',
   message: 'all',
   follow: 'all',
@@ -27,6 +30,7 @@ const devicesByReason: Readonly<Record<Reason, 'all' | 'apps' | 'none'>> = {
   update: 'apps',
   backdated: 'none',
   record: 'none',
+  channel: 'channels',
 };
 
 const hasDevice = (user: string): string =>
@@ -51,7 +55,8 @@ export const steps: CreateSteps<readonly Candidate[]> = (services) => {
         text: `insert into starling.pushes (token_hash, place)
           select token_hash, notified.place from unnest($1::uuid[], $2::bigint[], $3::text[]) as notified (user_id, place, devices)
           join starling.sessions using (user_id) join starling.push_subscriptions using (token_hash)
-          where devices = 'all' or subscription ? 'app' order by notified.place for key share of push_subscriptions`,
+          where case devices when 'apps' then subscription ? 'app' when 'channels' then subscription @> '{"channels":true}' else true end
+          order by notified.place for key share of push_subscriptions`,
         values: [
           plainArray(candidates.map(({ recipient }) => recipient)),
           plainArray(candidates.map(({ cause }) => positionParameter(cause.position))),

@@ -10,6 +10,7 @@ import type { PostRow } from '../../model/rows/post-row.ts';
 import type { PushMessage } from '../../model/ports/push-notifier.ts';
 import { countNotifications, findNotifications } from '../notifications/queries.ts';
 import type { ReadMarkers } from '../notifications/read-markers.ts';
+import { describeChannelNotification } from '../notifications/of-channels/message.ts';
 import type { Subscription } from './subscriptions.ts';
 import { displayTextOf } from '../../content/posts/presentation.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
@@ -32,12 +33,15 @@ const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
 export async function buildPushMessage(
   { database, readMarkers, numericIds }: Reads,
   key: { readonly recipient: UserId; readonly position: Position },
-  { mentions, answers }: Pick<Subscription, 'mentions' | 'answers'>,
+  { mentions, answers, channels }: Pick<Subscription, 'mentions' | 'answers' | 'channels'>,
   t: Translate,
 ): Promise<PushMessage | undefined> {
   const { recipient } = key;
   const [notification] = (await findNotifications(database, key.position.logId, [key])).notifications;
-  const countUnread = async () => countNotifications(database, recipient, await readMarkers.find(recipient), unreadMax);
+  const countUnread = async () =>
+    countNotifications(database, recipient, await readMarkers.find(recipient), unreadMax, { includeChannels: channels });
+  const aboutChannel = notification && channels && describeChannelNotification(notification, t);
+  if (aboutChannel) return { ...aboutChannel, tag: `${notification.channel!.id} ${notification.actor.id}`, unread: await countUnread() };
   if (notification?.kind === 'FOLLOW_REQUEST' && mentions) {
     const { actor } = notification;
     const title = t('push.followRequest', { name: actor.name });

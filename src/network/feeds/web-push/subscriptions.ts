@@ -8,6 +8,8 @@ export interface Subscription {
   readonly mentions: boolean;
   readonly answers: boolean;
   readonly messages: boolean;
+  /** Absent in a subscription from an earlier release. */
+  readonly channels?: boolean;
   readonly language: Language;
   /** The site's public URL, as the device sees it. */
   readonly site: string;

@@ -24,6 +24,8 @@ export interface NotificationQuery {
   readonly limit: number;
   /** How long to wait at the end of the log for a notification. */
   readonly waitMs: number;
+  /** Adds the kinds about channels. */
+  readonly includeChannels?: boolean | undefined;
   /** Ends the page early. It is still valid. */
   readonly signal: AbortSignal;
 }
@@ -55,7 +57,7 @@ export class NotificationFeed {
   }
 
   /** @throws {FeedError}, {LogUnavailable}, NOT_CAUGHT_UP */
-  async read({ after, limit, waitMs, signal }: NotificationQuery): Promise<NotificationPage> {
+  async read({ after, limit, waitMs, includeChannels, signal }: NotificationQuery): Promise<NotificationPage> {
     const { log, clock, caughtUp } = this.#ports;
     const deadline = clock.monotonicMs() + waitMs;
     let reached = await this.#cursors.resolve(after ?? undefined);
@@ -71,7 +73,7 @@ export class NotificationFeed {
       if (hasMore() ? ++steps > stepsMax : notifications.length > 0 || timeoutMs <= 0) break;
       const step = await this.#step(reached, limit - notifications.length, timeoutMs, signal);
       if (step === undefined && hasMore() && !signal.aborted) throw new LogUnavailable('the event log is not delivering commits');
-      notifications.push(...(step?.notifications ?? []));
+      notifications.push(...(step?.notifications.filter(({ channel }) => includeChannels || !channel) ?? []));
       reached = step?.reached ?? reached;
     }
     return { notifications, next: this.#cursors.format(reached), hasMore: hasMore() };

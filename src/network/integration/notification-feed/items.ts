@@ -4,7 +4,7 @@ import { apiError } from '../../../gateway/errors.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
-import { notificationId, type NotificationKind } from '../../feeds/notifications/notification.ts';
+import { notificationId, type NotificationKind, type NotificationRow } from '../../feeds/notifications/notification.ts';
 import { findNotifications } from '../../feeds/notifications/queries.ts';
 import type { Candidate } from '../../feeds/notifications/recipients.ts';
 import { shouldNotify } from '../../messaging/direct-messages/policy.ts';
@@ -12,7 +12,6 @@ import { findConversation } from '../../messaging/direct-messages/queries/conver
 import { findMessage } from '../../messaging/direct-messages/queries/messages.ts';
 import { decodeData, type Data } from '../../model/values/data.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import type { UserRow } from '../../model/rows/user-row.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { formatPosition, comparePositions } from '../../../events/position.ts';
 
@@ -28,6 +27,8 @@ export interface FeedNotification {
   readonly postId: string | null;
   readonly conversationId: string | null;
   readonly record: { readonly collection: string; readonly key: string; readonly data: Data | null } | null;
+  /** Present only for the kinds about channels. */
+  readonly channel?: { readonly id: UserId; readonly externalId: string | null; readonly name: string; readonly reason: string | null };
 }
 
 export interface ItemPorts {
@@ -35,7 +36,8 @@ export interface ItemPorts {
   readonly numericIds: NumericIds;
 }
 
-type Found = Pick<FeedNotification, 'kind' | 'notificationId' | 'postId' | 'conversationId' | 'record'> & { readonly actor: UserRow };
+type Found = Pick<FeedNotification, 'kind' | 'notificationId' | 'postId' | 'conversationId' | 'record'> &
+  Pick<NotificationRow, 'actor' | 'channel'>;
 
 /** Each message needs its own queries, which must leave connections for other requests. */
 const messagesAtOnce = 4;
@@ -45,10 +47,8 @@ const messagesAtOnce = 4;
  * @throws NOT_CAUGHT_UP
  */
 export async function loadItems(ports: ItemPorts, candidates: readonly Candidate[]): Promise<(FeedNotification | undefined)[]> {
-  const externalIds = await findLocalUsers(ports.database, [
-    ...new Set(candidates.flatMap(({ recipient, cause }) => [recipient, cause.user])),
-  ]);
-  const wanted = candidates.filter(({ recipient, reason }) => reason !== 'backdated' && externalIds.has(recipient));
+  const reachable = await findLocalUsers(ports.database, [...new Set(candidates.map(({ recipient }) => recipient))]);
+  const wanted = candidates.filter(({ recipient, reason }) => reason !== 'backdated' && reachable.has(recipient));
   const found = await loadNotifications(
     ports,
     wanted.filter(({ reason }) => reason !== 'message'),
@@ -56,6 +56,8 @@ export async function loadItems(ports: ItemPorts, candidates: readonly Candidate
   const semaphore = new Semaphore(messagesAtOnce);
   const messages = wanted.filter(({ reason }) => reason === 'message');
   await Promise.all(messages.map((each) => semaphore.run(async () => found.set(each, await loadMessage(ports, each)))));
+  const named = [...found].flatMap(([{ recipient }, each]) => (each ? [recipient, each.actor.id, each.channel?.id ?? recipient] : []));
+  const externalIds = await findExternalIds(ports.database, [...new Set(named)]);
   return candidates.map((candidate) => {
     const { recipient, cause } = candidate;
     const notification = found.get(candidate);
@@ -63,6 +65,7 @@ export async function loadItems(ports: ItemPorts, candidates: readonly Candidate
     const {
       kind,
       actor: { id, name, data },
+      channel,
       ...subject
     } = notification;
     return {
@@ -73,19 +76,36 @@ export async function loadItems(ports: ItemPorts, candidates: readonly Candidate
       externalId: externalIds.get(recipient) ?? null,
       actor: { id, externalId: externalIds.get(id) ?? null, name, data: decodeData(data) },
       ...subject,
+      ...(channel && {
+        channel: {
+          id: channel.id,
+          externalId: externalIds.get(channel.id) ?? null,
+          name: channel.name,
+          reason: channel.removal?.reason ?? null,
+        },
+      }),
     };
   });
 }
 
-/** The external ids of those users who are local and active. */
-async function findLocalUsers(db: Queryable, ids: readonly UserId[]): Promise<Map<UserId, string | null>> {
-  const rows = await db.query<{ id: UserId; external_id: string | null }>({
+/** Those users who are local and active. */
+async function findLocalUsers(db: Queryable, ids: readonly UserId[]): Promise<Set<UserId>> {
+  const rows = await db.query<{ id: UserId }>({
     name: 'notified users',
-    text: `select id, (select external_id from ${live}.external_users where user_id = users.id)
-      from ${live}.users where id = any($1::uuid[]) and host is null and not ${isInactive('users.id')}`,
+    text: `select id from ${live}.users where id = any($1::uuid[]) and host is null and not ${isInactive('users.id')}`,
     values: [plainArray(ids)],
   });
-  return new Map(rows.map(({ id, external_id }) => [id, external_id]));
+  return new Set(rows.map(({ id }) => id));
+}
+
+async function findExternalIds(db: Queryable, ids: readonly UserId[]): Promise<Map<UserId, string>> {
+  if (ids.length === 0) return new Map();
+  const rows = await db.query<{ user_id: UserId; external_id: string }>({
+    name: 'external ids of notifications',
+    text: `select user_id, external_id from ${live}.external_users where user_id = any($1::uuid[])`,
+    values: [plainArray(ids)],
+  });
+  return new Map(rows.map(({ user_id, external_id }) => [user_id, external_id]));
 }
 
 async function loadNotifications({ database, numericIds }: ItemPorts, candidates: readonly Candidate[]) {
@@ -97,10 +117,18 @@ async function loadNotifications({ database, numericIds }: ItemPorts, candidates
   // The read model can briefly move backwards when a replay replaces its tables.
   if (position === null || comparePositions(position, last) < 0) throw apiError('NOT_CAUGHT_UP');
   for (const [index, row] of notifications.entries()) {
-    if (row === null) continue;
-    const { kind, actor, postId } = row;
+    if (row === null || row.channel?.isQuiet) continue;
+    const { kind, actor, postId, channel } = row;
     const record = row.record ? { ...row.record, data: decodeData(row.record.data) } : null;
-    found.set(candidates[index]!, { kind, actor, notificationId: notificationId(numericIds, row), postId, conversationId: null, record });
+    found.set(candidates[index]!, {
+      kind,
+      actor,
+      notificationId: notificationId(numericIds, row),
+      postId,
+      conversationId: null,
+      record,
+      ...(channel && { channel }),
+    });
   }
   return found;
 }

@@ -48,7 +48,7 @@ export type MemberState = 'ACTIVE' | 'LIMITED' | 'SUSPENDED';
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
-export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST' | 'RECORD';
+export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST' | 'RECORD' | 'CHANNEL_INVITATION' | 'CHANNEL_INVITATION_ACCEPTED' | 'CHANNEL_INVITATION_DECLINED' | 'CHANNEL_REQUEST' | 'CHANNEL_REQUEST_APPROVED' | 'CHANNEL_REQUEST_DECLINED' | 'CHANNEL_POST_REMOVED';
 
 export type PlaybackType = 'VIDEO' | 'AUDIO';
 
@@ -769,6 +769,7 @@ export interface WebPushInput {
   readonly mentions: boolean;
   readonly answers: boolean;
   readonly messages: boolean;
+  readonly channels: boolean;
   readonly language?: string | null;
 }
 
@@ -968,6 +969,10 @@ export interface ObjectTypes {
     readonly commandId?: string | null;
     readonly position?: Position | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  ChannelPostRemoval: {
+    readonly postedAt: number;
+    readonly reason?: string | null;
   };
   Cluster: {
     readonly eventLog: string;
@@ -1633,6 +1638,7 @@ export interface ObjectTypes {
   };
   Notification: {
     readonly actor: Source<'User'>;
+    readonly channel?: Source<'Channel'> | null;
     readonly createdAt: number;
     readonly group?: string | null;
     readonly id: string;
@@ -1641,6 +1647,7 @@ export interface ObjectTypes {
     readonly kind: NotificationKind;
     readonly post?: Source<'Post'> | null;
     readonly record?: Source<'NotificationRecord'> | null;
+    readonly removal?: Source<'ChannelPostRemoval'> | null;
   };
   NotificationConnection: {
     readonly edges: ReadonlyArray<Source<'NotificationEdge'>>;
@@ -3087,6 +3094,7 @@ export interface FieldArguments {
     readonly only?: NotificationFilter | null;
     readonly exceptGroups?: ReadonlyArray<string> | null;
     readonly includeRecords: boolean | null;
+    readonly includeChannels: boolean | null;
   };
   'Query.ownChannelPosts': {
     readonly first?: number | null;
@@ -3195,6 +3203,7 @@ export interface FieldArguments {
     readonly only?: NotificationFilter | null;
     readonly atLeast?: Position | null;
     readonly includeRecords: boolean | null;
+    readonly includeChannels: boolean | null;
   };
   'Query.user': {
     readonly handle: string;
@@ -3208,6 +3217,7 @@ export interface FieldArguments {
   };
   'ReadNotifications.unread': {
     readonly includeRecords: boolean | null;
+    readonly includeChannels: boolean | null;
   };
   'Statistics.runs': {
     readonly first?: number | null;
@@ -3244,6 +3254,7 @@ export interface FieldArguments {
     readonly after?: string | null;
     readonly since?: Position | null;
     readonly includeRecords: boolean | null;
+    readonly includeChannels: boolean | null;
   };
   'Subscription.postChanges': {
     readonly ids?: ReadonlyArray<string> | null;

@@ -6,7 +6,7 @@ export const handlesOf = ({ edges }: { edges: { node: { handle: string } }[] }):
 
 /** A site on which everyone can create channels. */
 export function useClubSite(settings: Parameters<typeof useModeratedSite>[0] = {}) {
-  const { site, join, caseOf } = useModeratedSite(settings);
+  const { site, join, caseOf, decide } = useModeratedSite(settings);
   beforeAll(() => site.root.ask('mutation { setChannelCreators(creators: EVERYONE) { userErrors { code } } }'));
 
   /** Creates a channel with a manager and two members, and a user who is outside it. */
@@ -35,7 +35,7 @@ export function useClubSite(settings: Parameters<typeof useModeratedSite>[0] = {
     };
   }
 
-  return { site, join, caseOf, openClub };
+  return { site, join, caseOf, decide, openClub };
 }
 
 export const homeOf = async (user: Member): Promise<string[]> =>
@@ -44,4 +44,10 @@ export const homeOf = async (user: Member): Promise<string[]> =>
 export async function notificationsOf(user: Member): Promise<string[]> {
   const { notifications } = await user.ask('{ notifications { edges { node { kind } } } }');
   return notifications.edges.map(({ node }: { node: { kind: string } }) => node.kind);
+}
+
+/** Each as its kind and its actor's handle, newest first. */
+export async function channelNotificationsOf(user: Member): Promise<string[]> {
+  const { notifications } = await user.ask('{ notifications(includeChannels: true) { edges { node { kind actor { handle } } } } }');
+  return notifications.edges.map(({ node }: { node: { kind: string; actor: { handle: string } } }) => `${node.kind} ${node.actor.handle}`);
 }

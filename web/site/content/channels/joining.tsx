@@ -1,25 +1,41 @@
-import { t } from '../../../base/texts.ts';
+import { rich, t } from '../../../base/texts.ts';
+import { siteUrl } from '../../../base/urls.ts';
+import { UserHandle } from '../../components/user-handle.tsx';
+import { role } from '../../identity/roles/role.ts';
 import { viewer } from '../../model/viewer.ts';
 import { navigate } from '../../navigation/router.ts';
-import { joinChannelMutation, leaveChannelMutation } from './operations.generated.ts';
+import { joinChannelMutation, leaveChannelMutation, setChannelOptionsMutation } from './operations.generated.ts';
 import { showError, type ChannelProps } from './state.ts';
 
 /** Lets an outsider join, ask to join or respond to an invitation, and says what joining means. */
-export function Joining({ channel: { id, access, viewerRole }, change }: ChannelProps) {
-  const join = () => (viewer.peek() ? void change(joinChannelMutation, { id }).catch(showError) : navigate('/join'));
+export function Joining({ channel: { id, access, viewerRole, viewerInvitedBy: sender }, change }: ChannelProps) {
+  const join = async () => {
+    const { channel } = await change(joinChannelMutation, { id });
+    // A private channel is usually small, and its members expect to hear of each post. The switch then appears in this place.
+    if (access !== 'OPEN' && channel?.viewerRole === 'MEMBER') await change(setChannelOptionsMutation, { id, notify: true });
+  };
   const leave = () =>
     void change(leaveChannelMutation, { id }).then(({ channel }) => channel ?? navigate('/channels', { replace: true }), showError);
   const isInvited = viewerRole === 'INVITED';
   const isRequested = viewerRole === 'REQUESTED';
-  // Staff can see a channel that they are not invited to.
-  if (viewerRole === 'BANNED' || (access === 'INVITATION' && viewerRole === 'NONE')) return null;
+  // Staff can see a channel that they are not invited to, and lift their own ban from an open one.
+  if ((viewerRole === 'BANNED' && !(access === 'OPEN' && role.value)) || (access === 'INVITATION' && viewerRole === 'NONE')) return null;
+  const invitation = sender
+    ? rich('channelNotices.invitedBy', {
+        name: (
+          <a href={siteUrl(`/@${sender.handle}`)}>
+            <bdi>{sender.name}</bdi> (<UserHandle handle={sender.handle} />)
+          </a>
+        ),
+      })
+    : t('channels.youAreInvited');
   return (
     <div class="channel-joining">
-      <b role="status">{isInvited ? t('channels.youAreInvited') : isRequested && t('channels.youRequested')}</b>
+      <b role="status">{isInvited ? invitation : isRequested && t('channels.youRequested')}</b>
       <p>{access === 'OPEN' ? t('channels.joinOpenHint') : t('channels.joinPrivateHint')}</p>
       <div class="channel-buttons">
         {!isRequested && (
-          <button class="button main" type="button" onClick={join}>
+          <button class="button main" type="button" onClick={() => (viewer.peek() ? void join().catch(showError) : navigate('/join'))}>
             {isInvited ? t('channels.accept') : access === 'OPEN' ? t('channels.join') : t('channels.askToJoin')}
           </button>
         )}
@@ -29,6 +45,7 @@ export function Joining({ channel: { id, access, viewerRole }, change }: Channel
           </button>
         )}
       </div>
+      {isInvited && <small>{t('channelNotices.declineHint')}</small>}
     </div>
   );
 }

@@ -31,8 +31,10 @@ export function MemberRow({ channel, change, user, listedAs, role: loadedRole, c
   const role = changedRoles.value[user.id] ?? loadedRole;
   const [confirmation, setConfirmation] = useState<Confirmation>();
   const actions = useRef<HTMLDivElement>(null);
-  const note = role !== listedAs && roleNames[role];
-  if (channel.viewerRole !== 'MANAGER') return <UserRow handle={handle} note={note} />;
+  const isOwner = user.id === channel.owner?.id;
+  const note = isOwner ? t('channels.owner') : role !== listedAs && roleNames[role];
+  const mayChange = channel.viewerRole === 'MANAGER' && (role !== 'MANAGER' || channel.viewerIsOwner || isViewer(handle));
+  if (!mayChange) return <UserRow handle={handle} note={note} />;
 
   const setRole = async (next: ChannelRole) => {
     await change(setChannelRoleMutation, { id: channel.id, user: user.id, role: next });
@@ -59,7 +61,15 @@ export function MemberRow({ channel, change, user, listedAs, role: loadedRole, c
   if (role === 'MEMBER')
     items.push(item('up', t('channels.makeManager'), 'MANAGER', t('channels.confirmManager', { handle }), t('channels.managerHint')));
   if (role === 'MANAGER')
-    items.push(item('down', t('channels.unmakeManager'), 'MEMBER', t('channels.confirmUnmake', { handle }), t('channels.unmakeHint')));
+    items.push(
+      item(
+        'down',
+        t('channels.unmakeManager'),
+        'MEMBER',
+        t('channels.confirmUnmake', { handle }),
+        isOwner ? t('channels.stepDownAsOwnerHint') : t('channels.unmakeHint'),
+      ),
+    );
   if (!isViewer(handle) && (role === 'MEMBER' || role === 'MANAGER'))
     items.push(
       item(

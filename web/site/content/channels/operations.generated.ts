@@ -73,10 +73,13 @@ export type Channel = ListedChannel & {
   readonly hasManager: boolean;
   readonly suspendedBy: string | null;
   readonly viewerMayPost: boolean;
+  readonly viewerIsOwner: boolean;
+  readonly owner: { readonly id: string } | null;
+  readonly viewerInvitedBy: { readonly handle: string; readonly name: string } | null;
   readonly viewerOptions: { readonly notify: boolean; readonly hideFromHome: boolean } | null;
   readonly pinnedPosts: ReadonlyArray<Post>;
 };
-export const channelFragment = "fragment Channel on Channel{...ListedChannel posting hasManager suspendedBy viewerMayPost viewerOptions{notify hideFromHome}pinnedPosts{...Post}}";
+export const channelFragment = "fragment Channel on Channel{...ListedChannel posting hasManager suspendedBy viewerMayPost viewerIsOwner owner{id}viewerInvitedBy{handle name}viewerOptions{notify hideFromHome}pinnedPosts{...Post}}";
 
 export type ChannelResult = {
   readonly channel: Channel | null;
@@ -178,5 +181,5 @@ export type RemoveChannelPostMutation = {
   readonly result: { readonly deletedId: string | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const removeChannelPostMutation = (
-  "mutation($input:DeletePostInput!){result:removeChannelPost(input:$input){deletedId userErrors{...UserError}}}" + userErrorFragment
-) as Operation<RemoveChannelPostMutation, { readonly input: DeletePostInput }>;
+  "mutation($input:DeletePostInput!$reason:String){result:removeChannelPost(input:$input reason:$reason){deletedId userErrors{...UserError}}}" + userErrorFragment
+) as Operation<RemoveChannelPostMutation, { readonly input: DeletePostInput; readonly reason?: string | null }>;

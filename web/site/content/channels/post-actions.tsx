@@ -1,8 +1,8 @@
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { mutate } from '../../model/mutate.ts';
+import { mutate, mutateOnce } from '../../model/mutate.ts';
 import { cachedPost, markDeleted } from '../../model/posts.ts';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { summaryOf } from '../posts/summary.ts';
@@ -18,8 +18,8 @@ export function setPinnedInChannel(id: string, pinned: boolean): Promise<void> {
 
 export function RemovePostDialog({ id, onClose }: PostDialogProps) {
   const post = cachedPost(id).value;
-  const remove = async () => {
-    await mutate(removeChannelPostMutation, { id });
+  const remove = async ({ reason = '' }: FormValues) => {
+    await mutateOnce(removeChannelPostMutation, { input: { id }, reason });
     markDeleted(id);
     onClose();
     cachedPost(id).value = null;
@@ -32,6 +32,11 @@ export function RemovePostDialog({ id, onClose }: PostDialogProps) {
           {post && summaryOf(post)}
         </blockquote>
         <p>{t('channels.removePostHint')}</p>
+        <label class="field">
+          <span>{t('channelNotices.reason')}</span>
+          <textarea class="input" name="reason" dir="auto" rows={3} />
+          <small>{t('channelNotices.reasonHint')}</small>
+        </label>
       </Form>
     </Dialog>
   );

@@ -9,7 +9,7 @@ export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'T
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
-export type NotificationKind = 'CONVERSATION' | 'EDIT' | 'FOLLOW' | 'FOLLOW_REQUEST' | 'LIKE' | 'MENTION' | 'POLL' | 'POST' | 'QUOTE' | 'RECORD' | 'REPLY' | 'REPOST';
+export type NotificationKind = 'CHANNEL_INVITATION' | 'CHANNEL_INVITATION_ACCEPTED' | 'CHANNEL_INVITATION_DECLINED' | 'CHANNEL_POST_REMOVED' | 'CHANNEL_REQUEST' | 'CHANNEL_REQUEST_APPROVED' | 'CHANNEL_REQUEST_DECLINED' | 'CONVERSATION' | 'EDIT' | 'FOLLOW' | 'FOLLOW_REQUEST' | 'LIKE' | 'MENTION' | 'POLL' | 'POST' | 'QUOTE' | 'RECORD' | 'REPLY' | 'REPOST';
 
 export type NotificationFields = {
   readonly id: string;
@@ -19,8 +19,10 @@ export type NotificationFields = {
   readonly isNewMember: boolean;
   readonly actor: User;
   readonly post: Post | null;
+  readonly channel: { readonly id: string; readonly name: string } | null;
+  readonly removal: { readonly postedAt: string; readonly reason: string | null } | null;
 };
-export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt isNewMember actor{...User}post{...Post}}";
+export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt isNewMember actor{...User}post{...Post}channel{id name}removal{postedAt reason}}";
 
 export type NotificationsQuery = {
   readonly page: {
@@ -47,7 +49,7 @@ export type NotificationsQuery = {
   };
 };
 export const notificationsQuery = (
-  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + userFragment + postFragment + postContentFragment + mediaFragment
+  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups includeChannels:true first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + userFragment + postFragment + postContentFragment + mediaFragment
 ) as Operation<NotificationsQuery, {
   readonly only?: NotificationFilter | null;
   readonly exceptGroups?: ReadonlyArray<string> | null;
@@ -68,7 +70,7 @@ export const readMarkerQuery = (
 
 export type NewNotificationsSubscription = { readonly edge: { readonly cursor: string; readonly node: NotificationFields } };
 export const newNotificationsSubscription = (
-  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since){cursor node{...NotificationFields}}}" + notificationFieldsFragment + userFragment + postFragment + postContentFragment + mediaFragment
+  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since includeChannels:true){cursor node{...NotificationFields}}}" + notificationFieldsFragment + userFragment + postFragment + postContentFragment + mediaFragment
 ) as Operation<NewNotificationsSubscription, { readonly after?: string | null; readonly since?: string | null }>;
 
 export type MarkNotificationsReadMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };

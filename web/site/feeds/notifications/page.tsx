@@ -21,6 +21,7 @@ import { PostRow } from '../../content/posts/post.tsx';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { Empty } from '../../components/empty.tsx';
 import './page.css';
+import { ChannelNotificationRow } from './channel-row.tsx';
 import { NotificationRow } from './row.tsx';
 import { changePrivacyMutation } from '../../identity/privacy/operations.generated.ts';
 import { readMarkerQuery } from './operations.generated.ts';
@@ -99,6 +100,8 @@ function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: s
       {group.isNew && tab !== 'STRANGERS' && <span class="visually-hidden">{t('notifications.new')}</span>}
       {isPostNotification(group) ? (
         group.post && <PostRow id={group.post.id} parent={group.reply?.parent} showsParentExcerpt />
+      ) : group.channel ? (
+        <ChannelNotificationRow notification={group} />
       ) : (
         <NotificationRow group={group} />
       )}

@@ -5,6 +5,7 @@ import { type UserError, userErrorFragment } from '../../model/operations.genera
 export type WebPushInput = {
   readonly answers: boolean;
   readonly auth: string;
+  readonly channels?: boolean;
   readonly endpoint: string;
   readonly language?: string | null;
   readonly mentions: boolean;

@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks';
 import { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { pushChoice, type PushKinds } from './preference.ts';
+import { allKinds, pushChoice, type PushKinds } from './preference.ts';
 import { turnPushOff, turnPushOn } from './subscription.ts';
 import './settings.css';
 
@@ -10,6 +10,7 @@ const labels = [
   ['mentions', t('push.onMention')],
   ['answers', t('push.onReply')],
   ['messages', t('push.onMessage')],
+  ['channels', t('channelNotices.onPush')],
 ] as const;
 
 export function PushSettings() {
@@ -46,7 +47,7 @@ function Choices() {
   return (
     <div aria-busy={pending !== undefined}>
       <p>{t('push.intro')}</p>
-      <button class="button" type="button" onClick={() => void change(kinds ? null : { mentions: true, answers: true, messages: true })}>
+      <button class="button" type="button" onClick={() => void change(kinds ? null : allKinds)}>
         <Icon name="bell" /> {kinds ? t('push.disable') : t('push.enable')}
       </button>
       {kinds &&

@@ -2,7 +2,7 @@ import { siteUrl } from '../../../base/urls.ts';
 import { execute, token } from '../../../base/api.ts';
 import { language } from '../../../base/texts.ts';
 import { mutateOnce } from '../../model/mutate.ts';
-import { pushChoice, type PushKinds } from './preference.ts';
+import { allKinds, pushChoice, type PushKinds } from './preference.ts';
 import { webPushKeyQuery, unsubscribeWebPushMutation, subscribeWebPushMutation } from './operations.generated.ts';
 
 /** Requires notification permission. */
@@ -39,5 +39,7 @@ export async function turnPushOff(): Promise<void> {
 /** Resubscribes on page load, because the browser's subscription, the language or the session may have changed. */
 export function renewPush(): Promise<void> {
   const choice = pushChoice.peek();
-  return choice?.token === token.peek() && Notification.permission === 'granted' ? turnPushOn(choice.kinds) : turnPushOff();
+  return choice?.token === token.peek() && Notification.permission === 'granted'
+    ? turnPushOn({ ...allKinds, ...choice.kinds })
+    : turnPushOff();
 }

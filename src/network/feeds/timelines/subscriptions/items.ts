@@ -2,7 +2,7 @@ import type { PostId } from '../../../model/values/post-id.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { formatPosition, packPosition, unpackPosition, type Position } from '../../../../events/position.ts';
 import { formatCursor } from '../../../../gateway/cursors.ts';
-import { notificationEdge, type NotificationRow } from '../../notifications/notification.ts';
+import { includedKinds, isCommonKind, notificationEdge, type Inclusions, type NotificationRow } from '../../notifications/notification.ts';
 import type { RemovedEntry } from './queries.ts';
 import { MemoizedEdge } from '../../../model/rows/edges.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
@@ -42,8 +42,10 @@ export class NotificationItem implements FeedItem {
     return this.#row === null;
   }
 
-  get isRecord(): boolean {
-    return this.#row?.kind === 'RECORD';
+  /** Whether it is of a kind that the subscriber has not asked for. */
+  isExcludedBy(inclusions: Inclusions): boolean {
+    const kind = this.#row?.kind;
+    return kind !== undefined && !isCommonKind(kind) && !includedKinds(inclusions).includes(kind);
   }
 
   /** Call this before the query, and pass the row to the returned function. Null means that there is no notification. */

@@ -1,6 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { observeDelay, type Metrics } from '../../../../platform/metrics.ts';
 import type { ListId } from '../../lists/events.ts';
+import type { Inclusions } from '../../notifications/notification.ts';
 import { CatchUps, type Recording } from './catch-up.ts';
 import type { LogCorrupt } from '../../../../events/event-log.ts';
 import { comparePositions, type Position } from '../../../../events/position.ts';
@@ -113,8 +114,8 @@ export class LiveFeed implements LiveUpdates {
     return this.#subscribe(tag === null ? 'publicTimeline' : 'hashtagTimeline', { kind: 'public', tag, scope, viewerId }, since, counts);
   }
 
-  notifications(viewerId: UserId, since: Position | undefined, includesRecords = false): LiveStream<NotificationItem> {
-    return this.#subscribe('notifications', { kind: 'notifications', viewerId, includesRecords }, since, false);
+  notifications(viewerId: UserId, since: Position | undefined, inclusions: Inclusions = {}): LiveStream<NotificationItem> {
+    return this.#subscribe('notifications', { kind: 'notifications', viewerId, inclusions }, since, false);
   }
 
   async watch(
@@ -174,7 +175,7 @@ export class LiveFeed implements LiveUpdates {
         return this.#items.load(items);
       },
       hides: (item) => {
-        if (timeline.kind === 'notifications') return !timeline.includesRecords && item instanceof NotificationItem && item.isRecord;
+        if (timeline.kind === 'notifications') return item instanceof NotificationItem && item.isExcludedBy(timeline.inclusions ?? {});
         if (!(item instanceof PostItem)) return false;
         const audience = this.#loadedLate.has(item) ? this.#audiences.find(timeline) : undefined;
         if (audience !== undefined && !shows(audience, item)) return true;

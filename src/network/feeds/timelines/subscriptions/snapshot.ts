@@ -65,7 +65,7 @@ export async function readSnapshot(
       const { position, rows } = await readModel.notifications(
         timeline.viewerId,
         { take: 'last', count: limit + 1, before: after },
-        { includesRecords: timeline.includesRecords },
+        timeline.inclusions,
       );
       return { position, view: createView(viewerId, []), missed: rows.toReversed().map((row) => NotificationItem.of(row)) };
     }

@@ -5,6 +5,7 @@ import { PostItem } from './post-item.ts';
 import { showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } from '../rules.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
+import type { Inclusions } from '../../notifications/notification.ts';
 import { isListedFor } from '../../../visibility/policy.ts';
 import { isInScope, type TimelineScope } from '../scope.ts';
 
@@ -17,7 +18,7 @@ export type Timeline =
   | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
   /** The public posts with a hashtag or, without one, those in `scope`. */
   | { readonly kind: 'public'; readonly tag: string | null; readonly scope: TimelineScope; readonly viewerId: UserId | null }
-  | { readonly kind: 'notifications'; readonly viewerId: UserId; readonly includesRecords?: boolean };
+  | { readonly kind: 'notifications'; readonly viewerId: UserId; readonly inclusions?: Inclusions };
 
 export type FeedStream = LiveStream<FeedItem>;
 

@@ -1,4 +1,4 @@
-import type { NotificationKind } from '../../notifications/notification.ts';
+import { isCommonKind, type NotificationKind } from '../../notifications/notification.ts';
 import assert from 'node:assert/strict';
 
 /** The Mastodon type for each kind of notification. */
@@ -16,8 +16,8 @@ export const mastodonTypeByKind = {
   POST: 'status',
 } as const;
 
-/** Mastodon has no type for a record, so its API never asks for those notifications. */
+/** Mastodon has no types for records and channels, so its API never asks for those notifications. */
 export function mastodonTypeOf(kind: NotificationKind) {
-  assert(kind !== 'RECORD', 'the notification of a record has reached the Mastodon API');
+  assert(isCommonKind(kind), `a notification of the kind ${kind} has reached the Mastodon API`);
   return mastodonTypeByKind[kind];
 }

@@ -7,6 +7,7 @@ import { findNotificationWarning } from '../../../graph/filters/queries.ts';
 import { findRelations } from '../../../graph/relationships/queries.ts';
 import { buildDirectMessagePush } from '../../../messaging/direct-messages/push.ts';
 import { findMessage } from '../../../messaging/direct-messages/queries/messages.ts';
+import { isCommonKind } from '../../notifications/notification.ts';
 import { findNotifications } from '../../notifications/queries.ts';
 import { notificationBody, truncateMessage } from '../message.ts';
 import type { AppAlerts, Subscription } from '../subscriptions.ts';
@@ -64,7 +65,7 @@ export async function buildAppPayload(
 
 async function notificationAlert({ database }: Ports, key: NotificationKey, t: Translate) {
   const [notification] = (await findNotifications(database, key.position.logId, [key])).notifications;
-  if (!notification || notification.kind === 'RECORD') return undefined;
+  if (!notification || !isCommonKind(notification.kind)) return undefined;
   const { kind, actor, postId } = notification;
   const [post] = postId === null ? [] : await findPosts(database, key.position.logId, [{ id: postId, viewer: key.recipient }]);
   if (post === null) return undefined;

@@ -1,0 +1,66 @@
+import type { UserId } from '../../../../events/ids.ts';
+import type { Order } from '../../../../projections/pages.ts';
+import { isValidInvitation } from '../../../content/channels/invitations/rules.ts';
+import { wasSmallCommunity } from '../../../instance/small-community/table.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import { doesFollow, isInactive, isLimited, type UserSql } from '../../../visibility/accounts-sql.ts';
+
+/** What a notification about a channel adds to the usual fields. */
+export interface ChannelNotice {
+  readonly id: UserId;
+  readonly name: string;
+  /** Like a message request, an invitation from a stranger is listed but alerts no device. */
+  readonly isQuiet: boolean;
+  readonly removal: { readonly postId: PostId; readonly reason: string | null } | null;
+}
+
+const selectInvitation = (channel: string, user: string): string =>
+  `select from ${live}.channel_invitations open where (open.channel_id, open.user_id) = (${channel}, ${user}) and ${isValidInvitation('open')}`;
+
+/** A source for sources-sql.ts. */
+export const selectChannelNotifications = (recipient: UserSql): string => `
+  select place, kind, actor, null::uuid, notified_at, not ${isInactive('notice.channel_id')} and (kind <> 'CHANNEL_INVITATION' or exists (
+    ${selectInvitation('notice.channel_id', 'notice.recipient')} and coalesce(open.invited_by, open.user_id) = notice.actor offset 0)), false
+  from ${live}.channel_notifications notice where recipient = ${recipient}`;
+
+/**
+ * An SQL condition on the row `request`: it is the user's first, or the first since they were last a member. Asking again and again therefore
+ * pesters nobody. Each repeated follow comes with an unfollow, and that of a former member is not a repetition.
+ */
+const isFirstRequest = `(select not exists (select from ${live}.unfollows
+    where (unfollows.follower, unfollows.followee) = (request.follower, request.followee) and unfollows.place > coalesce(joined.place, 0)
+    offset (joined.place is not null)::int)
+  from (select (select place from ${live}.acceptances yes where (yes.followee, yes.follower) = (request.followee, request.follower)) offset 0) joined)`;
+
+/**
+ * The pending requests to the recipient's channels. They are merged on read, so a request costs no row for each manager. Accepting an
+ * invitation passes through a request too, which is left out.
+ */
+export const requestsFor = (
+  recipient: UserSql,
+  hides: (other: UserSql) => string,
+  condition: string,
+  order: Order,
+  limit: string,
+): string => `
+  select nearest.* from (select channel_id from ${live}.channel_managers own
+    where user_id = ${recipient} and ${isInactive('own.channel_id')} is not true offset 0) managed
+  cross join lateral (
+    select place, 'CHANNEL_REQUEST'::text, follower, null::uuid, followed_at from ${live}.follow_requests request
+    where followee = managed.channel_id and ${condition} and (follower <> ${recipient} and not ${hides('request.follower')}
+      and (not ${isLimited('request.follower')} or ${doesFollow(recipient, 'request.follower')}) and ${isFirstRequest}
+      and not exists (${selectInvitation('request.followee', 'request.follower')} offset 0)) is true
+    order by place ${order} limit ${limit}) nearest`;
+
+/** The `ChannelNotice` of the notification `page`, or null. */
+export function channelNoticeSql(recipient: UserSql): string {
+  const isQuiet = `page.kind = 'CHANNEL_INVITATION' and page.actor <> ${recipient} and not ${doesFollow(recipient, 'page.actor')}
+    and not ${wasSmallCommunity(live, 'page.place', 'page.place')}`;
+  return `case when starts_with(page.kind, 'CHANNEL_') then (
+    select json_build_object('id', channel_id, 'name', (select name from ${live}.channels where id = channel_id), 'isQuiet', ${isQuiet},
+      'removal', case page.kind when 'CHANNEL_POST_REMOVED' then json_build_object('postId', about, 'reason', reason) end)
+    from (select channel_id, about, reason from ${live}.channel_notifications notice where (notice.recipient, notice.place) = (${recipient}, page.place)
+      union all select followee, null, null from ${live}.follow_requests where (follower, follow_requests.place) = (page.actor, page.place)
+      limit 1) found) end`;
+}

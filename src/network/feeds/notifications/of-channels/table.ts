@@ -1,0 +1,65 @@
+import type { UserId } from '../../../../events/ids.ts';
+import type { EventContext } from '../../../../projections/tables/table.ts';
+import { wasDeleted } from '../../../identity/accounts/inactive-accounts.ts';
+import { readModelTable } from '../../../model/declarations/table.ts';
+import { isChannelId } from '../../../model/values/channel.ts';
+import type { ChannelKind } from '../notification.ts';
+
+const keyOf = (recipient: UserId, channel: UserId, kind: ChannelKind, about: string) => ({ recipient, channel_id: channel, kind, about });
+
+/** Where the managers decide, they act for the channel and stay unnamed. The recipient then stands in as the actor. */
+const rowOf = (recipient: UserId, kind: ChannelKind, actor: UserId, { user, time }: EventContext) => ({
+  ...keyOf(recipient, user, kind, actor),
+  actor,
+  reason: null,
+  notified_at: time,
+});
+
+const invitationAnswer = (accepted: boolean) => (accepted ? 'CHANNEL_INVITATION_ACCEPTED' : 'CHANNEL_INVITATION_DECLINED');
+const requestAnswer = (accepted: boolean) => (accepted ? 'CHANNEL_REQUEST_APPROVED' : 'CHANNEL_REQUEST_DECLINED');
+
+/**
+ * The notifications about channels, except requests to join. A new answer replaces the earlier ones. The row of an invitation stays until the
+ * user joins, so that withdrawing and repeating it notifies nobody again.
+ */
+export const channelNotifications = readModelTable({
+  name: 'channel_notifications',
+  columns: {
+    recipient: 'uuid not null',
+    channel_id: 'uuid not null',
+    kind: 'text collate "C" not null',
+    // The id of the removed post, and otherwise the actor.
+    about: 'uuid not null',
+    actor: 'uuid not null',
+    reason: 'text',
+    place: 'bigint not null',
+    // Milliseconds since the epoch.
+    notified_at: 'bigint not null',
+  },
+  key: ['recipient', 'channel_id', 'kind', 'about'],
+  indexes: {
+    channel_notifications_by_place: '(recipient, place)',
+    channel_notifications_by_channel: '(channel_id)',
+    channel_notifications_by_actor: '(actor)',
+  },
+  addedBy: {
+    ChannelInvitationSent: ({ userId, by }, context) =>
+      by ? rowOf(userId, 'CHANNEL_INVITATION', by === context.user ? userId : by, context) : [],
+    ChannelInvitationAnswered: ({ userId, accepted, senderId }, context) =>
+      senderId ? rowOf(senderId, invitationAnswer(accepted), userId, context) : [],
+    ChannelRequestAnswered: ({ userId, accepted }, context) => rowOf(userId, requestAnswer(accepted), userId, context),
+    ChannelPostRemoved: ({ postId, channelId, reason }, { user, time }) =>
+      channelId
+        ? { ...keyOf(user, channelId, 'CHANNEL_POST_REMOVED', postId), actor: user, reason: reason ?? null, notified_at: time }
+        : [],
+  },
+  unless: [wasDeleted('new.recipient'), wasDeleted('new.channel_id'), wasDeleted('new.actor')],
+  removedBy: {
+    FollowerAccepted: ({ followerId }, { user }) =>
+      isChannelId(user) ? { recipient: followerId, channel_id: user, kind: 'CHANNEL_INVITATION' } : [],
+    ChannelInvitationAnswered: ({ userId, senderId }, { user }) =>
+      senderId ? [true, false].map((accepted) => keyOf(senderId, user, invitationAnswer(accepted), userId)) : [],
+    ChannelRequestAnswered: ({ userId }, { user }) => [true, false].map((accepted) => keyOf(userId, user, requestAnswer(accepted), userId)),
+  },
+  onAccountDeletion: { deleteBy: ['recipient', 'channel_id', 'actor'] },
+});

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { homeOf, textsOf, useClubSite } from './club-site.ts';
+
+const { site, decide, openClub } = useClubSite();
+
+test('a new manager can neither remove the other managers nor delete the channel', async () => {
+  const { manager, ann, ben, setRole, act, read } = await openClub('INVITATION');
+  await setRole(ann, 'MANAGER');
+  await setRole(ben, 'MANAGER', ann);
+  for (const target of [manager, ben])
+    for (const role of ['MEMBER', 'NONE', 'BANNED']) expect(await setRole(target, role, ann)).toBe('not-the-channel-owner');
+  expect(await act(ann, 'deleteChannel')).toBe('not-the-channel-owner');
+  expect(await read(ann, 'viewerIsOwner owner { handle }')).toEqual({ viewerIsOwner: false, owner: { handle: manager.handle } });
+  expect([await setRole(ben, 'MEMBER', ben), await setRole(ann, 'BANNED'), await act(manager, 'deleteChannel')]).toEqual([
+    'ok',
+    'ok',
+    'ok',
+  ]);
+});
+
+test('the next manager becomes the owner when the owner steps down, but not while the owner is suspended', async () => {
+  const { manager, ann, ben, setRole, act, read } = await openClub('APPROVAL');
+  for (const user of [ann, ben]) await setRole(user, 'MANAGER');
+  await setRole(manager, 'MEMBER');
+  await setRole(manager, 'MANAGER', ann);
+  expect(await read(manager, 'owner { handle }')).toEqual({ owner: { handle: ann.handle } });
+  await decide(site.root, ann, 'SUSPEND');
+  expect([await setRole(ann, 'BANNED', ben), await act(ben, 'deleteChannel')]).toEqual(Array(2).fill('not-the-channel-owner'));
+});
+
+test('a manager sees and removes the posts of a member who blocks them, but cannot answer them', async () => {
+  const { manager, ann, ben, page, post } = await openClub('APPROVAL');
+  await ann.act('block', `handle: "${manager.handle}"`);
+  const { id: thread } = await post(ben, 'Agenda');
+  const { id } = await post(ann, 'An accusation');
+  await ann.post('Another one', { inReplyTo: thread });
+  expect(await page(manager)).toEqual(['Another one', 'An accusation', 'Agenda']);
+  const seen = await manager.ask(
+    `{ own: post(id: "${id}") { text author { handle } } thread: post(id: "${thread}") { replies { edges { node { text } } } } }`,
+  );
+  expect([seen.own, textsOf(seen.thread.replies)]).toEqual([{ text: 'An accusation', author: { handle: ann.handle } }, ['Another one']]);
+  expect(await homeOf(manager)).toEqual(['Agenda']);
+  expect([await manager.act('like', `id: "${id}"`), await manager.act('createPost', `text: "No" inReplyTo: "${id}"`)]).toEqual([
+    'blocked',
+    'blocked',
+  ]);
+  expect(await manager.act('removeChannelPost', `id: "${id}"`)).toBe('ok');
+  expect(await page(ben)).toEqual(['Another one', 'Agenda']);
+});
+
+test('staff cannot be banned from an open channel, and lift a ban from before they were staff', async () => {
+  const { ann, ben, setRole, act, page, post } = await openClub('OPEN');
+  await post(ben, 'News');
+  expect([await setRole(site.root, 'BANNED'), await setRole(ann, 'BANNED'), await act(ann, 'joinChannel')]).toEqual([
+    'cannot-ban-staff',
+    'ok',
+    'banned-from-channel',
+  ]);
+  await site.root.act('setModerator', `handle: "${ann.handle}" moderator: true`);
+  expect([await act(ann, 'joinChannel'), await page(ann)]).toEqual(['ok', ['News']]);
+});

@@ -1,0 +1,169 @@
+import { afterAll, expect, test } from 'vitest';
+import type { Member } from '../../../support/moderated-site.ts';
+import { readNotificationPage } from '../../../support/product.ts';
+import { startPushService } from '../../../support/push-service.ts';
+import { serverKey } from '../../../support/server-api.ts';
+import { userClient } from '../../../support/user-client.ts';
+import { eventually } from '../../../support/wait-for.ts';
+import { channelNotificationsOf, notificationsOf, useClubSite } from '../../content/channels/club-site.ts';
+
+const pushService = await startPushService();
+afterAll(() => pushService.close());
+const { site, join, openClub } = useClubSite({ serverKeys: serverKey, pushServices: pushService.url, rates: 'unanswered=3' });
+
+async function subscribeDevice(user: Member, channels: boolean) {
+  const device = pushService.newDevice((await user.ask('{ webPushKey }')).webPushKey);
+  const input = { ...device.subscription, mentions: true, answers: true, ...(channels && { channels }) };
+  await user.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { __typename } }', { input });
+  /** Ends with a mention, which arrives after everything else. */
+  return async (from: Member): Promise<string[]> => {
+    await from.post(`The end @${user.handle}`);
+    await eventually(() => JSON.stringify(device.received).includes('The end'), 'the last push arrives');
+    return device.received.slice(0, -1).map(({ title }) => String(title));
+  };
+}
+
+async function watchFeed() {
+  const [url] = site.system.urls;
+  const { next } = await readNotificationPage(url, 'after=now');
+  return async (query = '&includeChannels=true') => (await readNotificationPage(url, `after=${next}${query}`)).notifications;
+}
+
+test('an invitation and its answer notify through every path, but only the clients that ask', { tags: 'journey' }, async () => {
+  const { id, manager, ann, outsider, setRole, act } = await openClub('INVITATION');
+  await outsider.act('follow', `handle: "${manager.handle}"`);
+  const [readFeed, readPushes] = [await watchFeed(), await subscribeDevice(outsider, true)];
+  const { position } = (await outsider.ask('{ notifications { pageInfo { position } } }')).notifications.pageInfo;
+  const listen = (more: string) =>
+    outsider.listen<object>(`notifications(since: "${position}" ${more}) { node { kind channel { name } } }`);
+  const [older, newer] = [listen(''), listen('includeChannels: true')];
+  await Promise.all([older.connected, newer.connected]);
+
+  await setRole(outsider, 'INVITED');
+  expect(await outsider.ask('{ unreadNotifications all: unreadNotifications(includeChannels: true) }')).toEqual({
+    unreadNotifications: 0,
+    all: 1,
+  });
+  expect([await notificationsOf(outsider), await readFeed('')]).toEqual([[], []]);
+  expect(await outsider.app.get('notifications')).toEqual([]);
+  expect(await readFeed()).toMatchObject([{ kind: 'CHANNEL_INVITATION', actor: { name: manager.handle }, channel: { id } }]);
+  expect(await readPushes(ann)).toEqual([`${manager.handle} invited you to The <Committee>`]);
+  await eventually(() => older.entries.length > 0 && newer.entries.length > 1, 'the mention arrives');
+  const mention = { node: { kind: 'MENTION', channel: null } };
+  expect([older.entries, newer.entries]).toEqual([
+    [mention],
+    [{ node: { kind: 'CHANNEL_INVITATION', channel: { name: 'The <Committee>' } } }, mention],
+  ]);
+
+  await act(outsider, 'joinChannel');
+  expect(await channelNotificationsOf(outsider)).toEqual([`MENTION ${ann.handle}`]);
+  expect((await channelNotificationsOf(manager))[0]).toBe(`CHANNEL_INVITATION_ACCEPTED ${outsider.handle}`);
+});
+
+test('an invitation from a stranger is listed, but alerts no device', async () => {
+  const { manager, ann, outsider, setRole, act } = await openClub('INVITATION');
+  const [readFeed, readPushes] = [await watchFeed(), await subscribeDevice(outsider, true)];
+  await setRole(outsider, 'INVITED');
+  expect([await channelNotificationsOf(outsider), await readFeed()]).toEqual([[`CHANNEL_INVITATION ${manager.handle}`], []]);
+  expect(await readPushes(ann)).toEqual([]);
+  await act(outsider, 'leaveChannel');
+  expect((await channelNotificationsOf(manager))[0]).toBe(`CHANNEL_INVITATION_DECLINED ${outsider.handle}`);
+});
+
+test('withdrawing and repeating an invitation notifies once, and counts toward the limit for unanswered messages', async () => {
+  const { outsider, setRole } = await openClub('INVITATION');
+  const listed = async () => (await outsider.ask('{ notifications(includeChannels: true) { edges { cursor } } }')).notifications.edges;
+  await setRole(outsider, 'INVITED');
+  const first = await listed();
+  const outcomes = [];
+  for (let round = 0; round < 3; round += 1) {
+    await setRole(outsider, 'NONE');
+    expect(await listed()).toEqual([]);
+    outcomes.push([await setRole(outsider, 'INVITED'), await listed()]);
+  }
+  expect(outcomes).toEqual([
+    ['ok', first],
+    ['ok', first],
+    ['RATE_LIMITED', []],
+  ]);
+});
+
+test('a request notifies every manager once, and its answer names none of them', async () => {
+  const { manager, ann, ben, outsider, setRole, act } = await openClub('APPROVAL');
+  await setRole(ann, 'MANAGER');
+  const [asking, unasked] = [await subscribeDevice(ann, true), await subscribeDevice(manager, false)];
+  const newest = async (user: Member) => (await channelNotificationsOf(user))[0];
+  const [readFeed, request] = [await watchFeed(), `CHANNEL_REQUEST ${outsider.handle}`];
+  const live = ann.listen<object>('notifications(includeChannels: true) { node { kind } }');
+  await live.connected;
+  await act(outsider, 'joinChannel');
+  expect([await newest(manager), await newest(ann), await newest(ben)]).toEqual([request, request, undefined]);
+  expect((await readFeed()).map(({ kind }) => kind)).toEqual(['CHANNEL_REQUEST', 'CHANNEL_REQUEST']);
+  expect([await asking(ben), await unasked(ben)]).toEqual([[`${outsider.handle} asked to join The <Committee>`], []]);
+  await expect.poll(() => live.entries[0]).toEqual({ node: { kind: 'CHANNEL_REQUEST' } });
+
+  await outsider.act('block', `handle: "${manager.handle}"`);
+  await setRole(outsider, 'NONE');
+  expect(await channelNotificationsOf(outsider)).toEqual([`CHANNEL_REQUEST_DECLINED ${outsider.handle}`]);
+  await act(outsider, 'joinChannel');
+  expect(await channelNotificationsOf(ann)).not.toContain(request);
+  await setRole(outsider, 'MEMBER');
+  expect(await channelNotificationsOf(outsider)).toEqual([`CHANNEL_REQUEST_APPROVED ${outsider.handle}`]);
+
+  await act(outsider, 'leaveChannel');
+  await act(outsider, 'joinChannel');
+  expect(await newest(ann)).toBe(request);
+});
+
+test('the author of a removed post is told why, even if they block the manager and are then banned', async () => {
+  const { manager, ann, ben, setRole, post } = await openClub('INVITATION');
+  await ann.act('block', `handle: "${manager.handle}"`);
+  const remove = async ({ id }: { id: string }, reason: string | null) => {
+    await manager.ask('mutation ($id: ID!, $reason: String) { removeChannelPost(input: { id: $id }, reason: $reason) { deletedId } }', {
+      id,
+      reason,
+    });
+    await site.system.caughtUp();
+  };
+  const [first, second, own] = [await post(ann, 'Buy now'), await post(ann, 'Buy again'), await post(manager, 'A typo')];
+  await expect(remove(first, 'x'.repeat(100_000))).rejects.toThrow(/reason/);
+  for (const [id, reason] of [
+    [first, ' No <ads> '],
+    [first, 'Again'],
+    [second, null],
+    [own, 'Mine'],
+  ] as const)
+    await remove(id, reason);
+  await setRole(ann, 'BANNED');
+  const { notifications } = await ann.ask(
+    '{ notifications(includeChannels: true) { edges { node { kind channel { name } removal { reason postedAt } } } } }',
+  );
+  expect(notifications.edges).toEqual(
+    [null, 'No <ads>'].map((reason) => ({
+      node: {
+        kind: 'CHANNEL_POST_REMOVED',
+        channel: { name: 'The <Committee>' },
+        removal: { reason, postedAt: expect.stringMatching(/Z$/) },
+      },
+    })),
+  );
+  expect([await channelNotificationsOf(ben), (await channelNotificationsOf(manager)).join()]).toEqual([
+    [],
+    expect.not.stringContaining('REMOVED'),
+  ]);
+});
+
+test('a server key invites without a sender, even after a refusal, and adds members silently', async () => {
+  const { id, ann, outsider, setRole, act, roleOf } = await openClub('INVITATION');
+  const [added, server] = [await join(), userClient(site.system.urls[0], 'server', serverKey)];
+  await setRole(outsider, 'INVITED');
+  await act(outsider, 'leaveChannel');
+  // The server also replaces an invitation that has lapsed.
+  await setRole(ann, 'MANAGER');
+  await setRole(added, 'INVITED', ann);
+  await setRole(ann, 'MEMBER');
+  await server.act('setChannelRole', `id: "${id}" user: "${outsider.handle}" role: INVITED`);
+  await server.act('setChannelRole', `id: "${id}" user: "${added.handle}" role: MEMBER`);
+  expect(await channelNotificationsOf(outsider)).toEqual([`CHANNEL_INVITATION ${outsider.handle}`]);
+  expect([await roleOf(added), await channelNotificationsOf(added)]).toEqual(['MEMBER', []]);
+});

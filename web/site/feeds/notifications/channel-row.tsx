@@ -1,0 +1,74 @@
+import { rich, t } from '../../../base/texts.ts';
+import { siteUrl } from '../../../base/urls.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { fullTime, Time } from '../../../ui/time.tsx';
+import { NameWithHost } from '../../components/names.tsx';
+import { UserAvatar } from '../../components/user-avatar.tsx';
+import { isMutedOrBlocked } from '../../model/users.ts';
+import { isViewer } from '../../model/viewer.ts';
+import { cardLinkProps } from '../../navigation/router.ts';
+import type { Notification } from './live.ts';
+
+const textByKind = {
+  CHANNEL_INVITATION: 'channelNotices.invitation',
+  CHANNEL_INVITATION_ACCEPTED: 'channelNotices.invitationAccepted',
+  CHANNEL_INVITATION_DECLINED: 'channelNotices.invitationDeclined',
+  CHANNEL_REQUEST: 'channelNotices.request',
+  CHANNEL_REQUEST_APPROVED: 'channelNotices.requestApproved',
+  CHANNEL_REQUEST_DECLINED: 'channelNotices.requestDeclined',
+  CHANNEL_POST_REMOVED: 'channelNotices.postRemoved',
+} as const;
+
+/** An invitation, a request to join, the answer to either, or the removal of the viewer's post. */
+export function ChannelNotificationRow({
+  notification: { kind, actor, channel, removal, createdAt },
+}: {
+  readonly notification: Notification;
+}) {
+  if (!channel || isMutedOrBlocked(actor.handle)) return null;
+  // The viewer stands in for the managers, who stay unnamed.
+  const isNamed = !isViewer(actor.handle);
+  const text =
+    kind === 'CHANNEL_INVITATION' && !isNamed ? 'channelNotices.invitationFromSite' : textByKind[kind as keyof typeof textByKind];
+  const path = `/channels/${channel.id}${kind === 'CHANNEL_REQUEST' ? '?people=requested' : ''}`;
+  const values = {
+    name: (
+      <b>
+        <NameWithHost of={actor} />
+      </b>
+    ),
+    channel: (
+      <b>
+        <bdi>{channel.name}</bdi>
+      </b>
+    ),
+  };
+  return (
+    <article class="notification" {...cardLinkProps(path)}>
+      <Icon name="channel" />
+      <div>
+        <p class="notification-avatars">
+          {isNamed ? (
+            <a href={siteUrl(`/@${actor.handle}`)} aria-label={actor.name}>
+              <UserAvatar handle={actor.handle} size="s" />
+            </a>
+          ) : (
+            <a href={siteUrl(path)}>{rich(text, values)}</a>
+          )}
+          <Time at={createdAt} />
+        </p>
+        {isNamed && (
+          <p>
+            <a href={siteUrl(path)}>{rich(text, values)}</a>
+          </p>
+        )}
+        {removal?.reason && (
+          <blockquote class="notification-reason" dir="auto">
+            {removal.reason}
+          </blockquote>
+        )}
+        {removal && <p class="notification-post">{t('channelNotices.postedAt', { time: fullTime(removal.postedAt) })}</p>}
+      </div>
+    </article>
+  );
+}
