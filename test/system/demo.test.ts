@@ -9,7 +9,7 @@ import { eventually } from '../support/wait-for.ts';
 
 const home = `{ homeTimeline(first: 20) { edges { node { text media { url description playback { type } } linkPreview { title } } } } }`;
 
-test('the first page of the demo has pictures, a video and a link card, beside trends and a channel', async () => {
+test('the first page of the demo has pictures, a video and a link card, beside trends and channels', async () => {
   const node = await startStarling({ dataDirectory: await createFreshData(join(await tempDir('demo'), 'data')), args: ['--demo'] });
   onTestFinished(async () => void (await node.stop()));
   await eventually(() => node.output().includes('Created the demo'), 'the demo is seeded');
@@ -36,5 +36,5 @@ test('the first page of the demo has pictures, a video and a link card, beside t
     token,
   );
   expect(trendingHashtags.length).toBeGreaterThanOrEqual(4);
-  expect(channels.edges).toEqual([{ node: { name: 'Harbour Choir' } }]);
+  expect(channels.edges).toEqual(['Lighthouse Day Committee', 'Harbour Choir', 'Harbour Notices'].map((name) => ({ node: { name } })));
 });

@@ -1,11 +1,23 @@
 import type { ListId } from '../../network/feeds/lists/events.ts';
 import type { MessageId } from '../../network/messaging/direct-messages/events.ts';
+import { channelScenes } from './channel-scenes.ts';
 import { handles, type Person } from './people.ts';
 import type { Town } from './town.ts';
 
 // Each scene demonstrates one feature, and all are visible to `june_moves`. The texts were written by a language model.
 
-export const scenes = [hashtags, choir, listsAndTags, messages, mutedWord, privateAccount, replyControls, hiddenReply, editAndQuote, poll];
+export const scenes = [
+  hashtags,
+  ...channelScenes,
+  listsAndTags,
+  messages,
+  mutedWord,
+  privateAccount,
+  replyControls,
+  hiddenReply,
+  editAndQuote,
+  poll,
+];
 
 async function hashtags({ say }: Town): Promise<void> {
   const posts: readonly (readonly [Person, string])[] = [
@@ -19,19 +31,6 @@ async function hashtags({ say }: Town): Promise<void> {
     ['bookshop_at_7', 'Whichever one the cat is not lying on. #NowReading'],
   ];
   for (const [author, text] of posts) await say(author, text);
-}
-
-async function choir({ send, sendTo, say, idOf, channelIdOf }: Town): Promise<void> {
-  const channel = { id: channelIdOf('choir'), open: true } as const;
-  const profile = { name: 'Harbour Choir', bio: 'Thursdays at seven in the boat shed. No audition, some draught.' };
-  const managerId = idOf('amara_sings');
-  await sendTo(channel.id, { type: 'CreateChannel', profile, access: 'OPEN', posting: 'MEMBERS', managerId });
-  const members: Person[] = ['amara_sings', 'june_moves', 'mabel_1948', 'coach_ben', 'tessa_reads', 'tom_tides'];
-  await Promise.all(members.map((member) => send(member, { type: 'FollowUser', followeeId: channel.id })));
-  await sendTo(channel.id, { type: 'UseChannelInvitation', userId: managerId });
-  const parent = await say('amara_sings', 'This Thursday: sea shanties. We are short of tenors and of chairs.', { channel });
-  await say('june_moves', 'I can be a chair donor.', { channel, parent });
-  await say('coach_ben', 'Is shouting from the touchline a kind of tenor?', { channel });
 }
 
 async function listsAndTags({ send, say, follow, idOf, newId }: Town): Promise<void> {

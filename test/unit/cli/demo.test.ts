@@ -52,8 +52,11 @@ test('the demo covers the main features in six languages, and is seeded only onc
   const { seedDemo, count } = await startSystem();
   await seedDemo(Infinity);
   expect((await seedDemo(Infinity)).welcome.join()).toContain('Resumed the demo');
-  for (const type of ['AnswerHidden', 'WordMuted', 'AccountLocked', 'TagFollowed', 'PostEdited', 'ChannelCreated'])
+  for (const type of ['AnswerHidden', 'WordMuted', 'TagFollowed', 'PostEdited'])
     expect(await count((event) => event.type === type), type).toBe(1);
+  expect(await count((event) => event.type === 'ChannelCreated')).toBe(4);
+  // One account and two channels are private.
+  expect(await count((event) => event.type === 'AccountLocked')).toBe(3);
   for (const type of ['PostLiked', 'PostReposted', 'ListMemberAdded', 'PollVoted', 'MessageSent'])
     expect(await count((event) => event.type === type), type).toBeGreaterThan(4);
   for (const detail of ['to', 'answers', 'visibility', 'quote', 'poll', 'channel'])
