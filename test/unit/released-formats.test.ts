@@ -5,13 +5,28 @@ import { decider } from '../../src/network/commands.ts';
 import type { RecordId } from '../../src/network/content/records/keys.ts';
 import { findReusedNumbers } from '../released/formats/compare.ts';
 import { describeFormats, type Formats } from '../released/formats/describe.ts';
+import type { UserId } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { readReleased, releasedSets } from '../released/sets.ts';
 
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
+const userId = 'anyone' as UserId;
+const leave = { type: 'LeaveChannel', userId, absent: [], byOperator: true } as const;
+const removal = { type: 'RemoveChannelPost', postId: '' as PostId, byOperator: true } as const;
+const invite = { type: 'SetChannelRole', userId, role: 'INVITED', absent: [] } as const;
+
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
 const newFields: Readonly<Record<string, Command>> = {
   'CreateRecord.isSilent': { type: 'CreateRecord', recordId: '' as RecordId, collection: 'kudos', key: 'a', isSilent: true },
+  'LeaveChannel.declines': { ...leave, declines: true },
+  'LeaveChannel.senderId': { ...leave, senderId: userId },
+  'RemoveChannelPost.channelId': { ...removal, channelId: userId },
+  'RemoveChannelPost.reason': { ...removal, reason: 'Spam' },
+  'SetChannelRole.lapsedCount': { ...invite, lapsedCount: 1 },
+  'SetChannelRole.notifies': { ...invite, notifies: true },
+  'SetChannelRole.renews': { ...invite, renews: true },
+  'UseChannelInvitation.senderId': { type: 'UseChannelInvitation', userId, senderId: userId },
 };
 
 test('no event, command or table was added or changed under a released number', { timeout: 120_000 }, async () => {

@@ -1,8 +1,8 @@
-import { acceptsMessagesFrom } from '../../../messaging/direct-messages/queries/rules.ts';
-import { live } from '../../../model/sql/live-schema.ts';
-import { isBlocked, isInactive } from '../../../visibility/accounts-sql.ts';
+import { live } from '../model/sql/live-schema.ts';
+import { haveBlock, isInactive } from './accounts-sql.ts';
+import { acceptsMessagesFrom } from './senders-sql.ts';
 
-// An invitation is a message from its sender, and rests on the sender's rights. Both are checked when it is read, so that it lapses and returns
+// An invitation to a channel is a message from its sender, and rests on the sender's rights. Both are checked when it is read, so that it lapses and returns
 // with them without a write. These are SQL conditions on a row of `channel_invitations` with the given alias.
 
 /** The invitation can be accepted: its sender, if it has one, is still a manager whose account is active. */
@@ -14,5 +14,5 @@ export const isValidInvitation = (invitation: string): string => `(${invitation}
 export function isShownInvitation(invitation: string): string {
   const [user, sender] = [`${invitation}.user_id`, `${invitation}.invited_by`] as const;
   return `(${invitation}.invited_by is null
-    or ${isValidInvitation(invitation)} and ${acceptsMessagesFrom(user, sender)} and not ${isBlocked(user, sender)})`;
+    or ${isValidInvitation(invitation)} and ${acceptsMessagesFrom(user, sender)} and not ${haveBlock(user, sender)})`;
 }

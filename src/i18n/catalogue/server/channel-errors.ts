@@ -76,8 +76,8 @@ export const channelErrorTexts = {
   'error.cannotBanStaff': {
     en: 'The site’s admins and moderators cannot be banned from an open channel.',
     de: 'Admins und die Moderation der Website können nicht aus einem offenen Kanal ausgeschlossen werden.',
-    es: 'No se puede vetar en un canal abierto a la administración ni a la moderación del sitio.',
-    fr: 'L’administration et la modération du site ne peuvent pas être bannies d’un canal ouvert.',
+    es: 'No se puede vetar en un canal abierto a los administradores ni a los moderadores del sitio.',
+    fr: 'Les administrateurs et les modérateurs du site ne peuvent pas être bannis d’un canal ouvert.',
     ja: 'サイトの管理者とモデレーターを公開チャンネルで参加禁止にすることはできません。',
     ar: 'لا يمكن منع مسؤولي الموقع ومشرفيه من قناة مفتوحة.',
   },

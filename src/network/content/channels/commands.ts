@@ -112,7 +112,7 @@ export const channelCommands = {
 const removeChannelPost = defineCommand('RemoveChannelPost', {
   rateLimit: 'unlimited',
   format: 8,
-  requiredFormat: ({ channelId }) => channelId && 9,
+  requiredFormat: ({ channelId, reason }) => (channelId || reason ? 9 : undefined),
   fields: {
     postId: field.id(parsePostId),
     managerId: field.userId.optional(),

@@ -1,5 +1,6 @@
 import { field } from '../../../events/fields.ts';
 import { channelAccesses, channelPostings, parseChannelId } from '../../model/values/channel.ts';
+import { userStreamOf } from '../../../events/ids.ts';
 import { defineEvent } from '../../../events/event-types.ts';
 import { withAddedField } from '../../../events/added-field.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
@@ -91,7 +92,15 @@ export const channelEvents = {
       },
       affects: ['subscriptions'],
       ifUndone: 'harmless',
-      redaction: { rules: [{ fields: ['reason'] }] },
+      redaction: {
+        rules: [
+          {
+            fields: ['reason'],
+            until: ({ channelId }) => (channelId ? [{ stream: userStreamOf(channelId) }] : []),
+            repair: { noneBecause: 'a removal needs no reason' },
+          },
+        ],
+      },
     }),
     2,
   ),

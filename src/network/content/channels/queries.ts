@@ -8,7 +8,7 @@ import { type Rows, type PageRange, type Page, readPage, type List } from '../..
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { entryRows } from '../../model/rows/entry-row.ts';
 import type { PostId } from '../../model/values/post-id.ts';
-import { isShownInvitation } from './invitations/rules.ts';
+import { isShownInvitation } from '../../visibility/invitations-sql.ts';
 
 const channelColumns = `channels.id, name, description, picture::json, access, posting,
   array(select user_id::text from ${live}.channel_managers where channel_id = channels.id) as "managerIds",

@@ -50,7 +50,7 @@ const setChannelRole = defineCommand('SetChannelRole', {
     ],
   },
   format: 8,
-  requiredFormat: ({ notifies }) => notifies && 9,
+  requiredFormat: ({ notifies, lapsedCount, renews }) => (notifies || lapsedCount || renews ? 9 : undefined),
   fields: {
     by: byField,
     userId: field.userId,
@@ -62,7 +62,7 @@ const setChannelRole = defineCommand('SetChannelRole', {
     ifUnmanaged: field.flag,
     /** The command invites the user or answers their request, and every node can read the events that tell them so. */
     notifies: field.flag,
-    /** How many of the channel's invitations have lapsed with their sender's rights, if that matters. See invitations/rules.ts. */
+    /** How many of the channel's invitations have lapsed with their sender's rights, if that matters. See visibility/invitations-sql.ts. */
     lapsedCount: field.integer.optional(),
     renews: renewsField,
   },
@@ -133,7 +133,7 @@ const useChannelInvitation = defineCommand('UseChannelInvitation', {
 const leaveChannel = defineCommand('LeaveChannel', {
   rateLimit: 'own-counter',
   format: 8,
-  requiredFormat: ({ declines }) => declines && 9,
+  requiredFormat: ({ declines, senderId }) => (declines || senderId ? 9 : undefined),
   fields: {
     userId: field.userId,
     absent: absentField,

@@ -7,7 +7,7 @@ import { type Queryable, plainArray } from '../../../projections/postgres/databa
 import type { UserId } from '../../../events/ids.ts';
 import { followOptionColumns } from '../../graph/follow-options/queries.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
-import { isShownInvitation, isValidInvitation } from './invitations/rules.ts';
+import { isShownInvitation, isValidInvitation } from '../../visibility/invitations-sql.ts';
 
 export type ChannelRole = 'NONE' | 'INVITED' | 'REQUESTED' | 'MEMBER' | 'MANAGER' | 'BANNED';
 

@@ -7,7 +7,7 @@ import { isInactive, isBlocked } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isChannel } from '../../model/values/channel.ts';
-import { isValidInvitation } from '../../content/channels/invitations/rules.ts';
+import { isValidInvitation } from '../../visibility/invitations-sql.ts';
 import { isShutOutOfChannel } from '../../visibility/sql.ts';
 
 /** The lists of users that belong to a user, a post or a channel. */

@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isDeleted, isInactive } from '../../visibility/accounts-sql.ts';
 import type { MessageId } from '../direct-messages/events.ts';
-import { canReadFrom } from '../direct-messages/queries/rules.ts';
+import { canReadFrom } from '../../visibility/senders-sql.ts';
 
 /** A group from one user's point of view. For someone who has left, it stays as it was at that moment. */
 export interface GroupRow {

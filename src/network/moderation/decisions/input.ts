@@ -1,10 +1,8 @@
 import { limits } from '../../../config/limits.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage, type ServerMessage } from '../../../i18n/server-message.ts';
-import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
-import { checkStorable } from '../../model/values/storable.ts';
+import { parseModerationText } from '../../model/values/moderation-text.ts';
 import { allMeasures, isStrike, type DecisionFields, type Measure } from './events.ts';
-import { lengthMessage } from '../../model/values/length-message.ts';
 
 export interface MeasuresInput {
   readonly postId?: string | null;
@@ -36,19 +34,6 @@ export function parseMeasures(input: MeasuresInput, now: number): Pick<DecisionF
   ];
   for (const [applies, message] of problems) if (applies) throw badUserInput(message);
   return { measures, rule, words, until: hours && Math.round(now) + hours * 3_600_000 };
-}
-
-/**
- * Returns an empty string if the text has no visible characters.
- * @throws BAD_USER_INPUT
- */
-export function parseModerationText(input: string | null | undefined, field = 'words'): string {
-  const { moderationWordsGraphemesMax: graphemesMax, moderationWordsBytesMax: bytesMax } = limits;
-  const words = input?.trim() ?? '';
-  checkStorable(words, field);
-  if (Buffer.byteLength(words) > bytesMax || hasMoreGraphemes(words, graphemesMax))
-    throw badUserInput(lengthMessage('error.fieldTooLarge', { field, max: graphemesMax, bytes: bytesMax }, words));
-  return isVisible(words) ? words : '';
 }
 
 /** @throws BAD_USER_INPUT */

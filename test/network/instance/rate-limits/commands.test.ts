@@ -116,7 +116,6 @@ test.each([
       'MuteUser',
       'MuteWord',
       'RemoveFollower',
-      'SetChannelRole',
       'UpdateFilter',
     ],
   ],

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/sql/live-schema.ts';
-import { isValidInvitation } from './rules.ts';
+import { isValidInvitation } from '../../../visibility/invitations-sql.ts';
 
 /** Reads all of the channel's invitations. */
 export async function countLapsedInvitations(db: Queryable, channelId: UserId): Promise<number> {

@@ -13,7 +13,7 @@ import type { PostActionInput } from '../../posts/input.ts';
 import { type ChannelResult, sendToChannel, managerOf, recordsAnswers } from './send.ts';
 import { fail, type Result, toResult } from '../../../model/result.ts';
 import { type PostId, parsePostId } from '../../../model/values/post-id.ts';
-import { parseModerationText } from '../../../moderation/decisions/input.ts';
+import { parseModerationText } from '../../../model/values/moderation-text.ts';
 import { parseClientCommandId, sendCommand } from '../../../../gateway/send-command.ts';
 
 export async function listChannelPins(context: Context, channel: ChannelRow): Promise<PostRow[]> {

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { Order } from '../../../../projections/pages.ts';
-import { isValidInvitation } from '../../../content/channels/invitations/rules.ts';
+import { isValidInvitation } from '../../../visibility/invitations-sql.ts';
 import { wasSmallCommunity } from '../../../instance/small-community/table.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import type { PostId } from '../../../model/values/post-id.ts';

@@ -50,7 +50,7 @@ export const channelNotifications = readModelTable({
     ChannelRequestAnswered: ({ userId, accepted }, context) => rowOf(userId, requestAnswer(accepted), userId, context),
     ChannelPostRemoved: ({ postId, channelId, reason }, { user, time }) =>
       channelId
-        ? { ...keyOf(user, channelId, 'CHANNEL_POST_REMOVED', postId), actor: user, reason: reason ?? null, notified_at: time }
+        ? { ...keyOf(user, channelId, 'CHANNEL_POST_REMOVED', postId), actor: user, reason: reason || null, notified_at: time }
         : [],
   },
   unless: [wasDeleted('new.recipient'), wasDeleted('new.channel_id'), wasDeleted('new.actor')],

@@ -4,7 +4,8 @@ import { isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { joinMembership } from '../../groups/group-sql.ts';
 import type { ConversationId, MessageId } from '../events.ts';
-import { acceptsMessagesFrom, wasDelivered } from './rules.ts';
+import { acceptsMessagesFrom } from '../../../visibility/senders-sql.ts';
+import { wasDelivered } from './rules.ts';
 
 interface Readers {
   readonly id: MessageId;

@@ -1,4 +1,4 @@
-import { blocksDomainOf, doesFollow, isInactive, isLimited, type UserSql } from '../../../visibility/accounts-sql.ts';
+import { canReadFrom } from '../../../visibility/senders-sql.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { deliveryObstacles } from '../tables.ts';
 
@@ -13,16 +13,7 @@ import { deliveryObstacles } from '../tables.ts';
 //
 // `inbox/rows-sql.ts` applies these rules to whole conversations when events are projected.
 
-export const canReadFrom = (user: UserSql, sender: UserSql): string =>
-  `not (${isInactive(sender)} or ${blocksDomainOf(user, sender)}
-    or exists (select from ${live}.blocks where (blocker, blocked) = (${user}, ${sender})))`;
-
 export const isReadable = canReadFrom('delivery.user_id', 'delivery.sender');
-
-export function acceptsMessagesFrom(user: UserSql, sender: UserSql): string {
-  const isMuted = `exists (select from ${live}.mutes where (muter, muted) = (${user}, ${sender}))`;
-  return `(${user} = ${sender} or ${canReadFrom(user, sender)} and not ${isMuted} and (not ${isLimited(sender)} or ${doesFollow(user, sender)}))`;
-}
 
 /** The deliveries that count toward the inbox. */
 export const ownDeliveries = `${live}.deliveries delivery

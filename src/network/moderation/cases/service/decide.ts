@@ -10,7 +10,8 @@ import { fail, toResult, type Failure, type IdempotentInput, type Result } from 
 import { findAccountByHandle } from '../../decisions/accounts.ts';
 import type { Decide } from '../../decisions/commands.ts';
 import { parseDecisionId, type DecisionId } from '../../decisions/events.ts';
-import { parseMeasures, parseModerationText, requireModerationText, type MeasuresInput } from '../../decisions/input.ts';
+import { parseModerationText } from '../../../model/values/moderation-text.ts';
+import { parseMeasures, requireModerationText, type MeasuresInput } from '../../decisions/input.ts';
 import { notifyReporters, notifyUser } from '../../decisions/notify.ts';
 import { findEvidence } from '../../evidence/posts.ts';
 import { isHiddenFromModerator } from '../../evidence/service.ts';
