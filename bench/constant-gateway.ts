@@ -67,6 +67,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     liveUpdates: {} as never,
     postWatchers: {} as never,
     threadWatchers: {} as never,
+    channelWatchers: {} as never,
     hydration: {} as never,
     throughput: {} as Throughput,
     pushCounts: {} as PushCounts,

@@ -35,6 +35,7 @@ export { followsFeature } from './graph/follows/feature.ts';
 export { privateNotesFeature } from './graph/private-notes/feature.ts';
 export { relationshipsFeature } from './graph/relationships/feature.ts';
 
+export { channelMentionsFeature } from './content/channel-mentions/feature.ts';
 export { channelsFeature } from './content/channels/feature.ts';
 export { editsFeature } from './content/edits/feature.ts';
 export { remoteCommunityPostsFeature } from './content/remote-community-posts/feature.ts';
@@ -65,6 +66,7 @@ export { evidenceFeature } from './moderation/evidence/feature.ts';
 export { recordFeature } from './moderation/record/feature.ts';
 export { reportsFeature } from './moderation/reports/feature.ts';
 
+export { channelActivityFeature } from './feeds/channel-activity/feature.ts';
 export { directoryFeature } from './feeds/directory/feature.ts';
 export { emailDigestsFeature } from './feeds/email-digests/feature.ts';
 export { listsFeature } from './feeds/lists/feature.ts';

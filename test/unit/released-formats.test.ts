@@ -18,6 +18,7 @@ const invite = { type: 'SetChannelRole', userId, role: 'INVITED', absent: [] } a
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
 const newFields: Readonly<Record<string, Command>> = {
+  'ChooseEmailDigests.includesChannels': { type: 'ChooseEmailDigests', enabled: true, includesChannels: true },
   'CreateRecord.isSilent': { type: 'CreateRecord', recordId: '' as RecordId, collection: 'kudos', key: 'a', isSilent: true },
   'LeaveChannel.declines': { ...leave, declines: true },
   'LeaveChannel.senderId': { ...leave, senderId: userId },

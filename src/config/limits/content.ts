@@ -42,6 +42,10 @@ export const contentLimits = {
   redraftExpectedMs: 24 * 3_600_000,
   /** How long such posts are still refused after the first refusal has told their author why. */
   redraftRefusedMs: 15 * 60_000,
+  /** Unread posts that are counted in each channel. The schema also states it. */
+  channelUnreadMax: 20,
+  /** A channel's newest posts that are searched for unread ones and for the latest one that the viewer can see. */
+  channelPostsExaminedMax: 100,
   /** Managers of a channel. */
   channelManagersMax: 100,
   /** Invitations to a channel that have not been accepted or declined. */
@@ -161,8 +165,10 @@ export const contentLimits = {
   mailKeptMs: 2 * 24 * 3_600_000,
   /** How long an email about a missed mention or message waits for more, and for the user to read them on the site. */
   digestDelayMs: 3_600_000,
-  /** Posts, and conversations, that one such email lists. It links to the site for the rest. */
+  /** Mentions, conversations and posts in channels that one such email lists, of each kind. It links to the site for the rest. */
   digestItemsMax: 10,
+  /** Channels with new posts that are searched for one such email. */
+  digestChannelsMax: 100,
   /** Lifetime of an emailed password reset link. The text of the email also states it. */
   resetLinkMs: 3_600_000,
   /** Lifetime of a password reset link that an operator creates. The command's output also states it. */

@@ -17,6 +17,14 @@ export const emailDigestsTexts = {
     ja: '未読のメンションとメッセージをメールで受け取る',
     ar: 'راسلني بشأن الإشارات والرسائل الفائتة',
   },
+  'digest.includeChannels': {
+    en: 'Also email me unread posts from my channels',
+    de: 'Auch ungelesene Beiträge aus meinen Kanälen per E-Mail schicken',
+    es: 'Enviarme también las publicaciones sin leer de mis canales',
+    fr: 'M’envoyer aussi les publications non lues de mes canaux',
+    ja: '参加中のチャンネルの未読の投稿もメールで受け取る',
+    ar: 'راسلني أيضًا بالمنشورات غير المقروءة في قنواتي',
+  },
   'digest.hint': {
     en: 'We collect them for an hour, then send one email about those you have not read. It never contains the text of a direct message.',
     de: 'Wir sammeln eine Stunde lang und schicken dann eine E-Mail über alles, was du nicht gelesen hast. Sie enthält nie den Text einer Direktnachricht.',
@@ -64,6 +72,14 @@ export const emailDigestsTexts = {
     fr: '{name} a écrit dans un de tes groupes',
     ja: '{name}さんがグループにメッセージを送りました',
     ar: 'رسالة من {name} في إحدى مجموعاتك',
+  },
+  'digest.channelPost': {
+    en: '{name} posted in the channel “{channel}”',
+    de: '{name} hat im Kanal „{channel}“ einen Beitrag veröffentlicht',
+    es: '{name} ha publicado en el canal «{channel}»',
+    fr: '{name} a publié dans le canal « {channel} »',
+    ja: '{name}さんがチャンネル「{channel}」に投稿しました',
+    ar: 'منشور جديد من {name} في قناة «{channel}»',
   },
   'digest.warning': {
     en: 'The post has a content warning: {warning}',
@@ -114,12 +130,12 @@ export const emailDigestsTexts = {
     ar: 'إلغاء الاشتراك',
   },
   'unsubscribe.question': {
-    en: 'Do you want to stop emails about missed mentions and messages?',
-    de: 'Möchtest du keine E-Mails über verpasste Erwähnungen und Nachrichten mehr erhalten?',
-    es: '¿Quieres dejar de recibir correos sobre menciones y mensajes sin leer?',
-    fr: 'Veux-tu arrêter les e-mails sur les mentions et messages non lus ?',
-    ja: '未読のメンションとメッセージに関するメールを停止しますか？',
-    ar: 'هل تريد إيقاف البريد بشأن الإشارات والرسائل الفائتة؟',
+    en: 'Do you want to stop emails about what you have missed?',
+    de: 'Möchtest du keine E-Mails mehr über das erhalten, was du verpasst hast?',
+    es: '¿Quieres dejar de recibir correos sobre lo que te has perdido?',
+    fr: 'Veux-tu arrêter les e-mails sur ce que tu as manqué ?',
+    ja: '未読のお知らせメールを停止しますか？',
+    ar: 'هل تريد إيقاف البريد بشأن ما فاتك؟',
   },
   'unsubscribe.done': {
     en: 'You have unsubscribed. You will still get important emails about your account.',

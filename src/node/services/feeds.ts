@@ -1,5 +1,6 @@
 import { noSiblings } from '../../gateway/siblings.ts';
 import { eventsAffecting } from '../../network/events.ts';
+import { ChannelWatchers } from '../../network/feeds/channel-activity/watchers.ts';
 import { createReadMarkers } from '../../network/feeds/notifications/read-markers.ts';
 import { ReadWatchers } from '../../network/feeds/notifications/read-watchers.ts';
 import { SearchIndexReader } from '../../network/feeds/search/index-reader.ts';
@@ -13,7 +14,10 @@ import { type Wiring, internetFor } from './wiring.ts';
 type Earlier = Pick<JobServices, 'settings' | 'numericIds' | 'siteKey' | 'about' | 'outbound' | 'health' | 'mutedWords' | 'dashboard'>;
 type TimelineServices = Pick<JobServices, 'timelinePages' | 'hydration' | 'liveFeed' | 'liveUpdates' | 'postWatchers'>;
 type FeedsServices = TimelineServices &
-  Pick<JobServices, 'readMarkers' | 'readWatchers' | 'webPush' | 'pushNotifier' | 'popular' | 'searchIndex' | 'suggested'>;
+  Pick<
+    JobServices,
+    'readMarkers' | 'readWatchers' | 'channelWatchers' | 'webPush' | 'pushNotifier' | 'popular' | 'searchIndex' | 'suggested'
+  >;
 
 export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
   const { engine, ports, config, stack } = wiring;
@@ -22,6 +26,8 @@ export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
   const readMarkers = createReadMarkers(ports.database, engine.logId);
   const readWatchers = new ReadWatchers(ports);
   stack.push('watchers of read notifications', () => readWatchers.close());
+  const channelWatchers = new ChannelWatchers(ports);
+  stack.push('watchers of channels', () => channelWatchers.close());
   const webPush = startWebPush(
     { ...ports, outbound, about, health, siteKey, readMarkers, numericIds },
     { internet: internetFor('push', config), privateOrigins: config.pushServices },
@@ -34,6 +40,7 @@ export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
     ...timelines,
     readMarkers,
     readWatchers,
+    channelWatchers,
     webPush,
     pushNotifier: webPush,
     popular,

@@ -148,6 +148,7 @@ export async function startSystem(
     liveUpdates: {} as never,
     postWatchers: {} as never,
     threadWatchers: {} as never,
+    channelWatchers: {} as never,
     hydration: timelines.timelinePages,
     throughput: {} as Throughput,
     pushCounts: {} as PushCounts,

@@ -31,6 +31,7 @@ const exemptions = {
   'federation/stores/purges/queries.ts': 'finds posts to delete, and shows an operator only their number',
   'federation/stores/remote-content/save-counts.ts': 'reads only the counts of a post',
   'feeds/directory/queries.ts': 'sorts members by their last post that is not restricted',
+  'feeds/email-digests/channel-posts.ts': 'only chooses among the user’s own channels, whose posts are then loaded for that user',
   'feeds/search/queries.ts': 'only public posts are indexed',
   'feeds/search/search-hashtags.ts': 'only public posts have hashtag rows',
   'feeds/suggestions/queries.ts': 'public posts, and those that mention the viewer',

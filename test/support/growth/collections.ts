@@ -1,6 +1,7 @@
 // The data of the growth test. Each fan adds one item to every collection.
 
 import { eventually } from '../wait-for.ts';
+import { createChannelMembers } from './channel-activity.ts';
 import { channelAccounts, createChannels, growChannels } from './channels.ts';
 import type { Site } from './site.ts';
 
@@ -73,6 +74,7 @@ export async function createOwners(site: Site): Promise<void> {
   ids['mastodon.list'] = (await site.get('friend', '/api/v1/lists')).body[0].id;
   ids['mastodon.veteran'] = (await site.get('reader', `/api/v1/accounts/lookup?acct=${veteran}`)).body.id;
   await createChannels(site);
+  await createChannelMembers(site);
 }
 
 async function followRemote({ direct }: Site, handle: string): Promise<void> {

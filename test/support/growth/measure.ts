@@ -1,5 +1,6 @@
 import { measureDatabaseCost, totalCost, type DatabaseCost } from '../database-cost.ts';
 import { createOwners, growCollections } from './collections.ts';
+import { channelActivityProbes } from './channel-activity.ts';
 import { graphqlProbes } from './graphql-probes.ts';
 import { mutationProbes } from './mutation-probes.ts';
 import { disableAutovacuum, planAsLargeSite } from './planner.ts';
@@ -11,7 +12,7 @@ import { Site } from './site.ts';
 export const sizes = { small: 120, large: 1_200 } as const;
 
 /** Writes come last, because they change the first pages. */
-export const probes: readonly Probe[] = [...graphqlProbes, ...routeProbes, ...mutationProbes];
+export const probes: readonly Probe[] = [...graphqlProbes, ...channelActivityProbes, ...routeProbes, ...mutationProbes];
 
 type Measure = 'statements' | 'buffers' | 'rows';
 

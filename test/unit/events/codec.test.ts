@@ -809,6 +809,7 @@ test.each<[json: string, event: DomainEvent]>([
   ],
   [`["ChannelInvitationSent",2,"${otherId}","MANAGER",null]`, { type: 'ChannelInvitationSent', userId: otherId, admitsAs: 'MANAGER' }],
   [`["ChannelInvitationSent",2,"${otherId}",null,"${otherId}"]`, { type: 'ChannelInvitationSent', userId: otherId, by: otherId }],
+  ['["EmailDigestsChosen",2,true,true]', { type: 'EmailDigestsChosen', enabled: true, includesChannels: true }],
   ['["TagUnfollowed",2,"book:7"]', { type: 'TagUnfollowed', tag: 'book:7' }],
   ['["ProfileChanged",4,null,null,{},{"data":"{}"}]', { type: 'ProfileChanged', data: '{}' }],
   [

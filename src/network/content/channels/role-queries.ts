@@ -1,7 +1,7 @@
 import type { FollowOptions } from '../../graph/follow-options/events.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { doesFollow, isDeleted, isInactive } from '../../visibility/accounts-sql.ts';
+import { doesFollow, isDeleted, isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
 import { limits } from '../../../config/limits.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
 import type { UserId } from '../../../events/ids.ts';
@@ -32,7 +32,15 @@ export interface Membership extends FollowOptions {
 
 export const isMember = (role: ChannelRole): role is 'MEMBER' | 'MANAGER' => role === 'MEMBER' || role === 'MANAGER';
 
-const isManager = `exists (select from ${live}.channel_managers where (channel_id, user_id) = (channels.id, $2) offset 0)`;
+const isManager = (user: UserSql) =>
+  `exists (select from ${live}.channel_managers where (channel_id, user_id) = (channels.id, ${user}) offset 0)`;
+
+/** An SQL expression for the user's `ChannelRole` in the row `channels`. */
+export const roleSql = (user: UserSql): string => `case
+  when ${doesFollow(user, 'channels.id')} then case when ${isManager(user)} then 'MANAGER' else 'MEMBER' end
+  when exists (select from ${live}.blocks where (blocker, blocked) = (channels.id, ${user}) offset 0) then 'BANNED'
+  when (select ${isValidInvitation('sent')} from ${live}.channel_invitations sent where (channel_id, user_id) = (channels.id, ${user})) then 'INVITED'
+  when ${hasRequested(user, 'channels.id')} then 'REQUESTED' else 'NONE' end`;
 
 /** A suspended owner stays the owner, so that nobody can take the channel while they are away. */
 const ownerId = `(select user_id from (select * from ${live}.channel_managers where channel_id = channels.id order by place offset 0) manager
@@ -51,14 +59,11 @@ export async function findMemberships(db: Queryable, user: UserId | null, ids: r
   const found = await db.query<Membership & { id: UserId }>({
     name: 'channel-memberships',
     text: `select id, member_count::float8 as "memberCount", ${followOptionColumns('$2::uuid', 'channels.id')},
-        case when ${doesFollow('$2', 'channels.id')} then case when ${isManager} then 'MANAGER' else 'MEMBER' end
-          when exists (select from ${live}.blocks where (blocker, blocked) = (channels.id, $2) offset 0) then 'BANNED'
-          when invitation.is_valid then 'INVITED'
-          when ${hasRequested('$2', 'channels.id')} then 'REQUESTED' else 'NONE' end as role,
+        ${roleSql('$2')} as role,
         invitation.is_valid is true as "isInvited", invitation.is_valid is false as "hasLapsedInvitation",
         case when invitation.is_valid then invitation.invited_by end as "invitedBy", ${ownerId} as "ownerId",
         exists (select from ${live}.channel_managers manager where channel_id = channels.id and ${canAct} is true offset 0) as "hasManager",
-        case when ${isManager} then ${countUpToPage(selectRequests('channels.id'))} else 0 end as "requestCount",
+        case when ${isManager('$2')} then ${countUpToPage(selectRequests('channels.id'))} else 0 end as "requestCount",
         (select handle from ${live}.users where users.id = moderated_by) as "moderatedBy"
       from ${live}.channels left join lateral (select invited_by, ${isValidInvitation('own')} as is_valid from ${live}.channel_invitations own
         where (channel_id, user_id) = (channels.id, $2) offset 0) invitation on true

@@ -4,9 +4,18 @@ import { msFromNow } from '../../instance/mail/tables.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { CreateSteps } from '../../model/jobs/log-consumer.ts';
 import { streamOwner, type UserId } from '../../../events/ids.ts';
+import { mayNotifyFollowers } from '../notifications/new-posts.ts';
 import { namedRecipients } from '../notifications/recipients.ts';
 
-type Concerned = readonly { readonly user_id: UserId; readonly place: number; readonly time: number }[];
+/** An event that is addressed to a user, or a new thread in a channel. */
+type Concerned = readonly { readonly user_id?: UserId; readonly channel_id?: UserId; readonly place: number; readonly time: number }[];
+
+const recorded = 'json_to_recordset($1) as event (user_id uuid, channel_id uuid, place bigint, time bigint)';
+
+/** A post in a channel only starts a digest, and writes nothing for the members who are already waiting for one. */
+const selectMembers = `select follower, event.place, time from ${recorded}
+  join ${live}.follows on followee = channel_id join ${live}.digest_subscribers chosen on chosen.user_id = follower and includes_channels
+  where not exists (select from starling.digests queued where queued.user_id = follower and attempts = 0)`;
 
 /** Starts or extends a digest for each subscriber whom a new event may concern. */
 export const steps: CreateSteps<Concerned> = ({ log, database, clock }) => ({
@@ -21,11 +30,14 @@ export const steps: CreateSteps<Concerned> = ({ log, database, clock }) => ({
   collect: (commits) =>
     commits
       .filter(({ time }) => time > clock.now() - limits.mailKeptMs)
-      .flatMap(({ stream, commit, time, events }) =>
+      .flatMap(({ commit, stream, time, events }) =>
         events.flatMap((event, index) => {
-          const [reason, users] = namedRecipients({ event, user: streamOwner(stream)!, time }, log.namespace);
-          if (reason !== 'addressed' && reason !== 'message') return [];
-          return users.map((user) => ({ user_id: user, place: packEventPosition(commit, index), time }));
+          const author = streamOwner(stream)!;
+          const [reason, users] = namedRecipients({ event, user: author, time }, log.namespace);
+          const at = { place: packEventPosition(commit, index), time };
+          const addressed = reason === 'addressed' || reason === 'message' ? users.map((user) => ({ user_id: user, ...at })) : [];
+          const channel = event.type === 'PostCreated' && mayNotifyFollowers(event, author, time) && event.details?.channel;
+          return channel ? [...addressed, { channel_id: channel.id, ...at }] : addressed;
         }),
       ),
   save: (db, concerned) =>
@@ -33,7 +45,8 @@ export const steps: CreateSteps<Concerned> = ({ log, database, clock }) => ({
       name: 'collect-digests',
       text: `insert into starling.digests as digest (user_id, first_place, last_place, since, due_at, expires_at)
         select user_id, min(event.place), max(event.place), min(time), ${msFromNow('$2')}, ${msFromNow('$3')}
-        from json_to_recordset($1) as event (user_id uuid, place bigint, time bigint) join ${live}.digest_subscribers subscriber using (user_id)
+        from (select user_id, place, time from ${recorded} union all ${selectMembers}) event
+        join ${live}.digest_subscribers subscriber using (user_id)
         where event.place > subscriber.place group by user_id
         on conflict (user_id) where attempts = 0
           do update set last_place = excluded.last_place, since = least(digest.since, excluded.since), expires_at = excluded.expires_at`,

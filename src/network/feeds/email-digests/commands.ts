@@ -4,10 +4,11 @@ import { field } from '../../../events/fields.ts';
 /** The actor does not track the setting, so it records an event even if nothing changes. */
 const chooseEmailDigests = defineCommand('ChooseEmailDigests', {
   format: 7,
-  fields: { enabled: field.boolean, byOperator: field.flag },
-  fingerprint: ['enabled'],
+  requiredFormat: ({ includesChannels }) => includesChannels && 9,
+  fields: { enabled: field.boolean, byOperator: field.flag, includesChannels: field.flag },
+  fingerprint: ({ enabled, includesChannels }) => [enabled, ...(includesChannels ? [includesChannels] : [])],
   conflictKey: () => 'email digests',
-  decide: ({ enabled }) => accept({ type: 'EmailDigestsChosen', enabled }),
+  decide: ({ enabled, includesChannels }) => accept({ type: 'EmailDigestsChosen', enabled, ...(includesChannels && { includesChannels }) }),
 });
 
 export const digestCommands = { initial: {}, rejections: [], commands: [chooseEmailDigests], handlers: {} } as const;

@@ -1,16 +1,16 @@
 import type { Feature } from '../../model/feature.ts';
 import { digestCommands } from './commands.ts';
 import { digestEvents } from './events.ts';
-import { digestSubscribers, digestTables } from './tables.ts';
+import { digestMarksTable, digestSubscribers, digestTables } from './tables.ts';
 import { retryWait } from '../../model/declarations/state-table.ts';
 
-/** Optional email about missed mentions and direct messages. */
+/** Optional email about missed mentions, direct messages and posts in channels. */
 export const emailDigestsFeature: Feature<'emailDigests'> = {
   events: digestEvents,
   commands: [digestCommands],
   tables: [digestSubscribers],
   state: {
-    migrations: [digestTables],
+    migrations: [digestTables, digestMarksTable],
     tables: [
       {
         name: 'starling.digests',
@@ -23,6 +23,16 @@ export const emailDigestsFeature: Feature<'emailDigests'> = {
         onErasure: 'rewrite',
         dependsOnPositions: true,
       },
+      {
+        name: 'starling.digest_marks',
+        description: 'the position up to which posts in channels were emailed',
+        notInLogBecause: 'it only keeps an email from repeating the previous one',
+        backup: 'none',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: 'never',
+        onErasure: { skipBecause: 'it contains only ids and positions' },
+        dependsOnPositions: true,
+      },
     ],
   },
   consumers: [
@@ -30,7 +40,11 @@ export const emailDigestsFeature: Feature<'emailDigests'> = {
       name: 'email digests',
       checkpoints: 'starling.digest_checkpoints',
       afterLostCheckpoint: 'start-at-end',
-      afterLostCommits: (db, firstLost) => db.query({ text: 'delete from starling.digests where first_place >= $1', values: [firstLost] }),
+      afterLostCommits: (db, firstLost) =>
+        db.query({
+          text: 'with marks as (delete from starling.digest_marks where place >= $1) delete from starling.digests where first_place >= $1',
+          values: [firstLost],
+        }),
       steps: () => import('./collect.ts'),
     },
   ],

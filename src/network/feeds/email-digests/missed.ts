@@ -6,6 +6,8 @@ import type { PageRange } from '../../../projections/pages.ts';
 import { findPosts } from '../../content/posts/queries.ts';
 import { findConversation, type ConversationRow } from '../../messaging/direct-messages/queries/conversations.ts';
 import { readInbox } from '../../messaging/inbox/messages.ts';
+import type { PushMessage } from '../../model/ports/push-notifier.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { readNotifications } from '../notifications/queries.ts';
 import { buildPushMessage, truncateMessage, type Reads } from '../web-push/message.ts';
 
@@ -48,10 +50,14 @@ export async function findMissedPosts(ports: Ports, digest: Digest, t: Translate
     const message = await buildPushMessage(ports, notification, { mentions: true, answers: true }, t);
     if (message === undefined) continue;
     const [post] = await findPosts(database, logId, [{ id: notification.postId!, viewer: digest.userId }]);
-    const { title, body } = truncateMessage(message);
-    items.push({ title, path: message.path, ...(message.body === post?.contentWarning ? { warning: body } : { body }) });
+    items.push(toPostItem(message, post));
   }
   return items;
+}
+
+export function toPostItem(message: Pick<PushMessage, 'title' | 'body' | 'path'>, post: PostRow | null | undefined): MissedItem {
+  const { title, body } = truncateMessage(message);
+  return { title, path: message.path, ...(message.body === post?.contentWarning ? { warning: body } : { body }) };
 }
 
 /** Like `findMissedPosts`, with one item per conversation. The text is omitted, because its sender did not agree to have it emailed. */

@@ -4,7 +4,8 @@ import { getEmailDigests, setEmailDigests } from './service.ts';
 
 export const resolvers = {
   Query: {
-    emailDigests: (_, args, context) => getEmailDigests(context, args),
+    emailDigests: async (_, args, context) => (await getEmailDigests(context, args)).enabled,
+    emailDigestsIncludeChannels: async (_, args, context) => (await getEmailDigests(context, args)).includeChannels,
   },
 
   Mutation: {

@@ -1,4 +1,5 @@
 import type { MailServer } from '../../../config/addresses/mail-server.ts';
+import type { Position } from '../../../events/position.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import type { AboutSite } from '../../instance/about/about.ts';
 import { createDeliveryQueue, type AttemptResult, type Lease } from '../../instance/delivery/queue.ts';
@@ -7,6 +8,7 @@ import { compose, readMailSite } from '../../instance/mail/compose.ts';
 import { defineMailQueue, type QueuedMail } from '../../instance/mail/queue.ts';
 import { createMailAttempt, type SenderPorts } from '../../instance/mail/sender.ts';
 import type { ReadMarkers } from '../notifications/read-markers.ts';
+import { findMissedChannelPosts, recordEmailed } from './channel-posts.ts';
 import { findMissedConversations, findMissedPosts, type Digest } from './missed.ts';
 import { findSubscriber, hasDueDigests } from './queries.ts';
 import { digestMail } from './template.ts';
@@ -18,13 +20,13 @@ import type { JobServices } from '../../model/jobs/job.ts';
 
 const readModelWaitMs = 1_000;
 
-interface Ports extends SenderPorts, Pick<JobServices, 'log' | 'caughtUp' | 'numericIds'> {
+interface Ports extends SenderPorts, Pick<JobServices, 'log' | 'caughtUp' | 'numericIds' | 'mutedWords'> {
   readonly about: Pick<AboutSite, 'read' | 'appearance'>;
   readonly readMarkers: ReadMarkers;
 }
 
 export function startDigestSender(ports: Ports, server: MailServer, publicUrl: string): DeliveryWorker {
-  const { database, log, caughtUp } = ports;
+  const { database, log, caughtUp, logger } = ports;
   const send = createMailAttempt(ports, server, publicUrl);
   const queue = createDeliveryQueue<Digest>(database, {
     ...defineMailQueue(server),
@@ -35,11 +37,19 @@ export function startDigestSender(ports: Ports, server: MailServer, publicUrl: s
 
   async function attempt(digest: Digest & Lease, signal: AbortSignal): Promise<AttemptResult> {
     const tail = await log.tail();
-    if (tail && !(await caughtUp.waitFor(['network'], tail.position, readModelWaitMs))) return { type: 'retry' };
-    const mail = await render(ports, digest, publicUrl);
+    if (!tail) return { type: 'discard' };
+    if (!(await caughtUp.waitFor(['network'], tail.position, readModelWaitMs))) return { type: 'retry' };
+    const mail = await render(ports, digest, tail.position, publicUrl);
     if (mail === undefined) return { type: 'discard' };
     // A slow database is not the mail server's fault.
-    return signal.aborted ? { type: 'retry' } : send({ ...digest, ...mail }, signal);
+    if (signal.aborted) return { type: 'retry' };
+    const result = await send({ ...digest, ...mail }, signal);
+    // Throwing here would send the email a second time.
+    if (result.type === 'done')
+      await recordEmailed(database, digest.userId, tail.position).catch((error: unknown) =>
+        logger.warn({ err: error }, 'could not record an email digest, so the next one may repeat some posts'),
+      );
+    return result;
   }
 
   const prepare = (): Promise<boolean> => hasDueDigests(database);
@@ -47,17 +57,23 @@ export function startDigestSender(ports: Ports, server: MailServer, publicUrl: s
 }
 
 /** Returns undefined if there is nothing left to send, or nobody to send it to. */
-async function render(ports: Ports, digest: Digest, publicUrl: string): Promise<Pick<QueuedMail, 'address' | 'message'> | undefined> {
-  const { database, log, readMarkers, numericIds, addressBook, about } = ports;
+async function render(
+  ports: Ports,
+  digest: Digest,
+  upTo: Position,
+  publicUrl: string,
+): Promise<Pick<QueuedMail, 'address' | 'message'> | undefined> {
+  const { database, log, readMarkers, numericIds, mutedWords, addressBook, about } = ports;
   if (!(await findSubscriber(database, digest.userId))?.isActive) return undefined;
   const [recipient] = await addressBook.findRecipients([digest.userId]);
   if (recipient === undefined) return undefined;
   const { address, handle, language } = recipient;
-  const reads = { database, readMarkers, numericIds, logId: log.id };
+  const reads = { database, readMarkers, numericIds, mutedWords, logId: log.id };
   const t = translatorOf(language);
   const [posts, conversations] = await Promise.all([findMissedPosts(reads, digest, t), findMissedConversations(reads, digest, t)]);
-  if (posts.length + conversations.length === 0) return undefined;
+  const channelPosts = await findMissedChannelPosts(reads, digest, upTo, posts, t);
+  if (posts.length + conversations.length + channelPosts.length === 0) return undefined;
   const unsubscribePath = `unsubscribe?language=${language}&token=${unsubscribeTokenOf(digest.userId, log.namespace)}`;
   const site = await readMailSite(about, publicUrl);
-  return { address, message: compose(digestMail({ handle, posts, conversations, unsubscribePath }), language, site).message };
+  return { address, message: compose(digestMail({ handle, posts, conversations, channelPosts, unsubscribePath }), language, site).message };
 }

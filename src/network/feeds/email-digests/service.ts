@@ -6,17 +6,24 @@ import { waitForAtLeast, waitForLogTail, type AtLeast } from '../../model/read-y
 import { toResult, type IdempotentInput, type Result } from '../../model/result.ts';
 import { findSubscriber } from './queries.ts';
 
-export async function getEmailDigests(context: Context, { atLeast }: AtLeast): Promise<boolean> {
+interface DigestChoice {
+  readonly enabled: boolean;
+  readonly includeChannels: boolean;
+}
+
+export async function getEmailDigests(context: Context, { atLeast }: AtLeast): Promise<DigestChoice> {
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  return (await findSubscriber(context.services.database, viewerId)) !== undefined;
+  const subscriber = await findSubscriber(context.services.database, viewerId);
+  return { enabled: subscriber !== undefined, includeChannels: subscriber?.includesChannels ?? false };
 }
 
 export async function setEmailDigests(
   context: Context,
-  { enabled, commandId }: IdempotentInput & { readonly enabled: boolean },
+  { enabled, includeChannels, commandId }: IdempotentInput & { readonly enabled: boolean; readonly includeChannels?: boolean | null },
 ): Promise<Result> {
-  return toResult(await sendCommand(context, { type: 'ChooseEmailDigests', enabled }, commandId), 'enabled');
+  const channels = enabled && includeChannels ? ({ includesChannels: true } as const) : {};
+  return toResult(await sendCommand(context, { type: 'ChooseEmailDigests', enabled, ...channels }, commandId), 'enabled');
 }
 
 /** `userId` must come from `parseUnsubscribeToken`. Repeating the request adds nothing to the log. */

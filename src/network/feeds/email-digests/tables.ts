@@ -3,13 +3,22 @@ import { readModelTable } from '../../model/declarations/table.ts';
 
 export const digestSubscribers = readModelTable({
   name: 'digest_subscribers',
-  columns: { user_id: 'uuid not null', place: 'bigint not null' },
+  columns: { user_id: 'uuid not null', place: 'bigint not null', includes_channels: 'boolean not null' },
   key: ['user_id'],
   indexes: { digest_subscribers_by_place: '(place)' },
-  addedBy: { EmailDigestsChosen: ({ enabled }, { user }) => (enabled ? { user_id: user } : []) },
+  addedBy: {
+    EmailDigestsChosen: ({ enabled, includesChannels = false }, { user }) =>
+      enabled ? { user_id: user, includes_channels: includesChannels } : [],
+  },
   removedBy: { EmailDigestsChosen: (_, { user }) => ({ user_id: user }) },
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
+
+export const digestMarksTable: StateTableSql = {
+  name: 'marks of email digests',
+  schema: 'starling',
+  sql: 'create table if not exists starling.digest_marks (user_id uuid primary key, place bigint not null)',
+};
 
 export const digestTables: StateTableSql = {
   name: 'email digests',

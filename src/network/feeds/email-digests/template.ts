@@ -9,15 +9,17 @@ interface DigestContent {
   readonly handle: string;
   readonly posts: readonly MissedItem[];
   readonly conversations: readonly MissedItem[];
+  readonly channelPosts: readonly MissedItem[];
   readonly unsubscribePath: string;
 }
 
-export function digestMail({ handle, posts, conversations, unsubscribePath }: DigestContent): MailTemplate {
+export function digestMail({ handle, posts, conversations, channelPosts, unsubscribePath }: DigestContent): MailTemplate {
   return (t, site) => ({
     subject: t('digest.subject', { site }),
     text: [
       ...renderItems(conversations, t('digest.openConversation'), 'messages', t),
       ...renderItems(posts, t('digest.openPost'), 'notifications', t),
+      ...renderItems(channelPosts, t('digest.openPost'), 'channels', t),
       t('digest.footer', { handle }),
     ],
     path: unsubscribePath,

@@ -451,6 +451,11 @@ export interface MakeNoteInput {
   readonly commandId?: string | null;
 }
 
+export interface MarkChannelReadInput {
+  readonly id: string;
+  readonly upTo: string;
+}
+
 export interface MediaInput {
   readonly id: string;
   readonly description?: string | null;
@@ -651,6 +656,7 @@ export interface SetDefaultQuotePolicyInput {
 
 export interface SetEmailDigestsInput {
   readonly enabled: boolean;
+  readonly includeChannels: boolean | null;
   readonly commandId?: string | null;
 }
 
@@ -943,14 +949,24 @@ export interface ObjectTypes {
     readonly posting: ChannelPosting;
     readonly posts: Source<'PostConnection'>;
     readonly requestCount: number;
+    readonly rolesOf: ReadonlyArray<Source<'ChannelUserRole'>>;
     readonly status: ChannelStatus;
     readonly suspendedBy?: string | null;
     readonly url: string;
+    readonly viewerActivity?: Source<'ChannelActivity'> | null;
     readonly viewerInvitedBy?: Source<'User'> | null;
     readonly viewerIsOwner: boolean;
     readonly viewerMayPost: boolean;
     readonly viewerOptions?: Source<'ChannelOptions'> | null;
     readonly viewerRole: ChannelRole;
+  };
+  ChannelActivity: {
+    readonly latestPost?: Source<'Post'> | null;
+    readonly oldestUnreadPostId?: string | null;
+    readonly unreadCount: number;
+  };
+  ChannelActivityChange: {
+    readonly channel?: Source<'Channel'> | null;
   };
   ChannelConnection: {
     readonly edges: ReadonlyArray<Source<'ChannelEdge'>>;
@@ -973,6 +989,10 @@ export interface ObjectTypes {
   ChannelPostRemoval: {
     readonly postedAt: number;
     readonly reason?: string | null;
+  };
+  ChannelUserRole: {
+    readonly role: ChannelRole;
+    readonly user: Source<'User'>;
   };
   Cluster: {
     readonly eventLog: string;
@@ -1522,6 +1542,7 @@ export interface ObjectTypes {
     readonly makeLoginLink: Source<'LoginLinkPayload'>;
     readonly makeNote: Source<'ModerationPayload'>;
     readonly makeRecoveryCode: Source<'RecoveryCodePayload'>;
+    readonly markChannelRead: Source<'ChannelPayload'>;
     readonly markConversationRead: Source<'ConversationPayload'>;
     readonly markNotificationRead: Source<'MarkNotificationReadPayload'>;
     readonly markNotificationsRead: Source<'LogoutPayload'>;
@@ -1875,6 +1896,7 @@ export interface ObjectTypes {
     readonly domainPurges: ReadonlyArray<Source<'DomainPurge'>>;
     readonly email?: Source<'Email'> | null;
     readonly emailDigests: boolean;
+    readonly emailDigestsIncludeChannels: boolean;
     readonly filters: ReadonlyArray<Source<'Filter'>>;
     readonly followRequests: Source<'UserConnection'>;
     readonly followedTags: ReadonlyArray<string>;
@@ -2148,6 +2170,7 @@ export interface ObjectTypes {
   };
   Subscription: {
     readonly announcementChanges: Source<'AnnouncementChange'>;
+    readonly channelActivity: Source<'ChannelActivityChange'>;
     readonly channelTimeline: Source<'PostEdge'>;
     readonly events: Source<'FeedEvent'>;
     readonly hashtagTimeline: Source<'PostEdge'>;
@@ -2370,6 +2393,9 @@ export interface FieldArguments {
     readonly after?: string | null;
     readonly last?: number | null;
     readonly before?: string | null;
+  };
+  'Channel.rolesOf': {
+    readonly users: ReadonlyArray<string>;
   };
   'Conversation.messages': {
     readonly first?: number | null;
@@ -2632,6 +2658,9 @@ export interface FieldArguments {
   };
   'Mutation.makeNote': {
     readonly input: MakeNoteInput;
+  };
+  'Mutation.markChannelRead': {
+    readonly input: MarkChannelReadInput;
   };
   'Mutation.markConversationRead': {
     readonly input: ConversationInput;
@@ -3004,6 +3033,9 @@ export interface FieldArguments {
     readonly atLeast?: Position | null;
   };
   'Query.emailDigests': {
+    readonly atLeast?: Position | null;
+  };
+  'Query.emailDigestsIncludeChannels': {
     readonly atLeast?: Position | null;
   };
   'Query.filters': {

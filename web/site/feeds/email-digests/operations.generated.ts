@@ -2,7 +2,11 @@
 import type { Operation } from '../../../base/operation.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
-export type SetEmailDigestsInput = { readonly commandId?: string | null; readonly enabled: boolean };
+export type SetEmailDigestsInput = {
+  readonly commandId?: string | null;
+  readonly enabled: boolean;
+  readonly includeChannels?: boolean | null;
+};
 
 export type EmailDigestsQuery = { readonly emailDigests: boolean };
 export const emailDigestsQuery = (

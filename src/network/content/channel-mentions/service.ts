@@ -1,0 +1,31 @@
+import { limits } from '../../../config/limits.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import type { Context } from '../../model/context.ts';
+import { parseUserInput } from '../../model/lookups.ts';
+import type { UserRow } from '../../model/rows/user-row.ts';
+import type { ChannelRow } from '../../model/values/channel.ts';
+import { isMember, type ChannelRole } from '../channels/role-queries.ts';
+import { getMembership, viewerCanRead } from '../channels/service/read.ts';
+import { findRoles } from './queries.ts';
+
+export interface UserRole {
+  readonly user: UserRow;
+  readonly role: ChannelRole;
+}
+
+/**
+ * Reveals no more than the channel's lists of members.
+ * @throws BAD_USER_INPUT
+ */
+export async function getRolesOf(context: Context, channel: ChannelRow, inputs: readonly string[]): Promise<UserRole[]> {
+  const { services, loaders, viewerId } = context;
+  if (inputs.length > limits.mentionsMax) throw badUserInput(`"users" can have at most ${limits.mentionsMax} values.`);
+  if (!(await viewerCanRead(context, channel))) return [];
+  const isManager = (await getMembership(context, channel)).role === 'MANAGER';
+  const ids = new Set(inputs.flatMap((input) => parseUserInput(input, services) ?? []));
+  const found = await findRoles(services.database, channel.id, [...ids], viewerId);
+  const users = await Promise.all(found.map(({ id }) => loaders.users.load(id)));
+  return found.flatMap(({ role }, index) =>
+    users[index] ? { user: users[index], role: isManager || isMember(role) ? role : 'NONE' } : [],
+  );
+}

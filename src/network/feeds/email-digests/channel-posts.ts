@@ -1,0 +1,75 @@
+import { limits } from '../../../config/limits.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { comparePositions, positionParameter, type Position } from '../../../events/position.ts';
+import type { Translate } from '../../../i18n/catalogue.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { findChannels } from '../../content/channels/queries.ts';
+import { findPosts } from '../../content/posts/queries.ts';
+import type { MutedWords } from '../../graph/filters/muted-words.ts';
+import { findNotificationWarning, findRules } from '../../graph/filters/queries.ts';
+import { selectHiddenRepostersAndChannels } from '../../graph/follow-options/queries.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { isChannel } from '../../model/values/channel.ts';
+import { isInChannel } from '../../visibility/timelines-sql.ts';
+import { omitMutedWords } from '../channel-activity/muted-words.ts';
+import { findUnreadPosts } from '../channel-activity/queries.ts';
+import { notificationBody, type Reads } from '../web-push/message.ts';
+import { toPostItem, type Digest, type MissedItem } from './missed.ts';
+
+// Extending a digest's range for each post would cost a write per member. An email instead covers a user's channels from their last email
+// until the moment at which it is built.
+
+type Ports = Reads & { readonly logId: LogId; readonly mutedWords: Pick<MutedWords, 'match'> };
+
+/** Returns the unread threads up to `upTo` that `listed` does not have, newest first. One item beyond the limit shows that there are more. */
+export async function findMissedChannelPosts(
+  ports: Ports,
+  digest: Digest,
+  upTo: Position,
+  listed: readonly MissedItem[],
+  t: Translate,
+): Promise<MissedItem[]> {
+  const { database, numericIds } = ports;
+  const pathOf = ({ author, position }: PostRow) => `@${author.handle}/${numericIds.format(position)}`;
+  const posts = (await findUnreadSinceLastEmail(ports, digest))
+    .filter((post) => comparePositions(post.position, upTo) <= 0 && !listed.some(({ path }) => path === pathOf(post)))
+    .toSorted((one, other) => comparePositions(other.position, one.position))
+    .slice(0, limits.digestItemsMax + 1);
+  const channelIds = posts.map(({ channel }) => channel!.id);
+  const channels = await findChannels(database, channelIds);
+  const items: MissedItem[] = [];
+  for (const post of posts) {
+    const title = t('digest.channelPost', { name: post.author.name, channel: channels.get(post.channel!.id)!.name });
+    const body = notificationBody(post, await findNotificationWarning(database, digest.userId, post), t);
+    items.push(toPostItem({ title, body, path: pathOf(post) }, post));
+  }
+  return items;
+}
+
+async function findUnreadSinceLastEmail(ports: Ports, { userId, firstPlace }: Digest): Promise<PostRow[]> {
+  const { database, logId } = ports;
+  const [scope] = await database.query<{ after: number; channels: UserId[] }>({
+    text: `select after::float8, array(select followee::text from ${live}.follows member
+        where follower = $1 and ${isChannel('followee')} and followee not in (${selectHiddenRepostersAndChannels('$1')})
+          and exists (select from ${live}.posts where ${isInChannel('member.followee')} and in_reply_to is null and place > after offset 0)
+        order by place desc limit ${limits.digestChannelsMax}) as channels
+      from (select greatest(place, coalesce((select place from starling.digest_marks where user_id = $1), $2)) as after
+        from ${live}.digest_subscribers where user_id = $1 and includes_channels) subscriber`,
+    values: [userId, firstPlace - 1],
+  });
+  if (scope === undefined) return [];
+  const unread = await findUnreadPosts(database, userId, scope.channels, scope.after);
+  const shown = await omitMutedWords(ports, userId, await findRules(database, userId), unread);
+  const lookups = shown.flatMap(({ postIds }) => postIds.map((id) => ({ id, viewer: userId })));
+  return (await findPosts(database, logId, lookups)).filter((post) => post !== null);
+}
+
+/** Keeps the user's next email from repeating the posts up to this position. */
+export async function recordEmailed(db: Queryable, userId: UserId, upTo: Position): Promise<void> {
+  await db.query({
+    text: `insert into starling.digest_marks as mark values ($1, $2)
+      on conflict (user_id) do update set place = greatest(mark.place, excluded.place)`,
+    values: [userId, positionParameter(upTo)],
+  });
+}

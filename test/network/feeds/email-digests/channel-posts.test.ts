@@ -1,0 +1,113 @@
+import { afterAll, expect, test } from 'vitest';
+import { limits } from '../../../../src/config/limits.ts';
+import { digestEvents } from '../../../../src/network/feeds/email-digests/events.ts';
+import type { Restriction } from '../../../../src/network/model/declarations/undo-rule.ts';
+import { queueDigests, sendDigests } from '../../../support/digests.ts';
+import type { Member } from '../../../support/moderated-site.ts';
+import { startSmtpServer, type ReceivedMail } from '../../../support/smtp-server.ts';
+import { useClubSite } from '../../content/channels/club-site.ts';
+
+const smtp = await startSmtpServer();
+afterAll(() => smtp.stop());
+const { site, openClub } = useClubSite({ ...smtp.settings, rates: 'off' });
+
+const addressOf = ({ handle }: Member) => `${handle}@example.org`;
+
+async function subscribe(user: Member, input = 'includeChannels: true'): Promise<void> {
+  await smtp.addConfirmedAddress(site.system.urls[0], user.token, addressOf(user), 'en');
+  expect(await user.act('setEmailDigests', `enabled: true ${input}`)).toBe('ok');
+}
+
+async function deliver(user: Member): Promise<ReceivedMail[]> {
+  await sendDigests(site.system, smtp);
+  const mails: ReceivedMail[] = [];
+  while (smtp.unreadOf(addressOf(user)).length > 0) mails.push(await smtp.next(addressOf(user)));
+  return mails;
+}
+
+const quotesIn = (mails: readonly ReceivedMail[]) => mails.map(({ text }) => text.match(/(?<=^> ).*/gm));
+
+test('emails each unread thread once, to the members who asked for it', async () => {
+  const { manager, ann, ben, post } = await openClub('INVITATION');
+  await post(manager, 'before she asked');
+  await subscribe(ann);
+  await subscribe(ben, '');
+  const thread = await post(manager, 'one');
+  await queueDigests(site.system);
+  await manager.post('a reply', { inReplyTo: thread.id });
+  await post(ann, 'her own');
+  await post(manager, `@${ann.handle} two`);
+  await post(manager, 'the butler did it', { contentWarning: 'Spoiler' });
+  const mails = await deliver(ann);
+  expect(quotesIn(mails)).toEqual([[`@${ann.handle} two`, 'one']]);
+  expect(mails[0]!.text).toContain(`${manager.handle} posted in the channel “The <Committee>”\nThe post has a content warning: Spoiler`);
+  expect(mails[0]!.parsed.html).not.toMatch(/butler|<Committee>/);
+  expect(await deliver(ben)).toEqual([]);
+
+  await post(manager, 'three');
+  await post(manager, `@${ben.handle} four`);
+  expect(quotesIn(await deliver(ann))).toEqual([[`@${ben.handle} four`, 'three']]);
+  expect(quotesIn(await deliver(ben))).toEqual([[`@${ben.handle} four`]]);
+});
+
+test('a post writes nothing for a member who is already waiting for an email', async () => {
+  const { manager, ann, post } = await openClub('OPEN');
+  await subscribe(ann);
+  async function postAndQueue() {
+    await post(manager, 'news');
+    await queueDigests(site.system);
+    return site.system.services.database.query({ text: 'select xmin::text, xmax::text from starling.digests' });
+  }
+  const queued = await postAndQueue();
+  expect([queued.length, await postAndQueue()]).toEqual([1, queued]);
+  expect(quotesIn(await deliver(ann))).toEqual([['news', 'news']]);
+});
+
+type Club = Awaited<ReturnType<typeof openClub>>;
+
+test.each<[string, (club: Club) => Promise<string>]>([
+  ['is removed', ({ ann, setRole }) => setRole(ann, 'NONE')],
+  ['hides the channel from Home', ({ ann, act }) => act(ann, 'setChannelOptions', 'hideFromHome: true')],
+  ['mutes the author', ({ ann, ben }) => ann.act('mute', `handle: "${ben.handle}"`)],
+  ['mutes a word', ({ ann }) => ann.act('muteWord', 'word: "secret"')],
+  ['turns the option off', ({ ann }) => ann.act('setEmailDigests', 'enabled: true')],
+  ['loses the channel to a suspension', ({ id }) => site.root.act('suspendChannel', `id: "${id}" suspended: true`)],
+  [
+    'reads the post',
+    async ({ ann, act, read }) =>
+      act(ann, 'markChannelRead', `upTo: "${(await read(ann, 'posts { edges { cursor } }')).posts.edges[0].cursor}"`),
+  ],
+])('sends nothing to a member who %s after the email was queued', async (_, change) => {
+  const club = await openClub('INVITATION');
+  await subscribe(club.ann);
+  await club.post(club.ben, 'secret');
+  await queueDigests(site.system);
+  expect(await site.system.services.database.query({ text: 'select from starling.digests' })).toHaveLength(1);
+  expect(await change(club)).toBe('ok');
+  expect(await deliver(club.ann)).toEqual([]);
+});
+
+test('lists a limited number of posts, and its link unsubscribes from them', async () => {
+  const { ann, ben, post } = await openClub('OPEN');
+  await subscribe(ann);
+  const choice = () => ann.ask('{ emailDigests emailDigestsIncludeChannels }');
+  expect(await choice()).toEqual({ emailDigests: true, emailDigestsIncludeChannels: true });
+  await Promise.all(Array.from({ length: limits.digestItemsMax + 2 }, () => post(ben, 'news')));
+  const mails = await deliver(ann);
+  expect(quotesIn(mails)[0]).toHaveLength(limits.digestItemsMax);
+  expect(mails[0]!.links).toContain(`${smtp.settings.publicUrl}/channels`);
+
+  await post(ben, 'queued');
+  await queueDigests(site.system);
+  await fetch(mails[0]!.links.at(-1)!.replace(smtp.settings.publicUrl, site.system.urls[0]), { method: 'POST' });
+  expect(await deliver(ann)).toEqual([]);
+  expect(await choice()).toEqual({ emailDigests: false, emailDigestsIncludeChannels: false });
+});
+
+test('a recovery keeps the choice to stop them, but not the choice to get them', () => {
+  const rule = digestEvents.EmailDigestsChosen.ifUndone as Restriction;
+  const without = { type: 'EmailDigestsChosen', enabled: true };
+  const including = { ...without, includesChannels: true };
+  expect(rule.carryOver([without], [including], {} as never)).toEqual([without]);
+  expect(rule.carryOver([including], [without], {} as never)).toEqual([]);
+});
