@@ -4,6 +4,8 @@ import { appTexts } from './catalogue/app.ts';
 import { blocksTexts } from './catalogue/blocks.ts';
 import { channelMembersTexts } from './catalogue/channel-members.ts';
 import { channelNoticesTexts } from './catalogue/channel-notices.ts';
+import { channelActivityTexts } from './catalogue/channel-activity.ts';
+import { channelMentionsTexts } from './catalogue/channel-mentions.ts';
 import { channelsTexts } from './catalogue/channels.ts';
 import { generalTexts } from './catalogue/general.ts';
 import { composerTexts } from './catalogue/composer.ts';
@@ -68,6 +70,8 @@ export const catalogue = {
   ...blocksTexts,
   ...channelMembersTexts,
   ...channelNoticesTexts,
+  ...channelActivityTexts,
+  ...channelMentionsTexts,
   ...channelsTexts,
   ...generalTexts,
   ...composerTexts,

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import { openWindows } from '../support/windows.ts';
+import { channelActivity } from './features/channel-activity.ts';
 import { channels } from './features/channels.ts';
 import { edits } from './features/edits.ts';
 import { filters } from './features/filters.ts';
@@ -29,6 +30,7 @@ const suites = {
   'direct messages, in two browsers': messages,
   'group conversations, in two browsers': groups,
   'a private channel on phones': channels,
+  'unread posts and mentions in channels': channelActivity,
   'mutes and notification filters': mutes,
   'filters on the site': filters,
   'private accounts': privateAccounts,

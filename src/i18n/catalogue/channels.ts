@@ -158,12 +158,12 @@ export const channelsTexts = {
     ar: 'لا يقرأ المنشورات إلا الأعضاء. لا تظهر القناة في القائمة، ولا ينضم إليها إلا من تدعوهم.',
   },
   'channels.managersPost': {
-    en: 'Only managers can post. All members can reply.',
-    de: 'Nur die Leitung kann Beiträge schreiben. Alle Mitglieder können antworten.',
-    es: 'Solo los gestores pueden publicar. Todos los miembros pueden responder.',
-    fr: 'Seuls les gestionnaires peuvent publier. Tous les membres peuvent répondre.',
-    ja: '投稿できるのはマネージャーだけです。返信はメンバー全員ができます。',
-    ar: 'النشر للمديرين فقط، ويمكن لجميع الأعضاء الرد.',
+    en: 'Only managers can post. Members of this channel can reply.',
+    de: 'Nur die Leitung kann Beiträge schreiben. Mitglieder dieses Kanals können antworten.',
+    es: 'Solo los gestores pueden publicar. Los miembros de este canal pueden responder.',
+    fr: 'Seuls les gestionnaires peuvent publier. Les membres de ce canal peuvent répondre.',
+    ja: '投稿できるのはマネージャーだけです。返信はこのチャンネルのメンバーができます。',
+    ar: 'النشر للمديرين فقط، ويمكن لأعضاء هذه القناة الرد.',
   },
   'channels.noManager': {
     en: 'This channel has no manager. The site’s staff can appoint one.',

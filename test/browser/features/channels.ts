@@ -133,7 +133,7 @@ export function channels(stage: () => Stage): void {
     await guest.goBack();
     await guest.getByRole('heading', { name: 'Home' }).waitFor();
     expect(await guest.getByText(/The roof|We have 700/).count()).toBe(0);
-    await openFromMore(guest, 'Channels');
+    await link(guest, /^Channels/).click();
     await link(guest, 'Your posts in channels').click();
     await choose(guest, post(guest, 'I will tell').getByRole('button', { name: 'More' }), 'Delete');
     await confirm(guest, 'Delete');

@@ -2,6 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { Empty } from '../components/empty.tsx';
 import { PageHeader } from '../components/page-header.tsx';
+import { useReading } from '../content/channels/activity/reading.tsx';
 import { isMember, pinnedIds } from '../content/channels/membership.ts';
 import { ChannelsOverview } from '../content/channels/overview.tsx';
 import { ChannelPage } from '../content/channels/page.tsx';
@@ -36,6 +37,7 @@ function ChannelPosts({ channel, reload }: ChannelProps) {
       }),
     [timelineName],
   );
+  const renderAfter = useReading(channel, timeline.pages.value.flat()[0]?.key);
   const pinned = hasReplies ? undefined : pinnedIds.value[id];
   return (
     <>
@@ -50,7 +52,14 @@ function ChannelPosts({ channel, reload }: ChannelProps) {
       {pinned?.map((postId) => (
         <PostRow key={postId} id={postId} isPinned />
       ))}
-      <TimelineView key={timelineName} label={name} timeline={timeline} pinnedIds={pinned} empty={<Empty title={t('common.empty')} />} />
+      <TimelineView
+        key={timelineName}
+        label={name}
+        timeline={timeline}
+        pinnedIds={pinned}
+        renderAfter={renderAfter}
+        empty={<Empty title={t('common.empty')} />}
+      />
     </>
   );
 }

@@ -4,6 +4,7 @@ import { t } from '../../base/texts.ts';
 import { siteUrl } from '../../base/urls.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Icon, type IconName } from '../../ui/icon.tsx';
+import { lazy } from '../../ui/lazy.tsx';
 import { Badge } from '../components/badge.tsx';
 import { Brand } from '../components/brand.tsx';
 import { communityPages } from '../components/community-header.tsx';
@@ -11,9 +12,15 @@ import { isPhone } from '../components/screen.ts';
 import { UserAvatar } from '../components/user-avatar.tsx';
 import { openComposer } from '../content/posts/composer/open.ts';
 import { role } from '../identity/roles/role.ts';
-import { pendingChannels, unread, unreadMessages, unreadNotices } from '../model/unread.ts';
+import { offersChannels, pendingChannels, unread, unreadChannels, unreadMessages, unreadNotices } from '../model/unread.ts';
 import { queueLength } from '../moderation/account-status/live.ts';
 import { route } from '../navigation/router.ts';
+
+// The navigation works without it, so a failure to load it shows no error.
+const ChannelLinks = lazy(
+  async () => (await import('../content/channels/activity/links.tsx').catch(() => undefined))?.ChannelLinks ?? (() => null),
+  { hideSpinner: true },
+);
 
 interface Destination {
   readonly path: string;
@@ -26,14 +33,19 @@ interface Destination {
 
 /** Each destination is either shown or listed under More, never both. */
 function destinationsOf(handle: string): { readonly shown: Destination[]; readonly more: Destination[] } {
-  const main: Destination[] = [
-    { path: '/', text: t('nav.home'), icon: 'home' },
-    { path: '/everyone', text: t('nav.community'), icon: 'people', tabs: communityPages() },
+  const home: Destination = { path: '/', text: t('nav.home'), icon: 'home' };
+  const community: Destination = { path: '/everyone', text: t('nav.community'), icon: 'people', tabs: communityPages() };
+  const inboxes: Destination[] = [
     { path: '/notifications', text: t('notifications.title'), icon: 'bell', count: unread.value + unreadNotices.value },
     { path: '/messages', text: t('messages.title'), icon: 'letter', count: unreadMessages() },
   ];
   const search: Destination = { path: '/search', text: t('search.title'), icon: 'search' };
-  const channels: Destination = { path: '/channels', text: t('channels.title'), icon: 'channel', count: pendingChannels.value };
+  const channels: Destination = {
+    path: '/channels',
+    text: t('channels.title'),
+    icon: 'channel',
+    count: pendingChannels.value + unreadChannels.value,
+  };
   const profile: Destination = { path: `/@${handle}`, text: t('profile.title'), icon: { avatarOf: handle } };
   const more: Destination[] = [
     { path: '/bookmarks', text: t('posts.bookmarks'), icon: 'bookmark' },
@@ -44,8 +56,10 @@ function destinationsOf(handle: string): { readonly shown: Destination[]; readon
   if (isSmallCommunity.value) more.push({ path: '/invite', text: t('invitations.invitePeople'), icon: 'person' });
   if (role.value) more.push({ path: '/moderation', text: t('moderation.title'), icon: 'flag', count: queueLength.value });
   more.push({ path: '/settings', text: t('settings.title'), icon: 'settings' });
-  // On a phone, Search is in the page header.
-  return isPhone.value ? { shown: main, more: [profile, channels, ...more] } : { shown: [...main, channels, search, profile], more };
+  if (!isPhone.value) return { shown: [home, community, ...inboxes, channels, search, profile], more };
+  // A phone's bar has room for five items. Search is in the page header.
+  const [inBar, underMore] = offersChannels() ? [channels, community] : [community, channels];
+  return { shown: [home, inBar, ...inboxes], more: [profile, underMore, ...more] };
 }
 
 function isCurrent({ path, tabs = [] }: Destination): boolean {
@@ -73,6 +87,7 @@ export function Rail({ handle }: { readonly handle: string }) {
         <Icon name="feather" />
         <span>{t('nav.newPost')}</span>
       </button>
+      <ChannelLinks />
       {isOpen && (
         <Dialog title={t('common.more')} onClose={() => setOpen(false)}>
           {more.map((each) => (

@@ -22,7 +22,7 @@ const ModerationPage = lazy(async () => (await import('../moderation/cases/page.
 const AccountStatusPage = lazy(async () => (await import('../moderation/account-status/page.tsx')).AccountStatusPage);
 const Settings = lazy(async () => (await import('./settings/settings.tsx')).Settings);
 const Thread = lazy(async () => (await import('../content/threads/page.tsx')).Thread);
-const AccountLink = lazy(async () => (await import('../identity/email/account-link.tsx')).AccountLink);
+const AccountLink = lazy(async () => (await import('./account-link.tsx')).AccountLinkPage);
 const FollowsPage = lazy(async () => (await import('../graph/follows/follows-page.tsx')).FollowsPage);
 
 /** The pages for logging in and for regaining access to an account. */

@@ -1,5 +1,6 @@
 import { site } from '../../base/site.ts';
 import { t } from '../../base/texts.ts';
+import { offersChannels } from '../model/unread.ts';
 import { navigate, route } from '../navigation/router.ts';
 import { PageHeader } from './page-header.tsx';
 
@@ -17,7 +18,7 @@ export function CommunityHeader() {
   const current = pages.find(({ path }) => path === route.value.path);
   return (
     <>
-      <PageHeader title={t('nav.community')} documentTitle={current?.title} isMain />
+      <PageHeader title={t('nav.community')} documentTitle={current?.title} isMain={!offersChannels()} />
       <div class="tabs community-tabs" role="group" aria-label={t('nav.community')}>
         {pages.map((page) => (
           <button

@@ -1,4 +1,5 @@
 import { execute } from '../../base/api.ts';
+import { storedSignal } from '../../base/storage.ts';
 import { signal } from '@preact/signals';
 import { unreadNotificationsQuery, type UnreadConversationsQuery } from './operations.generated.ts';
 
@@ -8,6 +9,15 @@ export const unreadNotices = signal(0);
 
 /** The viewer's invitations to channels, and the requests to join those that the viewer manages. */
 export const pendingChannels = signal(0);
+
+/** The number of the viewer's channels that have unread posts, without those that are hidden from Home. */
+export const unreadChannels = signal(0);
+
+/** Whether the viewer has a channel or could find one. It is stored, so that the navigation does not change while a page loads. */
+export const hasChannels = storedSignal('has channels', false);
+
+/** On a phone, Channels then takes the place of Community in the navigation bar. */
+export const offersChannels = (): boolean => hasChannels.value || pendingChannels.value > 0;
 
 /** The private channels whose members the viewer should check after a restore. */
 export const restoredChannels = signal<{

@@ -1,3 +1,4 @@
+import { computed, type ReadonlySignal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 import { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
@@ -7,7 +8,11 @@ import { Empty } from '../../components/empty.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { Query } from '../../components/query.tsx';
 import { createPagedBy, type Paged } from '../../model/pagination.ts';
+import { offersChannels } from '../../model/unread.ts';
 import { viewer } from '../../model/viewer.ts';
+import { joinedChannels, joinedState, loadMoreJoined, reloadJoined } from './activity/joined.ts';
+import type { JoinedChannel } from './activity/operations.generated.ts';
+import { LatestPost, UnreadBadge } from './activity/summary.tsx';
 import { CreateDialog } from './editor.tsx';
 import { isMember } from './membership.ts';
 import { channelsQuery, mayCreateChannelsQuery, type ChannelList, type ListedChannel } from './operations.generated.ts';
@@ -16,7 +21,20 @@ import { AccessLabel, ChannelImage } from './summary.tsx';
 
 const titles = { INVITED: t('channels.invitations'), JOINED: t('channels.yours'), ALL: t('channels.others') };
 
-function createList(list: ChannelList): Paged<ListedChannel> {
+type Listed = ListedChannel | JoinedChannel;
+
+interface List extends Pick<Paged<Listed>, 'state' | 'more'> {
+  readonly pages: ReadonlySignal<readonly (readonly Listed[])[]>;
+}
+
+const joined: List = {
+  pages: computed(() => (joinedChannels.value ? [joinedChannels.value] : [])),
+  state: joinedState,
+  more: loadMoreJoined,
+};
+
+function createList(list: ChannelList): List {
+  if (list === 'JOINED') return joined;
   const belongs = (channel: ListedChannel) => list !== 'ALL' || !(isMember(channel) || channel.viewerRole === 'INVITED');
   return createPagedBy(channelsQuery, { list }, ({ edges }) => edges.map(({ node }) => node).filter(belongs));
 }
@@ -27,14 +45,15 @@ export function ChannelsOverview() {
     (viewer.peek() ? (['INVITED', 'JOINED', 'ALL'] as const) : (['ALL'] as const)).map((name) => ({ name, list: createList(name) })),
   );
   useEffect(() => {
-    for (const { list } of sections) void list.more();
+    for (const { list } of sections) void (list === joined ? reloadJoined() : list.more());
     void refreshPendingChannels();
   }, []);
   const isLoaded = sections.every(({ list }) => list.pages.value.length > 0 || list.state.value instanceof ApiError);
   const shown = sections.filter(({ list }) => list.state.value !== 'end' || list.pages.value.flat().length > 0);
+  const isMain = viewer.value !== null && offersChannels();
   return (
     <>
-      <PageHeader title={t('channels.title')} hasBack />
+      <PageHeader title={t('channels.title')} isMain={isMain} hasBack={!isMain} />
       <div class="channel-intro">
         <p>{t('channels.intro')}</p>
         {viewer.value && (
@@ -65,7 +84,7 @@ function Actions({ mayCreate }: { readonly mayCreate: boolean }) {
 }
 
 /** Further pages load on request, because an endless list would hide the sections below it. */
-function Section({ title, list }: { readonly title: string | null; readonly list: Paged<ListedChannel> }) {
+function Section({ title, list }: { readonly title: string | null; readonly list: List }) {
   const state = list.state.value;
   return (
     <section class="channel-list">
@@ -85,16 +104,20 @@ function Section({ title, list }: { readonly title: string | null; readonly list
   );
 }
 
-function Row({ channel }: { readonly channel: ListedChannel }) {
+function Row({ channel }: { readonly channel: Listed }) {
   const { id, name, description, picture, status, memberCount, viewerRole, requestCount } = channel;
+  const latestPost = 'viewerActivity' in channel && channel.viewerActivity?.latestPost;
   return (
     <li>
       <a href={siteUrl(`/channels/${id}`)}>
         <ChannelImage id={id} source={picture?.previewUrl} />
         <div>
-          <b>
-            <bdi>{name}</bdi>
-          </b>
+          <p class="channel-name">
+            <b>
+              <bdi>{name}</bdi>
+            </b>
+            {'viewerActivity' in channel && <UnreadBadge channel={channel} />}
+          </p>
           <p class="channel-facts">
             <AccessLabel channel={channel} />
             {memberCount !== null && <span>{t('lists.memberCount', { count: memberCount })}</span>}
@@ -102,7 +125,8 @@ function Row({ channel }: { readonly channel: ListedChannel }) {
             {status === 'SUSPENDED' && <strong>{t('channels.suspended')}</strong>}
             {requestCount > 0 && <strong>{t('channels.requestCount', { count: requestCount })}</strong>}
           </p>
-          {description && (
+          {latestPost && <LatestPost post={latestPost} />}
+          {description && !latestPost && (
             <p class="channel-excerpt">
               <bdi>{description}</bdi>
             </p>

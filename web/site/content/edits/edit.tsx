@@ -22,6 +22,7 @@ import { PollEditor } from './poll-editor.tsx';
 import { usePost } from './use-post.ts';
 import { postToEditQuery, editPostMutation } from './operations.generated.ts';
 import '../posts/composer/composer.css';
+import { MentionedOutsiders } from '../channels/mentions/outsiders.tsx';
 import './edits.css';
 import { ExistingImages, finishUpload } from './attachments.tsx';
 
@@ -42,7 +43,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
   const [attachError, setAttachError] = useState<string>();
   const counter = useId();
   const { id, text, contentWarning, language, media, poll } = edited;
-  const quote = cachedPost(id).value?.quote;
+  const { quote, channel, visibility } = cachedPost(id).value ?? {};
   const lastSeen = useRef(post);
   // New images are uploaded through a temporary draft.
   const draftKey = `edit ${id}`;
@@ -72,7 +73,14 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
   return (
     <Form submit={t('common.save')} onSubmit={save}>
       <div class="composer editor" onKeyDown={onKeyDown} onPaste={(event) => handlePastedFiles(event, onFiles)}>
-        <TextField label={t('edits.text')} describedBy={counter} text={text} onText={(typed) => change({ text: typed })} />
+        <TextField
+          label={t('edits.text')}
+          describedBy={counter}
+          scope={{ channelId: channel?.id }}
+          text={text}
+          onText={(typed) => change({ text: typed })}
+        />
+        {channel && <MentionedOutsiders channel={{ ...channel, isPrivate: visibility === 'FOLLOWERS' }} text={text} />}
         {media.length > 0 && <ExistingImages media={media} onChange={(remaining) => change({ media: remaining })} />}
         <Attachments pictures={pictures} onChange={(changed) => saveDraft(draftKey, { pictures: changed })} />
         {attachError && (

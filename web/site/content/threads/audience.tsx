@@ -2,6 +2,7 @@ import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
+import { isMemberRole, useRoles } from '../channels/mentions/roles.ts';
 import { isForFollowers } from '../posts/composer/visibility.ts';
 import { loadParticipation, participationOf } from './participation.ts';
 import type { WhoMayAnswer } from './participation.generated.ts';
@@ -17,8 +18,14 @@ const choices: Readonly<Record<WhoMayAnswer, string>> = {
   NOBODY: t('threads.allowNobody'),
 };
 
-/** The reply controls as described to users other than the thread's author. */
-export const replyControlLabels: typeof choices = {
+const channelChoices: typeof choices = {
+  EVERYBODY: t('channelReplies.everyone'),
+  FOLLOWED: t('channelReplies.allowFollowed'),
+  MENTIONED: t('channelReplies.allowMentioned'),
+  NOBODY: choices.NOBODY,
+};
+
+const labels: typeof choices = {
   get EVERYBODY() {
     return choices.EVERYBODY;
   },
@@ -26,6 +33,16 @@ export const replyControlLabels: typeof choices = {
   MENTIONED: t('threads.onlyMentioned'),
   NOBODY: t('threads.closed'),
 };
+
+const channelLabels: typeof choices = {
+  EVERYBODY: channelChoices.EVERYBODY,
+  FOLLOWED: t('channelReplies.onlyFollowed'),
+  MENTIONED: t('channelReplies.onlyMentioned'),
+  NOBODY: labels.NOBODY,
+};
+
+/** Describes a reply control to users other than the thread's author. */
+export const describeReplyControl = (rule: WhoMayAnswer, isInChannel: boolean): string => (isInChannel ? channelLabels : labels)[rule];
 
 interface PickerProps {
   readonly rule: WhoMayAnswer;
@@ -41,9 +58,9 @@ export function ReplyControlPicker({ rule, isInChannel, onChange }: PickerProps)
       value={rule}
       onChange={(event) => onChange(event.currentTarget.value as WhoMayAnswer)}
     >
-      {Object.entries(choices).map(([value, text]) => (
+      {Object.entries(isInChannel ? channelChoices : choices).map(([value, text]) => (
         <option key={value} value={value}>
-          {isInChannel && value === 'EVERYBODY' ? t('channels.membersCanReply') : text}
+          {text}
         </option>
       ))}
     </select>
@@ -53,8 +70,15 @@ export function ReplyControlPicker({ rule, isInChannel, onChange }: PickerProps)
 /** Lists the other participants that a reply to the post `to` will notify, and lets the author remove them. */
 export function Addressees({ to, draftKey }: { readonly to: string; readonly draftKey: string }) {
   useEffect(() => void loadParticipation(to), [to]);
-  const others = participationOf(to)?.othersInTalk ?? [];
+  const participants = participationOf(to)?.othersInTalk ?? [];
   const { without = [], channel } = draftOf(draftKey);
+  // The outsiders of a private channel are never notified.
+  const privateId = channel?.isPrivate ? channel.id : undefined;
+  const { roles } = useRoles(
+    privateId,
+    participants.map(({ handle }) => handle),
+  );
+  const others = participants.filter(({ handle }) => !privateId || roles.some((each) => each.user.handle === handle && isMemberRole(each)));
   if (others.length === 0) return null;
   const toggle = (id: string) =>
     saveDraft(draftKey, { without: without.includes(id) ? without.filter((each) => each !== id) : [...without, id] });

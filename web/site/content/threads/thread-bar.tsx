@@ -3,7 +3,7 @@ import { viewer } from '../../model/viewer.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { JoinToReply } from '../channels/join-to-reply.tsx';
 import { mustJoin } from '../channels/membership.ts';
-import { ReplyControlPicker, replyControlLabels } from './audience.tsx';
+import { ReplyControlPicker, describeReplyControl } from './audience.tsx';
 import { leaveThread, changeThread, participationOf } from './participation.ts';
 import { rejoinThreadMutation } from './participation.generated.ts';
 import { setReplyControlMutation } from './operations.generated.ts';
@@ -18,7 +18,6 @@ export function ThreadBar({ post }: { readonly post: Post }) {
         <JoinToReply post={post} />
       </div>
     );
-  const labels = channel ? { ...replyControlLabels, EVERYBODY: t('channels.membersCanReply') } : replyControlLabels;
   if (!viewer.value && (rule ?? 'EVERYBODY') === 'EVERYBODY') return null;
   return (
     <div class="thread-bar">
@@ -29,7 +28,12 @@ export function ThreadBar({ post }: { readonly post: Post }) {
           onChange={(whoMayAnswer) => void changeThread(setReplyControlMutation, { id, whoMayAnswer })}
         />
       ) : (
-        <span>{rule && (rule === 'EVERYBODY' && viewer.value && !viewerMayAnswer ? t('threads.limitedByAuthor') : labels[rule])}</span>
+        <span>
+          {rule &&
+            (rule === 'EVERYBODY' && viewer.value && !viewerMayAnswer
+              ? t('threads.limitedByAuthor')
+              : describeReplyControl(rule, channel !== null))}
+        </span>
       )}
       {(viewerInThread || hasLeft) && (
         <button

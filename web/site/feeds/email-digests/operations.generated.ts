@@ -8,9 +8,9 @@ export type SetEmailDigestsInput = {
   readonly includeChannels?: boolean | null;
 };
 
-export type EmailDigestsQuery = { readonly emailDigests: boolean };
+export type EmailDigestsQuery = { readonly enabled: boolean; readonly includeChannels: boolean };
 export const emailDigestsQuery = (
-  "{emailDigests}"
+  "{enabled:emailDigests includeChannels:emailDigestsIncludeChannels}"
 ) as Operation<EmailDigestsQuery, Record<string, never>>;
 
 export type SetEmailDigestsMutation = {

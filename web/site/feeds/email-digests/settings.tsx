@@ -5,7 +5,10 @@ import { showToast } from '../../../ui/toast.tsx';
 import { Query } from '../../components/query.tsx';
 import { useAddresses } from '../../identity/email/settings.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { emailDigestsQuery, setEmailDigestsMutation } from './operations.generated.ts';
+import { offersChannels } from '../../model/unread.ts';
+import { isViewer } from '../../model/viewer.ts';
+import { emailDigestsQuery, setEmailDigestsMutation, type EmailDigestsQuery } from './operations.generated.ts';
+import './settings.css';
 
 export function EmailDigestSettings() {
   const [addresses] = useAddresses();
@@ -14,8 +17,7 @@ export function EmailDigestSettings() {
   return (
     <section>
       <h2>{t('digest.title')}</h2>
-      <Query query={emailDigestsQuery}>{({ emailDigests }) => <Choice initial={emailDigests} />}</Query>
-      <p>{t('digest.hint')}</p>
+      <Choices />
       {(!email || email.refused) && (
         <>
           <p>{t('digest.needsAddress')}</p>
@@ -28,29 +30,63 @@ export function EmailDigestSettings() {
   );
 }
 
-function Choice({ initial }: { readonly initial: boolean }) {
-  const [isOn, setOn] = useState(initial);
+/** Follows the confirmation of an address. Its link may have opened in a browser in which its owner is not logged in. */
+export function EmailDigestOffer({ handle }: { readonly handle: string }) {
+  return (
+    <div class="digest-offer">
+      {isViewer(handle) ? <Choices /> : <a href={siteUrl('/settings/notifications')}>{t('unsubscribe.settings')}</a>}
+    </div>
+  );
+}
+
+function Choices() {
+  return (
+    <>
+      <Query query={emailDigestsQuery}>{(initial) => <Checkboxes initial={initial} />}</Query>
+      <p>{t('digest.hint')}</p>
+    </>
+  );
+}
+
+function Checkboxes({ initial }: { readonly initial: EmailDigestsQuery }) {
+  const [choice, setChoice] = useState(initial);
   /** Resolves to the stored value. Changes are sent in order, so the last click wins. */
   const saved = useRef(Promise.resolve(initial));
-  const save = async (enabled: boolean, before: boolean) => {
+  const save = async (next: EmailDigestsQuery, before: EmailDigestsQuery) => {
     try {
-      await mutate(setEmailDigestsMutation, { enabled });
+      await mutate(setEmailDigestsMutation, next);
       showToast(t('common.saved'));
-      return enabled;
+      return next;
     } catch (error) {
-      setOn(before);
+      setChoice(before);
       showToast((error as Error).message);
       return before;
     }
   };
-  const change = (enabled: boolean) => {
-    setOn(enabled);
-    saved.current = saved.current.then((before) => save(enabled, before));
+  const change = (next: EmailDigestsQuery) => {
+    setChoice(next);
+    saved.current = saved.current.then((before) => save(next, before));
   };
   return (
-    <label class="check">
-      <input type="checkbox" checked={isOn} onChange={(event) => change(event.currentTarget.checked)} />
-      {t('digest.enable')}
-    </label>
+    <>
+      <label class="check">
+        <input
+          type="checkbox"
+          checked={choice.enabled}
+          onChange={(event) => change({ enabled: event.currentTarget.checked, includeChannels: false })}
+        />
+        {t('digest.enable')}
+      </label>
+      {(offersChannels() || initial.includeChannels) && (
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={choice.includeChannels}
+            onChange={(event) => change({ enabled: true, includeChannels: event.currentTarget.checked })}
+          />
+          {t('digest.includeChannels')}
+        </label>
+      )}
+    </>
   );
 }

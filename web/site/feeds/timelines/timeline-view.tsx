@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact';
+import { Fragment, type ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
@@ -19,9 +19,11 @@ interface TimelineViewProps {
   readonly showsMuted?: boolean;
   /** The posts that are pinned above the timeline. It does not repeat them at its start. */
   readonly pinnedIds?: readonly string[] | undefined;
+  /** Renders something below a post. */
+  readonly renderAfter?: (postId: string) => ComponentChildren;
 }
 
-export function TimelineView({ label, timeline, empty, showsMuted = false, pinnedIds = [] }: TimelineViewProps) {
+export function TimelineView({ label, timeline, empty, showsMuted = false, pinnedIds = [], renderAfter }: TimelineViewProps) {
   useSubscription(timeline);
   const rows = timeline.pages.value.flat();
   const firstUnpinned = rows.findIndex(({ postId }) => !pinnedIds.includes(postId) && cachedPost(postId).peek());
@@ -33,11 +35,14 @@ export function TimelineView({ label, timeline, empty, showsMuted = false, pinne
         label={label}
         list={timeline}
         keyOf={({ key }) => key}
-        renderItem={({ key, postId, hasReplyBelow, ...row }) =>
-          !(repeated.includes(key) && pinnedIds.includes(postId)) && (
-            <PostRow key={key} id={postId} {...row} joins={hasReplyBelow ? 'joins-below' : ''} showsMuted={showsMuted} />
-          )
-        }
+        renderItem={({ key, postId, hasReplyBelow, ...row }) => (
+          <Fragment key={key}>
+            {!(repeated.includes(key) && pinnedIds.includes(postId)) && (
+              <PostRow id={postId} {...row} joins={hasReplyBelow ? 'joins-below' : ''} showsMuted={showsMuted} />
+            )}
+            {renderAfter?.(postId)}
+          </Fragment>
+        )}
         empty={empty}
       />
     </>

@@ -1,3 +1,4 @@
+import type { ComponentType } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { siteUrl } from '../../../base/urls.ts';
 import { execute, token as session, type ApiError } from '../../../base/api.ts';
@@ -17,18 +18,23 @@ const steps = { RESET: Reset, CONFIRM: Confirm, UNDO: Undo };
 
 type Link = NonNullable<AccountLinkQuery['accountLink']>;
 
-interface StepProps extends Omit<Link, 'purpose'> {
+interface AccountLinkProps {
+  /** Offers what a confirmed address makes possible, which belongs to a later area. */
+  readonly AfterConfirming: ComponentType<{ readonly handle: string }>;
+}
+
+interface StepProps extends Omit<Link, 'purpose'>, AccountLinkProps {
   /** Calls `use` with the link's token, and shows the error page if the link has expired. */
   readonly redeem: <Result>(use: (token: string) => Promise<Result>) => Promise<Result>;
 }
 
 /** The page for links sent by email. Only its button changes anything, because email scanners open links too. */
-export function AccountLink() {
+export function AccountLink(props: AccountLinkProps) {
   useForgetEndedSession();
-  return <LinkPage key={route.value.key} token={location.hash.slice(1)} />;
+  return <LinkPage key={route.value.key} token={location.hash.slice(1)} {...props} />;
 }
 
-function LinkPage({ token }: { readonly token: string }) {
+function LinkPage({ token, ...props }: AccountLinkProps & { readonly token: string }) {
   const [link, setLink] = useState<Link | Error | null>();
   const load = () => execute(accountLinkQuery, { token }).then(({ accountLink }) => setLink(accountLink), setLink);
   useEffect(() => void load(), []);
@@ -49,7 +55,7 @@ function LinkPage({ token }: { readonly token: string }) {
       </StepPage>
     );
   const Step = steps[link.purpose];
-  return <Step {...link} redeem={redeem} />;
+  return <Step {...link} {...props} redeem={redeem} />;
 }
 
 function Reset({ handle, redeem }: StepProps) {
@@ -76,11 +82,12 @@ function Reset({ handle, redeem }: StepProps) {
   );
 }
 
-function Confirm({ handle, address, redeem }: StepProps) {
+function Confirm({ handle, address, redeem, AfterConfirming }: StepProps) {
   const [isDone, setDone] = useState(false);
   return (
     <StepPage title={isDone ? t('email.confirmedTitle') : t('email.confirmTitle')} handle={handle}>
       <p>{rich('email.confirmHint', messageValues(handle, address))}</p>
+      {isDone && <AfterConfirming handle={handle} />}
       {isDone ? (
         <a class="button main" href={siteUrl('/')}>
           {t('common.continue')}

@@ -4,7 +4,7 @@ import { t } from '../../../../base/texts.ts';
 import { Icon } from '../../../../ui/icon.tsx';
 import { draftOf, isDraftEmpty, saveDraft, type DraftChannel } from '../../../model/drafts.ts';
 import { viewer } from '../../../model/viewer.ts';
-import { ReplyControlPicker } from '../../threads/audience.tsx';
+import { describeReplyControl, ReplyControlPicker } from '../../threads/audience.tsx';
 import { visibilityOf } from './visibility.ts';
 import { lazy } from '../../../../ui/lazy.tsx';
 import { ChannelChoices, describeChannel } from '../../channels/audience.tsx';
@@ -85,7 +85,13 @@ export function AudienceControl({ draftKey, fixedChannel, isReply }: AudiencePro
           {site.federates && !channel && <small>{t('fediverse.audienceNote')}</small>}
         </div>
       )}
-      {channel && hasContent && !isOpen && <small>{hint}</small>}
+      {channel && hasContent && !isOpen && (
+        <small>
+          {hint}
+          <br />
+          {describeReplyControl(whoMayAnswer, true)}
+        </small>
+      )}
       {isFollowersOnly && hasContent && (
         <small>
           {!isOpen && hint} {!viewer.value?.locked && t('privateAccount.off')}

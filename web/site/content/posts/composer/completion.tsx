@@ -3,12 +3,12 @@ import { useEffect, useId, useLayoutEffect, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
 import { UserAvatar } from '../../../components/user-avatar.tsx';
 import { completionTokenAt, type CompletionToken } from './completion-token.ts';
-import { findCompletions, type Completion } from './completion-options.ts';
+import { findCompletions, type Completion, type MentionScope } from './completion-options.ts';
 
 const debounceMs = 80;
 
 /** Adds autocomplete to a textarea, which must spread `attributes` and call `onTyped`. Focus stays in the textarea. */
-export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text: string, parentId: string | undefined) {
+export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text: string, scope: MentionScope) {
   const id = useId();
   const [token, setToken] = useState<CompletionToken>();
   const [completions, setCompletions] = useState<readonly Completion[]>([]);
@@ -31,7 +31,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
     const request = new AbortController();
     const timer = setTimeout(async () => {
       // Autocomplete is optional, so ignore errors.
-      const found = await findCompletions(token, parentId, request.signal).catch(() => []);
+      const found = await findCompletions(token, scope, request.signal).catch(() => []);
       if (!request.signal.aborted) setCompletions(found);
     }, debounceMs);
     return () => {
@@ -98,6 +98,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
               >
                 {completion.handle && <UserAvatar handle={completion.handle} size="s" />}
                 <bdi translate={false}>{completion.text}</bdi> <bdi>{completion.note}</bdi>
+                {completion.membership && <small> {completion.membership}</small>}
               </div>
             ))}
           </div>

@@ -18,13 +18,14 @@ import { FilePicker, handlePastedFiles, useDrop } from '../../../instance/media/
 import { UserAvatar } from '../../../components/user-avatar.tsx';
 import { withoutEmptyOptions, isValidPoll, DraftPoll, PollToggle } from '../../polls/draft.tsx';
 import { DraftQuote } from '../../quotes/draft.tsx';
-import { Addressees, replyControlLabels } from '../../threads/audience.tsx';
+import { Addressees, describeReplyControl } from '../../threads/audience.tsx';
 import { participationOf } from '../../threads/participation.ts';
 import { guessLanguage } from './language.ts';
 import { findScheduleProblem, ScheduleToggle } from '../../scheduled-posts/toggle.tsx';
 import { DraftSchedule } from '../../scheduled-posts/draft.tsx';
 import { JoinToReply } from '../../channels/join-to-reply.tsx';
 import { mustJoin } from '../../channels/membership.ts';
+import { MentionedOutsiders } from '../../channels/mentions/outsiders.tsx';
 import './composer.css';
 import { postLength } from '../../../../base/site.ts';
 
@@ -135,6 +136,7 @@ export function Composer({
     field.current?.focus();
     saveDraft(draftKey, { warning: warning === null ? '' : null });
   };
+  const scope = { parentId: inReplyTo, channelId: channel?.id };
   const label = parent ? t('composer.replyTo', { name: parent.author.name }) : t('composer.placeholder');
   const postLabel = further.length > 0 ? t('composer.postAll') : inReplyTo === undefined ? t('composer.post') : t('posts.reply');
   return (
@@ -165,7 +167,7 @@ export function Composer({
           field={field}
           label={label}
           describedBy={`${id}-left`}
-          inReplyTo={inReplyTo}
+          scope={scope}
           text={text}
           onText={(typed) => saveDraft(draftKey, { text: typed })}
         />
@@ -177,13 +179,16 @@ export function Composer({
         )}
         <DraftPoll draftKey={draftKey} />
         <DraftQuote draftKey={draftKey} />
-        <FurtherPosts draftKey={draftKey} inReplyTo={inReplyTo} />
+        <FurtherPosts draftKey={draftKey} scope={scope} />
+        {channel && <MentionedOutsiders channel={channel} text={[text, ...further].join('\n')} />}
         {inReplyTo !== undefined && <Addressees to={inReplyTo} draftKey={draftKey} />}
         {isOutsider && <JoinToReply post={parent} />}
         {isReplyForbidden && (
           <p class="replies-closed">
             <span class="error" role="alert">
-              {participation.whoMayAnswer === 'EVERYBODY' ? t('threads.limitedByAuthor') : replyControlLabels[participation.whoMayAnswer]}
+              {participation.whoMayAnswer === 'EVERYBODY'
+                ? t('threads.limitedByAuthor')
+                : describeReplyControl(participation.whoMayAnswer, channel !== undefined)}
             </span>
             {hasContent && (
               <button class="button small" type="button" onClick={() => onDetach?.(draftKey)}>

@@ -1,13 +1,14 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
 import { draftOf, saveDraft } from '../../../model/drafts.ts';
+import type { MentionScope } from './completion-options.ts';
 import { Counter } from './counter.tsx';
 import { overflowIndex, splitIntoPosts } from './post-length.ts';
 import { TextField } from './text-field.tsx';
 import { postLength } from '../../../../base/site.ts';
 
 /** Edits the posts after the first in a draft thread. To move a split, the user merges two posts and splits again at the caret. */
-export function FurtherPosts({ draftKey, inReplyTo }: { readonly draftKey: string; readonly inReplyTo: string | undefined }) {
+export function FurtherPosts({ draftKey, scope }: { readonly draftKey: string; readonly scope: MentionScope }) {
   const { text, further = [] } = draftOf(draftKey);
   const texts = [text, ...further];
   const id = useId();
@@ -58,7 +59,7 @@ export function FurtherPosts({ draftKey, inReplyTo }: { readonly draftKey: strin
             <TextField
               label={label}
               describedBy={`${id}-${index}`}
-              inReplyTo={inReplyTo}
+              scope={scope}
               text={each}
               onText={(typed) => save(texts.with(index + 1, typed))}
             />

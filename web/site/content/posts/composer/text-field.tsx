@@ -1,6 +1,7 @@
 import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { useCompletion } from './completion.tsx';
+import type { MentionScope } from './completion-options.ts';
 import { overflowIndex } from './post-length.ts';
 import './text-field.css';
 import { postLength } from '../../../../base/site.ts';
@@ -10,16 +11,16 @@ interface TextFieldProps {
   readonly label: string;
   /** The id of the character counter. */
   readonly describedBy: string;
-  readonly inReplyTo?: string | undefined;
+  readonly scope?: MentionScope;
   readonly text: string;
   readonly onText: (text: string) => void;
 }
 
 /** The textarea for one post. A textarea cannot style part of its text, so a copy behind it highlights the excess. */
-export function TextField({ label, describedBy, inReplyTo, text, onText, ...props }: TextFieldProps) {
+export function TextField({ label, describedBy, scope = {}, text, onText, ...props }: TextFieldProps) {
   const own = useRef<HTMLTextAreaElement>(null);
   const field = props.field ?? own;
-  const completion = useCompletion(field, text, inReplyTo);
+  const completion = useCompletion(field, text, scope);
   const excess = overflowIndex(text, postLength.value);
   useAutoHeight(field, text);
   return (
