@@ -65,6 +65,14 @@ export const channelNoticesTexts = {
     ja: 'あなたの投稿が{channel}から削除されました',
     ar: 'أُزيل منشورك من {channel}',
   },
+  'channelNotices.open': {
+    en: 'See it on the site',
+    de: 'Auf der Website ansehen',
+    es: 'Verlo en el sitio',
+    fr: 'Voir sur le site',
+    ja: 'サイトで見る',
+    ar: 'اعرضه في الموقع',
+  },
   'channelNotices.postedAt': {
     en: 'Posted: {time}',
     de: 'Veröffentlicht: {time}',

@@ -3,12 +3,17 @@ import { packEventPosition } from '../../../events/position.ts';
 import { msFromNow } from '../../instance/mail/tables.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { CreateSteps } from '../../model/jobs/log-consumer.ts';
-import { streamOwner, type UserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { mayNotifyFollowers } from '../notifications/new-posts.ts';
-import { namedRecipients } from '../notifications/recipients.ts';
+import { causesIn, findRecipients, type Cause, type Reason } from '../notifications/recipients.ts';
 
 /** An event that is addressed to a user, or a new thread in a channel. */
 type Concerned = readonly { readonly user_id?: UserId; readonly channel_id?: UserId; readonly place: number; readonly time: number }[];
+
+const emailedReasons: readonly Reason[] = ['addressed', 'message', 'channel'];
+
+const isSubscriber = (user: string): string =>
+  `exists (select from ${live}.digest_subscribers subscriber where subscriber.user_id = ${user})`;
 
 const recorded = 'json_to_recordset($1) as event (user_id uuid, channel_id uuid, place bigint, time bigint)';
 
@@ -27,19 +32,23 @@ export const steps: CreateSteps<Concerned> = ({ log, database, clock }) => ({
     const [oldest] = await database.query<{ place: number }>({ name: 'oldest-digest-subscription', text });
     return oldest?.place ?? 'paused';
   },
-  collect: (commits) =>
-    commits
-      .filter(({ time }) => time > clock.now() - limits.mailKeptMs)
-      .flatMap(({ commit, stream, time, events }) =>
-        events.flatMap((event, index) => {
-          const author = streamOwner(stream)!;
-          const [reason, users] = namedRecipients({ event, user: author, time }, log.namespace);
-          const at = { place: packEventPosition(commit, index), time };
-          const addressed = reason === 'addressed' || reason === 'message' ? users.map((user) => ({ user_id: user, ...at })) : [];
-          const channel = event.type === 'PostCreated' && mayNotifyFollowers(event, author, time) && event.details?.channel;
-          return channel ? [...addressed, { channel_id: channel.id, ...at }] : addressed;
-        }),
-      ),
+  async collect(commits) {
+    const causes = causesIn(log.id, commits).filter(({ time }) => time > clock.now() - limits.mailKeptMs);
+    // Notifications about new posts are not emailed, so their recipients need no query.
+    const needed = causes.map((cause) => ({ ...cause, hasFollowersToNotify: false }));
+    const candidates = await findRecipients({ database, namespace: log.namespace }, needed, { where: isSubscriber });
+    const at = ({ position, time }: Cause) => ({ place: packEventPosition(position.commit, position.index), time });
+    return [
+      ...candidates
+        .filter(({ reason }) => emailedReasons.includes(reason))
+        .map(({ recipient, cause }) => ({ user_id: recipient, ...at(cause) })),
+      ...causes.flatMap((cause) => {
+        const { event, user, time } = cause;
+        const channel = event.type === 'PostCreated' && mayNotifyFollowers(event, user, time) && event.details?.channel;
+        return channel ? { channel_id: channel.id, ...at(cause) } : [];
+      }),
+    ];
+  },
   save: (db, concerned) =>
     db.query({
       name: 'collect-digests',

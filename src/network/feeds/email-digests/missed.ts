@@ -8,6 +8,8 @@ import { findConversation, type ConversationRow } from '../../messaging/direct-m
 import { readInbox } from '../../messaging/inbox/messages.ts';
 import type { PushMessage } from '../../model/ports/push-notifier.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
+import type { NotificationFilter } from '../notifications/filter.ts';
+import { describeChannelNotification } from '../notifications/of-channels/message.ts';
 import { readNotifications } from '../notifications/queries.ts';
 import { buildPushMessage, truncateMessage, type Reads } from '../web-push/message.ts';
 
@@ -36,14 +38,8 @@ const examinedMax = 500;
 
 /** Returns unread mentions, replies and quotes, newest first. One item beyond the limit shows that there are more. */
 export async function findMissedPosts(ports: Ports, digest: Digest, t: Translate): Promise<MissedItem[]> {
-  const { database, logId, readMarkers } = ports;
-  const read = await readMarkers.find(digest.userId);
-  const firstPlace = Math.max(digest.firstPlace, Number(positionParameter(read.upTo)) + 1);
-  const except = read.singles.map((position) => ({ position }));
-  const { rows } = await readNotifications(database, logId, digest.userId, rangeOf(logId, { ...digest, firstPlace }), {
-    list: 'MENTIONS',
-    except,
-  });
+  const { database, logId } = ports;
+  const rows = await readUnread(ports, digest, { list: 'MENTIONS' });
   const missed = rows.filter(({ kind, createdAt }) => ['MENTION', 'REPLY', 'QUOTE'].includes(kind) && createdAt >= digest.since);
   const items: MissedItem[] = [];
   for (const notification of missed.slice(0, limits.digestItemsMax + 1)) {
@@ -53,6 +49,20 @@ export async function findMissedPosts(ports: Ports, digest: Digest, t: Translate
     items.push(toPostItem(message, post));
   }
   return items;
+}
+
+/** Like `findMissedPosts`, for invitations to channels, requests to join, their answers and removed posts. */
+export async function findMissedChannelNotifications(ports: Ports, digest: Digest, t: Translate): Promise<MissedItem[]> {
+  const rows = await readUnread(ports, digest, { kinds: [], includeChannels: true });
+  const messages = rows.flatMap((row) => describeChannelNotification(row, t) ?? []).slice(0, limits.digestItemsMax + 1);
+  return messages.map((message) => ({ title: truncateMessage(message).title, path: message.path }));
+}
+
+async function readUnread({ database, logId, readMarkers }: Ports, digest: Digest, filter: NotificationFilter) {
+  const read = await readMarkers.find(digest.userId);
+  const firstPlace = Math.max(digest.firstPlace, Number(positionParameter(read.upTo)) + 1);
+  const except = read.singles.map((position) => ({ position }));
+  return (await readNotifications(database, logId, digest.userId, rangeOf(logId, { ...digest, firstPlace }), { ...filter, except })).rows;
 }
 
 export function toPostItem(message: Pick<PushMessage, 'title' | 'body' | 'path'>, post: PostRow | null | undefined): MissedItem {

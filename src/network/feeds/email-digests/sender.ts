@@ -9,7 +9,7 @@ import { defineMailQueue, type QueuedMail } from '../../instance/mail/queue.ts';
 import { createMailAttempt, type SenderPorts } from '../../instance/mail/sender.ts';
 import type { ReadMarkers } from '../notifications/read-markers.ts';
 import { findMissedChannelPosts, recordEmailed } from './channel-posts.ts';
-import { findMissedConversations, findMissedPosts, type Digest } from './missed.ts';
+import { findMissedChannelNotifications, findMissedConversations, findMissedPosts, type Digest } from './missed.ts';
 import { findSubscriber, hasDueDigests } from './queries.ts';
 import { digestMail } from './template.ts';
 import { unsubscribeTokenOf } from './unsubscribe-token.ts';
@@ -72,8 +72,9 @@ async function render(
   const t = translatorOf(language);
   const [posts, conversations] = await Promise.all([findMissedPosts(reads, digest, t), findMissedConversations(reads, digest, t)]);
   const channelPosts = await findMissedChannelPosts(reads, digest, upTo, posts, t);
-  if (posts.length + conversations.length + channelPosts.length === 0) return undefined;
+  const items = { posts, conversations, channelPosts, channelNotifications: await findMissedChannelNotifications(reads, digest, t) };
+  if (Object.values(items).every(({ length }) => length === 0)) return undefined;
   const unsubscribePath = `unsubscribe?language=${language}&token=${unsubscribeTokenOf(digest.userId, log.namespace)}`;
   const site = await readMailSite(about, publicUrl);
-  return { address, message: compose(digestMail({ handle, posts, conversations, channelPosts, unsubscribePath }), language, site).message };
+  return { address, message: compose(digestMail({ handle, ...items, unsubscribePath }), language, site).message };
 }

@@ -10,15 +10,24 @@ interface DigestContent {
   readonly posts: readonly MissedItem[];
   readonly conversations: readonly MissedItem[];
   readonly channelPosts: readonly MissedItem[];
+  readonly channelNotifications: readonly MissedItem[];
   readonly unsubscribePath: string;
 }
 
-export function digestMail({ handle, posts, conversations, channelPosts, unsubscribePath }: DigestContent): MailTemplate {
+export function digestMail({
+  handle,
+  posts,
+  conversations,
+  channelPosts,
+  channelNotifications,
+  unsubscribePath,
+}: DigestContent): MailTemplate {
   return (t, site) => ({
     subject: t('digest.subject', { site }),
     text: [
       ...renderItems(conversations, t('digest.openConversation'), 'messages', t),
       ...renderItems(posts, t('digest.openPost'), 'notifications', t),
+      ...renderItems(channelNotifications, t('channelNotices.open'), 'notifications', t),
       ...renderItems(channelPosts, t('digest.openPost'), 'channels', t),
       t('digest.footer', { handle }),
     ],

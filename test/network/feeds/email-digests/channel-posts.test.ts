@@ -63,6 +63,21 @@ test('a post writes nothing for a member who is already waiting for an email', a
   expect(quotesIn(await deliver(ann))).toEqual([['news', 'news']]);
 });
 
+test('emails open requests and invitations, and their answers, but not a stranger’s invitation', async () => {
+  const { manager, ann, ben, outsider, setRole, act } = await openClub('APPROVAL');
+  for (const user of [ann, ben]) await act(user, 'leaveChannel');
+  await ann.act('follow', `handle: "${manager.handle}"`);
+  for (const user of [manager, ann, ben, outsider]) await subscribe(user, '');
+  for (const user of [ann, ben]) await setRole(user, 'INVITED');
+  await act(outsider, 'joinChannel');
+  const textsTo = async (user: Member) => (await deliver(user)).map(({ text }) => text);
+  expect(await textsTo(manager)).toEqual([expect.stringContaining(`${outsider.handle} asked to join The <Committee>`)]);
+  expect(await textsTo(ann)).toEqual([expect.stringContaining(`${manager.handle} invited you to The <Committee>`)]);
+  expect(await textsTo(ben)).toEqual([]);
+  await setRole(outsider, 'MEMBER');
+  expect(await textsTo(outsider)).toEqual([expect.stringContaining('Your request to join The <Committee> was approved')]);
+});
+
 type Club = Awaited<ReturnType<typeof openClub>>;
 
 test.each<[string, (club: Club) => Promise<string>]>([
