@@ -18,6 +18,7 @@ import { scheduledPostErrorTexts } from './catalogue/server/scheduled-post-error
 import { moveErrorTexts } from './catalogue/server/move-errors.ts';
 import { federationErrorTexts } from './catalogue/server/federation-errors.ts';
 import { channelErrorTexts } from './catalogue/server/channel-errors.ts';
+import { channelArrivalErrorTexts } from './catalogue/server/channel-arrival-errors.ts';
 
 /** The messages that the APIs send in English and that clients translate. Their ids and parameter names are public, so never change them. */
 export const serverTexts = {
@@ -35,6 +36,7 @@ export const serverTexts = {
   ...postErrorTexts,
   ...moveErrorTexts,
   ...channelErrorTexts,
+  ...channelArrivalErrorTexts,
   ...federationErrorTexts,
   ...scheduledPostErrorTexts,
   ...rateLimitErrorTexts,

@@ -37,6 +37,9 @@ export { relationshipsFeature } from './graph/relationships/feature.ts';
 
 export { channelMentionsFeature } from './content/channel-mentions/feature.ts';
 export { channelsFeature } from './content/channels/feature.ts';
+export { channelAdmissionsFeature } from './content/channel-admissions/feature.ts';
+export { channelLinksFeature } from './content/channel-links/feature.ts';
+export { defaultChannelsFeature } from './content/default-channels/feature.ts';
 export { editsFeature } from './content/edits/feature.ts';
 export { remoteCommunityPostsFeature } from './content/remote-community-posts/feature.ts';
 export { linkPreviewsFeature } from './content/link-previews/feature.ts';

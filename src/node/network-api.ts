@@ -75,7 +75,7 @@ async function startServices(wiring: Wiring): Promise<JobServices> {
     ...wiring.engine,
     ...base,
     ...createIdentity(wiring, base),
-    ...startContent(wiring, base),
+    ...(await startContent(wiring, base)),
     ...startMessaging(wiring),
     ...createModeration(wiring),
     ...startFeeds(wiring, base),

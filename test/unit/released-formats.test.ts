@@ -3,6 +3,7 @@ import type { Command } from '../../src/actors/decider.ts';
 import { requiredFormat } from '../../src/actors/messages.ts';
 import { decider } from '../../src/network/commands.ts';
 import type { RecordId } from '../../src/network/content/records/keys.ts';
+import type { Handle } from '../../src/platform/handle.ts';
 import { findReusedNumbers } from '../released/formats/compare.ts';
 import { describeFormats, type Formats } from '../released/formats/describe.ts';
 import type { UserId } from '../../src/events/ids.ts';
@@ -15,6 +16,7 @@ const userId = 'anyone' as UserId;
 const leave = { type: 'LeaveChannel', userId, absent: [], byOperator: true } as const;
 const removal = { type: 'RemoveChannelPost', postId: '' as PostId, byOperator: true } as const;
 const invite = { type: 'SetChannelRole', userId, role: 'INVITED', absent: [] } as const;
+const register = { type: 'RegisterUser', handle: 'ann' as Handle, name: 'Ann', passwordHash: '' } as const;
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
 const newFields: Readonly<Record<string, Command>> = {
@@ -28,6 +30,8 @@ const newFields: Readonly<Record<string, Command>> = {
   'SetChannelRole.notifies': { ...invite, notifies: true },
   'SetChannelRole.renews': { ...invite, renews: true },
   'UseChannelInvitation.senderId': { type: 'UseChannelInvitation', userId, senderId: userId },
+  'RegisterUser.channelIds[]': { ...register, channelIds: [] },
+  'RegisterUser.privateChannelIds[]': { ...register, privateChannelIds: [] },
 };
 
 test('no event, command or table was added or changed under a released number', { timeout: 120_000 }, async () => {

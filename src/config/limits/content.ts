@@ -50,6 +50,14 @@ export const contentLimits = {
   channelManagersMax: 100,
   /** Invitations to a channel that have not been accepted or declined. */
   channelInvitationsMax: 10_000,
+  /** Unexpired invitation links of a channel. */
+  channelLinksMax: 20,
+  /** Days that such a link can be valid. This bounds the harm of a forgotten one. */
+  channelLinkDaysMax: 30,
+  /** Default channels. A new member joins all of them in one commit. */
+  defaultChannelsMax: 10,
+  /** Channels in an invitation to the site. */
+  invitationChannelsMax: 10,
   /** Scheduled posts per user. This matches Mastodon. */
   scheduledPostsMax: 300,
   /** Characters of a `beforePost` message that are kept when it rejects a scheduled post. */

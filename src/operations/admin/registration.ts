@@ -34,7 +34,12 @@ export const listInvitationsOperation = defineOperation('list-invitations', {}, 
   const caller = asOperator(node, context);
   const found = await listOpenInvitations(caller);
   const handles = await listIssuerHandles(caller, found);
-  return { invitations: found.map(({ issuerId: _id, ...invitation }, index) => ({ ...invitation, createdBy: handles[index] ?? null })) };
+  return {
+    invitations: found.map(({ issuerId: _id, channelIds: _ids, ...invitation }, index) => ({
+      ...invitation,
+      createdBy: handles[index] ?? null,
+    })),
+  };
 });
 
 export const revokeInvitationOperation = defineOperation('end-invitation', { code: textArg }, async (node, { code }, context) => {

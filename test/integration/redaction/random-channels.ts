@@ -35,6 +35,15 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
     notifies: true,
   }),
   AdmitToChannel: (turn) => ({ userId: applicant(turn), role: turn.pick(['MEMBER', 'MANAGER']) }),
+  CreateChannelLink: ({ oneIn, own, all }) => ({
+    code: `code${all('ChannelLinkCreated').length}`,
+    now: oneIn(5) ? 2 : 0,
+    expiresAt: 1,
+    by: own('ChannelManagerAdded')?.userId,
+  }),
+  RevokeChannelLink: ({ own }) => own('ChannelLinkCreated'),
+  AdmitByLink: ({ own, otherId }) => ({ ...own('ChannelLinkCreated'), userId: otherId }),
+  AdmitGuest: ({ own, otherId }) => ({ userId: otherId, inviterId: own('ChannelManagerAdded')?.userId ?? otherId }),
   UseChannelInvitation: ({ own, otherId }) => ({ ...own('ChannelInvitationSent'), senderId: otherId }),
   LeaveChannel: (turn) => ({ userId: applicant(turn), absent: [], byOperator: true, declines: true, senderId: turn.otherId }),
   PinChannelPost: ({ all, pick, state, oneIn }) => ({

@@ -71,6 +71,9 @@ const groupChange: Generator = ({ any, pick, id, marker, below, otherId, state }
 export const generators: Partial<Record<Command['type'], Generator>> = {
   RegisterUser: ({ all, marker, digest, pick, otherId }) => ({
     inviterId: otherId,
+    privateChannelIds: all('ChannelCreated')
+      .slice(-1)
+      .map(({ owner }) => owner),
     handle: `user_${all('UserRegistered').length}`,
     name: marker(),
     passwordHash: marker(),

@@ -59,6 +59,10 @@ export const mutationProbes: readonly Probe[] = [
   write('updateChannel', (name) => [['star', 'updateChannel', { id: '<channel>', name }]]),
   write('joinChannel, many requests', (user) => [join(user, '<forum>')]),
   write('joinChannel, many members', (user) => [setRole(user, 'INVITED'), join(user)]),
+  write('joinChannelByLink', async (user, site) => {
+    const { link } = await site.mutate('star', 'createChannelLink', { id: '<channel>' }, 'link { code }');
+    return [[user, 'joinChannelByLink', { code: link.code }]];
+  }),
   write('leaveChannel', (user) => [...admit(user), [user, 'leaveChannel', { id: '<channel>' }]]),
   write('setChannelRole, many requests', (user) => [join(user, '<forum>'), setRole(user, 'MEMBER', '<forum>')]),
   write('setChannelRole, many members', (user) => [...admit(user), setRole(user, 'BANNED')]),

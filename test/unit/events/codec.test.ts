@@ -582,6 +582,19 @@ const version1: Record<
     expiresAt: 9,
     issuer: { id: otherId, role: 'MODERATOR', term: 0 },
   }),
+  ChannelAdmissionRequested: written(`["ChannelAdmissionRequested",1,"club","${otherId}"]`, {
+    type: 'ChannelAdmissionRequested',
+    channelId: 'club' as never,
+    inviterId: otherId,
+  }),
+  ChannelLinkCreated: written(`["ChannelLinkCreated",1,"abc",9,"${otherId}"]`, {
+    type: 'ChannelLinkCreated',
+    code: 'abc',
+    expiresAt: 9,
+    by: otherId,
+  }),
+  ChannelLinkEnded: written('["ChannelLinkEnded",1,"abc"]', { type: 'ChannelLinkEnded', code: 'abc' }),
+  DefaultChannelsSet: written('["DefaultChannelsSet",1,["club"]]', { type: 'DefaultChannelsSet', channelIds: ['club' as never] }),
   InviterRecorded: written(`["InviterRecorded",1,"${otherId}"]`, { type: 'InviterRecorded', inviterId: otherId }),
   AnnouncementSaved: written(`["AnnouncementSaved",1,"a1","${otherId}",2,"Hi",9]`, {
     type: 'AnnouncementSaved',
@@ -795,6 +808,20 @@ test.each<[json: string, event: DomainEvent]>([
   ['["TagFollowed",2,"book:7"]', { type: 'TagFollowed', tag: 'book:7' }],
   ['["TagFollowed",2,"*"]', { type: 'TagFollowed', tag: '*' }],
   [
+    `["InvitationCreated",3,"ba78","abc","",1,8,9,"${otherId}","MEMBER",0,["club"]]`,
+    {
+      type: 'InvitationCreated',
+      invitationId: 'ba78',
+      code: 'abc',
+      note: '',
+      uses: 1,
+      createdAt: 8,
+      expiresAt: 9,
+      issuer: { id: otherId, role: 'MEMBER', term: 0 },
+      channelIds: ['club' as never],
+    },
+  ],
+  [
     `["InvitationCreated",2,"ba78","abc","",1,8,9,"${otherId}","MEMBER",0]`,
     {
       type: 'InvitationCreated',
@@ -968,6 +995,10 @@ describe('the codec', () => {
       InvitationCreated: ['code', 'note'],
       InvitationUsed: ['userIds'],
       InviterRecorded: [],
+      ChannelAdmissionRequested: [],
+      ChannelLinkCreated: [],
+      ChannelLinkEnded: [],
+      DefaultChannelsSet: [],
       AnnouncementSaved: ['text'],
       AnnouncementRemoved: [],
       AnnouncementDismissed: [],

@@ -17,6 +17,7 @@ import { parseExternalId } from '../external-users/external-id.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
 import { isDataJson } from '../../model/values/data.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
+import { limits } from '../../../config/limits.ts';
 import { everyoneTag } from '../../../text/tags.ts';
 
 /** Wire limits in UTF-16 code units. They cover everything that the gateway accepts, and leave room for longer argon2id hashes. */
@@ -81,23 +82,36 @@ const registerUser = defineCommand('RegisterUser', {
     inviterId: field.userId.optional(),
     /** In a small community, the user starts out following everyone's posts and their inviter, who is thereby notified. */
     isWelcomed: field.flag,
+    /** The open channels that the user joins. With one commit, no crash can leave them out. */
+    channelIds: field.userId.list(limits.defaultChannelsMax + limits.invitationChannelsMax).optional(),
+    /** The private channels of the inviter, which have yet to admit the user. */
+    privateChannelIds: field.userId.list(limits.invitationChannelsMax).optional(),
   },
+  requiredFormat: ({ channelIds, privateChannelIds }) => (channelIds || privateChannelIds ? 9 : undefined),
   // Handles are unique only if each is registered in the stream derived from it.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
   fingerprint: ['handle', 'name'],
-  decide({ handle, name, passwordHash, identity, externalId, profile, inviterId, isWelcomed }, state: AccountState) {
+  decide(command, state: AccountState) {
+    const { handle, name, passwordHash, identity, externalId, profile, inviterId, isWelcomed } = command;
     if (state.registered) return reject('handle-taken');
     const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
-    if (externalId !== undefined) return accept(registered, { type: 'ExternalIdLinked', externalId }, ...toProfileEvents(profile));
+    const joined = channelEvents(command.channelIds, command.privateChannelIds, inviterId);
+    if (externalId !== undefined)
+      return accept(registered, { type: 'ExternalIdLinked', externalId }, ...toProfileEvents(profile), ...joined);
     const linked = identity === undefined ? [] : [{ type: 'IdentityLinked', identity } as const];
     const invited = inviterId === undefined ? [] : [{ type: 'InviterRecorded', inviterId } as const];
-    return accept(registered, ...linked, ...invited, ...(isWelcomed ? welcomeEvents(inviterId) : []));
+    return accept(registered, ...linked, ...invited, ...(isWelcomed ? welcomeEvents(inviterId) : []), ...joined);
   },
 });
 
 const welcomeEvents = (inviterId: UserId | undefined): UserEvent[] => [
   { type: 'TagFollowed', tag: everyoneTag },
   ...(inviterId === undefined ? [] : [{ type: 'UserFollowed', followeeId: inviterId } as const]),
+];
+
+const channelEvents = (openIds: readonly UserId[] = [], privateIds: readonly UserId[] = [], inviterId?: UserId): UserEvent[] => [
+  ...openIds.map((followeeId) => ({ type: 'UserFollowed', followeeId }) as const),
+  ...(inviterId === undefined ? [] : privateIds.map((channelId) => ({ type: 'ChannelAdmissionRequested', channelId, inviterId }) as const)),
 ];
 
 export type RegisterUser = CommandOf<typeof registerUser>;

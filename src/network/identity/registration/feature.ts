@@ -5,9 +5,10 @@ import { admissionEvents, registrationEvents } from './events.ts';
 import { invitationEvents, invitationStreamOf } from './invitations/events.ts';
 import { unrecordedInvitations } from './invitations/outbox.ts';
 import { invitationTables } from './invitations/tables.ts';
-import { registrationTables, originColumns, applicationOrder } from './tables.ts';
+import { registrationTables, originColumns, applicationOrder, invitationChannels } from './tables.ts';
 import { keepIfCreatedBy, isBy } from '../../model/declarations/recovery.ts';
 import { recordedMode, type RegistrationModeStore } from './mode-store.ts';
+import type { FirstChannels } from './first-channels.ts';
 
 /** A refused application is kept only so that its applicant can see the refusal at login. */
 const clearRefusedNames = `update starling.applications set name = '', command = command || '{"name": ""}' where state = 'refused' and name <> ''`;
@@ -19,7 +20,7 @@ export const registrationFeature: Feature<'registration'> = {
   tables: invitationTables,
   legacyRows: [unrecordedInvitations],
   state: {
-    migrations: [registrationTables, originColumns, applicationOrder],
+    migrations: [registrationTables, originColumns, applicationOrder, invitationChannels],
     tables: [
       {
         name: 'starling.invitations',
@@ -63,5 +64,6 @@ declare module '../../model/feature.ts' {
 declare module '../../model/context.ts' {
   interface NetworkServices {
     readonly registrationMode: RegistrationModeStore;
+    readonly firstChannels: FirstChannels;
   }
 }

@@ -11,6 +11,7 @@ import { approveApplication, countPendingApplications, listPendingApplications, 
 import { invite, listInvitedHandles, listOpenInvitations, revokeInvitation, getInviterName } from './service/invitations.ts';
 import { getRegistrationMode, setRegistrationMode } from './service/mode.ts';
 import { isInvitationValid, register } from './service/register.ts';
+import { getShownCode, isCodeHidden } from './service/invitation-channels.ts';
 import { isArrival } from './invitations/arrivals.ts';
 
 declare module '../../model/graphql/sources.ts' {
@@ -54,7 +55,9 @@ export const resolvers = {
   WaysIn: { needsRecoveryCode: (_, __, context) => needsRecoveryCode(context.services, viewerOf(context)) },
 
   Invitation: {
-    url: (invitation, _, { clientInfo }) => invitationUrl(invitation, clientInfo.publicUrl),
+    code: (invitation, _, context) => getShownCode(context, invitation),
+    isCodeHidden: (invitation, _, context) => isCodeHidden(context, invitation),
+    url: async (invitation, _, context) => invitationUrl({ code: await getShownCode(context, invitation) }, context.clientInfo.publicUrl),
     usedBy: (invitation, _, context) => listInvitedHandles(context, invitation),
     createdBy: async ({ issuerId }, _, { loaders }) => issuerId && (await loaders.users.load(issuerId))?.handle,
   },

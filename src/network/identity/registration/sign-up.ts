@@ -12,9 +12,10 @@ import type { Position } from '../../../events/position.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import type { RegisterUser } from '../accounts/commands.ts';
 import { createApplication, findApplication, removeApplication, type Applicant, type Application } from './applications.ts';
-import { isInvited, redeemInvitation } from './invitations/store.ts';
+import { isInvited, redeemInvitation, type Invitation } from './invitations/store.ts';
 import { notifyStaffOfApplication } from './mails.ts';
 import { smallCommunity } from '../../instance/small-community/setting.ts';
+import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 
 export interface SignUpRequest {
   readonly handle: Handle;
@@ -81,8 +82,12 @@ export async function signUp(context: Context, request: SignUpRequest): Promise<
 
   const redeemed = code ? await redeemInvitation(services, code, userId) : undefined;
   if (code && !redeemed && mode !== 'OPEN') return invitationInvalid();
-  const inviterId = redeemed?.issuerId;
-  const result = await createAccount(context, userId, inviterId ? { ...command, inviterId } : command, commandId);
+  const result = await createAccount(
+    context,
+    userId,
+    { ...command, ...(redeemed && (await toGuestFields(services, redeemed))) },
+    commandId,
+  );
   if (application) await removeApplication(services, application.id);
   return result;
 }
@@ -93,10 +98,37 @@ export async function createAccount(
   command: RegisterUser,
   commandId: SignUpRequest['commandId'],
 ): Promise<SignUpResult> {
-  const isWelcomed = context.services.settings.current(smallCommunity);
-  const result = await sendCommand(context, { ...command, ...(isWelcomed && { isWelcomed }) }, commandId, userId);
+  const { services } = context;
+  const isWelcomed = services.settings.current(smallCommunity);
+  const channelIds = [
+    ...new Set([...(await services.firstChannels.findDefaults().catch(rethrowAsApiError)), ...(command.channelIds ?? [])]),
+  ];
+  const extras = { ...(isWelcomed && { isWelcomed }), ...(channelIds.length > 0 && { channelIds }) };
+  const result = await sendCommand(context, { ...command, ...extras }, commandId, userId);
   if (!result.accepted) return toFailure(result, 'handle');
+  // The first Home screen must show the channels. The account exists by now, so neither a lagging read model nor an error fails the sign-up.
+  if (command.privateChannelIds)
+    await services.firstChannels
+      .admitGuest(userId)
+      .catch((error: unknown) => services.logger.warn({ error: String(error) }, 'could not add a new member to their channels; retrying'));
+  else if (channelIds.length > 0)
+    await services.caughtUp.waitFor(['network'], result.position, limits.caughtUpTimeoutMs).catch(() => undefined);
   return { ok: true, userId, commandId: result.commandId, position: result.position, repeated: result.repeated };
+}
+
+/** The inviter may have lost a channel since they created the invitation. */
+async function toGuestFields(
+  { firstChannels }: NetworkServices,
+  { issuerId, channelIds }: Pick<Invitation, 'issuerId' | 'channelIds'>,
+): Promise<Pick<RegisterUser, 'inviterId' | 'channelIds' | 'privateChannelIds'>> {
+  if (issuerId === null) return {};
+  if (channelIds.length === 0) return { inviterId: issuerId };
+  const { openIds, privateIds } = await firstChannels.findOffered(issuerId, channelIds);
+  return {
+    inviterId: issuerId,
+    ...(openIds.length > 0 && { channelIds: openIds }),
+    ...(privateIds.length > 0 && { privateChannelIds: privateIds }),
+  };
 }
 
 async function submitApplication(context: Context, applicant: Applicant): Promise<SignUpResult> {

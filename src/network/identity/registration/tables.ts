@@ -51,3 +51,9 @@ export const applicationOrder: StateTableSql = {
   schema: 'starling',
   sql: `create index if not exists applications_by_age on starling.applications (created_at, id) where state <> 'refused'`,
 };
+
+export const invitationChannels: StateTableSql = {
+  name: 'channels of invitations',
+  schema: 'starling',
+  sql: 'alter table starling.invitations add column if not exists channel_ids text[]',
+};

@@ -99,6 +99,10 @@ export interface AddAccountAliasInput {
   readonly commandId?: string | null;
 }
 
+export interface AddExistingMembersInput {
+  readonly id: string;
+}
+
 export interface AddGroupMembersInput {
   readonly id: string;
   readonly handles: ReadonlyArray<string>;
@@ -206,6 +210,11 @@ export interface CreateChannelInput {
   readonly commandId?: string | null;
 }
 
+export interface CreateChannelLinkInput {
+  readonly id: string;
+  readonly days: number;
+}
+
 export interface CreateFilterInput {
   readonly title: string;
   readonly action?: FilterAction | null;
@@ -219,6 +228,7 @@ export interface CreateInvitationInput {
   readonly uses: number;
   readonly days: number;
   readonly note: string;
+  readonly channels?: ReadonlyArray<string> | null;
 }
 
 export interface CreateListInput {
@@ -390,6 +400,11 @@ export interface JoinByProviderInput {
   readonly name?: string | null;
   readonly invitation?: string | null;
   readonly reason?: string | null;
+}
+
+export interface JoinChannelByLinkInput {
+  readonly code: string;
+  readonly commandId?: string | null;
 }
 
 export interface LaunchTrackerInput {
@@ -618,6 +633,12 @@ export interface ResetPasswordInput {
   readonly password: string;
 }
 
+export interface RevokeChannelLinkInput {
+  readonly id: string;
+  readonly code: string;
+  readonly commandId?: string | null;
+}
+
 export interface RevokeQuoteInput {
   readonly id: string;
   readonly commandId?: string | null;
@@ -647,6 +668,11 @@ export interface SetChannelRoleInput {
   readonly user: string;
   readonly role: ChannelRole;
   readonly commandId?: string | null;
+}
+
+export interface SetDefaultChannelInput {
+  readonly id: string;
+  readonly isDefault: boolean;
 }
 
 export interface SetDefaultQuotePolicyInput {
@@ -937,9 +963,12 @@ export interface ObjectTypes {
   Channel: {
     readonly access: ChannelAccess;
     readonly description: string;
+    readonly enrollment?: Source<'ChannelEnrollment'> | null;
     readonly externalId?: string | null;
     readonly hasManager: boolean;
     readonly id: string;
+    readonly isDefault: boolean;
+    readonly links: ReadonlyArray<Source<'ChannelLink'>>;
     readonly memberCount?: number | null;
     readonly members: Source<'UserConnection'>;
     readonly name: string;
@@ -975,6 +1004,30 @@ export interface ObjectTypes {
   ChannelEdge: {
     readonly cursor: string;
     readonly node: Source<'Channel'>;
+  };
+  ChannelEnrollment: {
+    readonly isFinished: boolean;
+    readonly processed: number;
+    readonly total: number;
+  };
+  ChannelLink: {
+    readonly code: string;
+    readonly createdBy?: Source<'User'> | null;
+    readonly expiresAt: number;
+    readonly url: string;
+  };
+  ChannelLinkPayload: {
+    readonly link?: Source<'ChannelLink'> | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  ChannelLinkPreview: {
+    readonly access: ChannelAccess;
+    readonly channelId: string;
+    readonly createdBy?: Source<'User'> | null;
+    readonly description: string;
+    readonly name: string;
+    readonly viewerRole: ChannelRole;
   };
   ChannelOptions: {
     readonly hideFromHome: boolean;
@@ -1269,14 +1322,20 @@ export interface ObjectTypes {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
   Invitation: {
+    readonly channels: ReadonlyArray<Source<'InvitationChannel'>>;
     readonly code: string;
     readonly createdBy?: string | null;
     readonly expiresAt: number;
+    readonly isCodeHidden: boolean;
     readonly note: string;
     readonly url: string;
     readonly used: number;
     readonly usedBy: ReadonlyArray<string>;
     readonly uses: number;
+  };
+  InvitationChannel: {
+    readonly id: string;
+    readonly name: string;
   };
   InvitationPayload: {
     readonly invitation: Source<'Invitation'>;
@@ -1465,6 +1524,7 @@ export interface ObjectTypes {
     readonly acceptFollower: Source<'FollowPayload'>;
     readonly acceptMessageRequest: Source<'ConversationPayload'>;
     readonly addAccountAlias: Source<'MovePayload'>;
+    readonly addExistingMembers: Source<'ChannelPayload'>;
     readonly addGroupMembers: Source<'GroupPayload'>;
     readonly addPasskey: Source<'WaysInPayload'>;
     readonly addToList: Source<'ListPayload'>;
@@ -1493,6 +1553,7 @@ export interface ObjectTypes {
     readonly clearAccountListImport: Source<'AccountListImportPayload'>;
     readonly confirmEmail: Source<'MailPayload'>;
     readonly createChannel: Source<'ChannelPayload'>;
+    readonly createChannelLink: Source<'ChannelLinkPayload'>;
     readonly createFilter: Source<'FilterPayload'>;
     readonly createInvitation: Source<'InvitationPayload'>;
     readonly createList: Source<'ListPayload'>;
@@ -1523,6 +1584,7 @@ export interface ObjectTypes {
     readonly importAccountList: Source<'AccountListImportPayload'>;
     readonly joinByProvider: Source<'SessionPayload'>;
     readonly joinChannel: Source<'ChannelPayload'>;
+    readonly joinChannelByLink: Source<'ChannelPayload'>;
     readonly launchTracker: Source<'TrackerPayload'>;
     readonly leaveChannel: Source<'ChannelPayload'>;
     readonly leaveGroup: Source<'GroupPayload'>;
@@ -1585,6 +1647,7 @@ export interface ObjectTypes {
     readonly resetPassword: Source<'SessionPayload'>;
     readonly restoreTrend: Source<'TrendPayload'>;
     readonly retryDeliveries: Source<'RetryDeliveriesPayload'>;
+    readonly revokeChannelLink: Source<'ChannelPayload'>;
     readonly revokeHiddenQuotes: Source<'RevokeHiddenQuotesPayload'>;
     readonly revokeQuote: Source<'PostPayload'>;
     readonly schedulePost: Source<'ScheduledPostPayload'>;
@@ -1593,6 +1656,7 @@ export interface ObjectTypes {
     readonly setChannelCreators: Source<'AboutPayload'>;
     readonly setChannelOptions: Source<'ChannelPayload'>;
     readonly setChannelRole: Source<'ChannelPayload'>;
+    readonly setDefaultChannel: Source<'ChannelPayload'>;
     readonly setDefaultQuotePolicy: Source<'DefaultQuotePolicyPayload'>;
     readonly setEmailDigests: Source<'EmailDigestsPayload'>;
     readonly setEmailLanguage: Source<'MailPayload'>;
@@ -1886,6 +1950,7 @@ export interface ObjectTypes {
     readonly blockedUsers: Source<'UserConnection'>;
     readonly bookmarkedPosts: Source<'PostConnection'>;
     readonly channel?: Source<'Channel'> | null;
+    readonly channelLink?: Source<'ChannelLinkPreview'> | null;
     readonly channels: Source<'ChannelConnection'>;
     readonly cluster: Source<'Cluster'>;
     readonly conversation?: Source<'Conversation'> | null;
@@ -2453,6 +2518,9 @@ export interface FieldArguments {
   'Mutation.addAccountAlias': {
     readonly input: AddAccountAliasInput;
   };
+  'Mutation.addExistingMembers': {
+    readonly input: AddExistingMembersInput;
+  };
   'Mutation.addGroupMembers': {
     readonly input: AddGroupMembersInput;
   };
@@ -2522,6 +2590,9 @@ export interface FieldArguments {
   };
   'Mutation.createChannel': {
     readonly input: CreateChannelInput;
+  };
+  'Mutation.createChannelLink': {
+    readonly input: CreateChannelLinkInput;
   };
   'Mutation.createFilter': {
     readonly input: CreateFilterInput;
@@ -2612,6 +2683,9 @@ export interface FieldArguments {
   };
   'Mutation.joinChannel': {
     readonly input: ChannelInput;
+  };
+  'Mutation.joinChannelByLink': {
+    readonly input: JoinChannelByLinkInput;
   };
   'Mutation.launchTracker': {
     readonly input: LaunchTrackerInput;
@@ -2784,6 +2858,9 @@ export interface FieldArguments {
   'Mutation.retryDeliveries': {
     readonly host?: string | null;
   };
+  'Mutation.revokeChannelLink': {
+    readonly input: RevokeChannelLinkInput;
+  };
   'Mutation.revokeHiddenQuotes': {
     readonly id: string;
   };
@@ -2808,6 +2885,9 @@ export interface FieldArguments {
   };
   'Mutation.setChannelRole': {
     readonly input: SetChannelRoleInput;
+  };
+  'Mutation.setDefaultChannel': {
+    readonly input: SetDefaultChannelInput;
   };
   'Mutation.setDefaultQuotePolicy': {
     readonly input: SetDefaultQuotePolicyInput;
@@ -2997,6 +3077,9 @@ export interface FieldArguments {
     readonly id?: string | null;
     readonly externalId?: string | null;
     readonly atLeast?: Position | null;
+  };
+  'Query.channelLink': {
+    readonly code: string;
   };
   'Query.channels': {
     readonly list: ChannelList | null;

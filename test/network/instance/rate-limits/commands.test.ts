@@ -49,6 +49,7 @@ test.each([
   [
     'unlimited',
     [
+      'AdmitGuest',
       'AdmitToChannel',
       'AnswerAppeal',
       'Appeal',
@@ -90,6 +91,7 @@ test.each([
       'RemoveChannelPost',
       'RemovePasskey',
       'ResetWaysIn',
+      'RevokeChannelLink',
       'RevokeQuote',
       'SetRateLimitExemption',
       'SetRole',
@@ -108,6 +110,7 @@ test.each([
       'ChangeAnswerRule',
       'ChangeLock',
       'ChangePrivacy',
+      'CreateChannelLink',
       'CreateFilter',
       'HideAnswer',
       'LeaveChannel',
@@ -119,7 +122,7 @@ test.each([
       'UpdateFilter',
     ],
   ],
-  ['follows', ['FollowUser']],
+  ['follows', ['AdmitByLink', 'FollowUser']],
   ['posts', ['Repost']],
   [
     'profile',

@@ -2,7 +2,12 @@
 import type { Operation } from '../../../base/operation.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
-export type CreateInvitationInput = { readonly days?: number; readonly note?: string; readonly uses?: number };
+export type CreateInvitationInput = {
+  readonly channels?: ReadonlyArray<string> | null;
+  readonly days?: number;
+  readonly note?: string;
+  readonly uses?: number;
+};
 
 export type Joining = 'APPROVAL' | 'CLOSED' | 'INVITED' | 'OPEN';
 

@@ -27,6 +27,8 @@ export interface Assigner {
 export interface NewAccount {
   readonly name?: string | undefined;
   readonly profile?: ProductProfile | undefined;
+  /** The open channels to join. A migration passes none, because its users are not newcomers. */
+  readonly channelIds?: readonly UserId[];
 }
 
 export const assignerOf = (context: Context): Assigner => ({
@@ -63,12 +65,20 @@ async function send(
   assigner: Assigner,
   externalId: string,
   { handle, action }: Reservation,
-  { name = handle, profile }: NewAccount,
+  { name = handle, profile, channelIds = [] }: NewAccount,
 ): Promise<Result<AssignedUser>> {
   const userId = userIdOf(handle, assigner.services.namespace);
   const command =
     action === 'create'
-      ? ({ type: 'RegisterUser', handle, name, passwordHash: noPassword, externalId, ...(profile && { profile }) } as const)
+      ? ({
+          type: 'RegisterUser',
+          handle,
+          name,
+          passwordHash: noPassword,
+          externalId,
+          ...(profile && { profile }),
+          ...(channelIds.length > 0 && { channelIds }),
+        } as const)
       : ({ type: 'LinkExternalId', externalId } as const);
   try {
     const reply = await assigner.send(userId, command);

@@ -10,6 +10,7 @@ import { findCredentials } from '../../accounts/queries.ts';
 import { findApplication } from '../../registration/applications.ts';
 import { findRole } from '../../roles/roles.ts';
 import { isDeleted } from '../queries.ts';
+import { rethrowAsApiError } from '../../../model/settings/append-failure.ts';
 import { assign, findAssigned, type AssignedUser, assignerOf } from './assign.ts';
 import { parseServerData } from '../../../model/values/data-input.ts';
 import { limits } from '../../../../config/limits.ts';
@@ -54,7 +55,13 @@ async function createUser(context: Context, input: EnsureUserInput): Promise<Res
   const name = toValidName(input.name ?? '');
   const data = parseServerData(context, input.data, limits.userDataBytesMax);
   if (await isHandleReserved(services, handle)) return fail('handle-taken', 'handle');
-  return assign(assignerOf(context), input.externalId, { handle, action: 'create' }, { name, profile: data ? { data } : undefined });
+  const channelIds = await services.firstChannels.findDefaults().catch(rethrowAsApiError);
+  return assign(
+    assignerOf(context),
+    input.externalId,
+    { handle, action: 'create' },
+    { name, profile: data ? { data } : undefined, channelIds },
+  );
 }
 
 type HandleServices = Pick<NetworkServices, 'database' | 'clock' | 'random' | 'namespace'> & Partial<Pick<NetworkServices, 'operators'>>;

@@ -12,6 +12,8 @@ export const invitationUrl = ({ code }: { readonly code: string }, publicUrl: st
 /** The result is stored in the log, so never change how it is computed. */
 export const invitationIdOf = (code: string): string => hash('sha256', code).slice(0, 32);
 
+export const isInvitationId = (text: string): boolean => /^[\da-f]{32}$/.test(text);
+
 /** `invitationIdOf` as an SQL expression. */
 export const invitationIdSql = (code: string): string => `left(encode(sha256(convert_to(${code}, 'UTF8')), 'hex'), 32)`;
 

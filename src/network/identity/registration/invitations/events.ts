@@ -1,6 +1,6 @@
 import { defineEvent, isId, isText, type EventOf } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
-import type { StreamName } from '../../../../events/ids.ts';
+import type { StreamName, UserId } from '../../../../events/ids.ts';
 import type { Issuer } from '../../accounts/issuers.ts';
 import type { CarryOver } from '../../../model/declarations/undo-rule.ts';
 
@@ -17,9 +17,13 @@ export type InvitationCreated = {
   readonly createdAt: number;
   readonly expiresAt: number;
   readonly issuer: Issuer;
+  /** The channels that its guests join. Absent if there are none. */
+  readonly channelIds?: readonly UserId[];
 };
 
-type CreatedFields = [string, string, string, number, number, number, Issuer['id'], Issuer['role'], Issuer['term']];
+type CreatedFields = [string, string, string, number, number, number, Issuer['id'], Issuer['role'], Issuer['term'], (readonly UserId[])?];
+
+export const invitationChannelsGeneration = 7;
 
 const invitationKey = () => 'invitation';
 
@@ -31,11 +35,14 @@ const keepEnded: CarryOver = {
 
 export const invitationEvents = {
   InvitationCreated: defineEvent<InvitationCreated, CreatedFields>({
-    version: 2,
-    generation: 6,
-    // Version 2 adds the role `MEMBER`.
-    oldest: ({ issuer }) => (issuer.role === 'MEMBER' ? { version: 2, generation: 6 } : { version: 1, generation: 5 }),
-    upcasters: { 1: (fields) => fields },
+    version: 3,
+    generation: invitationChannelsGeneration,
+    // Version 2 adds the role `MEMBER`, and version 3 the channels.
+    oldest({ issuer, channelIds }) {
+      if (channelIds) return { version: 3, generation: invitationChannelsGeneration };
+      return issuer.role === 'MEMBER' ? { version: 2, generation: 6 } : { version: 1, generation: 5 };
+    },
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields },
     personal: ['code', 'note'],
     affects: [],
     ifUndone: 'harmless',
@@ -48,7 +55,7 @@ export const invitationEvents = {
         },
       ],
     },
-    toFields: ({ invitationId, code, note, uses, createdAt, expiresAt, issuer }) => [
+    toFields: ({ invitationId, code, note, uses, createdAt, expiresAt, issuer, channelIds }) => [
       invitationId,
       code,
       note,
@@ -58,15 +65,18 @@ export const invitationEvents = {
       issuer.id,
       issuer.role,
       issuer.term,
+      ...(channelIds ? ([channelIds] as const) : ([] as const)),
     ],
-    fits: ([invitationId, code, note, uses, createdAt, expiresAt, id, role, term, ...rest]) =>
+    fits: ([invitationId, code, note, uses, createdAt, expiresAt, id, role, term, channelIds = [], ...rest]) =>
       [invitationId, role].every(isId) &&
       [code, note].every(isText) &&
       [uses, createdAt, expiresAt].every(Number.isSafeInteger) &&
       (id === null || isId(id)) &&
       (term === null || Number.isSafeInteger(term)) &&
+      Array.isArray(channelIds) &&
+      channelIds.every(isId) &&
       rest.length === 0,
-    fromFields: ([invitationId, code, note, uses, createdAt, expiresAt, id, role, term]) => ({
+    fromFields: ([invitationId, code, note, uses, createdAt, expiresAt, id, role, term, channelIds]) => ({
       type: 'InvitationCreated',
       invitationId,
       code,
@@ -75,6 +85,7 @@ export const invitationEvents = {
       createdAt,
       expiresAt,
       issuer: { id, role, term },
+      ...(channelIds && { channelIds }),
     }),
   }),
 

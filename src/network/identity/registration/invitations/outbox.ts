@@ -15,7 +15,7 @@ import { invitationStreamOf, type InvitationCreated } from './events.ts';
 // A row with `expires_at` = 0 ends the invitation.
 
 /** The columns that the outbox and the read model share. */
-export const sharedColumns = 'code, note, uses_max, created_at, expires_at, issuer_id, issuer_role, issuer_term';
+export const sharedColumns = 'code, note, uses_max, created_at, expires_at, issuer_id, issuer_role, issuer_term, channel_ids';
 
 const pendingId = invitationIdSql('pending.code');
 const isEndRecorded = `exists (select from ${live}.ended_invitations where id = ${pendingId})`;
@@ -80,17 +80,19 @@ export async function deleteRecordedInvitations(db: Queryable, code: string | nu
 }
 
 async function pendingEvents(db: Queryable, code: string, isNew: boolean): Promise<DomainEvent[]> {
-  const [row] = await db.query<Omit<InvitationCreated, 'type' | 'invitationId'> & { userIds: UserId[] }>({
+  const [row] = await db.query<
+    Omit<InvitationCreated, 'type' | 'invitationId' | 'channelIds'> & { userIds: UserId[]; channelIds: UserId[] | null }
+  >({
     text: `select code, note, uses_max as uses, created_at::float8 as "createdAt", expires_at::float8 as "expiresAt",
         json_build_object('id', issuer_id, 'role', coalesce(issuer_role, 'OPERATOR'), 'term', issuer_term) as issuer,
-        array(${unrecordedUses}) as "userIds"
+        array(${unrecordedUses}) as "userIds", channel_ids as "channelIds"
       from starling.invitations pending where code = $1 and not ${isEndRecorded}`,
     values: [code],
   });
   if (row === undefined) return [];
-  const { userIds, ...details } = row;
+  const { userIds, channelIds, ...details } = row;
   const invitationId = invitationIdOf(code);
   if (details.expiresAt === 0) return [{ type: 'InvitationEnded', invitationId }];
-  const events: DomainEvent[] = isNew ? [{ type: 'InvitationCreated', invitationId, ...details }] : [];
+  const events: DomainEvent[] = isNew ? [{ type: 'InvitationCreated', invitationId, ...details, ...(channelIds && { channelIds }) }] : [];
   return userIds.length > 0 ? [...events, { type: 'InvitationUsed', invitationId, userIds }] : events;
 }

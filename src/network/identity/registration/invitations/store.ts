@@ -20,15 +20,19 @@ export interface Invitation {
   readonly expiresAt: number;
   /** Null if it was created on the command line or by an earlier release. */
   readonly issuerId: UserId | null;
+  readonly channelIds: readonly UserId[];
 }
 
 export interface InvitationOptions {
   readonly uses: number;
   readonly days: number;
   readonly note: string;
+  readonly channelIds?: readonly UserId[];
 }
 
-const columns = 'code, note, uses_max as uses, cardinality(used_by) as used, expires_at::float8 as "expiresAt", issuer_id as "issuerId"';
+const channelsColumn = `coalesce(channel_ids, '{}') as "channelIds"`;
+const columns = `code, note, uses_max as uses, cardinality(used_by) as used, expires_at::float8 as "expiresAt", issuer_id as "issuerId",
+  ${channelsColumn}`;
 /** The outbox is indexed by the code, and the read model by the id. */
 const hasCode = `code = $1 and id = ${invitationIdSql('$1')}`;
 /** Unlike a suspension, a limit does not end a member's invitations, so they work again after it. */
@@ -38,14 +42,24 @@ const selectUsable = `select from ${currentInvitations} where ${hasCode} and exp
 
 export async function createInvitation(
   ports: OutboxPorts & Pick<GatewayServices, 'random'>,
-  { uses, note }: InvitationOptions,
+  { uses, note, channelIds = [] }: InvitationOptions,
   issuer: Issuer,
   expiresAt: number,
 ): Promise<Invitation> {
   const code = newCode(ports.random);
   const [created] = await ports.database.query<Invitation>({
-    text: `insert into starling.invitations (${sharedColumns}) values ($1, $2, $3, $4, $5, $6, $7, $8) returning ${columns}`,
-    values: [code, note, uses, ports.clock.now(), expiresAt, issuer.id, issuer.role, issuer.term],
+    text: `insert into starling.invitations (${sharedColumns}) values ($1, $2, $3, $4, $5, $6, $7, $8, $9) returning ${columns}`,
+    values: [
+      code,
+      note,
+      uses,
+      ports.clock.now(),
+      expiresAt,
+      issuer.id,
+      issuer.role,
+      issuer.term,
+      channelIds.length > 0 ? channelIds : null,
+    ],
   });
   await recordOrDefer(ports, () => recordInvitation(ports, code));
   return created!;
@@ -67,6 +81,10 @@ export function listInvitations(
 export async function findIssuerName({ database }: OutboxPorts, code: string): Promise<string | null> {
   const text = `select name from ${live}.users where id = (select issuer_id from ${currentInvitations} where ${hasCode})`;
   return (await database.query<{ name: string }>({ text, values: [code] }))[0]?.name ?? null;
+}
+
+export async function findCodeById({ database }: OutboxPorts, id: string): Promise<string | undefined> {
+  return (await database.query<{ code: string }>({ text: `select code from ${currentInvitations} where id = $1`, values: [id] }))[0]?.code;
 }
 
 /** Returns the invitation as it was, or undefined if there is none. `code` must be normalized. */
@@ -99,14 +117,14 @@ export async function redeemInvitation(
   services: NetworkServices,
   input: string,
   userId: UserId,
-): Promise<Pick<Invitation, 'issuerId'> | undefined> {
+): Promise<Pick<Invitation, 'issuerId' | 'channelIds'> | undefined> {
   const { database, clock, operators } = services;
   const code = normalizeCode(input);
   const [redeemed] = await database.transaction({}, async (db) => {
     if (!(await lockInvitation(db, code))) return [];
-    return db.query<Pick<Invitation, 'issuerId'>>({
+    return db.query<Pick<Invitation, 'issuerId' | 'channelIds'>>({
       text: `update starling.invitations set used_by = array_remove(used_by, $3::uuid) || $3::uuid
-        where code = $1 and exists (${selectUsable}) returning issuer_id as "issuerId"`,
+        where code = $1 and exists (${selectUsable}) returning issuer_id as "issuerId", ${channelsColumn}`,
       values: [code, clock.now(), userId, operators.named],
     });
   });

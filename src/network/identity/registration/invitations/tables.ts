@@ -15,11 +15,12 @@ const invitations = readModelTable({
     issuer_id: 'uuid',
     issuer_role: 'text not null',
     issuer_term: 'integer',
+    channel_ids: 'text[]',
   },
   key: ['id'],
   readsSystemStreams: true,
   addedBy: {
-    InvitationCreated: ({ invitationId, code, note, uses, createdAt, expiresAt, issuer }) => ({
+    InvitationCreated: ({ invitationId, code, note, uses, createdAt, expiresAt, issuer, channelIds }) => ({
       id: invitationId,
       code,
       note,
@@ -29,6 +30,7 @@ const invitations = readModelTable({
       issuer_id: issuer.id,
       issuer_role: issuer.role,
       issuer_term: issuer.term,
+      channel_ids: channelIds?.join(' ') ?? null,
     }),
   },
   removedBy: { InvitationEnded: ({ invitationId }) => ({ id: invitationId }) },

@@ -9,7 +9,7 @@ import { withLease } from '../../accounts/lease.ts';
 import { findUsersById } from '../../accounts/queries.ts';
 import { authorizeModerator, catchUp, isCommandLine, type Caller, type CommandLine } from '../../roles/caller.ts';
 import { recordAdmission, tryRecordAdmission } from './applications.ts';
-import { normalizeCode } from '../invitations/codes.ts';
+import { isInvitationId, normalizeCode } from '../invitations/codes.ts';
 import {
   createInvitation,
   endInvitation,
@@ -18,6 +18,7 @@ import {
   type Invitation,
   type InvitationOptions,
   findIssuerName,
+  findCodeById,
 } from '../invitations/store.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import { smallCommunity } from '../../../instance/small-community/setting.ts';
@@ -27,30 +28,36 @@ import { findRole } from '../../roles/roles.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { isLimited } from '../../../visibility/accounts-sql.ts';
 import { isInvitationValid } from './register.ts';
+import { parseInvitationChannels } from './invitation-channels.ts';
 
 // Actions by logged-in users are added to the moderation record. Command-line actions are not, because they have no account.
 // In a small community, members who are not staff can create a few invitations, and list and revoke their own.
 
+interface InvitationInput extends Omit<InvitationOptions, 'channelIds'> {
+  /** The command line cannot include channels. */
+  readonly channels?: readonly string[] | null;
+}
+
 /** @throws BAD_USER_INPUT, FORBIDDEN, RATE_LIMITED */
-export async function invite(caller: Caller, input: InvitationOptions): Promise<Invitation> {
+export async function invite(caller: Caller, input: InvitationInput): Promise<Invitation> {
   if (!isCommandLine(caller) && (await isInvitingMember(caller))) return inviteAsMember(caller, input);
   const issuer = await authorizeIssuer(caller);
   const until = checkOptions(caller, input, limits.invitationUsesMax, limits.invitationDaysMax);
   if (isCommandLine(caller)) return createInvitation(caller.services, input, issuer, until);
-  const options = parseNote(input);
+  const options = await parseOptions(caller, input);
   // Record the action first, so that no invitation is missing from the moderation record.
   await recordAdmission(caller, { kind: 'INVITATION_CREATED', by: viewerOf(caller), count: input.uses, until });
   return createInvitation(caller.services, options, issuer, until);
 }
 
-async function inviteAsMember(context: Context, input: InvitationOptions): Promise<Invitation> {
+async function inviteAsMember(context: Context, input: InvitationInput): Promise<Invitation> {
   const { services } = context;
   const issuer = await readIssuer(context, 'MEMBER');
   const { value: isOn } = await services.settings.refresh(smallCommunity).catch(rethrowAsApiError);
   if (!isOn) throw apiError('FORBIDDEN', serverMessage('error.moderatorRequired'));
   if (await isLimitedAccount(services, viewerOf(context))) throw apiError('FORBIDDEN', serverMessage('error.invitationWhileLimited'));
   const until = checkOptions(context, input, limits.memberInvitationUsesMax, limits.memberInvitationDaysMax);
-  const options = parseNote(input);
+  const options = await parseOptions(context, input);
   return withLease(services, `invitations of ${issuer.id}`, async () => {
     if ((await listInvitations(services, issuer.id)).length >= limits.memberInvitationsMax)
       throw badUserInput(serverMessage('error.tooManyInvitations', { max: limits.memberInvitationsMax }));
@@ -77,15 +84,20 @@ function checkOptions({ services }: Caller, { uses, days }: InvitationOptions, u
   return services.clock.now() + days * 86_400_000;
 }
 
-const parseNote = (input: InvitationOptions): InvitationOptions => ({
-  ...input,
-  note: parseLine(input.note, 'note', limits.siteNameLengthMax),
-});
+async function parseOptions(context: Context, { uses, days, note, channels }: InvitationInput): Promise<InvitationOptions> {
+  return {
+    uses,
+    days,
+    note: parseLine(note, 'note', limits.siteNameLengthMax),
+    channelIds: await parseInvitationChannels(context, channels ?? []),
+  };
+}
 
 /** Returns false if there is no such invitation. */
 export async function revokeInvitation(caller: Caller, input: string): Promise<boolean> {
-  const code = normalizeCode(input);
   const onlyOf = await authorizeOwnOrAll(caller);
+  const entered = normalizeCode(input);
+  const code = (isInvitationId(entered) && (await findCodeById(caller.services, entered))) || entered;
   if (onlyOf && !(await listInvitations(caller.services, onlyOf)).some((own) => own.code === code)) return false;
   const end = () => endInvitation(caller.services, code);
   // Revoking must work while the log is unavailable, so only a missing invitation waits for the read model.

@@ -8,6 +8,7 @@ import { purgeAddress, revokeUndoLinks } from '../../../identity/email/confirm.t
 import type { CommandLine } from '../../../identity/roles/caller.ts';
 import { toResult, type Result } from '../../../model/result.ts';
 import { isDeletedAccount, readAccounts, similarHandles, type AccountFilter, type AccountRow } from '../queries.ts';
+import { findDefaultChannels } from '../../../content/default-channels/setting.ts';
 import { smallCommunity } from '../../../instance/small-community/setting.ts';
 
 /** The most handles to compare when suggesting a similar one. */
@@ -56,12 +57,14 @@ export async function explainMissingAccount({ services }: CommandLine, handle: H
  */
 export async function createAccount(caller: CommandLine, { handle, name = '', password }: NewAccount): Promise<AccountResult> {
   const { value: isWelcomed } = await smallCommunity.read(caller.services.systemStreams.log);
+  const channelIds = await findDefaultChannels(caller.services);
   return send(caller, handle, {
     type: 'RegisterUser',
     handle,
     name: parseName(name) ?? handle,
     passwordHash: await hashPassword(password),
     ...(isWelcomed && { isWelcomed }),
+    ...(channelIds.length > 0 && { channelIds }),
   });
 }
 

@@ -1,0 +1,60 @@
+import type { Texts } from '../../text.ts';
+
+export const channelArrivalErrorTexts = {
+  'error.channelLinkInvalid': {
+    en: 'This link has expired or was revoked. Ask a manager of the channel for a new one.',
+    de: 'Dieser Link ist abgelaufen oder wurde widerrufen. Bitte die Leitung des Kanals um einen neuen.',
+    es: 'Este enlace ha caducado o fue revocado. Pide uno nuevo a un gestor del canal.',
+    fr: 'Ce lien a expiré ou a été révoqué. Demandes-en un nouveau à un gestionnaire du canal.',
+    ja: 'このリンクは期限切れか、取り消されています。チャンネルのマネージャーに新しいリンクを依頼してください。',
+    ar: 'انتهت صلاحية هذا الرابط أو أُلغي. اطلب رابطًا جديدًا من أحد مديري القناة.',
+  },
+  'error.channelLinkOutdated': {
+    en: 'Your membership, request or invitation ended after this link was created. Ask a manager for a new one.',
+    de: 'Deine Mitgliedschaft, Anfrage oder Einladung endete, nachdem dieser Link erstellt wurde. Bitte die Leitung um einen neuen.',
+    es: 'Tu participación, solicitud o invitación terminó después de que se creara este enlace. Pide uno nuevo a un gestor.',
+    fr: 'Ton adhésion, ta demande ou ton invitation a pris fin après la création de ce lien. Demandes-en un nouveau à un gestionnaire.',
+    ja: 'このリンクの作成後に、参加、申請、または招待が終了しています。マネージャーに新しいリンクを依頼してください。',
+    ar: 'انتهت عضويتك أو طلبك أو دعوتك بعد إنشاء هذا الرابط. اطلب رابطًا جديدًا من أحد المديرين.',
+  },
+  'error.tooManyChannelLinks': {
+    en: 'A channel can have at most {max} invitation links. Revoke one first.',
+    de: 'Ein Kanal kann höchstens {max} Einladungslinks haben. Widerrufe zuerst einen.',
+    es: 'Un canal puede tener como máximo {max} enlaces de invitación. Revoca uno primero.',
+    fr: 'Un canal peut avoir au plus {max} liens d’invitation. Révoques-en un d’abord.',
+    ja: '招待リンクは1つのチャンネルにつき{max}件までです。先にどれかを取り消してください。',
+    ar: 'الحد الأقصى لروابط الدعوة في القناة هو {max}. ألغِ أحدها أولًا.',
+  },
+  'error.channelNotOpen': {
+    en: 'Only an open channel can be a default channel.',
+    de: 'Nur ein offener Kanal kann ein Standardkanal sein.',
+    es: 'Solo un canal abierto puede ser un canal predeterminado.',
+    fr: 'Seul un canal ouvert peut être un canal par défaut.',
+    ja: 'デフォルトのチャンネルにできるのは公開チャンネルだけです。',
+    ar: 'لا يمكن أن تكون القناة افتراضية إلا إذا كانت مفتوحة.',
+  },
+  'error.channelNotDefault': {
+    en: 'Make this channel a default channel first.',
+    de: 'Mach diesen Kanal zuerst zu einem Standardkanal.',
+    es: 'Primero convierte este canal en un canal predeterminado.',
+    fr: 'Fais d’abord de ce canal un canal par défaut.',
+    ja: '先にこのチャンネルをデフォルトのチャンネルにしてください。',
+    ar: 'اجعل هذه القناة افتراضية أولًا.',
+  },
+  'error.tooManyDefaultChannels': {
+    en: 'A site can have at most {max} default channels.',
+    de: 'Eine Website kann höchstens {max} Standardkanäle haben.',
+    es: 'Un sitio puede tener como máximo {max} canales predeterminados.',
+    fr: 'Un site peut avoir au plus {max} canaux par défaut.',
+    ja: 'デフォルトのチャンネルは{max}件までです。',
+    ar: 'الحد الأقصى للقنوات الافتراضية في الموقع هو {max}.',
+  },
+  'error.invitationChannels': {
+    en: 'An invitation can include up to {max} channels, which must be open or managed by you.',
+    de: 'Eine Einladung kann bis zu {max} Kanäle enthalten, die offen sein oder von dir geleitet werden müssen.',
+    es: 'Una invitación puede incluir hasta {max} canales, que deben ser abiertos o estar gestionados por ti.',
+    fr: 'Une invitation peut inclure jusqu’à {max} canaux, qui doivent être ouverts ou gérés par toi.',
+    ja: '招待に含められるチャンネルは{max}件までで、公開チャンネルか自分がマネージャーのチャンネルに限られます。',
+    ar: 'يمكن أن تشمل الدعوة حتى {max} من القنوات، على أن تكون مفتوحة أو تحت إدارتك.',
+  },
+} as const satisfies Texts;

@@ -1,0 +1,25 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import type { OfferedChannels } from '../../identity/registration/first-channels.ts';
+import type { Invitation } from '../../identity/registration/invitations/store.ts';
+import type { Context } from '../../model/context.ts';
+import type { ChannelRow } from '../../model/values/channel.ts';
+import { findChannels } from '../channels/queries.ts';
+import { findMemberships } from '../channels/role-queries.ts';
+import { findView } from '../channels/service/access.ts';
+
+/** Returns those of the channels that the user can include in an invitation to the site now. */
+export async function findOfferedChannels(db: Queryable, issuerId: UserId | null, ids: readonly UserId[]): Promise<OfferedChannels> {
+  const [channels, memberships] = await Promise.all([findChannels(db, ids), findMemberships(db, issuerId, ids)]);
+  const offered = ids.flatMap((id, index) => {
+    const [channel, role] = [channels.get(id), memberships[index]?.role];
+    return channel?.status === 'ACTIVE' && (channel.access === 'OPEN' ? role !== 'BANNED' : role === 'MANAGER') ? channel : [];
+  });
+  const idsOf = (isOpen: boolean) => offered.filter(({ access }) => (access === 'OPEN') === isOpen).map(({ id }) => id);
+  return { openIds: idsOf(true), privateIds: idsOf(false) };
+}
+
+export async function listInvitationChannels(context: Context, { channelIds }: Invitation): Promise<ChannelRow[]> {
+  const views = await Promise.all(channelIds.map((id) => findView(context, id)));
+  return views.flatMap((view) => view?.channel ?? []);
+}

@@ -1,0 +1,48 @@
+import { viewerOf } from '../../../../gateway/context.ts';
+import { normalizeCode } from '../../../identity/registration/invitations/codes.ts';
+import type { Context } from '../../../model/context.ts';
+import { waitForAtLeast } from '../../../model/read-your-writes.ts';
+import { fail, type IdempotentInput } from '../../../model/result.ts';
+import type { ChannelRow } from '../../../model/values/channel.ts';
+import { completeAdmission } from '../../channel-admissions/complete.ts';
+import { isMember, type ChannelRole } from '../../channels/role-queries.ts';
+import { loadChannel, loadMembership } from '../../channels/service/access.ts';
+import { joinChannel } from '../../channels/service/membership.ts';
+import { sendToChannel, unchanged, type ChannelResult } from '../../channels/service/send.ts';
+import { findUsableLink, hasLeftSince, type ChannelLink } from '../queries.ts';
+
+export interface ChannelLinkPreview extends ChannelLink, Pick<ChannelRow, 'name' | 'description' | 'access'> {
+  readonly viewerRole: ChannelRole;
+}
+
+/** Reflects every revocation that was acknowledged before the call. Null if the link cannot be used. */
+export async function previewChannelLink(context: Context, code: string): Promise<ChannelLinkPreview | null> {
+  const { services } = context;
+  await waitForAtLeast(context, ['network'], await services.logTail());
+  const link = await findUsableLink(services.database, normalizeCode(code), services.clock.now());
+  if (link === undefined) return null;
+  const [channel, membership] = await Promise.all([loadChannel(context, link.channelId), loadMembership(context, link.channelId)]);
+  const { name, description, access } = channel!;
+  return { ...link, name, description, access, viewerRole: membership!.role };
+}
+
+/** @throws UNAUTHENTICATED, RATE_LIMITED */
+export async function joinChannelByLink(
+  context: Context,
+  { code, commandId }: IdempotentInput & { readonly code: string },
+): Promise<ChannelResult> {
+  const { services } = context;
+  const userId = viewerOf(context);
+  const link = await previewChannelLink(context, code);
+  if (link === null) return fail('channel-link-invalid', 'code');
+  const { channelId, viewerRole } = link;
+  if (viewerRole === 'BANNED') return fail('banned-from-channel', 'code');
+  if (link.access === 'OPEN') return joinChannel(context, { id: channelId, commandId: commandId ?? null });
+  if (isMember(viewerRole)) return unchanged(context, channelId, commandId);
+  // Links get passed around in the channel, so a removal would mean nothing if those that the member had seen still worked for them.
+  if (viewerRole !== 'INVITED' && (await hasLeftSince(services.database, userId, link))) return fail('channel-link-outdated', 'code');
+  const begun = await sendToChannel(context, channelId, { type: 'AdmitByLink', userId, code: link.code }, commandId, 'code');
+  if (!begun.ok) return begun;
+  await completeAdmission(services, { channelId, userId });
+  return { ...begun, ...(await unchanged(context, channelId, commandId)) };
+}

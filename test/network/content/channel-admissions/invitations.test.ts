@@ -1,0 +1,91 @@
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { completeAdmissionsBefore } from '../../../../src/network/content/channel-admissions/complete.ts';
+import { live } from '../../../../src/network/model/sql/live-schema.ts';
+import { gql } from '../../../support/graphql-client.ts';
+import { password } from '../../../support/lived-in/people.ts';
+import type { Member } from '../../../support/moderated-site.ts';
+import { userClient } from '../../../support/user-client.ts';
+import { textsOf, useClubSite } from '../channels/club-site.ts';
+
+const { site, openClub } = useClubSite();
+beforeAll(() => site.root.ask('mutation { setSmallCommunity(on: true) { userErrors { code } } }'));
+
+async function invite(user: Member, ...channels: string[]): Promise<string> {
+  const document = 'mutation ($channels: [ID!]) { it: createInvitation(input: { channels: $channels, uses: 5 }) { invitation { code } } }';
+  return (await user.ask(document, { channels })).it.invitation.code;
+}
+
+let guests = 0;
+
+async function arrive(invitation: string) {
+  const [url, handle] = [site.system.urls[0], `guest${(guests += 1)}`];
+  const input = { handle, password, invitation };
+  const { register } = await gql(url, 'mutation ($input: RegisterInput!) { register(input: $input) { token } }', { input });
+  const guest = userClient(url, handle, register.token);
+  const joined = async (): Promise<string[]> =>
+    (await guest.ask('{ channels(list: JOINED) { edges { node { id } } } }')).channels.edges.map(
+      ({ node }: { node: { id: string } }) => node.id,
+    );
+  return { ...guest, joined };
+}
+
+test('a guest is a member of the invitation’s channels on arrival', { tags: 'journey' }, async () => {
+  const [committee, open] = [await openClub('INVITATION'), await openClub('OPEN')];
+  await committee.post(committee.manager, 'Agenda');
+  await open.post(open.manager, 'Outing');
+  const guest = await arrive(await invite(committee.manager, committee.id, open.id));
+  expect(textsOf((await guest.ask('{ homeTimeline { edges { node { text } } } }')).homeTimeline)).toEqual(['Outing', 'Agenda']);
+  expect(await committee.read(committee.manager, 'requestCount')).toEqual({ requestCount: 0 });
+  const { invitations } = await committee.manager.ask('{ invitations { channels { id } } }');
+  expect(invitations).toEqual([{ channels: [{ id: committee.id }, { id: open.id }] }]);
+});
+
+test('an invitation includes only open channels and those that its creator manages', async () => {
+  const [committee, open] = [await openClub('APPROVAL'), await openClub('OPEN')];
+  await open.setRole(open.ben, 'BANNED');
+  for (const [user, id] of [
+    [committee.ann, committee.id],
+    [site.root, committee.id],
+    [open.ben, open.id],
+    [open.ann, 'nonsense'],
+  ] as const)
+    expect(await user.act('createInvitation', `channels: ["${id}"]`)).toBe('BAD_USER_INPUT');
+  expect(await committee.ann.ask('{ invitations { code } }')).toEqual({ invitations: [] });
+});
+
+test('a guest skips the channels that the inviter has lost since', async () => {
+  const [committee, suspended, open] = [await openClub('INVITATION'), await openClub('OPEN'), await openClub('OPEN')];
+  await committee.setRole(committee.ann, 'MANAGER');
+  const code = await invite(committee.ann, committee.id, suspended.id, open.id);
+  await committee.setRole(committee.ann, 'MEMBER');
+  await suspended.act(site.mod, 'suspendChannel', 'suspended: true');
+  expect(await (await arrive(code)).joined()).toEqual([open.id]);
+});
+
+test('after an interruption, a job admits the guest if the inviter is still a manager', async () => {
+  const [kept, lost] = [await openClub('INVITATION'), await openClub('INVITATION')];
+  const inviter = kept.manager;
+  await lost.setRole(inviter, 'INVITED');
+  await lost.act(inviter, 'joinChannel');
+  await lost.setRole(inviter, 'MANAGER');
+  const { services } = site.system;
+  const interrupted = vi.spyOn(services.firstChannels, 'admitGuest').mockRejectedValue(new Error('killed'));
+  onTestFinished(() => interrupted.mockRestore());
+  const guest = await arrive(await invite(inviter, kept.id, lost.id));
+  await lost.setRole(inviter, 'MEMBER');
+  await completeAdmissionsBefore(services, Date.now() + 1);
+  expect(await guest.joined()).toEqual([kept.id]);
+  expect(await lost.read(guest, 'name')).toBeNull();
+  expect(await services.database.query({ text: `select from ${live}.channel_admissions` })).toEqual([]);
+});
+
+test('staff can revoke an invitation with a private channel, but cannot use it', async () => {
+  const committee = await openClub('INVITATION');
+  const code = await invite(committee.manager, committee.id);
+  const [shown] = (await site.mod.ask('{ invitations { code url isCodeHidden } }')).invitations;
+  expect(shown.isCodeHidden).toBe(true);
+  expect(JSON.stringify(shown)).not.toContain(code);
+  expect(await (await arrive(shown.code)).joined()).toEqual([]);
+  await site.mod.ask(`mutation { endInvitation(code: "${shown.code}") { userErrors { code } } }`);
+  expect(await site.mod.ask(`{ invitationValid(code: "${code}") }`)).toEqual({ invitationValid: false });
+});

@@ -1,0 +1,128 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { limits } from '../../../../src/config/limits.ts';
+import type { UserId } from '../../../../src/events/ids.ts';
+import { completeAdmissionsBefore } from '../../../../src/network/content/channel-admissions/complete.ts';
+import { publicEvents } from '../../../../src/network/event-feed.ts';
+import { findVisibleFields } from '../../../../src/operations/commits/visible-fields.ts';
+import { directWrites } from '../../../support/direct-writes.ts';
+import { gql, gqlResponse } from '../../../support/graphql-client.ts';
+import type { Member } from '../../../support/moderated-site.ts';
+import { homeOf, useClubSite } from '../channels/club-site.ts';
+import { createLink, useLink } from './links.ts';
+
+const { site, join, openClub } = useClubSite();
+
+const previewQuery = (code: string) => `{ channelLink(code: "${code}") { name description viewerRole createdBy { handle } } }`;
+const preview = async (code: string) => (await gql(site.system.urls[0], previewQuery(code))).channelLink;
+
+async function openWithLink(access: Parameters<typeof openClub>[0] = 'INVITATION') {
+  const club = await openClub(access, 'description: "Minutes"');
+  return { ...club, ...(await createLink(club.manager, club.id)) };
+}
+
+test.each(['INVITATION', 'APPROVAL', 'OPEN'] as const)('a link shows a channel with the access %s, and admits at once', async (access) => {
+  const club = await openWithLink(access);
+  await club.post(club.manager, 'Agenda');
+  expect(club.url).toBe(`${site.system.urls[0]}/channels/join#${club.code}`);
+  const createdBy = { handle: club.manager.handle };
+  expect(await preview(club.url)).toEqual({ name: 'The <Committee>', description: 'Minutes', viewerRole: 'NONE', createdBy });
+  const { it } = await club.outsider.ask(`mutation { it: joinChannelByLink(input: { code: "${club.code}" }) { channel { viewerRole } } }`);
+  expect(it.channel).toEqual({ viewerRole: 'MEMBER' });
+  expect(await homeOf(club.outsider)).toEqual(['Agenda']);
+  expect(await club.read(club.manager, 'requestCount memberCount')).toEqual({ requestCount: 0, memberCount: 4 });
+});
+
+test('concurrent uses by one person leave a member, and no request', async () => {
+  const club = await openWithLink();
+  const results = await Promise.all(Array.from({ length: 25 }, () => useLink(club.outsider, club.code)));
+  expect(new Set(results)).toEqual(new Set(['ok']));
+  expect([await club.roleOf(club.outsider), await club.outsider.ask('{ pendingChannelCount }')]).toEqual([
+    'MEMBER',
+    { pendingChannelCount: 0 },
+  ]);
+  expect(await club.read(club.manager, 'requestCount')).toEqual({ requestCount: 0 });
+});
+
+test('only managers create, see and revoke links', { tags: 'journey' }, async () => {
+  const club = await openWithLink('APPROVAL');
+  for (const user of [club.ann, site.root]) {
+    expect(await club.act(user, 'createChannelLink')).toBe('not-a-channel-manager');
+    expect(await club.act(user, 'revokeChannelLink', `code: "${club.code}"`)).toBe('not-a-channel-manager');
+    expect(await club.read(user, 'links { code }')).toEqual({ links: [] });
+  }
+  expect(await club.act(club.manager, 'createChannelLink', `days: ${limits.channelLinkDaysMax + 1}`)).toBe('BAD_USER_INPUT');
+  expect(await club.read(club.manager, 'links { code }')).toEqual({ links: [{ code: club.code }] });
+  expect(await club.act(club.manager, 'revokeChannelLink', `code: "${club.url}"`)).toBe('ok');
+  expect(await club.read(club.manager, 'links { code }')).toEqual({ links: [] });
+  expect([await preview(club.code), await useLink(club.outsider, club.code)]).toEqual([null, 'channel-link-invalid']);
+});
+
+test('a link expires', async () => {
+  const club = await openWithLink();
+  const { clock } = site.system.services;
+  const now = vi.spyOn(clock, 'now').mockReturnValue(Date.parse(club.expiresAt));
+  onTestFinished(() => now.mockRestore());
+  expect(await preview(club.code)).toBeNull();
+});
+
+test('a link ends with its creator’s role, and pauses while they or the channel are suspended', async () => {
+  const club = await openClub('INVITATION');
+  await club.setRole(club.ann, 'MANAGER');
+  const { code } = await createLink(club.ann, club.id);
+  const direct = directWrites(site.system.node);
+  await direct.send(club.ann.handle, { type: 'SuspendAccount', byOperator: true });
+  expect(await useLink(club.outsider, code)).toBe('channel-link-invalid');
+  await direct.send(club.ann.handle, { type: 'RestoreAccount', byOperator: true });
+  await club.act(site.mod, 'suspendChannel', 'suspended: true');
+  expect(await preview(code)).toBeNull();
+  await club.act(site.mod, 'suspendChannel', 'suspended: false');
+  expect(await preview(code)).not.toBeNull();
+  for (const role of ['MEMBER', 'MANAGER']) await club.setRole(club.ann, role);
+  expect([await preview(code), await useLink(club.outsider, code)]).toEqual([null, 'channel-link-invalid']);
+});
+
+test.each(['INVITATION', 'OPEN'] as const)('a link never lifts a ban in a channel with the access %s', async (access) => {
+  const club = await openClub(access);
+  await club.setRole(club.ann, 'BANNED');
+  expect(await useLink(club.ann, (await createLink(club.manager, club.id)).code)).toBe('banned-from-channel');
+});
+
+test('a removed member needs a newer link, but someone who declined an invitation does not', async () => {
+  const club = await openWithLink();
+  await club.setRole(club.ann, 'NONE');
+  await club.setRole(club.outsider, 'INVITED');
+  await club.act(club.outsider, 'leaveChannel');
+  expect([await useLink(club.ann, club.code), await useLink(club.outsider, club.code)]).toEqual(['channel-link-outdated', 'ok']);
+  expect(await useLink(club.ann, (await createLink(club.manager, club.id)).code)).toBe('ok');
+  expect([await club.roleOf(club.ann), await club.roleOf(club.outsider)]).toEqual(['MEMBER', 'MEMBER']);
+});
+
+test('a job completes an admission that was interrupted, unless a manager has withdrawn it', async () => {
+  const club = await openWithLink();
+  const { idOf, send, sendTo } = directWrites(site.system.node);
+  const users: Member[] = [club.outsider, await join(), await join()];
+  for (const { handle } of users) await sendTo(club.id as UserId, { type: 'AdmitByLink', userId: idOf(handle), code: club.code });
+  await send(users[1]!.handle, { type: 'FollowUser', followeeId: club.id });
+  await club.setRole(users[2]!, 'NONE');
+  await completeAdmissionsBefore(site.system.services, Date.now() + 1);
+  expect(await Promise.all(users.map(club.roleOf))).toEqual(['MEMBER', 'MEMBER', undefined]);
+  expect(await club.read(club.manager, 'requestCount')).toEqual({ requestCount: 0 });
+});
+
+test('on a members-only site, a link shows nothing to a visitor', async () => {
+  const club = await openWithLink();
+  const setMembersOnly = (on: boolean) => site.root.ask(`mutation { setMembersOnly(enabled: ${on}) { userErrors { code } } }`);
+  await setMembersOnly(true);
+  onTestFinished(async () => void (await setMembersOnly(false)));
+  expect((await gqlResponse(site.system.urls[0], previewQuery(club.code))).errors[0]?.extensions?.code).toBe('UNAUTHENTICATED');
+  expect(await useLink(club.outsider, club.code)).toBe('ok');
+});
+
+test('the code is in neither the event feed nor the list of commits', async () => {
+  const club = await openWithLink();
+  const { log } = site.system.services;
+  const commit = (await log.commitAt((await log.tail())!.position))!;
+  expect(commit.events).toMatchObject([{ code: club.code }]);
+  expect(await findVisibleFields(commit.events[0], commit)).toEqual({});
+  expect(publicEvents.filter(({ from }) => from.startsWith('ChannelLink'))).toEqual([]);
+});
