@@ -2,6 +2,7 @@ import { aboutTexts } from './catalogue/about.ts';
 import { announcementsTexts } from './catalogue/announcements.ts';
 import { appTexts } from './catalogue/app.ts';
 import { blocksTexts } from './catalogue/blocks.ts';
+import { channelArrivalsTexts } from './catalogue/channel-arrivals.ts';
 import { channelMembersTexts } from './catalogue/channel-members.ts';
 import { channelNoticesTexts } from './catalogue/channel-notices.ts';
 import { channelActivityTexts } from './catalogue/channel-activity.ts';
@@ -68,6 +69,7 @@ export const catalogue = {
   ...announcementsTexts,
   ...appTexts,
   ...blocksTexts,
+  ...channelArrivalsTexts,
   ...channelMembersTexts,
   ...channelNoticesTexts,
   ...channelActivityTexts,

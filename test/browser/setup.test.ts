@@ -97,6 +97,10 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     await inspect(window, 'setup-access', '[name=way]');
     await submit(window);
 
+    await inspect(window, 'setup-channels', '[name=MANAGERS]');
+    await window.getByLabel('only managers post').fill('Club news');
+    await submit(window);
+
     invitation = await window.locator('.registration-card code').innerText();
     await window.reload();
     await inspect(window, 'setup-invite', 'text=works only on this computer');
@@ -105,6 +109,11 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     expect(await window.locator('.registration-card code').innerText()).toBe(invitation);
     const { about } = await gql(starling.url, '{ about { name joining membersOnly linkPreviews smallCommunity } }');
     expect(about).toEqual({ name: 'Bird Club', joining: 'INVITED', membersOnly: true, linkPreviews: true, smallCommunity: true });
+    await window.goto(`${proxy.url}/channels`);
+    await window.locator('main').getByRole('link', { name: 'Club news' }).click();
+    await window.getByLabel('What’s happening?').fill('The hide is closed on Saturday.');
+    await window.locator('main').getByRole('button', { name: 'Post', exact: true }).click();
+    await window.locator('article[data-post]').waitFor();
     await window.goto(`${proxy.url}/settings/site`);
     await inspect(window, 'setup-settings', '.logo-field');
   });
@@ -121,6 +130,7 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     await inspect(window, 'setup-join', 'text=ada has invited you');
     await enterCredentials(window, 'ben');
     await window.locator('.code-card').waitFor();
+    await window.getByText('The hide is closed on Saturday.').waitFor();
   });
 
   test('a member invites someone with a QR code, and hears when they join', async () => {
@@ -150,5 +160,7 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
       await submit(window);
       await inspect(window, `setup-ar-${name}`, selector);
     }
+    await window.goto(`${proxy.url}/setup?step=channels`);
+    await inspect(window, 'setup-ar-channels', '[name=MANAGERS]');
   });
 });

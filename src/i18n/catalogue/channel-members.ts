@@ -22,12 +22,12 @@ export const channelMembersTexts = {
   },
   'channels.invite': { en: 'Invite', de: 'Einladen', es: 'Invitar', fr: 'Inviter', ja: '招待する', ar: 'دعوة' },
   'channels.inviteHint': {
-    en: 'The person finds the invitation under Channels. Once they accept, they can read all earlier posts.',
-    de: 'Die Person findet die Einladung unter „Kanäle“. Sobald sie annimmt, kann sie alle früheren Beiträge lesen.',
-    es: 'La persona encontrará la invitación en Canales. Cuando la acepte, podrá leer todas las publicaciones anteriores.',
-    fr: 'La personne trouvera l’invitation dans Canaux. Dès qu’elle l’accepte, elle peut lire toutes les publications précédentes.',
-    ja: '招待は相手の「チャンネル」に表示されます。相手が招待を受けると、過去の投稿をすべて読めるようになります。',
-    ar: 'يجد الشخص الدعوة في صفحة القنوات. وبعد قبولها يمكنه قراءة كل المنشورات السابقة.',
+    en: 'People who accept the invitation can read all earlier posts.',
+    de: 'Wer die Einladung annimmt, kann alle früheren Beiträge lesen.',
+    es: 'Quien acepte la invitación podrá leer todas las publicaciones anteriores.',
+    fr: 'Les personnes qui acceptent l’invitation peuvent lire toutes les publications précédentes.',
+    ja: '招待を受けた人は、過去の投稿をすべて読めるようになります。',
+    ar: 'يمكن لمن يقبل الدعوة قراءة كل المنشورات السابقة.',
   },
   'channels.alreadyJoined': {
     en: '@{handle} is a member of this channel.',

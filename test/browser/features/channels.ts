@@ -50,7 +50,9 @@ export function channels(stage: () => Stage): void {
     await chair.getByText('Pinned', { exact: true }).waitFor();
     expect(await chair.getByText('The roof will').count()).toBe(1);
     await link(chair, 'Invite people').click();
-    await chair.getByLabel('Username').fill('@crake');
+    await button(chair, 'Choose people').click();
+    await chair.getByLabel('Name or username').fill('crake');
+    await chair.getByRole('dialog').getByRole('button', { name: '@crake' }).click();
     await button(chair, 'Invite').click();
     await button(chair, 'Withdraw crake').waitFor();
 

@@ -47,6 +47,7 @@ const publicRoutes: Routes = {
   '/fediverse': lazy(async () => (await import('../federation/posts/timeline.tsx')).FederatedTimeline),
   '/explore': lazy(async () => (await import('../feeds/trends/explore.tsx')).Explore),
   '/channels': ChannelsPage,
+  '/channels/join': lazy(async () => (await import('../content/channel-links/page.tsx')).ChannelLinkPage),
   '/invite': lazy(async () => (await import('../identity/registration/invite.tsx')).InvitePage),
   '/join': lazy(async () => (await import('../identity/registration/join.tsx')).Join),
   '/about': lazy(async () => (await import('./about.tsx')).About),

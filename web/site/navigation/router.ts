@@ -39,6 +39,9 @@ const loginPaths = ['/login', '/join', '/forgot', '/reset', '/confirm', '/undo',
 /** The last visited path outside the login and sign-up pages. */
 let returnPath = '/';
 
+/** The fragment may hold the code of an invitation link. */
+const currentPath = () => `${route.peek().path}${location.search}${location.hash}`;
+
 /** Leaves a login page for the page that the user came from. */
 export function returnAfterLogin(): void {
   if (loginPaths.includes(route.peek().path)) navigate(returnPath, { replace: true });
@@ -46,7 +49,7 @@ export function returnAfterLogin(): void {
 
 /** The path to return to after logging in through an identity provider. */
 export function pathAfterLogin(): string {
-  return loginPaths.includes(route.peek().path) ? returnPath : `${route.peek().path}${location.search}`;
+  return loginPaths.includes(route.peek().path) ? returnPath : currentPath();
 }
 
 /** With `resume`, the page opens with the scroll position and the tab of its last visit. */
@@ -55,7 +58,7 @@ export function navigate(path: string, { replace = false, resume = false } = {})
   closeAllOverlays();
   const previous = route.peek();
   saveScroll(previous.key);
-  if (!loginPaths.includes(previous.path)) returnPath = `${previous.path}${location.search}`;
+  if (!loginPaths.includes(previous.path)) returnPath = currentPath();
   const visit = resume ? lastVisits.get(path) : undefined;
   const entry: Entry = { ...visit, key: newKey(), depth: replace ? previous.depth : previous.depth + 1 };
   if (visit) copyScroll(visit.key, entry.key);

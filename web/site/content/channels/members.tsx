@@ -12,6 +12,8 @@ import { Query } from '../../components/query.tsx';
 import { createPaged } from '../../model/pagination.ts';
 import { storeUser } from '../../model/users.ts';
 import { navigate, route } from '../../navigation/router.ts';
+import type { Failures } from '../../components/people-picker/people-picker.tsx';
+import { Inviting } from './inviting.tsx';
 import { MemberRow } from './member-row.tsx';
 import { channelManagersQuery, channelMembersQuery, setChannelRoleMutation, type ChannelRole } from './operations.generated.ts';
 import type { ChannelProps } from './state.ts';
@@ -58,27 +60,29 @@ function People({ tab, managerIds, ...props }: ChannelProps & { readonly tab: Ta
   const list = useMemo(() => createPaged(channelMembersQuery, { id, role: tab }, ({ node }) => storeUser(node)), []);
   // Rows are not always mounted, so the roles that were set on this page are kept here.
   const changedRoles = useMemo(() => signal<Readonly<Record<string, ChannelRole>>>({}), []);
-  const add = async (entered: FormValues) => {
-    const handle = enteredHandle(entered);
-    const { position } = await props.change(setChannelRoleMutation, { id, user: handle, role: tab });
+  const setRole = async (user: string) => (await props.change(setChannelRoleMutation, { id, user, role: tab })).position;
+  const showChanges = async (position: string | null) => {
     await list.reload(position ?? undefined);
     changedRoles.value = {};
-    const isListed = list.pages
-      .peek()
-      .flat()
-      .some((user) => user.handle === handle.toLowerCase());
-    if (tab === 'INVITED' && !isListed) showToast(t('channels.alreadyJoined', { handle }));
   };
+  const isListed = (handle: string) => list.pages.peek().some((page) => page.some((user) => user.handle === handle));
+  async function invite(handles: readonly string[]): Promise<Failures> {
+    const failures = new Map<string, string>();
+    let position: string | null = null;
+    for (const handle of handles)
+      position = (await setRole(handle).catch(({ message }: Error) => void failures.set(handle, message))) ?? position;
+    await showChanges(position);
+    const members = handles.filter((handle) => !failures.has(handle) && !isListed(handle));
+    if (members.length > 0) showToast(members.map((handle) => t('channels.alreadyJoined', { handle })).join(' '));
+    return Object.fromEntries(failures);
+  }
   return (
     <>
-      {(tab === 'INVITED' || tab === 'BANNED') && (
+      {tab === 'INVITED' && <Inviting channelId={id} invite={invite} />}
+      {tab === 'BANNED' && (
         <div class="channel-intro">
-          <Form
-            submit={tab === 'INVITED' ? t('channels.invite') : t('channels.ban')}
-            kind={tab === 'INVITED' ? 'main' : 'danger'}
-            onSubmit={add}
-          >
-            <HandleField hint={tab === 'INVITED' ? t('channels.inviteHint') : t('channels.banHint')} autocomplete="off" />
+          <Form submit={t('channels.ban')} kind="danger" onSubmit={(entered) => setRole(enteredHandle(entered)).then(showChanges)}>
+            <HandleField hint={t('channels.banHint')} autocomplete="off" />
           </Form>
         </div>
       )}

@@ -11,6 +11,8 @@ import { viewer } from '../../model/viewer.ts';
 import { route } from '../../navigation/router.ts';
 import { Composer, Outbox } from '../posts/composer/lazy.tsx';
 import { channelInView } from '../posts/composer/open.ts';
+import { role } from '../../identity/roles/role.ts';
+import { DefaultChannelButton } from '../default-channels/settings.tsx';
 import { toDraftChannel } from './audience.tsx';
 import { Joining } from './joining.tsx';
 import { ChannelMembers, membersPath } from './members.tsx';
@@ -56,6 +58,8 @@ function Card(props: ChannelProps) {
   const { channel } = props;
   const { id, name, description, picture, status, posting, memberCount, viewerRole, requestCount, hasManager } = channel;
   const isActive = status === 'ACTIVE';
+  const isManager = viewerRole === 'MANAGER';
+  const maySetDefault = role.value !== null && channel.access === 'OPEN';
   const members = memberCount !== null && t('lists.memberCount', { count: memberCount });
   return (
     <section class="channel-card">
@@ -78,16 +82,19 @@ function Card(props: ChannelProps) {
       )}
       {isActive && posting === 'MANAGERS' && <small>{t('channels.managersPost')}</small>}
       {isActive && !hasManager && <small>{t('channels.noManager')}</small>}
-      {isActive && viewerRole === 'MANAGER' && (
+      {isActive && (isManager || maySetDefault) && (
         <div class="channel-buttons">
           {requestCount > 0 && (
             <a class="button small main" href={siteUrl(membersPath(id, 'REQUESTED'))}>
               {t('channels.requestCount', { count: requestCount })}
             </a>
           )}
-          <a class="button small" href={siteUrl(membersPath(id, 'INVITED'))}>
-            {t('channels.invitePeople')}
-          </a>
+          {isManager && (
+            <a class="button small" href={siteUrl(membersPath(id, 'INVITED'))}>
+              {t('channels.invitePeople')}
+            </a>
+          )}
+          {maySetDefault && <DefaultChannelButton id={id} onChange={props.reload} />}
         </div>
       )}
       {isActive && (isMember(channel) ? <Options {...props} /> : <Joining {...props} />)}

@@ -23,7 +23,7 @@ export function ChannelImage({ id, source }: { readonly id: string; readonly sou
   );
 }
 
-export function AccessLabel({ channel: { access } }: { readonly channel: ListedChannel }) {
+export function AccessLabel({ channel: { access } }: { readonly channel: Pick<ListedChannel, 'access'> }) {
   return (
     <span>
       <Icon name={access === 'OPEN' ? 'globe' : 'lock'} />

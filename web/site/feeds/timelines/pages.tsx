@@ -24,6 +24,7 @@ import {
   hashtagPostsSubscription,
   bookmarkedPostsQuery,
 } from './operations.generated.ts';
+import { loadSuggestedChannels, suggestedChannels } from '../../content/channels/suggested/suggestions.ts';
 import { role } from '../../identity/roles/role.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { isSmallCommunity } from '../../../base/site.ts';
@@ -32,6 +33,9 @@ const RestoredChannelsNotice = lazy(async () => (await import('../../content/cha
   hideSpinner: true,
 });
 const UnreadAnnouncements = lazy(async () => (await import('../../moderation/announcements/card.tsx')).UnreadAnnouncements, {
+  hideSpinner: true,
+});
+const SuggestedChannels = lazy(async () => (await import('../../content/channels/suggested/card.tsx')).SuggestedChannels, {
   hideSpinner: true,
 });
 
@@ -50,6 +54,7 @@ export function Home() {
         {restoredChannels.value && <RestoredChannelsNotice />}
         {hasUnreadAnnouncements() && <UnreadAnnouncements />}
         <AddressPrompt onSettled={() => setPromptSettled(true)} />
+        {hasSuggestedChannels() && <SuggestedChannels onJoin={() => void timeline.refresh()} />}
       </div>
       <Outbox />
       <StrandedDrafts />
@@ -79,6 +84,7 @@ export function Home() {
 }
 
 const hasUnreadAnnouncements = () => announcements.value?.some(({ viewerDismissed }) => !viewerDismissed);
+const hasSuggestedChannels = () => suggestedChannels.value.length > 0;
 
 /** After this long, the posts appear even if the notices above them have not loaded. */
 const noticesWaitMsMax = 10_000;
@@ -86,17 +92,19 @@ const noticesWaitMsMax = 10_000;
 /** Loads the posts and the notices above them side by side. The posts wait for the notices, which would otherwise push them down. */
 function useReady(timeline: Timeline, isPromptSettled: boolean): boolean {
   const [skipsWait, setSkipsWait] = useState(timeline.pages.peek().length > 0);
-  const [areAnnouncementsSettled, setAnnouncementsSettled] = useState(false);
+  const [areNoticesSettled, setNoticesSettled] = useState(false);
   useEffect(() => {
-    if (skipsWait) return undefined;
+    // The viewer may have joined a channel since the suggestions were loaded.
+    if (skipsWait) return void (hasSuggestedChannels() && loadSuggestedChannels());
     void timeline.more();
-    void loadAnnouncements()
-      .then(() => (hasUnreadAnnouncements() ? UnreadAnnouncements.preload() : undefined))
-      .then(() => setAnnouncementsSettled(true));
+    void Promise.all([
+      loadAnnouncements().then(() => (hasUnreadAnnouncements() ? UnreadAnnouncements.preload() : undefined)),
+      loadSuggestedChannels().then(() => (hasSuggestedChannels() ? SuggestedChannels.preload() : undefined)),
+    ]).then(() => setNoticesSettled(true));
     const timer = setTimeout(() => setSkipsWait(true), noticesWaitMsMax);
     return () => clearTimeout(timer);
   }, []);
-  return skipsWait || (areAnnouncementsSettled && isPromptSettled);
+  return skipsWait || (areNoticesSettled && isPromptSettled);
 }
 
 /** Stays true after the first follow, so that posts do not replace the suggestions while the user is still clicking them. */

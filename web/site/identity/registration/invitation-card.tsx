@@ -3,9 +3,10 @@ import { Form, type FormValues } from '../../../ui/form.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
 import { reportOutcome } from './actions.ts';
+import { ChannelsField, enteredChannels } from './channels-field.tsx';
 import { ShareButtons } from './invitation-link.tsx';
 import { InvitedMembers } from './invited-members.tsx';
-import { endInvitationMutation, type RegistrationSettingsQuery } from './operations.generated.ts';
+import { endInvitationMutation, type CreateInvitationInput, type RegistrationSettingsQuery } from './operations.generated.ts';
 import { QrCode } from './qr-code.tsx';
 
 type CardProps = RegistrationSettingsQuery['invitations'][number] & {
@@ -14,9 +15,11 @@ type CardProps = RegistrationSettingsQuery['invitations'][number] & {
   readonly onChange: () => void;
 };
 
-export function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: FormValues) => Promise<void> }) {
+export function NewInvitation({ onSubmit }: { readonly onSubmit: (input: CreateInvitationInput) => Promise<void> }) {
+  const submit = ({ note, uses, days, ...rest }: FormValues) =>
+    onSubmit({ note, uses: Number(uses), days: Number(days), channels: enteredChannels(rest) });
   return (
-    <Form submit={t('invitations.create')} kind="" onSubmit={onSubmit}>
+    <Form submit={t('invitations.create')} kind="" onSubmit={submit}>
       <label class="field">
         <span>{t('invitations.note')}</span>
         <input class="input" name="note" dir="auto" autocomplete="off" />
@@ -31,11 +34,19 @@ export function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: FormV
           <input class="input" name="days" type="number" required min={1} defaultValue="7" />
         </label>
       </div>
+      <ChannelsField />
     </Form>
   );
 }
 
-export function InvitationCard({ code, url, note, uses, used, usedBy, expiresAt, createdBy, isOwn, onChange }: CardProps) {
+export function InvitationCard(props: CardProps) {
+  const { code, url, isCodeHidden, note, uses, used, usedBy, expiresAt, createdBy, channels, isOwn, onChange } = props;
+  const names = channels.map(({ id, name }, index) => (
+    <span key={id}>
+      {index > 0 && ' · '}
+      <bdi>{name}</bdi>
+    </span>
+  ));
   return (
     <article class="card registration-card">
       {note && (
@@ -43,12 +54,13 @@ export function InvitationCard({ code, url, note, uses, used, usedBy, expiresAt,
           <bdi>{note}</bdi>
         </h3>
       )}
-      <code dir="ltr">{url}</code>
+      {isCodeHidden ? <p>{t('defaultChannels.linkHidden')}</p> : <code dir="ltr">{url}</code>}
       <small>{t('invitations.usage', { used, uses, time: fullTime(expiresAt) })}</small>
+      {names.length > 0 && <small>{rich('defaultChannels.included', { names: <>{names}</> })}</small>}
       {createdBy && !isOwn && <small>{rich('common.by', { name: <bdi dir="ltr">@{createdBy}</bdi> })}</small>}
       {usedBy.length > 0 && <InvitedMembers handles={usedBy} linksToCases={!isOwn} />}
       <div class="about-row">
-        <ShareButtons url={url} />
+        {!isCodeHidden && <ShareButtons url={url} />}
         <button
           class="button danger small"
           type="button"
@@ -57,7 +69,7 @@ export function InvitationCard({ code, url, note, uses, used, usedBy, expiresAt,
           {t('invitations.revoke')}
         </button>
       </div>
-      <QrCode url={url} />
+      {!isCodeHidden && <QrCode url={url} />}
     </article>
   );
 }

@@ -1,5 +1,4 @@
 import { t } from '../../../base/texts.ts';
-import type { FormValues } from '../../../ui/form.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { Query } from '../../components/query.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
@@ -11,8 +10,6 @@ import './registration.css';
 
 /** The viewer's own invitations. In a small community, every member has this page. */
 export function InvitePage() {
-  const invite = ({ note, uses, days }: FormValues) =>
-    mutateOnce(createInvitationMutation, { input: { note, uses: Number(uses), days: Number(days) } });
   return (
     <>
       <PageHeader title={t('invitations.invitePeople')} hasBack />
@@ -23,7 +20,7 @@ export function InvitePage() {
               <h2>{t('invitations.title')}</h2>
               <p>{t('invitations.memberHint')}</p>
               {about.joining === 'CLOSED' && <p class="registration-note">{t('invitations.whileClosed')}</p>}
-              <NewInvitation onSubmit={(entered) => invite(entered).then(reload)} />
+              <NewInvitation onSubmit={(input) => mutateOnce(createInvitationMutation, { input }).then(reload)} />
               {invitations
                 .filter(({ createdBy }) => createdBy === viewer.value?.handle)
                 .map((each) => (

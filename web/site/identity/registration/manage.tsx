@@ -1,6 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
-import type { FormValues } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Query } from '../../components/query.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -15,6 +14,7 @@ import {
   registrationSettingsQuery,
   createInvitationMutation,
   type RegistrationSettingsQuery,
+  type CreateInvitationInput,
   type Joining,
 } from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
@@ -46,14 +46,14 @@ function Sections({
 }: RegistrationSettingsQuery & Changing) {
   const [chosen, choose] = useState(joining);
   useLayoutEffect(() => choose(joining), [joining]);
-  const invite = async ({ note, uses, days }: FormValues) => {
+  const invite = async (input: CreateInvitationInput) => {
     try {
       // An operator who selects "Invitation only" and then creates a link expects both to take effect.
       if (chosen !== joining && (chosen === 'INVITED' || chosen === 'APPROVAL')) {
         await mutateOnce(setJoiningMutation, { way: chosen });
         showToast(t('registration.saved', { setting: modeNames[chosen] }));
       }
-      await mutateOnce(createInvitationMutation, { input: { note, uses: Number(uses), days: Number(days) } });
+      await mutateOnce(createInvitationMutation, { input });
     } finally {
       onChange();
     }

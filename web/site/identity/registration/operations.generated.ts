@@ -2,6 +2,12 @@
 import type { Operation } from '../../../base/operation.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
+export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
+
+export type ChannelRole = 'BANNED' | 'INVITED' | 'MANAGER' | 'MEMBER' | 'NONE' | 'REQUESTED';
+
+export type ChannelStatus = 'ACTIVE' | 'DELETED' | 'SUSPENDED';
+
 export type CreateInvitationInput = {
   readonly channels?: ReadonlyArray<string> | null;
   readonly days?: number;
@@ -33,8 +39,10 @@ export type Invitation = {
   readonly usedBy: ReadonlyArray<string>;
   readonly expiresAt: string;
   readonly createdBy: string | null;
+  readonly isCodeHidden: boolean;
+  readonly channels: ReadonlyArray<{ readonly id: string; readonly name: string }>;
 };
-export const invitationFragment = "fragment Invitation on Invitation{code url note uses used usedBy expiresAt createdBy}";
+export const invitationFragment = "fragment Invitation on Invitation{code url note uses used usedBy expiresAt createdBy isCodeHidden channels{id name}}";
 
 export type SignUpQuery = {
   readonly about: {
@@ -63,6 +71,24 @@ export type RegistrationSettingsQuery = {
 export const registrationSettingsQuery = (
   "{viewerRole about{joining membersOnly smallCommunity}invitations{...Invitation}applicationCount}" + invitationFragment
 ) as Operation<RegistrationSettingsQuery, Record<string, never>>;
+
+export type InvitationChannelsQuery = {
+  readonly channels: {
+    readonly edges: ReadonlyArray<{
+      readonly node: {
+        readonly id: string;
+        readonly name: string;
+        readonly access: ChannelAccess;
+        readonly status: ChannelStatus;
+        readonly viewerRole: ChannelRole;
+        readonly isDefault: boolean;
+      };
+    }>;
+  };
+};
+export const invitationChannelsQuery = (
+  "{channels(list:JOINED first:100){edges{node{id name access status viewerRole isDefault}}}}"
+) as Operation<InvitationChannelsQuery, Record<string, never>>;
 
 export type OwnInvitationsQuery = {
   readonly about: { readonly joining: Joining };

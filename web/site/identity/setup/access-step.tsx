@@ -8,6 +8,7 @@ import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { MembersOnlyField } from '../registration/members-only-field.tsx';
 import { ModeField } from '../registration/mode-field.tsx';
 import { setJoiningMutation } from '../registration/operations.generated.ts';
+import { needsFirstChannels } from './channels-step.tsx';
 import { ensureInvitation } from './invite-step.tsx';
 import { setupAccessQuery, type SetupAccessQuery } from './operations.generated.ts';
 import { goToStep, progress, updateProgress } from './progress.ts';
@@ -64,5 +65,5 @@ async function save({ joining, membersOnly, linkPreviews, smallCommunity }: Acce
   await saveSmallCommunity(smallCommunity);
   if (joining !== 'CLOSED') await ensureInvitation();
   updateProgress({ suggestsAccess: false });
-  goToStep('invite');
+  goToStep(smallCommunity && (await needsFirstChannels()) ? 'channels' : 'invite');
 }

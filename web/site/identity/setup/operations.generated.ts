@@ -2,6 +2,20 @@
 import type { Operation } from '../../../base/operation.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
+export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
+
+export type ChannelPosting = 'MANAGERS' | 'MEMBERS';
+
+export type CreateChannelInput = {
+  readonly access: ChannelAccess;
+  readonly commandId?: string | null;
+  readonly description?: string | null;
+  readonly externalId?: string | null;
+  readonly name: string;
+  readonly picture?: string | null;
+  readonly posting?: ChannelPosting | null;
+};
+
 export type Joining = 'APPROVAL' | 'CLOSED' | 'INVITED' | 'OPEN';
 
 export type RedeemSetupLinkInput = { readonly account?: RegisterInput | null; readonly token: string };
@@ -49,3 +63,26 @@ export type RedeemSetupLinkMutation = {
 export const redeemSetupLinkMutation = (
   "mutation($input:RedeemSetupLinkInput!){result:redeemSetupLink(input:$input){token userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RedeemSetupLinkMutation, { readonly input: RedeemSetupLinkInput }>;
+
+export type SetupChannelsQuery = {
+  readonly mayCreateChannels: boolean;
+  readonly channels: { readonly edges: ReadonlyArray<{ readonly cursor: string }> };
+};
+export const setupChannelsQuery = (
+  "{mayCreateChannels channels(first:1){edges{cursor}}}"
+) as Operation<SetupChannelsQuery, Record<string, never>>;
+
+export type CreateFirstChannelMutation = {
+  readonly result: {
+    readonly channel: { readonly id: string } | null;
+    readonly userErrors: ReadonlyArray<UserError>;
+  };
+};
+export const createFirstChannelMutation = (
+  "mutation($input:CreateChannelInput!){result:createChannel(input:$input){channel{id}userErrors{...UserError}}}" + userErrorFragment
+) as Operation<CreateFirstChannelMutation, { readonly input: CreateChannelInput }>;
+
+export type MakeFirstChannelDefaultMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
+export const makeFirstChannelDefaultMutation = (
+  "mutation($id:ID!){result:setDefaultChannel(input:{id:$id isDefault:true}){userErrors{...UserError}}}" + userErrorFragment
+) as Operation<MakeFirstChannelDefaultMutation, { readonly id: string }>;

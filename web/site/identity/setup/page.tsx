@@ -7,6 +7,7 @@ import { forgetViewer, formerViewer, viewer } from '../../model/viewer.ts';
 import { route } from '../../navigation/router.ts';
 import { AccessStep } from './access-step.tsx';
 import { AccountStep } from './account-step.tsx';
+import { ChannelsStep } from './channels-step.tsx';
 import { InviteStep } from './invite-step.tsx';
 import { setupQuery } from './operations.generated.ts';
 import { progress, updateProgress } from './progress.ts';
@@ -14,7 +15,9 @@ import { RecoveryStep } from './recovery-step.tsx';
 import { SiteStep } from './site-step.tsx';
 import './setup.css';
 
-const operatorSteps = new Map(Object.entries({ recovery: RecoveryStep, site: SiteStep, access: AccessStep, invite: InviteStep }));
+const operatorSteps = new Map(
+  Object.entries({ recovery: RecoveryStep, site: SiteStep, access: AccessStep, channels: ChannelsStep, invite: InviteStep }),
+);
 
 export function SetupPage() {
   const { key, query } = route.value;

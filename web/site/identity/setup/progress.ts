@@ -1,7 +1,7 @@
 import { storedSignal } from '../../../base/storage.ts';
 import { navigate } from '../../navigation/router.ts';
 
-export type StepName = 'recovery' | 'site' | 'access' | 'invite';
+export type StepName = 'recovery' | 'site' | 'access' | 'channels' | 'invite';
 
 interface Progress {
   /** The secret of the setup link, until it is used. */

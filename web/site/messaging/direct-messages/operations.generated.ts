@@ -1,6 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import { listedUserFragment, mediaFragment, pageInfoFragment, remoteOriginFragment, type ListedUser, type Media, type PageInfo, type RemoteOrigin, type User, userFragment } from '../../model/fragments.generated.ts';
+import { mediaFragment, pageInfoFragment, remoteOriginFragment, type Media, type PageInfo, type RemoteOrigin, type User, userFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ConversationInput = { readonly id: string; readonly upTo?: string | null };
@@ -132,24 +132,6 @@ export const conversationQuery = (
   readonly with?: ReadonlyArray<string> | null;
   readonly after?: string | null;
 }>;
-
-export type FollowedRecipientsQuery = {
-  readonly viewer: { readonly following: { readonly edges: ReadonlyArray<{ readonly node: User }> } } | null;
-};
-export const followedRecipientsQuery = (
-  "{viewer{following(first:6){edges{node{...User}}}}}" + userFragment
-) as Operation<FollowedRecipientsQuery, Record<string, never>>;
-
-export type SearchRecipientsQuery = {
-  readonly search: {
-    readonly edges: ReadonlyArray<{
-      readonly node: ListedUser & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
-    }>;
-  };
-};
-export const searchRecipientsQuery = (
-  "query($text:String!){search(text:$text type:USERS first:6){edges{node{__typename ...ListedUser}}}}" + listedUserFragment + userFragment
-) as Operation<SearchRecipientsQuery, { readonly text: string }>;
 
 export type MessageChangesSubscription = {
   readonly change: {
