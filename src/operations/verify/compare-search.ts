@@ -12,6 +12,7 @@ const postIndex = { schema: searchSchema, words: 'words || poll_words || card_wo
 const indexes = [
   { label: 'posts', table: 'post_words', ...postIndex },
   { label: 'imported posts', table: 'history_words', ...postIndex },
+  { label: 'posts in channels', table: 'channel_words', ...postIndex },
   {
     label: 'people',
     table: 'user_words',

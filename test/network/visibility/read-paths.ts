@@ -29,7 +29,7 @@ export async function visibleInSql(
     link: (await findPosts(database, logId, [{ id: postId, viewer: viewerId }]))[0] !== null,
     profile: (await reads.userTimelines(viewerId, [authorId], wholeProfile, range)).some(has),
     home: viewerId !== null && has(await reads.homeTimeline(viewerId, range)),
-    channel: has(await reads.channelTimeline(viewerId, channelId, true, range)),
+    channel: has(await reads.channelTimeline(viewerId, channelId, 'all', range)),
     public: has(await reads.publicTimeline(viewerId, range)),
   });
 }

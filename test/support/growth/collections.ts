@@ -2,6 +2,7 @@
 
 import { eventually } from '../wait-for.ts';
 import { createChannelMembers } from './channel-activity.ts';
+import { createArchive, growArchive } from './channel-search.ts';
 import { channelAccounts, createChannels, growChannels } from './channels.ts';
 import type { Site } from './site.ts';
 
@@ -75,6 +76,7 @@ export async function createOwners(site: Site): Promise<void> {
   ids['mastodon.veteran'] = (await site.get('reader', `/api/v1/accounts/lookup?acct=${veteran}`)).body.id;
   await createChannels(site);
   await createChannelMembers(site);
+  await createArchive(site);
 }
 
 async function followRemote({ direct }: Site, handle: string): Promise<void> {
@@ -141,6 +143,7 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   await step((fan) => send('reader', { type: 'LikePost', ...byStar(posts.get(fan)) }));
   await step((fan) => send('reader', { type: 'BookmarkPost', ...byStar(posts.get(fan)) }));
   await growChannels(site, step);
+  await growArchive(site, step);
 
   await step((fan) => site.mutate(fan, 'sendMessage', { to: ['friend'], text: 'Hello' }));
   await step((fan) => site.mutate(fan, 'sendMessage', { to: ['private'], text: 'Hello' }));

@@ -1,4 +1,5 @@
 import { measureDatabaseCost, totalCost, type DatabaseCost } from '../database-cost.ts';
+import { channelSearchProbes } from './channel-search.ts';
 import { createOwners, growCollections } from './collections.ts';
 import { channelActivityProbes } from './channel-activity.ts';
 import { graphqlProbes } from './graphql-probes.ts';
@@ -12,7 +13,7 @@ import { Site } from './site.ts';
 export const sizes = { small: 120, large: 1_200 } as const;
 
 /** Writes come last, because they change the first pages. */
-export const probes: readonly Probe[] = [...graphqlProbes, ...channelActivityProbes, ...routeProbes, ...mutationProbes];
+export const probes: readonly Probe[] = [...graphqlProbes, ...channelActivityProbes, ...channelSearchProbes, ...routeProbes, ...mutationProbes];
 
 type Measure = 'statements' | 'buffers' | 'rows';
 

@@ -34,7 +34,7 @@ export async function findChannelId(db: Queryable, externalId: string): Promise<
 export type ChannelList = 'listed' | 'all' | 'joined' | 'invited';
 
 /** `$3` is the viewer. */
-const sources: Readonly<Record<ChannelList, string>> = {
+export const channelListSql: Readonly<Record<ChannelList, string>> = {
   listed: `select id, place from ${live}.channels
     where not deleted and access <> 'INVITATION' and ${isBlocked('$3::uuid', 'channels.id')} is not true`,
   all: `select id, place from ${live}.channels where not deleted and ($3::uuid is null or true)`,
@@ -64,7 +64,7 @@ export function readChannels(
   viewer: UserId | null,
   range: PageRange,
 ): Promise<Page<ListedChannel>> {
-  const entries = (condition: string) => `${sources[list]} and ${condition}`;
+  const entries = (condition: string) => `${channelListSql[list]} and ${condition}`;
   return readPage(db, logId, { name: `channels ${list}`, schema: live, entries }, listedRows, range, [viewer]);
 }
 

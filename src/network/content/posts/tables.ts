@@ -87,10 +87,13 @@ export const posts = readModelTable({
     profile_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and (in_reply_to is null or parent_author_id = author_id)`,
     posts_by_channel: '(channel_id, place) where in_channel',
     threads_by_channel: '(channel_id, place) where in_channel and in_reply_to is null',
+    channel_posts_by_place: '(place) where in_channel',
+    open_channel_threads_by_place: '(place) where in_open_channel and in_reply_to is null',
     posts_by_migrated_id: '(migrated_id) where migrated_id is not null',
     // For filtered timelines. A post without media and hashtags enters none of these.
     tagged_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and tag_keys is not null`,
     media_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and ${hasMedia}`,
+    media_posts_by_channel: `(channel_id, place) where in_channel and ${hasMedia}`,
     media_history_by_author: `(author_id, created_at, place) where history and ${hasMedia}`,
     local_media_posts_by_place: `(place) where ${isOnAuthorsTimeline} and remote is null and ${hasMedia}`,
     remote_media_posts_by_place: `(place) where not history and remote is not null and ${hasMedia}`,

@@ -28,7 +28,7 @@ const checkpointSql = (schema: string): string => `coalesce((select place from s
  */
 const lockIndex = [
   { text: `set local lock_timeout = ${limits.searchQueueTimeoutMs}` },
-  { text: `lock table ${searchSchema}.post_words, ${searchSchema}.history_words in access share mode` },
+  { text: `lock table ${searchSchema}.post_words, ${searchSchema}.history_words, ${searchSchema}.channel_words in access share mode` },
 ];
 
 const overloaded = (): Error => apiError('OVERLOADED', undefined, { retryAfterMs });

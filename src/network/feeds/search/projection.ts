@@ -1,12 +1,12 @@
 import { createProjection } from '../../../projections/tables/create-projection.ts';
 import { accountCleanup, deletedAccounts } from './account-cleanup.ts';
-import { historyWords, postWords } from './tables.ts';
+import { channelWords, historyWords, postWords } from './tables.ts';
 
 /**
  * Increment this in any release that changes a table or its terms, and list the old schema under `formerSchemas`. Increment `tablesVersion`
  * too, because that is how nodes know when the old schema can be dropped.
  */
-const version = 2;
+const version = 3;
 
 export const searchSchema = `search${version}`;
 
@@ -15,11 +15,11 @@ export const searchProjection = createProjection({
   name: 'search',
   schema: searchSchema,
   version,
-  formerSchemas: ['search1'],
+  formerSchemas: ['search1', 'search2'],
   isAuxiliary: true,
   weight: 3,
   // Search has no subscribers, and a query that needs newer rows ends the pause.
   pauseMs: { min: 5, max: 25, withoutWaiters: 250 },
-  tables: [postWords, historyWords, deletedAccounts],
+  tables: [postWords, historyWords, channelWords, deletedAccounts],
   cleanUp: accountCleanup,
 });

@@ -5,13 +5,12 @@ import { textArray, type Queryable } from '../../../projections/postgres/databas
 import { searchSchema } from './projection.ts';
 import { spanBits, postSpansSql, postTermsSql } from './tables.ts';
 import { authorWord, prefixTerm } from './terms.ts';
-import { hiddenFrom, isLimited } from '../../visibility/accounts-sql.ts';
-import { isHiddenFromVisitor, passesFeedRules } from '../../visibility/sql.ts';
+import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { entryRows } from '../../model/rows/entry-row.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { readPagesWithHistory, type HistoryRange } from '../timelines/history-pages.ts';
-import { isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
+import { postsInChannel, postsInReadableChannels, publicPosts, type PostIndex } from './post-indexes.ts';
 
 /** The top results, best first. */
 export interface RankedResults<Row> {
@@ -42,6 +41,10 @@ export interface PostSearch {
   readonly inLibrary?: boolean;
   /** The words may also be the beginnings of longer words. */
   readonly matchesPrefixes?: boolean;
+  /** Also searches the channels that the viewer can read. */
+  readonly includesChannels?: boolean;
+  /** Searches only this channel. The caller has checked that the viewer can read it. */
+  readonly channelId?: UserId | undefined;
 }
 
 /** An SQL condition on a row of the index. `span` is the number of its long span (see `spanBits`). */
@@ -54,33 +57,14 @@ const library = `select id as post_id from ${live}.posts where author_id = $3::u
   ${['likes', 'reposts', 'bookmarks'].map((table) => `union select post_id from ${live}.${table} where user_id = $3::uuid`).join(' ')}
   union select post_id from ${live}.mentions where handle = (select handle from ${live}.users where id = $3::uuid)`;
 
-/** The post is in the viewer's library, or replies to them. */
-const involvesViewer = `posts.parent_author_id = $3::uuid
-  ${['likes', 'reposts', 'bookmarks'].map((table) => `or exists (select from ${live}.${table} where (user_id, post_id) = ($3::uuid, posts.id) offset 0)`).join(' ')}
-  or exists (select from ${live}.mentions join ${live}.users using (handle) where post_id = posts.id and users.id = $3::uuid offset 0)`;
-
-/** A remote author must have agreed to text search (FEP-5feb). Otherwise a post is found only by the members whom it involves. */
-const hasConsent = `(posts.remote is null or (not ${isHiddenFromVisitor('$3::uuid', 'posts')}
-  and (exists (select from ${live}.remote_actors where user_id = posts.author_id and is_indexable offset 0) or (${involvesViewer}) is true)))`;
-
-/** Posts of a limited account appear only in that account's own searches. */
-const isSearchable = `${passesFeedRules('$3::uuid')} and (not ${isLimited('posts.author_id')} or posts.author_id = $3::uuid) and ${hasConsent}`;
-
 /**
  * Joins the index row `found` to its post. The index may be behind or ahead of `posts`, so its terms count only if they come from the version
  * that would be shown.
  */
 const isSameVersion = 'posts.id = found.post_id and coalesce(posts.edit_count, 0) = found.edit_count';
 
-const isShown = `(select ${isSearchable} from ${live}.posts where ${isSameVersion})`;
-
-/**
- * The first term identifies the author, so posts of inactive, limited or hidden accounts are excluded without reading their rows.
- * `isShown` excludes the hidden accounts that were not preloaded.
- */
-const hasVisibleAuthor = `words[1] not in (
-  select '@' || id from preloaded_hidden union all select '@' || user_id from ${live}.absences where state <> 'gone'
-  union all select '@' || user_id from ${live}.limitations where user_id is distinct from $3::uuid)`;
+const isShownBy = (indexes: readonly PostIndex[]): string =>
+  `(select ${indexes.map(({ isSearchable }) => `(${isSearchable})`).join(' or ')} from ${live}.posts where ${isSameVersion})`;
 
 /** The most matches that are sorted at once. A long span with more is read one short span at a time (see `spanBits`). */
 const sortedMax = 1_000;
@@ -90,72 +74,73 @@ const longSpansMax = 64;
 
 const shortPerLong = 2 ** (spanBits.long - spanBits.short);
 
-const selectMatchesWhere = (matchCondition: string, condition: string) => `
-  select place, post_id, edit_count from ${searchSchema}.post_words where ${matchCondition} and ${condition} and place < $1 and place > $2 and ${hasVisibleAuthor}`;
+const selectMatchesWhere = ({ table, isCandidate }: PostIndex, matchCondition: string, condition: string) => `
+  select place, post_id, edit_count from ${table} where ${matchCondition} and ${condition} and place < $1 and place > $2 and ${isCandidate}`;
 
 /** A GIN index returns all matches at once, unordered. It is therefore queried span by span, newest first, until the page is full. */
-const matches = (match: Match) => `
+const matches = (index: PostIndex, match: Match) => `
   with spans as materialized (
     select max(place) >> ${spanBits.long} as latest, min(place) >> ${spanBits.long} as earliest from ${live}.posts where place < $1 and place > $2)
   select of_long.* from spans, generate_series(latest, greatest(earliest, latest - ${longSpansMax - 1}), -1) long, lateral (
-    with few as materialized (${selectMatchesWhere(match('long'), `${postSpansSql} @> array[~long]`)} limit ${sortedMax})
+    with few as materialized (${selectMatchesWhere(index, match('long'), `${postSpansSql} @> array[~long]`)} limit ${sortedMax})
     (select * from few where (select count(*) from few) < ${sortedMax} order by place desc)
     union all
     select of_short.* from generate_series(least((long + 1) * ${shortPerLong} - 1, $1 >> ${spanBits.short}), long * ${shortPerLong}, -1) short,
-      lateral (${selectMatchesWhere(match('long'), `${postSpansSql} @> array[short]`)} order by place desc) of_short
+      lateral (${selectMatchesWhere(index, match('long'), `${postSpansSql} @> array[short]`)} order by place desc) of_short
     where (select count(*) from few) = ${sortedMax}
   ) of_long
   union all (
-    ${selectMatchesWhere(match('0'), `(select earliest <= latest - ${longSpansMax} from spans) and place >> ${spanBits.long} <= (select latest - ${longSpansMax} from spans)`)}
+    ${selectMatchesWhere(index, match('0'), `(select earliest <= latest - ${longSpansMax} from spans) and place >> ${spanBits.long} <= (select latest - ${longSpansMax} from spans)`)}
     order by place desc)`;
 
-/** Local and remote posts have separate indexes. */
-const newestOutsideChannels = [`${isOnAuthorsTimeline} and remote is null`, 'not history and remote is not null']
-  .map((origin) => `(select * from ${live}.posts where ${origin} and place < $1 and place > $2 order by place desc)`)
-  .join(' union all ');
+/** A common word fills the page from a scan of the newest posts. Other words use the index. */
+const selectPage = (index: PostIndex, match: Match, limit: number): string => `
+  with newest as materialized (
+    select place, id as post_id, null::uuid as reposted_by from (${index.newest(limit * newestPerEntry)}) posts
+    where (select ${match(spanOfRow)} from ${index.table} found where ${isSameVersion}) and ${index.isSearchable}
+    order by place desc limit ${limit})
+  select * from newest where (select count(*) from newest) = ${limit}
+  union all (
+    select place, post_id, null::uuid from (${matches(index, match)} offset 0) found
+    where (select count(*) from newest) < ${limit} and ${isShownBy([index])} limit ${limit})`;
 
-/**
- * A common word fills the page from a scan of the newest posts. Other words use the index.
- */
-const matchingPosts = (match: Match, variant: string): List => ({
+const ctesOf = (indexes: readonly PostIndex[]): string =>
+  `${hiddenFrom('$3::uuid')}, ${indexes.map((index) => index.with ?? '').join(' ')}`;
+
+const matchingPosts = (indexes: readonly PostIndex[], match: Match, variant: string): List => ({
   name: `found-posts ${variant}`,
   schema: live,
-  with: `${hiddenFrom('$3::uuid')},`,
+  with: ctesOf(indexes),
   // Only used to check whether there is a previous page. The post at the cursor usually settles that, so it is examined first.
   entries: (condition) => `
     select place, id as post_id, null::uuid as reposted_by from (select * from ${live}.posts where ${condition} order by place offset 0) posts
-    where (select ${match(spanOfRow)} and ${isSearchable} from ${searchSchema}.post_words found where ${isSameVersion})`,
-  page: ({ limit }) => `
-    with newest as materialized (
-      select place, id as post_id, null::uuid as reposted_by
-      from (select * from (${newestOutsideChannels}) merged order by place desc limit ${limit * newestPerEntry}) posts
-      where (select ${match(spanOfRow)} from ${searchSchema}.post_words found where ${isSameVersion}) and ${isSearchable}
-      order by place desc limit ${limit})
-    select * from newest where (select count(*) from newest) = ${limit}
-    union all (
-      select place, post_id, null::uuid from (${matches(match)} offset 0) found
-      where (select count(*) from newest) < ${limit} and ${isShown} limit ${limit})`,
+    where ${indexes.map(({ table, isSearchable }) => `(select ${match(spanOfRow)} and ${isSearchable} from ${table} found where ${isSameVersion})`).join(' or ')}`,
+  page: ({ limit }) =>
+    `select * from (${indexes.map((index) => `(${selectPage(index, match, limit)})`).join(' union all ')}) pages order by place desc`,
 });
 
 /** Starts from the library, which is usually far smaller than the list of all posts with a word. */
-const matchingInLibrary = (match: Match, variant: string): List => ({
-  name: `found-posts ${variant}`,
-  schema: live,
-  with: `${hiddenFrom('$3::uuid')}, found as materialized (
-    select matching.place, matching.post_id, matching.edit_count from (${library}) library,
-      lateral (select * from ${searchSchema}.post_words where post_id = library.post_id offset 0) matching where ${match(`matching.place >> ${spanBits.long}`)}),`,
-  entries: (condition) => `select place, post_id, null::uuid as reposted_by from found
-    where ${isShown} and ${condition}`,
-});
+function matchingInLibrary(indexes: readonly PostIndex[], match: Match, variant: string): List {
+  const selectMatch = ({ table }: PostIndex) => `select place, post_id, edit_count
+    from (select * from ${table} where post_id = library.post_id offset 0) found where ${match(spanOfRow)}`;
+  return {
+    name: `found-posts ${variant}`,
+    schema: live,
+    with: `${ctesOf(indexes)} found as materialized (
+      select matching.* from (${library}) library, lateral (${indexes.map(selectMatch).join(' union all ')}) matching),`,
+    entries: (condition) => `select place, post_id, null::uuid as reposted_by from found where ${isShownBy(indexes)} and ${condition}`,
+  };
+}
 
 /** Like `matchingPosts`, for imported history. */
 function matchingHistory(matchCondition: string, { within, orderBy, limit }: HistoryRange): string {
+  const isShown = isShownBy([publicPosts]);
   return `
     with ${hiddenFrom('$3::uuid')},
     newest as materialized (
       select post_id from (select * from ${searchSchema}.history_words where ${within} order by ${orderBy} limit ${limit} * ${newestPerEntry}) found
       where ${matchCondition} and ${isShown} order by ${orderBy} limit ${limit}),
-    matches as materialized (select post_id, created_at, place, edit_count from ${searchSchema}.history_words where ${matchCondition} and ${hasVisibleAuthor}),
+    matches as materialized (select post_id, created_at, place, edit_count from ${searchSchema}.history_words where ${matchCondition} and ${publicPosts.isCandidate}),
     page as materialized (
       select * from newest where (select count(*) from newest) = ${limit}
       union all (
@@ -179,12 +164,12 @@ function hasPrefixes(first: number): Match {
     and not exists (select from unnest($${first + 1}::text[]) prefix where strpos(' ' || array_to_string(${postTermsSql}, ' '), ' ' || prefix) = 0 offset 0)`;
 }
 
-/** Finds the public posts that match all conditions of the search. */
+/** Finds the posts that match all conditions of the search. */
 export async function searchPosts(
   db: Queryable,
   logId: LogId,
   viewer: UserId | null,
-  { words, authors, dates, inLibrary = false, matchesPrefixes = false }: PostSearch,
+  { words, authors, dates, inLibrary = false, matchesPrefixes = false, includesChannels = false, channelId }: PostSearch,
   range: PageRange,
 ): Promise<Page<PostRow>> {
   const all = [...words, ...authors.map(authorWord)];
@@ -196,7 +181,15 @@ export async function searchPosts(
     values.push(textArray(all.map((term) => (prefixes.includes(term) ? prefixTerm(term)! : term))), textArray(prefixes));
   const match: Match = (span) => `${hasWords(span)}${dates ? ` and ${postTermsSql} && $5::text[]` : ''}`;
   const variant = `${dates !== undefined} ${inLibrary} ${prefixes.length > 0}`;
-  const list = (inLibrary ? matchingInLibrary : matchingPosts)(match, variant);
+  const toList = inLibrary ? matchingInLibrary : matchingPosts;
+  if (channelId !== undefined) {
+    // A channel has no imported history.
+    const inChannel = toList([postsInChannel(`$${values.length + 3}::uuid`)], match, `${variant} channel`);
+    return readPage(db, logId, inChannel, entryRows, range, [...values, channelId]);
+  }
+  const list = includesChannels
+    ? toList([publicPosts, postsInReadableChannels], match, `${variant} all`)
+    : toList([publicPosts], match, variant);
   // Imported history is not divided into spans.
   const matchCondition = match('0');
   const [page] = await readPagesWithHistory(db, logId, range, {

@@ -1,9 +1,9 @@
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { SearchResult } from '../../model/graphql/schema.generated.ts';
-import { searchForHashtags, searchForPosts, searchForUsers } from './service.ts';
+import { searchForChannels, searchForHashtags, searchForPosts, searchForUsers } from './service.ts';
 import { resolveReference } from './resolve.ts';
 
-const searches = { POSTS: searchForPosts, USERS: searchForUsers, HASHTAGS: searchForHashtags };
+const searches = { POSTS: searchForPosts, USERS: searchForUsers, HASHTAGS: searchForHashtags, CHANNELS: searchForChannels };
 
 export const resolvers = {
   Query: {
@@ -13,5 +13,5 @@ export const resolvers = {
 } satisfies Resolvers;
 
 export const typeResolvers = {
-  SearchResult: (row: SearchResult) => ('tag' in row ? 'Hashtag' : 'handle' in row ? 'User' : 'Post'),
+  SearchResult: (row: SearchResult) => ('tag' in row ? 'Hashtag' : 'handle' in row ? 'User' : 'posting' in row ? 'Channel' : 'Post'),
 };

@@ -8,6 +8,9 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Page, PageRange } from '../../../projections/pages.ts';
 import { parseHashtagPrefix } from '../../../text/entities.ts';
 import { tokenizeQuery } from '../../../text/search-words.ts';
+import { isProduct, isStaff, loadChannel } from '../../content/channels/service/access.ts';
+import { emptyConnection, viewerCanRead } from '../../content/channels/service/read.ts';
+import { parseChannelId, type ChannelRow } from '../../model/values/channel.ts';
 import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
 import { toPattern } from '../../graph/filters/patterns.ts';
 import { hidesIn, matchRules } from '../../graph/filters/rules.ts';
@@ -19,15 +22,18 @@ import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
 import { hasAnyTerm, parsePostSearch } from './parse-search.ts';
 import { searchPosts, type RankedResults, type HashtagRow } from './queries.ts';
+import { searchChannels } from './search-channels.ts';
 import { searchHashtags } from './search-hashtags.ts';
 import { searchUsers } from './search-users.ts';
 
 export interface SearchInput extends PageArguments, AtLeast {
   readonly text: string;
   readonly broad?: boolean | null;
+  readonly includeChannels?: boolean | null;
+  readonly channel?: string | null;
 }
 
-type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS';
+type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS' | 'CHANNELS';
 
 export const searchCursorKind = (type: SearchType, text: string): CursorKind => `search/${type}/${text}`;
 
@@ -36,12 +42,13 @@ export async function searchForPosts(context: Context, input: SearchInput): Prom
   const { searchIndex, logId, clock } = context.services;
   const { excluded, ...search } = parsePostSearch(text, (handleInput) => resolveAuthor(handleInput, context), clock.now());
   const viewer = search.inLibrary ? viewerOf(context) : context.viewerId;
+  const channelId = typeof input.channel === 'string' ? await findReadableChannelId(context, input.channel) : undefined;
+  if (channelId === null) return emptyConnection(context);
+  const options = { matchesPrefixes: input.broad ?? false, includesChannels: input.includeChannels ?? false, channelId };
   await searchIndex.waitUntilCurrent();
   const read = async (part: PageRange) =>
-    toConnection(
-      await searchIndex.read((db) => searchPosts(db, logId, viewer, { ...search, matchesPrefixes: input.broad ?? false }, part)),
-      logId,
-      (row) => postEdge(kind, row),
+    toConnection(await searchIndex.read((db) => searchPosts(db, logId, viewer, { ...search, ...options }, part)), logId, (row) =>
+      postEdge(kind, row),
     );
   return withoutMutedWords(context, 'public', range, read, excluded.length > 0 ? (post) => !hasAnyTerm(post, excluded) : undefined);
 }
@@ -65,6 +72,22 @@ export async function searchForHashtags(context: Context, input: SearchInput): P
   const rules = await mutedWords.rulesFor(context.viewerId, position ?? undefined);
   const isMuted = (pattern: string) => hidesIn('public', matchRules(rules, pattern, clock.now()));
   return rankedConnection({ rows: rows.filter(({ tag }) => !isMuted(toPattern(`#${tag}`))), position }, kind, range, logId);
+}
+
+export async function searchForChannels(context: Context, input: SearchInput): Promise<Connection<ChannelRow>> {
+  const { text, kind, range } = await prepareSearch(context, 'CHANNELS', input);
+  const { database, logId } = context.services;
+  const list = isProduct(context) || (await isStaff(context)) ? 'all' : 'listed';
+  const { rows: ids, position } = await searchChannels(database, logId, context.viewerId, { words: tokenizeQuery(text), list });
+  const rows = await Promise.all(ids.map(async (id) => (await loadChannel(context, id))!));
+  return rankedConnection({ rows, position }, kind, range, logId);
+}
+
+/** Null if there is no such channel, or if the viewer cannot read it. */
+async function findReadableChannelId(context: Context, input: string): Promise<UserId | null> {
+  const id = parseChannelId(input);
+  const channel = id && (await loadChannel(context, id));
+  return channel && (await viewerCanRead(context, channel)) ? channel.id : null;
 }
 
 async function prepareSearch(context: Context, type: SearchType, args: SearchInput) {

@@ -7,9 +7,11 @@ import type { PostContent, PostCreated } from '../../content/posts/events.ts';
 import { tokenizeForIndex } from '../../../text/search-words.ts';
 import { authorWord, dateTerms, propertyTerms, textTerms } from './terms.ts';
 import type { PostEdited } from '../../content/edits/events.ts';
+import { isChannelId } from '../../model/values/channel.ts';
+import { accessKeyOf } from '../timelines/access-keys.ts';
 import type { LinkPreview } from '../../model/values/link-preview.ts';
 
-// The search index for posts and users. Each post has one row with all its words. One row per word would take three times as long to write,
+// The search index for posts, users and channels. Each post has one row with all its words. One row per word would take three times as long to write,
 // and four times the space.
 
 /** Limits the GIN pending list, in kilobytes, because every search scans all of it. */
@@ -40,16 +42,17 @@ const termColumns = {
 /** An SQL expression for all of a post's search terms. */
 export const postTermsSql = '(words || poll_words || card_words || fixed_terms)';
 
-const wordChanges = {
-  PostEdited: (edit: PostEdited, eventContext: EventContext) => editableWords(edit, edit.number, eventContext),
+const wordChanges = (isIndexed: (details: PostContent['details']) => boolean) => ({
+  PostEdited: (edit: PostEdited, eventContext: EventContext) =>
+    isIndexed(edit.details) ? editableWords(edit, edit.number, eventContext) : [],
   LinkPreviewAttached: ({ postId, preview }: { readonly postId: PostId; readonly preview: LinkPreview }) => ({
     post_id: postId,
     card_words: textTerms(preview.title).join(' '),
   }),
   LinkPreviewRemoved: ({ postId }: { readonly postId: PostId }) => ({ post_id: postId, card_words: '' }),
-};
+});
 
-/** Only public posts are searchable. */
+/** Public posts. */
 export const postWords = table({
   name: 'post_words',
   columns: {
@@ -59,8 +62,8 @@ export const postWords = table({
   },
   key: ['post_id'],
   indexes: { post_words_by_word: `using gin (${postTermsSql}, ${postSpansSql}) ${pendingListLimit}` },
-  addedBy: { PostCreated: (post, eventContext) => (post.history ? [] : toWordRows(post, eventContext)) },
-  changedBy: wordChanges,
+  addedBy: { PostCreated: (post, eventContext) => (isPublic(post.details) && !post.history ? toWordRow(post, eventContext) : []) },
+  changedBy: wordChanges(isPublic),
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
 });
@@ -72,12 +75,32 @@ export const historyWords = table({
   key: ['post_id'],
   indexes: { history_words_by_word: `using gin (${postTermsSql}) ${pendingListLimit}`, history_words_by_date: '(created_at, place)' },
   addedBy: {
+    PostCreated: (post, eventContext) =>
+      isPublic(post.details) && post.history
+        ? { created_at: createdAtOf(post.postId, post.history, eventContext.time), ...toWordRow(post, eventContext) }
+        : [],
+  },
+  changedBy: wordChanges(isPublic),
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  appendedByReplay: true,
+});
+
+/** An SQL array of the keys that narrow a search to one channel, or to all that a viewer can read. */
+export const channelKeysSql = '(array[channel_id, access_key])';
+
+/** Like `postWords`, for posts in channels. A search that does not ask for channels never reads this table. */
+export const channelWords = table({
+  name: 'channel_words',
+  columns: { post_id: 'uuid not null', place: 'bigint not null', channel_id: 'uuid not null', access_key: 'uuid not null', ...termColumns },
+  key: ['post_id'],
+  indexes: { channel_words_by_word: `using gin (${postTermsSql}, ${postSpansSql}, ${channelKeysSql}) ${pendingListLimit}` },
+  addedBy: {
     PostCreated(post, eventContext) {
-      const rows = post.history ? toWordRows(post, eventContext) : [];
-      return rows.map((row) => ({ created_at: createdAtOf(post.postId, post.history, eventContext.time), ...row }));
+      const channel = post.details?.channel;
+      return channel ? { channel_id: channel.id, access_key: accessKeyOf(channel), ...toWordRow(post, eventContext) } : [];
     },
   },
-  changedBy: wordChanges,
+  changedBy: wordChanges((details) => details?.channel !== undefined),
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
 });
@@ -139,29 +162,41 @@ export const userWords = readModelTable({
   onAccountDeletion: 'by-feature',
 });
 
+export const channelNameWordsSql = 'array_to_tsvector(name_words)';
+
+export const channelNames = readModelTable({
+  name: 'channel_names',
+  columns: { channel_id: 'uuid not null', place: 'bigint not null', name_words: 'text[] collate "C" not null' },
+  key: ['channel_id'],
+  indexes: { channel_names_by_word: `using gin (${channelNameWordsSql}) ${pendingListLimit}` },
+  addedBy: { ChannelCreated: (_, { user }) => ({ channel_id: user, name_words: '' }) },
+  changedBy: {
+    ProfileChanged: ({ name }, { user }) =>
+      isChannelId(user) && name !== undefined ? { channel_id: user, name_words: splitName(name).join(' ') } : [],
+  },
+  onAccountDeletion: { deleteBy: ['channel_id'] },
+});
+
 /** The columns that an edit changes. An edit only includes the poll if it changed. */
 function editableWords({ postId, text, details }: PostContent, editCount: number, { user }: EventContext) {
-  if (!isPublic(details)) return [];
   const words = [authorWord(user), ...textTerms(searchedText(text, details)), ...propertyTerms({ ...details, text })].join(' ');
-  return [
-    {
-      post_id: postId,
-      words,
-      card_words: '',
-      edit_count: editCount,
-      ...(details?.poll && { poll_words: textTerms(details.poll.options.join(' ')).join(' ') }),
-    },
-  ];
+  return {
+    post_id: postId,
+    words,
+    card_words: '',
+    edit_count: editCount,
+    ...(details?.poll && { poll_words: textTerms(details.poll.options.join(' ')).join(' ') }),
+  };
 }
 
-function toWordRows(post: PostCreated, eventContext: EventContext) {
+function toWordRow(post: PostCreated, eventContext: EventContext) {
   const { postId, inReplyTo, details, history } = post;
   const isReply = Boolean(inReplyTo ?? history?.parentUnavailable);
   const properties = propertyTerms({ isReply, hasPoll: Boolean(details?.poll), hasQuote: Boolean(details?.quote) });
   const fixed = [...dateTerms(postTime(postId, createdAtOf(postId, history, eventContext.time), details?.migratedId)), ...properties].join(
     ' ',
   );
-  return editableWords(post, 0, eventContext).map((row) => ({ fixed_terms: fixed, poll_words: '', ...row }));
+  return { fixed_terms: fixed, poll_words: '', ...editableWords(post, 0, eventContext) };
 }
 
 function searchedText(text: string, details: PostContent['details']): string {

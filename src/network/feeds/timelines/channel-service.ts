@@ -8,6 +8,8 @@ import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
 import type { ChannelRow } from '../../model/values/channel.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
+import type { LiveStream } from '../../../gateway/live/live-stream.ts';
+import type { FeedItem } from '../../model/live/feed-item.ts';
 import type { CountsOption } from './service.ts';
 import type { PostStream } from './subscriptions/live-feed.ts';
 
@@ -15,14 +17,15 @@ import type { PostStream } from './subscriptions/live-feed.ts';
 export async function getChannelTimeline(
   context: Context,
   channel: ChannelRow,
-  input: PageArguments & { readonly replies?: boolean | null },
+  input: PageArguments & { readonly replies?: boolean | null; readonly onlyMedia?: boolean | null },
   { counts = true }: CountsOption = {},
 ): Promise<Connection<PostRow>> {
   const { services, loaders, viewerId } = context;
   const range = pageRange(input, `user/${channel.id}`, services.logId);
   if (!(await viewerCanRead(context, channel))) return emptyConnection(context);
+  const tab = input.onlyMedia ? 'media' : input.replies ? 'all' : 'threads';
   return withoutMutedWords(context, 'home', range, (part) =>
-    services.timelinePages.channel(viewerId, channel.id, input.replies ?? false, part, counts && loaders),
+    services.timelinePages.channel(viewerId, channel.id, tab, part, counts && loaders),
   );
 }
 
@@ -33,8 +36,27 @@ export async function watchChannelTimeline(
   { counts }: CountsOption = {},
 ): Promise<PostStream> {
   const { services, viewerId } = context;
-  const view = await findCurrentView(context, input.id);
-  if (!view || !canRead(view.channel, view.role)) throw badUserInput(serverMessage('error.channelNotFound'));
-  const { id } = view.channel;
+  const { id } = await requireReadable(context, input.id);
   return services.liveFeed.userTimeline(viewerId, id, resumePosition(input, `user/${id}`, services), counts);
+}
+
+/**
+ * Also delivers removals and resets. Those have no cursors, so clients resume from a position.
+ * @throws BAD_USER_INPUT
+ */
+export async function watchChannelTimelineChanges(
+  context: Context,
+  { since = null, ...input }: Pick<ResumeArguments, 'since'> & { readonly id: string },
+  { counts }: CountsOption = {},
+): Promise<LiveStream<FeedItem>> {
+  const { services, viewerId } = context;
+  const { id, access } = await requireReadable(context, input.id);
+  const channel = { id, ...(access === 'OPEN' && { open: true as const }) };
+  return services.liveFeed.channelTimelineChanges(viewerId, channel, resumePosition({ since }, `user/${id}`, services), counts);
+}
+
+async function requireReadable(context: Context, id: string): Promise<ChannelRow> {
+  const view = await findCurrentView(context, id);
+  if (!view || !canRead(view.channel, view.role)) throw badUserInput(serverMessage('error.channelNotFound'));
+  return view.channel;
 }

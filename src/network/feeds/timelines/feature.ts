@@ -1,10 +1,11 @@
 import type { Feature } from '../../model/feature.ts';
 import { entries, endedRelations, accountChanges } from './tables.ts';
+import { channelHashtags } from './channel-hashtags.ts';
 import type { TimelinePages } from './pages.ts';
 import type { LiveFeed } from './subscriptions/live-feed.ts';
 
 export const timelinesFeature: Feature = {
-  tables: [entries, endedRelations, accountChanges],
+  tables: [entries, endedRelations, accountChanges, channelHashtags],
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it is derived from other features' },
 };

@@ -9,6 +9,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { isListedFor } from '../../visibility/sql.ts';
+import { mergeTaggedInChannels, selectTaggedInChannels } from './channel-hashtags.ts';
 import type { TimelineScope } from './scope.ts';
 
 /** Hashtags are given by their keys. */
@@ -22,6 +23,8 @@ export interface HashtagFilter {
   readonly onlyMedia?: boolean;
   /** The hashtags whose posts are examined: `anyOf`, which is the default, or one of `allOf`. */
   readonly source?: readonly string[];
+  /** Adds the posts in the channels that the viewer can read. Use it only with a single tag in `anyOf`, and no other filter. */
+  readonly includesChannels?: boolean;
 }
 
 /** A part of a range that a page can search at a bounded cost. */
@@ -52,6 +55,17 @@ function hashtagTimeline(sourceCount: number, onlyMedia: boolean): List {
   };
 }
 
+function withChannels({ name, entries, pageOfAnySize, ...list }: List): List {
+  const tag = '($4::text[])[1]';
+  return {
+    ...list,
+    name: `${name} channels`,
+    entries: (condition) => `(${entries!(condition)}) union all (${selectTaggedInChannels('$3::uuid', tag, condition)})`,
+    pageOfAnySize: (order, limit) =>
+      `(${pageOfAnySize!(order, limit)}) union all (${mergeTaggedInChannels('$3::uuid', tag, order, limit)}) order by place ${order}`,
+  };
+}
+
 /** With `allOf` or `noneOf`, limit the range to a `SearchWindow`. */
 export function readHashtagTimeline(
   db: Queryable,
@@ -62,7 +76,8 @@ export function readHashtagTimeline(
 ): Promise<Page<PostRow>> {
   const { anyOf, allOf = [], noneOf = [], source = anyOf, onlyMedia = false } = filter;
   const values = [viewer, textArray(source), originsOf(filter), ...[anyOf, allOf, noneOf].map((tags) => textArray(tags))];
-  return readPage(db, logId, hashtagTimeline(source.length, onlyMedia), entryRows, range, values);
+  const list = hashtagTimeline(source.length, onlyMedia);
+  return readPage(db, logId, filter.includesChannels ? withChannels(list) : list, entryRows, range, values);
 }
 
 /**

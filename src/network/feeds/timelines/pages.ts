@@ -3,7 +3,7 @@ import { comparePositions, positionOrNull, type Position } from '../../../events
 import { toConnection, type Connection } from '../../../gateway/connections.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import type { CatchUp } from './subscriptions/queries.ts';
-import type { ProfileFilter } from './queries.ts';
+import type { ChannelTab, ProfileFilter } from './queries.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { postEdge } from '../../model/rows/edges.ts';
 import type { Entry } from './entry.ts';
@@ -122,14 +122,16 @@ export class TimelinePages implements Hydration {
     return pages.map((page, index) => toConnection(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
   }
 
-  async channel(viewer: UserId | null, id: UserId, replies: boolean, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
+  async channel(viewer: UserId | null, id: UserId, tab: ChannelTab, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
     const found = await this.#fromMemory(range, counts, {
-      finders: [(index, part) => profilePage(index, viewer, id, { replies, reposts: false }, part)],
+      finders: [
+        (index, part) => profilePage(index, viewer, id, { replies: tab !== 'threads', reposts: false, onlyMedia: tab === 'media' }, part),
+      ],
       edgeOf: (entry) => entry.profileEdge,
     });
     return (
-      found?.[0] ?? toConnection(await readModel.channelTimeline(viewer, id, replies, range), log.id, (row) => postEdge(`user/${id}`, row))
+      found?.[0] ?? toConnection(await readModel.channelTimeline(viewer, id, tab, range), log.id, (row) => postEdge(`user/${id}`, row))
     );
   }
 

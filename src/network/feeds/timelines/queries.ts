@@ -4,13 +4,14 @@ import { hiddenFrom, isBlocked, type UserSql } from '../../visibility/accounts-s
 import { entryRows } from '../../model/rows/entry-row.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { isMeantFor, canViewPost, passesFeedRules, canReadChannel } from '../../visibility/sql.ts';
+import { isMeantFor, canViewPost } from '../../visibility/sql.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { selectCommunityPosts } from '../../content/remote-community-posts/queries.ts';
 import { hasMedia } from '../../content/posts/tables.ts';
 import { postTagKeys } from '../../content/posts/tagged-sql.ts';
 import { readPagesWithHistory } from './history-pages.ts';
-import { publicEntriesSql, type TimelineScope } from './scope.ts';
+import { isShownInChannel } from './channel-rule.ts';
+import { publicEntriesSql, type PublicFilter } from './scope.ts';
 import { isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 // Each list selects entries of (place, post_id, reposted_by). `place` is the log position of the post, or of the repost, like or bookmark.
@@ -27,11 +28,11 @@ export interface ProfileFilter {
 }
 
 /** `$3` is the viewer, or null for an anonymous one. */
-const publicTimeline = (scope: TimelineScope, onlyMedia: boolean): List => ({
-  name: `public-timeline ${scope} ${onlyMedia}`,
+const publicTimeline = (filter: PublicFilter): List => ({
+  name: `public-timeline ${filter.scope}${filter.onlyMedia ? ' media' : ''}${filter.includesChannels ? ' channels' : ''}`,
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
-  entries: (condition) => publicEntriesSql(scope, '$3::uuid', condition, onlyMedia),
+  entries: (condition) => publicEntriesSql(filter, '$3::uuid', condition),
 });
 
 export function readPublicTimeline(
@@ -39,10 +40,9 @@ export function readPublicTimeline(
   logId: LogId,
   viewer: UserId | null,
   range: PageRange,
-  scope: TimelineScope = 'LOCAL',
-  onlyMedia = false,
+  filter: PublicFilter = { scope: 'LOCAL' },
 ): Promise<Page<PostRow>> {
-  return readPage(db, logId, publicTimeline(scope, onlyMedia), entryRows, range, [viewer]);
+  return readPage(db, logId, publicTimeline(filter), entryRows, range, [viewer]);
 }
 
 /** An SQL condition on a row of `posts`: the viewer sees it on the profile of `owner`. `$5` has the filter's tags, if any. */
@@ -104,11 +104,15 @@ export function readUserTimelines(
   });
 }
 
-/** Selects the entries on the page of a channel. The statement needs `hiddenFrom(viewer)`. `showsOnProfile` has the same rule. */
-export function channelEntriesSql(viewer: UserSql, channel: string, replies: boolean, condition: string): string {
+/** The tabs of a channel's page. `media` includes replies. */
+export type ChannelTab = 'threads' | 'all' | 'media';
+
+const isOnTab: Readonly<Record<ChannelTab, string>> = { threads: 'in_reply_to is null', all: 'true', media: hasMedia };
+
+/** Selects the entries on the page of a channel. The statement needs `hiddenFrom(viewer)`. */
+export function channelEntriesSql(viewer: UserSql, channel: string, tab: ChannelTab, condition: string): string {
   return `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-    where ${isInChannel(channel)} and ${replies ? true : 'in_reply_to is null'}
-      and (${canReadChannel(viewer, 'posts')} and ${isMeantFor(viewer)} and ${passesFeedRules(viewer)}) is true and ${condition}`;
+    where ${isInChannel(channel)} and ${isOnTab[tab]} and ${isShownInChannel(viewer)} and ${condition}`;
 }
 
 /** For an outsider, this examines every post of the channel, so check access first. */
@@ -117,14 +121,14 @@ export function readChannelTimeline(
   logId: LogId,
   viewer: UserId | null,
   channel: UserId,
-  replies: boolean,
+  tab: ChannelTab,
   range: PageRange,
 ): Promise<Page<PostRow>> {
   const list: List = {
-    name: `channel-timeline ${replies}`,
+    name: `channel-timeline ${tab}`,
     schema: live,
     with: `${hiddenFrom('$3::uuid')},`,
-    entries: (condition) => channelEntriesSql('$3::uuid', '$4::uuid', replies, condition),
+    entries: (condition) => channelEntriesSql('$3::uuid', '$4::uuid', tab, condition),
   };
   return readPage(db, logId, list, entryRows, range, [viewer, channel]);
 }

@@ -3,6 +3,7 @@ import { hasMedia } from '../../content/posts/tables.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { isShownOutsideChannel } from './channel-rule.ts';
 import { isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 /** Whose posts a public timeline contains. */
@@ -12,12 +13,26 @@ export function isInScope({ remote }: Pick<PostRow, 'remote'>, scope: TimelineSc
   return scope === 'ALL' || scope === (remote ? 'REMOTE' : 'LOCAL');
 }
 
+/** The entries of a public timeline. */
+export interface PublicFilter {
+  readonly scope: TimelineScope;
+  readonly onlyMedia?: boolean | undefined;
+  /** Adds the first post of each thread in an open channel, unless the scope is `REMOTE`. */
+  readonly includesChannels?: boolean | undefined;
+}
+
 /** Selects the entries of a public timeline. `condition` ends with the order and the limit. */
-export function publicEntriesSql(scope: TimelineScope, viewer: UserSql, condition: string, onlyMedia = false): string {
-  const select = (origin: string): string =>
-    `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-      where ${origin} and ${onlyMedia ? hasMedia : true} and ${isListedFor(viewer)} and ${condition}`;
-  const [local, remote] = [select(`${isOnAuthorsTimeline} and remote is null`), select('not history and remote is not null')];
-  // Local and remote posts have separate indexes.
-  return { LOCAL: local, REMOTE: remote, ALL: `select * from ((${local}) union all (${remote})) entries where ${condition}` }[scope];
+export function publicEntriesSql({ scope, onlyMedia, includesChannels }: PublicFilter, viewer: UserSql, condition: string): string {
+  // Each of these has its own index.
+  const sources = [
+    scope !== 'REMOTE' && `${isOnAuthorsTimeline} and remote is null and ${isListedFor(viewer)}`,
+    scope !== 'LOCAL' && `not history and remote is not null and ${isListedFor(viewer)}`,
+    scope !== 'REMOTE' && includesChannels && `in_open_channel and in_reply_to is null and ${isShownOutsideChannel(viewer)}`,
+  ]
+    .filter((source) => typeof source === 'string')
+    .map(
+      (source) => `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
+      where ${source} and ${onlyMedia ? hasMedia : true} and ${condition}`,
+    );
+  return sources.length === 1 ? sources[0]! : `select * from ((${sources.join(') union all (')})) entries where ${condition}`;
 }

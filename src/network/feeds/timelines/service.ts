@@ -20,7 +20,7 @@ import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { withFetchedPosts } from './fetched-posts.ts';
-import type { TimelineScope } from './scope.ts';
+import type { PublicFilter, TimelineScope } from './scope.ts';
 import { parseTag } from '../../../text/tags.ts';
 
 export interface CountsOption {
@@ -35,7 +35,11 @@ export interface HomeInput extends PageInput {
   readonly own?: boolean | null;
 }
 
-interface ScopeInput {
+interface ChannelsInput {
+  readonly includeChannels?: boolean | null;
+}
+
+interface ScopeInput extends ChannelsInput {
   /** The default is `LOCAL`. */
   readonly scope?: TimelineScope | null;
 }
@@ -73,26 +77,27 @@ export async function getPublicTimeline(
   const { services, loaders, viewerId } = context;
   const range = pageRange(input, 'public', services.logId);
   await waitForAtLeast(context, ['network'], input.atLeast);
-  const scope = scopeOf(input, services);
-  if (scope === 'LOCAL' && !input.onlyMedia)
+  const filter = { ...filterOf(input, services), onlyMedia: input.onlyMedia };
+  if (filter.scope === 'LOCAL' && !filter.onlyMedia && !filter.includesChannels)
     return withoutMutedWords(context, 'public', range, (part) => services.timelinePages.public(viewerId, part, counts && loaders));
   const { database, logId, hydration } = services;
   await hydration.attachCache(loaders);
   return withoutMutedWords(context, 'public', range, async (part) =>
-    toConnection(await readPublicTimeline(database, logId, viewerId, part, scope, input.onlyMedia), logId, (row) =>
-      postEdge('public', row),
-    ),
+    toConnection(await readPublicTimeline(database, logId, viewerId, part, filter), logId, (row) => postEdge('public', row)),
   );
 }
 
 /** Mastodon apps ask for `ALL` by default. Without federation, they get the local timeline, which is served from memory. */
-function scopeOf({ scope }: ScopeInput, { fediverse }: NetworkServices): TimelineScope {
-  return !scope || (scope === 'ALL' && !fediverse) ? 'LOCAL' : scope;
+function filterOf({ scope, includeChannels }: ScopeInput, { fediverse }: NetworkServices): PublicFilter {
+  return { scope: !scope || (scope === 'ALL' && !fediverse) ? 'LOCAL' : scope, includesChannels: includeChannels ?? false };
 }
 
-export async function getHashtagTimeline(context: Context, input: PageInput & { readonly tag: string }): Promise<Connection<PostRow>> {
+export async function getHashtagTimeline(
+  context: Context,
+  input: PageInput & ChannelsInput & { readonly tag: string },
+): Promise<Connection<PostRow>> {
   const { key, name } = requireTag(input.tag);
-  return getFilteredHashtagTimeline(context, `tag/${name}`, { anyOf: [key] }, input);
+  return getFilteredHashtagTimeline(context, `tag/${name}`, { anyOf: [key], includesChannels: input.includeChannels ?? false }, input);
 }
 
 export async function getFilteredHashtagTimeline(
@@ -164,16 +169,16 @@ export function watchPublicTimeline(
   input: ResumeArguments & ScopeInput,
   { counts }: CountsOption = {},
 ): PostStream {
-  return services.liveFeed.publicTimeline(viewerId, null, resumePosition(input, 'public', services), counts, scopeOf(input, services));
+  return services.liveFeed.publicTimeline(viewerId, null, resumePosition(input, 'public', services), counts, filterOf(input, services));
 }
 
 export function watchHashtagTimeline(
   { services, viewerId }: Context,
-  input: ResumeArguments & { readonly tag: string },
+  input: ResumeArguments & ChannelsInput & { readonly tag: string },
   { counts }: CountsOption = {},
 ): PostStream {
   const { key, name } = requireTag(input.tag);
-  return services.liveFeed.publicTimeline(viewerId, key, resumePosition(input, `tag/${name}`, services), counts);
+  return services.liveFeed.publicTimeline(viewerId, key, resumePosition(input, `tag/${name}`, services), counts, filterOf(input, services));
 }
 
 function requireTag(input: string): Hashtag {

@@ -64,7 +64,7 @@ export type ReportOutcome = 'OPEN' | 'ACTED' | 'DISMISSED' | 'CLOSED';
 
 export type Role = 'OPERATOR' | 'MODERATOR';
 
-export type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS';
+export type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS' | 'CHANNELS';
 
 export type ServerBudgetKind = 'CONTENT' | 'REPORTS' | 'MEDIA';
 
@@ -86,7 +86,7 @@ export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
 
 export type Node = Source<'Notification'> | Source<'Post'> | Source<'Run'> | Source<'TrackedMessage'> | Source<'Tracker'> | Source<'User'>;
 
-export type SearchResult = Source<'Hashtag'> | Source<'Post'> | Source<'User'>;
+export type SearchResult = Source<'Channel'> | Source<'Hashtag'> | Source<'Post'> | Source<'User'>;
 
 export type TimelineChange = Source<'PostAdded'> | Source<'PostRemoved'> | Source<'TimelineReset'>;
 
@@ -2237,6 +2237,7 @@ export interface ObjectTypes {
     readonly announcementChanges: Source<'AnnouncementChange'>;
     readonly channelActivity: Source<'ChannelActivityChange'>;
     readonly channelTimeline: Source<'PostEdge'>;
+    readonly channelTimelineChanges: TimelineChange;
     readonly events: Source<'FeedEvent'>;
     readonly hashtagTimeline: Source<'PostEdge'>;
     readonly homeTimeline: Source<'PostEdge'>;
@@ -2454,6 +2455,7 @@ export interface FieldArguments {
   };
   'Channel.posts': {
     readonly replies: boolean | null;
+    readonly onlyMedia: boolean | null;
     readonly first?: number | null;
     readonly after?: string | null;
     readonly last?: number | null;
@@ -3141,6 +3143,7 @@ export interface FieldArguments {
   };
   'Query.hashtagTimeline': {
     readonly tag: string;
+    readonly includeChannels: boolean | null;
     readonly first?: number | null;
     readonly after?: string | null;
     readonly last?: number | null;
@@ -3245,6 +3248,7 @@ export interface FieldArguments {
   };
   'Query.publicTimeline': {
     readonly scope: TimelineScope | null;
+    readonly includeChannels: boolean | null;
     readonly first?: number | null;
     readonly after?: string | null;
     readonly last?: number | null;
@@ -3264,6 +3268,8 @@ export interface FieldArguments {
     readonly text: string;
     readonly type: SearchType;
     readonly broad: boolean | null;
+    readonly includeChannels: boolean | null;
+    readonly channel?: string | null;
     readonly first?: number | null;
     readonly after?: string | null;
     readonly atLeast?: Position | null;
@@ -3343,6 +3349,10 @@ export interface FieldArguments {
     readonly after?: string | null;
     readonly since?: Position | null;
   };
+  'Subscription.channelTimelineChanges': {
+    readonly id: string;
+    readonly since?: Position | null;
+  };
   'Subscription.events': {
     readonly after?: string | null;
     readonly types?: ReadonlyArray<string> | null;
@@ -3350,6 +3360,7 @@ export interface FieldArguments {
   };
   'Subscription.hashtagTimeline': {
     readonly tag: string;
+    readonly includeChannels: boolean | null;
     readonly after?: string | null;
     readonly since?: Position | null;
   };
@@ -3376,6 +3387,7 @@ export interface FieldArguments {
   };
   'Subscription.publicTimeline': {
     readonly scope: TimelineScope | null;
+    readonly includeChannels: boolean | null;
     readonly after?: string | null;
     readonly since?: Position | null;
   };

@@ -12,7 +12,7 @@ export const followedRecipientsQuery = (
 export type SearchRecipientsQuery = {
   readonly search: {
     readonly edges: ReadonlyArray<{
-      readonly node: ListedUser & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+      readonly node: ListedUser & { readonly __typename: 'User' } | { readonly __typename: 'Channel' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
     }>;
   };
 };

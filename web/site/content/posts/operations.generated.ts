@@ -9,7 +9,7 @@ export type CompleteMentionQuery = {
   readonly post: { readonly author: User; readonly othersInTalk: ReadonlyArray<User> } | null;
   readonly search: {
     readonly edges: ReadonlyArray<{
-      readonly node: User & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+      readonly node: User & { readonly __typename: 'User' } | { readonly __typename: 'Channel' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
     }>;
   };
 };
@@ -20,7 +20,7 @@ export const completeMentionQuery = (
 export type CompleteHashtagQuery = {
   readonly search: {
     readonly edges: ReadonlyArray<{
-      readonly node: { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly name: string; readonly postCount: number } & { readonly __typename: 'Hashtag' };
+      readonly node: { readonly __typename: 'Channel' } | { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly name: string; readonly postCount: number } & { readonly __typename: 'Hashtag' };
     }>;
   };
 };

@@ -7,7 +7,7 @@ export type SearchPostsQuery = {
   readonly page: {
     readonly edges: ReadonlyArray<{
       readonly cursor: string;
-      readonly node: Post & { readonly __typename: 'Post' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'User' };
+      readonly node: Post & { readonly __typename: 'Post' } | { readonly __typename: 'Channel' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'User' };
     }>;
     readonly pageInfo: PageInfo;
   };
@@ -20,7 +20,7 @@ export type SearchUsersQuery = {
   readonly page: {
     readonly edges: ReadonlyArray<{
       readonly cursor: string;
-      readonly node: ListedUser & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+      readonly node: ListedUser & { readonly __typename: 'User' } | { readonly __typename: 'Channel' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
     }>;
     readonly pageInfo: PageInfo;
   };
@@ -33,7 +33,7 @@ export type SearchHashtagsQuery = {
   readonly page: {
     readonly edges: ReadonlyArray<{
       readonly cursor: string;
-      readonly node: { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly tag: string; readonly postCount: number } & { readonly __typename: 'Hashtag' };
+      readonly node: { readonly __typename: 'Channel' } | { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly tag: string; readonly postCount: number } & { readonly __typename: 'Hashtag' };
     }>;
     readonly pageInfo: PageInfo;
   };
@@ -45,12 +45,12 @@ export const searchHashtagsQuery = (
 export type AlsoFoundQuery = {
   readonly people: {
     readonly edges: ReadonlyArray<{
-      readonly node: ListedUser & { readonly __typename: 'User' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
+      readonly node: ListedUser & { readonly __typename: 'User' } | { readonly __typename: 'Channel' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
     }>;
   };
   readonly hashtags: {
     readonly edges: ReadonlyArray<{
-      readonly node: { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly tag: string } & { readonly __typename: 'Hashtag' };
+      readonly node: { readonly __typename: 'Channel' } | { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly tag: string } & { readonly __typename: 'Hashtag' };
     }>;
   };
 };

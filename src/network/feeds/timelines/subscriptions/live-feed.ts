@@ -21,8 +21,8 @@ import { postChangeEventTypes } from '../../../content/edits/events.ts';
 import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 import { ItemLoader } from './item-loader.ts';
-import type { TimelineScope } from '../scope.ts';
-import { isChannelId } from '../../../model/values/channel.ts';
+import type { PublicFilter } from '../scope.ts';
+import { isChannelId, type PostChannel } from '../../../model/values/channel.ts';
 
 // The subscriptions of one gateway. For each batch from the log, the feed:
 //
@@ -103,15 +103,25 @@ export class LiveFeed implements LiveUpdates {
     return this.#subscribe(isChannelId(ownerId) ? 'channelTimeline' : 'userTimeline', { kind: 'user', ownerId, viewerId }, since, counts);
   }
 
+  /** Like `userTimeline` for a channel, with removals and resets. */
+  channelTimelineChanges(viewerId: UserId | null, channel: PostChannel, since: Position | undefined, counts = true): LiveStream<FeedItem> {
+    return this.#subscribe('channelTimelineChanges', { kind: 'user', ownerId: channel.id, viewerId, changesOf: channel }, since, counts);
+  }
+
   /** The public posts with a hashtag or, without one, those in `scope`. */
   publicTimeline(
     viewerId: UserId | null,
     tag: string | null,
     since: Position | undefined,
     counts = true,
-    scope: TimelineScope = 'LOCAL',
+    filter: PublicFilter = { scope: 'LOCAL' },
   ): PostStream {
-    return this.#subscribe(tag === null ? 'publicTimeline' : 'hashtagTimeline', { kind: 'public', tag, scope, viewerId }, since, counts);
+    return this.#subscribe(
+      tag === null ? 'publicTimeline' : 'hashtagTimeline',
+      { kind: 'public', tag, ...filter, viewerId },
+      since,
+      counts,
+    );
   }
 
   notifications(viewerId: UserId, since: Position | undefined, inclusions: Inclusions = {}): LiveStream<NotificationItem> {

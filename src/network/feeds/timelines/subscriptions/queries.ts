@@ -9,7 +9,8 @@ import { entryRows, type EntryColumns } from '../../../model/rows/entry-row.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { isListedFor } from '../../../visibility/sql.ts';
 import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
-import { publicEntriesSql, type TimelineScope } from '../scope.ts';
+import { publicEntriesSql, type PublicFilter } from '../scope.ts';
+import { selectTaggedInChannels } from '../channel-hashtags.ts';
 import { timelineOwner } from '../tables.ts';
 import { channelEntriesSql, profileEntriesSql } from '../queries.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
@@ -106,22 +107,32 @@ const userTimeline: CatchUpQuery = {
 const channelTimeline: CatchUpQuery = {
   name: 'channel-hand-over',
   with: hiddenFrom('$1::uuid'),
-  entries: channelEntriesSql('$1::uuid', '$4::uuid', true, afterCursor),
-  more: `, exists (select from ${live}.channel_managers where (channel_id, user_id) = ($4, $1)) as is_manager`,
+  entries: channelEntriesSql('$1::uuid', '$4::uuid', 'all', afterCursor),
+  more: `, (select channel_id from ${live}.channel_managers where (channel_id, user_id) = ($4, $1)) as managed_channel`,
 };
 
-const publicTimeline = (scope: TimelineScope): CatchUpQuery => ({
-  name: `public-hand-over ${scope}`,
+const channelChanges: CatchUpQuery = {
+  ...channelTimeline,
+  name: 'channel-changes-hand-over',
+  more: `${channelTimeline.more},
+    (select string_agg(concat_ws(' ', post_id, channel_id, place, ended, false), ',') from (
+      select * from ${live}.entries where ${timelineOwner} = $4::uuid and ended > $2 order by ended limit $3) entries) as gone,
+    exists (select from ${live}.account_changes where place > $2) as reset`,
+};
+
+const publicTimeline = (filter: PublicFilter): CatchUpQuery => ({
+  name: `public-hand-over ${filter.scope}${filter.includesChannels ? ' channels' : ''}`,
   with: hiddenFrom('$1::uuid'),
-  entries: publicEntriesSql(scope, '$1::uuid', afterCursor),
+  entries: publicEntriesSql(filter, '$1::uuid', afterCursor),
 });
 
 /** `$4` is the tag. */
-const hashtagTimeline: CatchUpQuery = {
-  name: 'hashtag-hand-over',
+const hashtagTimeline = ({ includesChannels }: PublicFilter): CatchUpQuery => ({
+  name: `hashtag-hand-over${includesChannels ? ' channels' : ''}`,
   with: hiddenFrom('$1::uuid'),
-  entries: `${selectTaggedEntries('$4', isListedFor('$1::uuid'), afterCursor)} order by place limit $3`,
-};
+  entries: `${selectTaggedEntries('$4', isListedFor('$1::uuid'), afterCursor)}
+    ${includesChannels ? `union all ${selectTaggedInChannels('$1::uuid', '$4', afterCursor)}` : ''} order by place limit $3`,
+});
 
 export async function readHomeCatchUp(
   db: Queryable,
@@ -133,14 +144,29 @@ export async function readHomeCatchUp(
   return (await readCatchUp(db, logId, home, [viewer, placeOrNull(after), limit + 1])).catchUp;
 }
 
-export async function readHomeChangesCatchUp(
+export function readHomeChangesCatchUp(
   db: Queryable,
   logId: LogId,
   viewer: UserId,
   after: Position,
   limit: number,
 ): Promise<ChangesCatchUp> {
-  const { catchUp, more } = await readCatchUp<ChangesColumns>(db, logId, homeChanges, [viewer, positionParameter(after), limit + 1]);
+  return readChanges(db, logId, homeChanges, [viewer, positionParameter(after), limit + 1]);
+}
+
+export function readChannelChangesCatchUp(
+  db: Queryable,
+  logId: LogId,
+  viewer: UserId | null,
+  channel: UserId,
+  after: Position,
+  limit: number,
+): Promise<ChangesCatchUp> {
+  return readChanges(db, logId, channelChanges, [viewer, positionParameter(after), limit + 1, channel]);
+}
+
+async function readChanges(db: Queryable, logId: LogId, query: CatchUpQuery, values: readonly unknown[]): Promise<ChangesCatchUp> {
+  const { catchUp, more } = await readCatchUp<ChangesColumns>(db, logId, query, values);
   const gone = (more?.gone?.split(',') ?? []).map((text): RemovedEntry => {
     const [post_id, owner_id, place, ended, isSecret] = text.split(' ') as [PostId, UserId, string, string, 't' | 'f'];
     return toRemovedEntry(logId, { post_id, owner_id, place, ended, is_secret: isSecret === 't' });
@@ -194,8 +220,7 @@ export async function readUserCatchUp(
   limit: number,
 ): Promise<CatchUp> {
   const query = isChannelId(owner) ? channelTimeline : userTimeline;
-  const { catchUp, more } = await readCatchUp<{ is_manager: boolean }>(db, logId, query, [viewer, placeOrNull(after), limit + 1, owner]);
-  return more?.is_manager ? { ...catchUp, managedChannels: [owner] } : catchUp;
+  return (await readCatchUp(db, logId, query, [viewer, placeOrNull(after), limit + 1, owner])).catchUp;
 }
 
 export async function readPublicCatchUp(
@@ -205,10 +230,10 @@ export async function readPublicCatchUp(
   tag: string | null,
   after: Position | undefined,
   limit: number,
-  scope: TimelineScope = 'LOCAL',
+  filter: PublicFilter = { scope: 'LOCAL' },
 ): Promise<CatchUp> {
   const values = [viewer, placeOrNull(after), limit + 1];
-  const [timeline, more] = tag === null ? [publicTimeline(scope), []] : [hashtagTimeline, [tag]];
+  const [timeline, more] = tag === null ? [publicTimeline(filter), []] : [hashtagTimeline(filter), [tag]];
   return (await readCatchUp(db, logId, timeline, [...values, ...more])).catchUp;
 }
 
@@ -225,6 +250,8 @@ interface ViewerRelations {
   readonly blocked_domains: string | null;
   readonly hidden_reposters_and_channels: string | null;
   readonly tags: string | null;
+  /** Only the queries for the page of a channel select it. */
+  readonly managed_channel?: UserId | null;
 }
 
 /**
@@ -269,6 +296,7 @@ export async function readCatchUp<More extends object>(
     muted: splitIds(relations?.muted),
     ...(relations?.hidden_reposters_and_channels ? { hiddenRepostersAndChannels: splitIds(relations.hidden_reposters_and_channels) } : {}),
     ...(relations?.blocked_domains ? { blockedDomains: relations.blocked_domains.split(',') } : {}),
+    ...(relations?.managed_channel ? { managedChannels: [relations.managed_channel] } : {}),
     ...(relations?.tags ? { tags: relations.tags.split(',') } : {}),
     entries: found.filter(({ place }) => place !== null).map((columns) => resolvedPost(entryRows.toRow(logId, columns), columns)),
   };

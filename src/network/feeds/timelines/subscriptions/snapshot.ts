@@ -1,11 +1,11 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions, type Position } from '../../../../events/position.ts';
-import type { CatchUp } from './queries.ts';
+import type { CatchUp, ChangesCatchUp } from './queries.ts';
 import type { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { NotificationItem, Reset, toRemovals } from './items.ts';
-import type { AudienceView, Timeline } from './timeline.ts';
+import { receivesChanges, type AudienceView, type Timeline } from './timeline.ts';
 import type { TimelineReads } from '../reads.ts';
 import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
 
@@ -27,18 +27,24 @@ export async function readSnapshot(
 ): Promise<Snapshot> {
   const limit = limits.resumeEntriesMax;
   const { viewerId } = timeline;
+  const needsFollowees = timeline.kind === 'user' || timeline.kind === 'list' || (timeline.kind === 'public' && timeline.includesChannels);
   const toSnapshot = (found: CatchUp, owners: Iterable<UserId>, otherItems: readonly FeedItem[] = []): Snapshot => {
     const { position } = found;
     const posts = position === null ? [] : found.entries.map((post) => toItem(post, position));
     const view = {
       ...createView(viewerId, owners, found),
-      ...((timeline.kind === 'user' || timeline.kind === 'list') && { followees: new Set(found.followees) }),
+      ...(needsFollowees && { followees: new Set(found.followees) }),
       ...(found.hiddenRepostersAndChannels && { hiddenRepostersAndChannels: new Set(found.hiddenRepostersAndChannels) }),
       ...(found.blockedDomains && { blockedDomains: new Set(found.blockedDomains) }),
       ...(found.managedChannels && { managedChannels: new Set(found.managedChannels) }),
       ...(found.tags && { tags: new Set(found.tags) }),
     };
     return { position, view, missed: sortByPosition([...posts, ...otherItems]) };
+  };
+  const toChanges = (found: ChangesCatchUp, owners: readonly UserId[]): Snapshot => {
+    // A reset makes individual changes unnecessary.
+    if (found.reset && found.position !== null) return { ...toSnapshot(found, owners), missed: [new Reset(found.position)] };
+    return toSnapshot(found, owners, toRemovals(found.gone));
   };
   switch (timeline.kind) {
     case 'home': {
@@ -47,20 +53,22 @@ export async function readSnapshot(
     }
     case 'changes': {
       const found = await readModel.homeChangesCatchUp(timeline.viewerId, after, limit);
-      const owners = [timeline.viewerId, ...found.followees];
-      // A reset makes individual changes unnecessary.
-      if (found.reset && found.position !== null) return { ...toSnapshot(found, owners), missed: [new Reset(found.position)] };
-      return toSnapshot(found, owners, toRemovals(found.gone));
+      return toChanges(found, [timeline.viewerId, ...found.followees]);
     }
     case 'list': {
       const found = await readModel.listCatchUp(timeline.viewerId, timeline.listId, after, limit);
       const snapshot = toSnapshot(found, found.members);
       return { ...snapshot, view: { ...snapshot.view, replyPolicy: found.replyPolicy } };
     }
-    case 'user':
-      return toSnapshot(await readModel.userCatchUp(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);
+    case 'user': {
+      const { ownerId, changesOf } = timeline;
+      if (changesOf === undefined) return toSnapshot(await readModel.userCatchUp(viewerId, ownerId, after, limit), [ownerId]);
+      const snapshot = toChanges(await readModel.channelChangesCatchUp(viewerId, ownerId, after, limit), [ownerId]);
+      // The viewer may have lost access since the subscription was checked.
+      return receivesChanges({ timeline, view: snapshot.view }) ? snapshot : { ...snapshot, missed: [] };
+    }
     case 'public':
-      return toSnapshot(await readModel.publicCatchUp(viewerId, timeline.tag, after, limit, timeline.scope), []);
+      return toSnapshot(await readModel.publicCatchUp(viewerId, timeline.tag, after, limit, timeline), []);
     case 'notifications': {
       const { position, rows } = await readModel.notifications(
         timeline.viewerId,

@@ -6,26 +6,34 @@ import { showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } fr
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
 import type { Inclusions } from '../../notifications/notification.ts';
-import { isListedFor } from '../../../visibility/policy.ts';
-import { isInScope, type TimelineScope } from '../scope.ts';
+import { canReadChannel, isListedFor } from '../../../visibility/policy.ts';
+import { isInScope, type PublicFilter } from '../scope.ts';
+import type { Entry } from '../entry.ts';
+import type { PostChannel } from '../../../model/values/channel.ts';
 
 /** The timeline that a subscription watches. `viewerId` is null for an anonymous viewer. */
 export type Timeline =
   /** `changes` also receives removals and resets. */
   | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId }
   | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
-  /** The profile of one user, or the page of a channel, as a viewer sees it. */
-  | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
+  /** The profile of one user, or the page of a channel, as a viewer sees it. With `changesOf`, a channel's page also receives removals and resets. */
+  | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null; readonly changesOf?: PostChannel }
   /** The public posts with a hashtag or, without one, those in `scope`. */
-  | { readonly kind: 'public'; readonly tag: string | null; readonly scope: TimelineScope; readonly viewerId: UserId | null }
+  | PublicTimeline
   | { readonly kind: 'notifications'; readonly viewerId: UserId; readonly inclusions?: Inclusions };
+
+interface PublicTimeline extends Pick<PublicFilter, 'scope' | 'includesChannels'> {
+  readonly kind: 'public';
+  readonly tag: string | null;
+  readonly viewerId: UserId | null;
+}
 
 export type FeedStream = LiveStream<FeedItem>;
 
 /** The owners can be listed, so that subscriptions can be indexed by them. */
 export interface AudienceView extends TimelineView {
   readonly owners: ReadonlySet<UserId>;
-  /** Not loaded for public timelines and notifications, whose rules do not depend on follows. */
+  /** Not loaded for notifications and for public timelines without channels, whose rules do not depend on follows. */
   readonly followees: ReadonlySet<UserId>;
   /** The keys of the viewer's followed hashtags. Only for home timelines. */
   readonly tags?: ReadonlySet<string>;
@@ -46,12 +54,22 @@ export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, {
   const authorState = entry.row.limited ? 'limited' : 'active';
   if (timeline.kind === 'user') return showsOnProfile(view, entry, authorState);
   if (timeline.kind === 'public')
-    return (
-      isListedFor(view, entry, authorState) &&
-      (timeline.tag === null ? isInScope(entry.row, timeline.scope) : entry.tagKeys.includes(timeline.tag))
-    );
+    return belongsIn(timeline, entry) && (entry.row.channel ? showsOnProfile : isListedFor)(view, entry, authorState);
   if (view.owners.has(ownerId) && showsInHome(view, entry, authorState)) return true;
   return view.tags !== undefined && showsByFollowedTag(view, entry, authorState, view.tags);
+}
+
+function belongsIn({ tag, scope, includesChannels }: PublicTimeline, entry: Entry): boolean {
+  const { channel, inReplyTo } = entry.row;
+  if (channel !== undefined && !includesChannels) return false;
+  if (tag !== null) return entry.tagKeys.includes(tag);
+  return isInScope(entry.row, scope) && (channel === undefined || (channel.open === true && inReplyTo === null));
+}
+
+/** Whether the timeline receives removals and resets. Someone who has lost access to a channel must not learn the ids of its posts. */
+export function receivesChanges({ timeline, view }: Pick<Audience, 'timeline' | 'view'>): boolean {
+  if (timeline.kind !== 'user') return timeline.kind === 'changes';
+  return timeline.changesOf !== undefined && canReadChannel(view, timeline.changesOf);
 }
 
 /** Whether a queued item is still visible after the viewer's relationships changed. */
@@ -69,9 +87,9 @@ export function timelineKey(timeline: Timeline): string {
   const { kind, viewerId } = timeline;
   const subject =
     kind === 'user'
-      ? timeline.ownerId
+      ? `${timeline.ownerId}${timeline.changesOf ? ' changes' : ''}`
       : kind === 'public'
-        ? `${timeline.scope} ${timeline.tag ?? ''}`
+        ? `${timeline.scope} ${timeline.tag ?? ''}${timeline.includesChannels ? ' channels' : ''}`
         : kind === 'list'
           ? timeline.listId
           : null;

@@ -1,0 +1,14 @@
+import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { canReadChannel, isMeantFor, isWithheld, passesFeedRules, passesHomeRules } from '../../visibility/sql.ts';
+
+// SQL conditions on a row of `posts` that is in a channel. `showsOnProfile` has the same rules. The statement needs `hiddenFrom(viewer)`.
+
+/** The channel's page shows the post to the viewer, and search finds it. */
+export function isShownInChannel(viewer: UserSql): string {
+  return `(${canReadChannel(viewer, 'posts')} and ${isMeantFor(viewer)} and ${passesFeedRules(viewer)}) is true`;
+}
+
+/** The rule for the public timeline and hashtag timelines. As in their home timeline, a manager is an ordinary member there. */
+export function isShownOutsideChannel(viewer: UserSql): string {
+  return `(${canReadChannel(viewer, 'posts')} and not ${isWithheld(viewer, 'posts.author_id')} and ${passesHomeRules(viewer)}) is true`;
+}
