@@ -51,6 +51,7 @@ import { quotesTexts } from './catalogue/quotes.ts';
 import { registrationTexts } from './catalogue/registration.ts';
 import { reportsTexts } from './catalogue/reports.ts';
 import { scheduledPostsTexts } from './catalogue/scheduled-posts.ts';
+import { channelSearchTexts } from './catalogue/channel-search.ts';
 import { searchTexts } from './catalogue/search.ts';
 import { sessionsTexts } from './catalogue/sessions.ts';
 import { settingsTexts } from './catalogue/settings.ts';
@@ -119,6 +120,7 @@ export const catalogue = {
   ...reportsTexts,
   ...scheduledPostsTexts,
   ...searchTexts,
+  ...channelSearchTexts,
   ...serverTexts,
   ...sessionsTexts,
   ...settingsTexts,

@@ -4,6 +4,7 @@ import { startWholeSystem } from '../support/whole-system.ts';
 import { openWindows } from '../support/windows.ts';
 import { channelActivity } from './features/channel-activity.ts';
 import { channels } from './features/channels.ts';
+import { channelSearch } from './features/channel-search.ts';
 import { edits } from './features/edits.ts';
 import { filters } from './features/filters.ts';
 import { followOptionsAndQuotes } from './features/follow-options-quotes.ts';
@@ -31,6 +32,7 @@ const suites = {
   'group conversations, in two browsers': groups,
   'a private channel on phones': channels,
   'unread posts and mentions in channels': channelActivity,
+  'search and media in a channel': channelSearch,
   'mutes and notification filters': mutes,
   'filters on the site': filters,
   'private accounts': privateAccounts,

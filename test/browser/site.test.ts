@@ -322,7 +322,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     // The post search also shows matching users.
     await mia.goto(`${proxy.url}/search`);
     await mia.getByLabel('Search').fill('zoe');
-    await mia.getByRole('region', { name: 'People and hashtags' }).getByRole('link', { name: 'zoe @zoe' }).click();
+    await mia.getByRole('region', { name: 'People, channels and hashtags' }).getByRole('link', { name: 'zoe @zoe' }).click();
     await mia.getByRole('link', { name: 'Community' }).click();
     const post = mia.getByRole('article').first();
     await post.getByRole('button', { name: 'Reply' }).click();

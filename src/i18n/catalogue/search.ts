@@ -2,13 +2,13 @@ import type { Texts } from '../text.ts';
 
 export const searchTexts = {
   'search.title': { en: 'Search', de: 'Suche', es: 'Buscar', fr: 'Recherche', ja: '検索', ar: 'بحث' },
-  'search.peopleAndHashtags': {
-    en: 'People and hashtags',
-    de: 'Personen und Hashtags',
-    es: 'Personas y hashtags',
-    fr: 'Personnes et hashtags',
-    ja: 'ユーザーとハッシュタグ',
-    ar: 'الأشخاص والوسوم',
+  'search.alsoFound': {
+    en: 'People, channels and hashtags',
+    de: 'Personen, Kanäle und Hashtags',
+    es: 'Personas, canales y hashtags',
+    fr: 'Personnes, canaux et hashtags',
+    ja: 'ユーザー、チャンネル、ハッシュタグ',
+    ar: 'الأشخاص والقنوات والوسوم',
   },
   'search.allPeople': {
     en: 'See all people',
@@ -20,12 +20,12 @@ export const searchTexts = {
   },
   'search.hashtags': { en: 'Hashtags', de: 'Hashtags', es: 'Hashtags', fr: 'Hashtags', ja: 'ハッシュタグ', ar: 'الوسوم' },
   'search.intro': {
-    en: 'Search posts, people and hashtags',
-    de: 'Beiträge, Personen und Hashtags suchen',
-    es: 'Busca publicaciones, personas y hashtags',
-    fr: 'Recherche des publications, des personnes et des hashtags',
-    ja: '投稿、ユーザー、ハッシュタグを検索',
-    ar: 'ابحث عن منشورات وأشخاص ووسوم',
+    en: 'Search posts, people, channels and hashtags',
+    de: 'Beiträge, Personen, Kanäle und Hashtags suchen',
+    es: 'Busca publicaciones, personas, canales y hashtags',
+    fr: 'Recherche des publications, des personnes, des canaux et des hashtags',
+    ja: '投稿、ユーザー、チャンネル、ハッシュタグを検索',
+    ar: 'ابحث عن منشورات وأشخاص وقنوات ووسوم',
   },
   'search.hint': {
     en: 'To search one person’s posts, add their username, like from:ada.',

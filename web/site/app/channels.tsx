@@ -1,5 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
+import { Icon } from '../../ui/icon.tsx';
 import { Empty } from '../components/empty.tsx';
 import { PageHeader } from '../components/page-header.tsx';
 import { useReading } from '../content/channels/activity/reading.tsx';
@@ -8,11 +9,14 @@ import { ChannelsOverview } from '../content/channels/overview.tsx';
 import { ChannelPage } from '../content/channels/page.tsx';
 import type { ChannelProps } from '../content/channels/state.ts';
 import { PostRow } from '../content/posts/post.tsx';
+import { ChannelSearch } from '../feeds/search/channel-search.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { getTimeline } from '../feeds/timelines/timeline.ts';
+import { cachedPost, markDeleted } from '../model/posts.ts';
 import { route } from '../navigation/router.ts';
 import { useHistoryState } from '../navigation/use-history-state.ts';
-import { channelPostsSubscription, channelTimelineQuery, ownChannelPostsQuery } from './channels.generated.ts';
+import { channelChangesSubscription, channelTimelineQuery, ownChannelPostsQuery } from './channels.generated.ts';
+import './channels.css';
 
 /** The pages at and below `/channels`. */
 export function ChannelsPage() {
@@ -21,45 +25,65 @@ export function ChannelsPage() {
   return id === 'posts' ? <OwnPosts /> : <ChannelPage id={id} Posts={ChannelPosts} />;
 }
 
-function ChannelPosts({ channel, reload }: ChannelProps) {
+const timelineTabs = { posts: t('posts.title'), replies: t('profile.withReplies'), media: t('profile.media') };
+type TimelineTab = keyof typeof timelineTabs;
+
+function ChannelPosts(props: ChannelProps) {
+  const { id, name } = props.channel;
+  const [tab, setTab] = useHistoryState<TimelineTab | 'search'>('tab', 'posts');
+  return (
+    <>
+      <div class="tabs channel-tabs" role="group" aria-label={name}>
+        {(Object.keys(timelineTabs) as TimelineTab[]).map((each) => (
+          <button key={each} type="button" aria-pressed={tab === each} onClick={() => setTab(each)}>
+            {timelineTabs[each]}
+          </button>
+        ))}
+        <button
+          type="button"
+          aria-pressed={tab === 'search'}
+          aria-label={t('channelSearch.title')}
+          title={t('channelSearch.title')}
+          onClick={() => setTab('search')}
+        >
+          <Icon name="search" />
+        </button>
+      </div>
+      {tab === 'search' ? <ChannelSearch id={id} /> : <ChannelTimeline {...props} tab={tab} />}
+    </>
+  );
+}
+
+function ChannelTimeline({ channel, reload, tab }: ChannelProps & { readonly tab: TimelineTab }) {
   const { id, name } = channel;
-  const [hasReplies, setReplies] = useHistoryState('replies', false);
-  const timelineName = `channel ${id} ${hasReplies} ${isMember(channel)} ${route.value.key}`;
+  const timelineName = `channel ${id} ${tab} ${isMember(channel)} ${route.value.key}`;
   const timeline = useMemo(
     () =>
       getTimeline(timelineName, {
         query: channelTimelineQuery,
-        live: channelPostsSubscription,
-        variables: { id, replies: hasReplies },
-        omitsReplies: !hasReplies,
+        live: channelChangesSubscription,
+        variables: { id, replies: tab === 'replies', onlyMedia: tab === 'media' },
+        omits: ({ isReply, media }) => (tab === 'media' ? media.length === 0 : tab === 'posts' && isReply),
+        // The post may also be pinned, or in the results of a search.
+        onRemoved(postId) {
+          markDeleted(postId);
+          cachedPost(postId).value = null;
+        },
         // The viewer may have lost access.
         onError: () => void reload(),
       }),
     [timelineName],
   );
-  const renderAfter = useReading(channel, timeline.pages.value.flat()[0]?.key);
-  const pinned = hasReplies ? undefined : pinnedIds.value[id];
+  // The media tab skips posts, so it marks none as read.
+  const renderAfter = useReading(channel, tab === 'media' ? undefined : timeline.pages.value.flat()[0]?.key);
+  const pinned = tab === 'posts' ? pinnedIds.value[id] : undefined;
+  const empty = <Empty title={tab === 'media' ? t('profile.noMedia') : t('common.empty')} />;
   return (
     <>
-      <div class="tabs" role="group" aria-label={name}>
-        <button type="button" aria-pressed={!hasReplies} onClick={() => setReplies(false)}>
-          {t('posts.title')}
-        </button>
-        <button type="button" aria-pressed={hasReplies} onClick={() => setReplies(true)}>
-          {t('profile.withReplies')}
-        </button>
-      </div>
       {pinned?.map((postId) => (
         <PostRow key={postId} id={postId} isPinned />
       ))}
-      <TimelineView
-        key={timelineName}
-        label={name}
-        timeline={timeline}
-        pinnedIds={pinned}
-        renderAfter={renderAfter}
-        empty={<Empty title={t('common.empty')} />}
-      />
+      <TimelineView key={timelineName} label={name} timeline={timeline} pinnedIds={pinned} renderAfter={renderAfter} empty={empty} />
     </>
   );
 }

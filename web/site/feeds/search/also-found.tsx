@@ -11,15 +11,17 @@ import { expectType } from '../../../base/operation.ts';
 
 interface Found {
   readonly people: readonly { readonly handle: string; readonly bio: string }[];
+  readonly channels: readonly { readonly id: string; readonly name: string; readonly access: string }[];
   readonly tags: readonly string[];
 }
 
 function search(text: string): Signal<Found | null> {
   const found = signal<Found | null>(null);
   void execute(alsoFoundQuery, { text })
-    .then(({ people, hashtags }) => {
+    .then(({ people, channels, hashtags }) => {
       found.value = {
         people: people.edges.map(({ node }) => expectType(node, 'User')).map((user) => ({ handle: storeUser(user).handle, bio: user.bio })),
+        channels: channels.edges.map(({ node }) => expectType(node, 'Channel')),
         tags: hashtags.edges.map(({ node }) => expectType(node, 'Hashtag').tag),
       };
     })
@@ -27,12 +29,12 @@ function search(text: string): Signal<Found | null> {
   return found;
 }
 
-/** Shows matching users and hashtags above the post results. */
+/** Shows matching users, channels and hashtags above the post results. */
 export function AlsoFound({ text, onPeople }: { readonly text: string; readonly onPeople: () => void }) {
   const found = useViewCache('also found', () => search(text)).value;
-  if (!found || found.people.length + found.tags.length === 0) return null;
+  if (!found || found.people.length + found.channels.length + found.tags.length === 0) return null;
   return (
-    <section class="also-found" aria-label={t('search.peopleAndHashtags')}>
+    <section class="also-found" aria-label={t('search.alsoFound')}>
       {found.people.map((person) => (
         <UserRow key={person.handle} {...person} />
       ))}
@@ -42,6 +44,12 @@ export function AlsoFound({ text, onPeople }: { readonly text: string; readonly 
             {t('search.allPeople')}
           </button>
         )}
+        {found.channels.map(({ id, name, access }) => (
+          <a key={id} class="button small" href={siteUrl(`/channels/${id}`)}>
+            <Icon name={access === 'OPEN' ? 'channel' : 'lock'} />
+            <bdi>{name}</bdi>
+          </a>
+        ))}
         {found.tags.map((tag) => (
           <a key={tag} class="button small" href={siteUrl(`/tags/${encodeURIComponent(tag)}`)}>
             <Icon name="hash" />

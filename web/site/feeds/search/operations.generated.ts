@@ -3,6 +3,8 @@ import type { Operation } from '../../../base/operation.ts';
 import { announcementFragment, type Announcement } from '../../moderation/announcements/live.generated.ts';
 import { listedUserFragment, mediaFragment, pageInfoFragment, postContentFragment, postFragment, type ListedUser, type PageInfo, type Post, userFragment } from '../../model/fragments.generated.ts';
 
+export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
+
 export type SearchPostsQuery = {
   readonly page: {
     readonly edges: ReadonlyArray<{
@@ -13,8 +15,13 @@ export type SearchPostsQuery = {
   };
 };
 export const searchPostsQuery = (
-  "query($text:String!$first:Int$after:String){page:search(text:$text type:POSTS broad:true first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
-) as Operation<SearchPostsQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
+  "query($text:String!$channel:ID$first:Int$after:String){page:search(text:$text type:POSTS broad:true includeChannels:true channel:$channel first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+) as Operation<SearchPostsQuery, {
+  readonly text: string;
+  readonly channel?: string | null;
+  readonly first?: number | null;
+  readonly after?: string | null;
+}>;
 
 export type SearchUsersQuery = {
   readonly page: {
@@ -48,6 +55,11 @@ export type AlsoFoundQuery = {
       readonly node: ListedUser & { readonly __typename: 'User' } | { readonly __typename: 'Channel' } | { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' };
     }>;
   };
+  readonly channels: {
+    readonly edges: ReadonlyArray<{
+      readonly node: { readonly __typename: 'Hashtag' } | { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly id: string; readonly name: string; readonly access: ChannelAccess } & { readonly __typename: 'Channel' };
+    }>;
+  };
   readonly hashtags: {
     readonly edges: ReadonlyArray<{
       readonly node: { readonly __typename: 'Channel' } | { readonly __typename: 'Post' } | { readonly __typename: 'User' } | { readonly tag: string } & { readonly __typename: 'Hashtag' };
@@ -55,7 +67,7 @@ export type AlsoFoundQuery = {
   };
 };
 export const alsoFoundQuery = (
-  "query($text:String!){people:search(text:$text type:USERS broad:true first:3){edges{node{__typename ...ListedUser}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag:name}}}}}" + listedUserFragment + userFragment
+  "query($text:String!){people:search(text:$text type:USERS broad:true first:3){edges{node{__typename ...ListedUser}}}channels:search(text:$text type:CHANNELS first:5){edges{node{__typename ...on Channel{id name access}}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag:name}}}}}" + listedUserFragment + userFragment
 ) as Operation<AlsoFoundQuery, { readonly text: string }>;
 
 export type FoundAnnouncementsQuery = { readonly announcements: ReadonlyArray<Announcement> };

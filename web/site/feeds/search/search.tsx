@@ -1,35 +1,31 @@
 import { batch, signal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
 import { siteUrl } from '../../../base/urls.ts';
 import { locale, rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { createPaged } from '../../model/pagination.ts';
-import { storePost } from '../../model/posts.ts';
 import { useTitle } from '../../components/page-header.tsx';
 import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
-import { PostRow } from '../../content/posts/post.tsx';
 import { navigate, route } from '../../navigation/router.ts';
 import { AlsoFound } from './also-found.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { UserList } from '../../graph/follows/user-list.tsx';
 import { expectType } from '../../../base/operation.ts';
 import { storeUser } from '../../model/users.ts';
-import { searchUsersQuery, searchPostsQuery, searchHashtagsQuery, type SearchHashtagsQuery } from './operations.generated.ts';
+import { searchUsersQuery, searchHashtagsQuery, type SearchHashtagsQuery } from './operations.generated.ts';
 import { site } from '../../../base/site.ts';
 import { canResolve } from '../../model/resolve.ts';
 import { viewer } from '../../model/viewer.ts';
 import { Lookup } from './lookup.tsx';
-import './search.css';
+import { FoundPosts } from './found-posts.tsx';
+import { queryLengthMax, SearchField } from './search-field.tsx';
 import { FoundAnnouncements } from './announcements.tsx';
 
 const kinds = { posts: t('posts.title'), people: t('common.people'), hashtags: t('search.hashtags') } as const;
 type Kind = keyof typeof kinds;
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
-const debounceMs = 250;
-const queryLengthMax = 200;
 const urlLengthMax = 2_000;
 
 /** What the user typed without pressing Enter. Any other query counts as submitted, such as one in a link from another server. */
@@ -43,6 +39,11 @@ export function Search() {
   const kind = Object.hasOwn(kinds, requestedKind) ? (requestedKind as Kind) : 'posts';
   const search = (next: string, nextKind: Kind) =>
     navigate(`/search?${new URLSearchParams({ q: next, ...(nextKind !== 'posts' && { in: nextKind }) }).toString()}`, { replace: true });
+  const onSearch = (next: string, isSubmitted: boolean) =>
+    batch(() => {
+      unsubmitted.value = isSubmitted ? '' : next;
+      search(next, kind);
+    });
   useTitle(text === '' ? t('search.title') : `${text} · ${t('search.title')}`);
   const results = (
     <>
@@ -62,7 +63,7 @@ export function Search() {
     <>
       <header class="head">
         <h1 class="visually-hidden">{t('search.title')}</h1>
-        <SearchField text={text} onSearch={(next) => search(next, kind)} />
+        <SearchField label={t('search.title')} text={text} maxLength={site.federates ? urlLengthMax : queryLengthMax} onSearch={onSearch} />
       </header>
       {text === '' ? (
         <>
@@ -82,46 +83,6 @@ export function Search() {
   );
 }
 
-function SearchField({ text, onSearch }: { readonly text: string; readonly onSearch: (text: string) => void }) {
-  const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
-  useEffect(() => () => clearTimeout(timer.current), []);
-  const onInput = (event: Event) => {
-    const { value } = event.currentTarget as HTMLInputElement;
-    clearTimeout(timer.current);
-    timer.current = setTimeout(
-      () =>
-        batch(() => {
-          unsubmitted.value = value.trim();
-          onSearch(value.trim());
-        }),
-      debounceMs,
-    );
-  };
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== 'Enter' || event.isComposing) return;
-    const value = (event.currentTarget as HTMLInputElement).value.trim();
-    clearTimeout(timer.current);
-    onSearch(value);
-    unsubmitted.value = '';
-  };
-  return (
-    <label class="search-field">
-      <Icon name="search" />
-      <input
-        type="search"
-        aria-label={t('search.title')}
-        placeholder={t('search.title')}
-        maxLength={site.federates ? urlLengthMax : queryLengthMax}
-        dir="auto"
-        defaultValue={text}
-        autofocus
-        onInput={onInput}
-        onKeyDown={onKeyDown}
-      />
-    </label>
-  );
-}
-
 function Results({ text, kind }: { readonly text: string; readonly kind: Kind }) {
   switch (kind) {
     case 'people':
@@ -129,7 +90,7 @@ function Results({ text, kind }: { readonly text: string; readonly kind: Kind })
     case 'hashtags':
       return <Hashtags text={text} />;
     case 'posts':
-      return <Posts text={text} />;
+      return <FoundPosts text={text} empty={<NoPosts />} />;
   }
 }
 
@@ -138,23 +99,11 @@ function Users({ text }: { readonly text: string }) {
   return <UserList cacheKey="users" create={create} label={t('common.people')} empty={t('search.noPeople')} />;
 }
 
-function Posts({ text }: { readonly text: string }) {
-  const list = useViewCache('posts', () =>
-    createPaged(searchPostsQuery, { text }, ({ node }) => {
-      const post = expectType(node, 'Post');
-      storePost(post);
-      return post;
-    }),
-  );
-  const empty = <Empty title={t('search.noPosts')} text={t('search.noResultsHint')} />;
+function NoPosts() {
   return (
-    <PagedList
-      label={t('posts.title')}
-      list={list}
-      keyOf={({ id }) => id}
-      renderItem={({ id }) => <PostRow key={id} id={id} />}
-      empty={empty}
-    />
+    <Empty title={t('search.noPosts')} text={t('channelSearch.scope')}>
+      <p>{t('search.noResultsHint')}</p>
+    </Empty>
   );
 }
 
@@ -179,7 +128,7 @@ function Hashtags({ text }: { readonly text: string }) {
       list={list}
       keyOf={({ tag }) => tag}
       renderItem={renderItem}
-      empty={<Empty title={t('search.noHashtags')} />}
+      empty={<Empty title={t('search.noHashtags')} text={t('channelSearch.noHashtagsHint')} />}
     />
   );
 }

@@ -52,9 +52,10 @@ export type PublicTimelineQuery = {
   };
 };
 export const publicTimelineQuery = (
-  "query($scope:TimelineScope$first:Int$after:String$atLeast:Position){page:publicTimeline(scope:$scope first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped(publicOnly:true){startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($scope:TimelineScope$channels:Boolean$first:Int$after:String$atLeast:Position){page:publicTimeline(scope:$scope includeChannels:$channels first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped(publicOnly:true){startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<PublicTimelineQuery, {
   readonly scope?: TimelineScope | null;
+  readonly channels?: boolean | null;
   readonly first?: number | null;
   readonly after?: string | null;
   readonly atLeast?: string | null;
@@ -62,7 +63,7 @@ export const publicTimelineQuery = (
 
 export type HashtagTimelineQuery = { readonly page: PostPage };
 export const hashtagTimelineQuery = (
-  "query($tag:String!$first:Int$after:String){page:hashtagTimeline(tag:$tag first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($tag:String!$first:Int$after:String){page:hashtagTimeline(tag:$tag includeChannels:true first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HashtagTimelineQuery, { readonly tag: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type UserTimelineQuery = { readonly parent: { readonly page: PostPage } | null };
@@ -108,16 +109,17 @@ export const homeChangesSubscription = (
   "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{cursor repostedBy{handle name}node{...Post}}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HomeChangesSubscription, { readonly since?: string | null }>;
 
-export type PublicPostsSubscription = { readonly edge: Edge };
+export type PublicPostsSubscription = { readonly edge: { readonly cursor: string; readonly node: Post } };
 export const publicPostsSubscription = (
-  "subscription($scope:TimelineScope$after:String$since:Position){edge:publicTimeline(scope:$scope after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($scope:TimelineScope$channels:Boolean$after:String$since:Position){edge:publicTimeline(scope:$scope includeChannels:$channels after:$after since:$since){cursor node{...Post}}}" + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<PublicPostsSubscription, {
   readonly scope?: TimelineScope | null;
+  readonly channels?: boolean | null;
   readonly after?: string | null;
   readonly since?: string | null;
 }>;
 
-export type HashtagPostsSubscription = { readonly edge: Edge };
+export type HashtagPostsSubscription = { readonly edge: { readonly cursor: string; readonly node: Post } };
 export const hashtagPostsSubscription = (
-  "subscription($tag:String!$after:String$since:Position){edge:hashtagTimeline(tag:$tag after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($tag:String!$after:String$since:Position){edge:hashtagTimeline(tag:$tag includeChannels:true after:$after since:$since){cursor node{...Post}}}" + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<HashtagPostsSubscription, { readonly tag: string; readonly after?: string | null; readonly since?: string | null }>;

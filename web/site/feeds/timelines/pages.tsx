@@ -132,7 +132,12 @@ export function Everyone() {
 const FollowTag = lazy(async () => (await import('../../graph/followed-tags/follow-tag.tsx')).FollowTag, { hideSpinner: true });
 
 export function Hashtag({ tag }: { readonly tag: string }) {
-  const timeline = getTimeline(`#${tag}`, { query: hashtagTimelineQuery, live: hashtagPostsSubscription, variables: { tag } });
+  // Each visit loads it again, because the viewer may have joined a channel since the last one.
+  const timeline = getTimeline(`#${tag} ${route.value.key}`, {
+    query: hashtagTimelineQuery,
+    live: hashtagPostsSubscription,
+    variables: { tag },
+  });
   return (
     <>
       <PageHeader title={`#${tag}`} hasBack>

@@ -1,6 +1,6 @@
 import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import { subscribe } from '../../../base/live.ts';
-import { site } from '../../../base/site.ts';
+import { isSmallCommunity, site } from '../../../base/site.ts';
 import { buildRows, type Entry, type Member, type Row } from './rows.ts';
 import { cachedView } from '../../navigation/view-cache.ts';
 import { refreshPost, storePost, cachedPost } from '../../model/posts.ts';
@@ -9,7 +9,6 @@ import { createPagedBy, type PageVariables, type PageQuery, type PagedState } fr
 import {
   publicTimelineQuery,
   publicPostsSubscription,
-  type PublicPostsSubscription,
   type PostPage,
   type HomeQuery,
   type HomeChangesSubscription,
@@ -18,15 +17,22 @@ import {
 
 type GroupedPage = HomeQuery['page'];
 
-/** A new entry, or a change to the home timeline. */
-type TimelineEvent = PublicPostsSubscription | HomeChangesSubscription;
+/** A timeline without reposts does not select `repostedBy`. */
+type LiveEdge = Omit<Edge, 'repostedBy'> & Partial<Edge>;
+
+type Change = Exclude<HomeChangesSubscription['change'], { edge: unknown }> | { readonly position: string; readonly edge: LiveEdge };
+
+/** A new entry, or a change to the home timeline or to a channel. */
+type TimelineEvent = { readonly edge: LiveEdge } | { readonly change: Change };
 
 export type TimelineSource<Variables> = WithVariables<NoInfer<Variables>> & {
   readonly query: PageQuery<PostPage | GroupedPage, Variables>;
   /** The subscription for new entries. It receives the same variables, and the point at which to resume. */
   readonly live?: Operation<TimelineEvent, NoInfer<Variables> & { readonly since?: string }>;
-  /** Ignores the replies that the subscription sends. */
-  readonly omitsReplies?: boolean;
+  /** Ignores some of the posts that the subscription sends. */
+  readonly omits?: (post: Edge['node']) => boolean;
+  /** Called with the id of each post that the subscription removes. */
+  readonly onRemoved?: (id: string) => void;
   /** Called when the server ends the subscription. */
   readonly onError?: () => void;
 };
@@ -54,11 +60,15 @@ export function getTimeline<Variables extends PageVariables>(name: string, sourc
 }
 
 export function publicTimeline(): Timeline {
-  return getTimeline('everyone', { query: publicTimelineQuery, live: publicPostsSubscription });
+  return getTimeline('everyone', {
+    query: publicTimelineQuery,
+    live: publicPostsSubscription,
+    variables: { channels: isSmallCommunity.peek() },
+  });
 }
 
 function createTimeline<Variables extends PageVariables>(source: TimelineSource<Variables>): Timeline {
-  const { query, live, variables, omitsReplies, onError } = source;
+  const { query, live, variables, omits, onRemoved, onError } = source;
   let isGrouped = false;
   const { pages, state, startPosition, more, reload } = createPagedBy(query, variables!, (page) => {
     isGrouped = 'grouped' in page;
@@ -96,21 +106,22 @@ function createTimeline<Variables extends PageVariables>(source: TimelineSource<
     else apply(event.change);
   }
 
-  function add(edge: Edge): void {
-    if (omitsReplies && edge.node.isReply) return;
+  function add(edge: LiveEdge): void {
+    if (omits?.(edge.node)) return;
     // After a reset, events can overlap with the reloaded page.
     if (pages.peek()[0]?.some(({ cursor }) => cursor === edge.cursor)) return;
     arrived.value = [storeEntry(edge), ...arrived.peek()];
   }
 
-  function apply(change: HomeChangesSubscription['change']): void {
+  function apply(change: Change): void {
     if ('edge' in change) add(change.edge);
     else if ('cursor' in change) {
       const stays = ({ cursor }: Entry) => cursor !== change.cursor;
       arrived.value = arrived.peek().filter(stays);
       pages.value = pages.peek().map((page) => (page.every(stays) ? page : page.filter(stays)));
-      // The post may still appear in another entry's group.
       const { id } = change;
+      onRemoved?.(id);
+      // The post may still appear in another entry's group.
       if (shown.peek().has(id)) void refreshPost(id).then((isFound) => isFound || (cachedPost(id).value = null));
     } else {
       staleSince = change.position;
@@ -165,7 +176,7 @@ function storeGroupedEntry({ cursor, repostedBy, node: { id } }: GroupedPage['ed
   return { cursor, postId: id, repostedBy, group };
 }
 
-function storeEntry({ cursor, repostedBy, node }: Edge): Entry {
+function storeEntry({ cursor, repostedBy = null, node }: LiveEdge): Entry {
   storePost(node);
   return { cursor, postId: node.id, repostedBy };
 }

@@ -1,0 +1,35 @@
+import type { ComponentChildren } from 'preact';
+import { expectType } from '../../../base/operation.ts';
+import { t } from '../../../base/texts.ts';
+import { PagedList } from '../../components/paged-list.tsx';
+import { PostRow } from '../../content/posts/post.tsx';
+import { createPaged } from '../../model/pagination.ts';
+import { storePost } from '../../model/posts.ts';
+import { useViewCache } from '../../navigation/use-view-cache.ts';
+import { searchPostsQuery } from './operations.generated.ts';
+
+interface FoundPostsProps {
+  readonly text: string;
+  /** The id of the only channel to search. */
+  readonly channel?: string;
+  readonly empty: ComponentChildren;
+}
+
+export function FoundPosts({ text, channel, empty }: FoundPostsProps) {
+  const list = useViewCache(`found posts ${text}`, () =>
+    createPaged(searchPostsQuery, { text, channel: channel ?? null }, ({ node }) => {
+      const post = expectType(node, 'Post');
+      storePost(post);
+      return post;
+    }),
+  );
+  return (
+    <PagedList
+      label={t('posts.title')}
+      list={list}
+      keyOf={({ id }) => id}
+      renderItem={({ id }) => <PostRow key={id} id={id} />}
+      empty={empty}
+    />
+  );
+}
