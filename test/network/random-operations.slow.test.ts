@@ -53,7 +53,7 @@ async function compareGateway({ users, channelIds }: Pick<Summary, 'users' | 'ch
     expect(idsOf(homeTimeline), `the home timeline of ${handle}`).toEqual(home.rows.map(({ id }) => id));
     for (const channelId of index < 12 ? channelIds : []) {
       const { channel } = await ask(`channel(id: "${channelId}") { posts(replies: true, first: 100) { edges { node { id } } } }`);
-      const page = await readChannelTimeline(database, logId, viewer.id, channelId as UserId, true, range);
+      const page = await readChannelTimeline(database, logId, viewer.id, channelId as UserId, 'all', range);
       expect(idsOf(channel?.posts), `${channelId}, as ${handle} sees it`).toEqual(page.rows.map(({ id }) => id));
     }
   }

@@ -16,7 +16,7 @@ export function channelSearch(stage: () => Stage): void {
     await chair.act('setChannelRole', `id: "${channel}" user: "coxswain" role: INVITED`);
     await reader.act('joinChannel', `id: "${channel}"`);
     await chair.post('Please sign the logbook #HeadRace', { channel });
-    const image = await upload(url, chair.token, formOf(sample('location.jpg'), { purpose: 'post' }));
+    const image = await upload(url, chair.token!, formOf(sample('location.jpg'), { purpose: 'post' }));
     await chair.post('The new eight', { channel, media: [{ id: image.id, description: 'A boat' }] });
     const notice = await chair.post('Closed on Saturday', { channel });
     await chair.act('pinChannelPost', `id: "${notice.id}"`);

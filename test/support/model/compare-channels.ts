@@ -31,7 +31,7 @@ export async function compareChannels(comparing: CompareContext, logId: LogId, v
       const [membership] = await findMemberships(session, viewer.id, [id]);
       const label = `channel ${id}, as ${viewer.handle} sees it`;
       compare(label, [membership?.role, membership?.memberCount], [roleOf(model, channel, viewer), followers]);
-      const page = await readChannelTimeline(session, logId, viewer.id, id, true, { take: 'first', count: limits.pageSizeMax });
+      const page = await readChannelTimeline(session, logId, viewer.id, id, 'all', { take: 'first', count: limits.pageSizeMax });
       compare(
         label,
         page.rows.map((post) => post.id),
