@@ -144,7 +144,7 @@ function valuesFor({ handle }: UserClient): Values {
     // A channel is an account, so its id is also tried in place of a user.
     ...each('handle :user_id :follower_id', ['ada', 'fellow', channelIds[0]!]),
     ...each('with :handle', ['ada']),
-    ...each('channel.id channelTimeline.id channels/:id', channelIds),
+    ...each('channel.id channelTimeline.id channelTimelineChanges.id channels/:id', channelIds),
     ...each('text tag :tag :name :hashtag', ['moth']),
     ...each('list.id listTimeline.id', [list]),
     ...each('lists/:id list/:id', [listNumber]),

@@ -115,7 +115,7 @@ function valuesFor({ handle }: UserClient): Values {
     ...each('* :part', ['none']),
     others: ['moth', ids.at(-1)!, numberOf(posts.at(-1)!)],
     'node.id': [...secretPosts.map(({ id }) => id), directMessage.id],
-    ...each('channel.id channelTimeline.id', [openChannelId]),
+    ...each('channel.id channelTimeline.id channelTimelineChanges.id', [openChannelId]),
     'threadChanges.id': [root.id],
     'message.id': [directMessage.id, directMessage.number],
     'conversation.id': [directMessage.conversation.id],

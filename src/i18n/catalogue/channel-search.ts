@@ -21,7 +21,7 @@ export const channelSearchTexts = {
     en: 'Search covers public posts and the channels that you can read.',
     de: 'Die Suche umfasst öffentliche Beiträge und die Kanäle, die du lesen kannst.',
     es: 'La búsqueda abarca las publicaciones públicas y los canales que puedes leer.',
-    fr: 'La recherche porte sur les publications publiques et les canaux que tu peux lire.',
+    fr: 'La recherche porte sur les publications en mode public et les canaux que tu peux lire.',
     ja: '検索の対象は、公開の投稿と、あなたが読めるチャンネルです。',
     ar: 'يشمل البحث المنشورات العامة والقنوات التي يمكنك قراءتها.',
   },

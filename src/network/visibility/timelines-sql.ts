@@ -7,6 +7,8 @@ import { hasCustomAudience } from '../model/values/audience.ts';
 /** The only way to list posts by their author, or all authors' posts by position. It leaves out channels and imported history. */
 export const isOnAuthorsTimeline = 'not history and not in_channel';
 
+export const isInAnyChannel = 'in_channel';
+
 export const isInChannel = (channel: string): string => `in_channel and channel_id = ${channel}`;
 
 /** The post is on no timeline, because its channel is suspended or deleted. */

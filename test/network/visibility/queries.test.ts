@@ -32,7 +32,7 @@ const exemptions = {
   'federation/stores/remote-content/save-counts.ts': 'reads only the counts of a post',
   'feeds/directory/queries.ts': 'sorts members by their last post that is not restricted',
   'feeds/email-digests/channel-posts.ts': 'only chooses among the user’s own channels, whose posts are then loaded for that user',
-  'feeds/search/queries.ts': 'only public posts are indexed',
+  'feeds/search/queries.ts': 'each index in post-indexes.ts supplies its rule',
   'feeds/search/search-hashtags.ts': 'only public posts have hashtag rows',
   'feeds/suggestions/queries.ts': 'public posts, and those that mention the viewer',
   'feeds/timelines/fetched-posts.ts': 'applies the home timeline’s rule, or a community has listed the post, which is then not restricted',
@@ -53,7 +53,9 @@ test('SQL that reads posts checks their audience, or is listed with a reason', (
     const text = path.endsWith('.ts') ? readFileSync(new URL(path, folder), 'utf8') : '';
     return (
       /\}\.posts\b/.test(text) &&
-      !/\b(canViewPost|isMeantFor|isInAudience|isInAudienceAsFollower|isInBaseAudience|isListedFor|canReadChannel)\(/.test(text)
+      !/\b(canViewPost|isMeantFor|isInAudience|isInAudienceAsFollower|isInBaseAudience|isListedFor|canReadChannel|isShownInChannel|isShownOutsideChannel)\(/.test(
+        text,
+      )
     );
   });
   expect(unchecked.toSorted()).toEqual(Object.keys(exemptions).toSorted());

@@ -1,7 +1,7 @@
 import { live } from '../../model/sql/live-schema.ts';
 import { isLimited } from '../../visibility/accounts-sql.ts';
 import { isHiddenFromVisitor, passesHomeRules } from '../../visibility/sql.ts';
-import { isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
+import { isInAnyChannel, isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 import { accessKeysOf } from '../timelines/access-keys.ts';
 import { isShownInChannel } from '../timelines/channel-rule.ts';
 import { searchSchema } from './projection.ts';
@@ -47,7 +47,7 @@ export const publicPosts: PostIndex = {
     select '@' || id from preloaded_hidden union all select '@' || user_id from ${live}.absences where state <> 'gone'
     union all select '@' || user_id from ${live}.limitations where user_id is distinct from $3::uuid)`,
   // Posts of a limited account appear only in that account's own searches.
-  isSearchable: `not posts.in_channel and ${passesHomeRules('$3::uuid')}
+  isSearchable: `not ${isInAnyChannel} and ${passesHomeRules('$3::uuid')}
     and (not ${isLimited('posts.author_id')} or posts.author_id = $3::uuid) and ${hasConsent}`,
 };
 
@@ -57,9 +57,9 @@ export const postsInReadableChannels: PostIndex = {
   table: `${searchSchema}.channel_words`,
   with: `viewers_keys as materialized (select ${accessKeysOf('$3::uuid')} as keys),`,
   newest: (count) =>
-    `select * from (${selectNewest('in_channel')} limit ${count}) newest where in_open_channel or channel_id = any(${viewersKeys}) order by place desc offset 0`,
+    `select * from (${selectNewest(isInAnyChannel)} limit ${count}) newest where in_open_channel or channel_id = any(${viewersKeys}) order by place desc offset 0`,
   isCandidate: `${channelKeysSql} && ${viewersKeys}`,
-  isSearchable: `posts.in_channel and ${isShownInChannel('$3::uuid')}`,
+  isSearchable: `${isInAnyChannel} and ${isShownInChannel('$3::uuid')}`,
 };
 
 /** For an outsider, this examines every match in the channel, so check access first. */
