@@ -23,7 +23,9 @@ export function channelSearch(stage: () => Stage): void {
 
     const window = await windows.open({ viewport: { width: 390, height: 800 } });
     const posts = window.locator('article[data-post]');
-    const expectOnly = (text: string) => expect.poll(() => posts.allInnerTexts()).toEqual([expect.stringContaining(text)]);
+    async function expectOnly(text: string): Promise<void> {
+      await expect.poll(() => posts.allInnerTexts()).toEqual([expect.stringContaining(text)]);
+    }
     await window.logInWithToken(url, reader.token);
     await window.goto(`${url}/search?q=logbook`);
     await expectOnly('Please sign');

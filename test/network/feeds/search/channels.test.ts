@@ -205,8 +205,8 @@ test('a channel is found by its name if the viewer may see it', async () => {
   await listed.act(listed.manager, 'updateChannel', 'name: "Boat repairs"');
   await unlisted.act(unlisted.manager, 'updateChannel', 'name: "Böats for sale"');
   const find = async (user: Reader, text = 'boat') => {
-    const { search } = await user.ask(`{ search(type: CHANNELS, text: "${text}") { edges { node { ... on Channel { text: name } } } } }`);
-    return textsOf(search);
+    const data = await user.ask(`{ search(type: CHANNELS, text: "${text}") { edges { node { ... on Channel { text: name } } } } }`);
+    return textsOf(data.search);
   };
   const invited = await join();
   await unlisted.setRole(invited, 'INVITED');
