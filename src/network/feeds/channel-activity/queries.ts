@@ -36,7 +36,7 @@ function selectNewest(replies: boolean, after: string, condition = 'true'): stri
   const entries = channelEntriesSql(
     '$1::uuid',
     'joined.id',
-    replies,
+    replies ? 'all' : 'threads',
     `${condition} and ${isWanted} and place > coalesce((${oldest}), ${after})`,
   );
   return `select post_id::text from (${entries} order by place desc limit $3) newest order by place desc`;
