@@ -13,7 +13,7 @@ export async function refreshPendingChannels(): Promise<void> {
   if (found && requestToken === token.peek()) pendingChannels.value = found.pendingChannelCount;
 }
 
-/** Links to invitations and requests to join, which cause no notifications. */
+/** Links to invitations and requests to join that are still open, even if their notifications were read long ago. */
 export function PendingChannelsLink() {
   useEffect(() => void refreshPendingChannels(), []);
   if (pendingChannels.value === 0) return null;

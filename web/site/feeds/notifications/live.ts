@@ -1,6 +1,7 @@
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { execute } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
+import { refreshPendingChannels } from '../../content/channels/pending.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
 import { storeUser } from '../../model/users.ts';
 import { storePost, recordReply } from '../../model/posts.ts';
@@ -19,7 +20,7 @@ export type Notification = NotificationEdge['node'];
 /** Notifications received through the subscription since the page loaded, oldest first. */
 export const liveNotifications = signal<readonly NotificationEdge[]>([]);
 
-/** Incremented when the subscription cannot resume from its cursor, so that lists reload. */
+/** Incremented when the subscription cannot resume from its cursor, or lacks the details of a notification, so that lists reload. */
 export const resyncCount = signal(0);
 
 /** Whether the notification is about a new post, rather than a reaction or a follow. */
@@ -61,9 +62,15 @@ function subscribeToNotifications(): () => void {
         batch(() => {
           resumeFrom = { after: cursor };
           unread.value += 1;
+          // The subscription has no room for the fields of these kinds, so the list loads them.
+          if (node.kind.startsWith('CHANNEL_')) {
+            resyncCount.value += 1;
+            void refreshPendingChannels();
+            return;
+          }
           liveNotifications.value = [
             ...liveNotifications.peek(),
-            storeNotification({ cursor, node: { ...node, isNew: true, reply: null } }),
+            storeNotification({ cursor, node: { ...node, isNew: true, reply: null, channel: null, removal: null } }),
           ];
           if (isPostNotification(node) && node.post?.inReplyTo && !node.post.editedAt) recordReply(node.post);
         }),

@@ -19,10 +19,8 @@ export type NotificationFields = {
   readonly isNewMember: boolean;
   readonly actor: User;
   readonly post: Post | null;
-  readonly channel: { readonly id: string; readonly name: string } | null;
-  readonly removal: { readonly postedAt: string; readonly reason: string | null } | null;
 };
-export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt isNewMember actor{...User}post{...Post}channel{id name}removal{postedAt reason}}";
+export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt isNewMember actor{...User}post{...Post}}";
 
 export type NotificationsQuery = {
   readonly page: {
@@ -43,13 +41,15 @@ export type NotificationsQuery = {
             readonly media: ReadonlyArray<{ readonly description: string | null }>;
           } | null;
         } | null;
+        readonly channel: { readonly id: string; readonly name: string } | null;
+        readonly removal: { readonly postedAt: string; readonly reason: string | null } | null;
       };
     }>;
     readonly pageInfo: PageInfo;
   };
 };
 export const notificationsQuery = (
-  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups includeChannels:true first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + userFragment + postFragment + postContentFragment + mediaFragment
+  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups includeChannels:true first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}channel{id name}removal{postedAt reason}}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + userFragment + postFragment + postContentFragment + mediaFragment
 ) as Operation<NotificationsQuery, {
   readonly only?: NotificationFilter | null;
   readonly exceptGroups?: ReadonlyArray<string> | null;
