@@ -25,7 +25,7 @@ import { readZip } from '../support/zip.ts';
  * Values for arguments, keyed by `field.argument` or `argument`, and for paths, keyed by `segment/:name` or `:name`. `others` is the
  * fallback.
  */
-export type Values = Readonly<Record<string, readonly (string | number)[]>>;
+export type Values = Readonly<Record<string, readonly (string | number | boolean)[]>>;
 
 const schema = buildSchema(readSchemaText());
 

@@ -17,13 +17,14 @@ import { fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-wal
 // learn that `fellow` is a member. The tests share state and must run in order.
 
 /**
- * `outsider` follows Ada, has asked to join, and is mentioned in one post and quoted in another. `expelled` wrote `canaryown` as a member.
+ * `outsider` follows Ada, has asked to join, and is mentioned in one post and quoted in another. `expelled` wrote `canaryown` as a member,
+ * and was told `canaryreason` about another post.
  * `staff` is an operator, and may therefore see the name of an unlisted channel.
  */
 const allowedCanaries: Readonly<Record<string, readonly string[]>> = {
   member: ['canaryearly', 'canaryown', 'canaryplain', 'canarypoll', 'canaryreply', 'canarytitle', 'canaryunlisted'],
   outsider: [],
-  expelled: ['canaryown'],
+  expelled: ['canaryown', 'canaryreason'],
   staff: ['canarytitle'],
   nobody: [],
 };
@@ -72,6 +73,8 @@ beforeAll(async () => {
   const expelled = readerOf('expelled');
   own = await postSecret(expelled, 'canaryown', { channel: channelIds[0] });
   early = await postSecret(ada, 'canaryearly', { channel: channelIds[0] }, '@expelled');
+  const removed = await expelled.post('Off topic', { channel: channelIds[0] });
+  await ada.ask(`mutation { removeChannelPost(input: { id: "${removed.id}" }, reason: "canaryreason") { __typename } }`);
   for (const reaction of ['like', 'bookmark']) await act(expelled, reaction, `id: "${early.id}"`);
   await act(fellow, 'like', `id: "${own.id}"`);
   await system.caughtUp();
@@ -101,12 +104,12 @@ async function setUpFeeds(user: UserClient): Promise<void> {
   const [list] = (await getJson('/api/v1/lists', user)) as { id: string }[];
   owned.set(user.handle, { list: made.list.id, listNumber: list!.id, tracker: launched.tracker.id });
   await smtp.addConfirmedAddress(system.urls[0], user.token!, `${user.handle}@example.org`);
-  await act(user, 'setEmailDigests', 'enabled: true');
+  await act(user, 'setEmailDigests', 'enabled: true, includeChannels: true');
 }
 
 async function subscribeDevice(user: UserClient): Promise<void> {
   const device = pushService.newDevice((await user.ask('{ webPushKey }')).webPushKey);
-  const input = { ...device.subscription, mentions: true, answers: true };
+  const input = { ...device.subscription, mentions: true, answers: true, channels: true };
   await user.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { __typename } }', { input });
   devices.set(user.handle, device);
 }
@@ -144,13 +147,15 @@ function valuesFor({ handle }: UserClient): Values {
     // A channel is an account, so its id is also tried in place of a user.
     ...each('handle :user_id :follower_id', ['ada', 'fellow', channelIds[0]!]),
     ...each('with :handle', ['ada']),
-    ...each('channel.id channelTimeline.id channelTimelineChanges.id channels/:id', channelIds),
+    ...each('channel.id channelTimeline.id channelTimelineChanges.id search.channel channelCase.id channels/:id', channelIds),
     ...each('text tag :tag :name :hashtag', ['moth']),
     ...each('list.id listTimeline.id', [list]),
     ...each('lists/:id list/:id', [listNumber]),
     ...each('tracker.id trackerId :tracker_id', [tracker]),
     ...each('* :part message.id conversation.id', ['none']),
     others: ['moth', ids.at(-1)!, numbers.at(-1)!],
+    includeChannels: [true],
+    'rolesOf.users': ['fellow'],
     'node.id': [...ids.slice(1, 4), ...channelIds],
     // Each combination costs about 70 requests, and `moderation` refuses everyone but staff before it reads them.
     'case.handle': handle === 'staff' ? ['ada', 'fellow', channelIds[0]!] : ['fellow'],
@@ -241,9 +246,7 @@ test('no subscription delivers a secret to an outsider, live or on resume', asyn
     streams
       .filter((each) => each.reader === reader)
       .map(({ field, subscription }) => [field, JSON.stringify(subscription.entries)] as const);
-  // The crawl selects `Post.channel` only in the query `post`, so no subscription has the channel's name.
-  const postWords = allowedCanaries['member']!.filter((word) => word !== 'canarytitle');
-  await expect.poll(() => secretsIn(receivedBy(readerOf('member')).join())).toEqual(postWords);
+  await expect.poll(() => secretsIn(receivedBy(readerOf('member')).join())).toEqual(allowedCanaries['member']);
   for (const reader of readers) expect.soft(leaksTo(reader, receivedBy(reader))).toEqual([]);
 });
 
@@ -266,7 +269,7 @@ test('no Web Push notification or email carries a secret to an outsider', async 
     expect(text).toContain('ending moth');
     expect.soft(leaksTo(reader, [['email', text]])).toEqual([]);
   }
-  expect(secretsIn(mailsTo(readerOf('member')))).toContain('canaryplain');
+  expect(secretsIn(mailsTo(readerOf('member')))).toEqual(expect.arrayContaining(['canaryplain', 'canarypoll']));
 });
 
 test.for(Object.keys(allowedCanaries))('queries, routes, exports and log lines leak nothing to %s', async (name) => {
@@ -278,6 +281,18 @@ test.for(Object.keys(allowedCanaries))('queries, routes, exports and log lines l
   if (name === 'expelled') expect([...responses.values()].find((text) => text.includes('channel_posts.json'))).toContain('canaryown');
   expect(logLines).not.toEqual([]);
   expect(secretsIn(logLines.join())).toEqual([]);
+});
+
+test('search, hashtag timelines and unread marks show a member the secrets that the crawl looks for', async () => {
+  const requests = requestsOf(readerOf('member'));
+  for (const field of [/^search\(.*includeChannels/, /^search\(.*channel:/, /^hashtagTimeline\(.*includeChannels/, /viewerActivity/]) {
+    const responses = await walk(
+      system.urls[0],
+      readerOf('member').token,
+      requests.filter((request) => field.test(request)),
+    );
+    expect(secretsIn([...responses.values()].join()), String(field)).toContain('canaryreply');
+  }
 });
 
 test('an author who was expelled is not notified about the reactions to their post', async () => {

@@ -93,6 +93,7 @@ export const channelMutations = {
   setChannelRole: 20,
   setChannelOptions: 9,
   createPost: 40,
+  markChannelRead: 8,
   removeChannelPost: 3,
   pinChannelPost: 2,
   updateChannel: 2,
@@ -160,6 +161,8 @@ function drawInChannel(
     }
     case 'leaveChannel':
       return { user: visitor, mutation, input: { id } };
+    case 'markChannelRead':
+      return { user: visitor, mutation, input: { id }, channel };
     case 'setChannelOptions':
       return { user: visitor, mutation, input: { id, notify: random.float() < 0.7, hideFromHome: random.float() < 0.4 } };
     case 'updateChannel':
@@ -203,19 +206,27 @@ function textOf({ handle }: User, random: Random) {
  * Retries transient errors with the same command id. User errors are expected.
  * @throws for any other GraphQL error.
  */
-async function execute(url: string, { user, mutation, input }: Operation, commandId: string): Promise<Outcome> {
+async function execute(url: string, { user, mutation, input, channel }: Operation, commandId: string): Promise<Outcome> {
+  const more = mutation === 'markChannelRead' ? await findSecondNewest(url, user, channel!) : { commandId };
+  if (more === undefined) return { isAccepted: false, createdId: undefined };
   const type = inputTypes[mutation] ?? `${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`;
   const fields = `${{ createPost: 'created: post { id }', createChannel: 'created: channel { id }' }[mutation] ?? ''} userErrors { code }`;
   const document = `mutation ($input: ${type}!) { ${mutation}(input: $input) { ${fields} } }`;
   const isBusy = ({ errors: [error] }: GraphqlResponse<unknown>) => /OVERLOADED|TIMEOUT|NOT_CAUGHT_UP/.test(error?.extensions?.code ?? '');
   const attempt = async () => {
-    const response = await gqlResponse(url, document, { input: { ...input, commandId } }, user.token);
+    const response = await gqlResponse(url, document, { input: { ...input, ...more } }, user.token);
     return !isBusy(response) && response;
   };
   const { data, errors } = await eventually(attempt, `${mutation} completes`, 60_000, 500);
   if (errors.length > 0) throw new Error(`${mutation} ${JSON.stringify(input)}: ${JSON.stringify(errors)}`);
   const { created, userErrors } = data[mutation];
   return { isAccepted: userErrors.length === 0, createdId: created?.id };
+}
+
+async function findSecondNewest(url: string, { token }: User, { id }: CreatedChannel): Promise<{ upTo: string } | undefined> {
+  const { channel } = await gql(url, `{ channel(id: "${id}") { posts(first: 2) { pageInfo { endCursor } } } }`, {}, token);
+  const upTo = channel?.posts.pageInfo.endCursor;
+  return upTo ? { upTo } : undefined;
 }
 
 interface Outcome {

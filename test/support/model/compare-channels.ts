@@ -3,13 +3,16 @@ import { limits } from '../../../src/config/limits.ts';
 import type { LogId, UserId } from '../../../src/events/ids.ts';
 import { findChannels } from '../../../src/network/content/channels/queries.ts';
 import { findMemberships, type ChannelRole } from '../../../src/network/content/channels/role-queries.ts';
+import { packPosition } from '../../../src/events/position.ts';
+import { findUnreadPosts } from '../../../src/network/feeds/channel-activity/queries.ts';
+import { searchPosts } from '../../../src/network/feeds/search/queries.ts';
 import { readChannelTimeline } from '../../../src/network/feeds/timelines/queries.ts';
 import type { CompareContext } from './compare-rows.ts';
 import { showsUsers } from './compare-timelines.ts';
-import { canReadChannel, digestOf, isInvited, type ModelChannel, type ModelUser } from './model-rows.ts';
+import { canReadChannel, digestOf, isInvited, type ModelChannel, type ModelPost, type ModelUser } from './model-rows.ts';
 import type { NetworkModel } from './network-model.ts';
 
-/** Compares each channel, and each viewer's role and first page in it, with the model, using the gateway's queries. */
+/** Compares each channel, and each viewer's role, first page, unread posts and search results, with the model, using the gateway's queries. */
 export async function compareChannels(comparing: CompareContext, logId: LogId, viewers: readonly UserId[]): Promise<void> {
   const { session, model, findings } = comparing;
   const compare = (what: string, shown: unknown, expected: unknown) => {
@@ -35,10 +38,38 @@ export async function compareChannels(comparing: CompareContext, logId: LogId, v
       compare(
         label,
         page.rows.map((post) => post.id),
-        expectedPage(model, channel, viewer),
+        idsOf(shownOnPage(model, channel, viewer).slice(0, limits.pageSizeMax)),
       );
+      const [unread] = await findUnreadPosts(session, viewer.id, [id]);
+      compare(`unread posts in ${label}`, unread?.postIds, await expectedUnread(comparing, channel, viewer));
     }
   }
+  const author = [...model.channels.values()].flatMap(({ posts }) => [...posts.values()]).at(-1)?.author;
+  for (const viewer of author ? viewers.map((each) => model.users.get(each)!) : []) {
+    const search = { words: [], authors: [author!], includesChannels: true };
+    const { rows, hasNextPage } = await searchPosts(session, logId, viewer.id, search, { take: 'first', count: limits.pageSizeMax });
+    const oldest = hasNextPage ? packPosition(rows.at(-1)!.position) : 0n;
+    const readable = [...model.channels.values()].flatMap((channel) => shownOnPage(model, channel, viewer));
+    const expected = readable.filter((post) => post.author === author && BigInt(post.place) >= oldest);
+    compare(`search by ${viewer.handle}`, idsOf(rows.filter((post) => post.channel)).toSorted(), idsOf(expected).toSorted());
+  }
+}
+
+const idsOf = (posts: readonly { readonly id: string }[]): string[] => posts.map(({ id }) => id);
+
+/** Read markers are not in the log, so the model takes them from their table. */
+async function expectedUnread({ session, model }: CompareContext, channel: ModelChannel, viewer: ModelUser) {
+  const membership = viewer.followees.get(channel.id);
+  if (membership === undefined || channel.standing !== 'active') return undefined;
+  const [marker] = await session.query<{ place: string }>({
+    text: 'select place from starling.channel_read_marks where (user_id, channel_id) = ($1, $2)',
+    values: [viewer.id, channel.id],
+  });
+  const bounds = [membership.place, membership.acceptedAt ?? '0', marker?.place ?? '0'].map(BigInt);
+  const unread = shownOnPage(model, channel, viewer)
+    .filter(({ inReplyTo, author, mentioned }) => inReplyTo === null && author !== viewer.id && showsUsers([author, ...mentioned], viewer))
+    .filter(({ place }) => bounds.every((bound) => BigInt(place) > bound));
+  return idsOf(unread.slice(0, limits.channelUnreadMax));
 }
 
 function roleOf({ users }: NetworkModel, channel: ModelChannel, user: ModelUser): ChannelRole {
@@ -50,7 +81,8 @@ function roleOf({ users }: NetworkModel, channel: ModelChannel, user: ModelUser)
   return requests?.has(user.id) ? 'REQUESTED' : 'NONE';
 }
 
-function expectedPage({ users }: NetworkModel, channel: ModelChannel, viewer: ModelUser): string[] {
+/** Newest first. */
+function shownOnPage({ users }: NetworkModel, channel: ModelChannel, viewer: ModelUser): ModelPost[] {
   if (!canReadChannel(channel, viewer)) return [];
   const isManager = channel.managers.has(viewer.id);
   return [...channel.posts.values()]
@@ -59,7 +91,5 @@ function expectedPage({ users }: NetworkModel, channel: ModelChannel, viewer: Mo
       ({ author, parentAuthor, mentioned }) =>
         isManager || author === viewer.id || showsUsers([author, parentAuthor, ...mentioned], viewer),
     )
-    .map(({ id }) => id)
-    .toReversed()
-    .slice(0, limits.pageSizeMax);
+    .toReversed();
 }
