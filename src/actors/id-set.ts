@@ -67,6 +67,12 @@ export class IdSet {
     return this.#bytes.slice(0, this.#size * idBytes);
   }
 
+  /** Returns the ids in their usual notation. It is meant for small sets. */
+  toArray(): string[] {
+    const ids = Buffer.from(this.packed()).toString('hex').match(/.{32}/g) ?? [];
+    return ids.map((id) => id.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'));
+  }
+
   /** Returns the index of `target`, or the bitwise complement of its insertion point. */
   #find(): number {
     // Most ids start with a timestamp, so a new one nearly always belongs at the end.

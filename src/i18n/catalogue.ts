@@ -3,6 +3,7 @@ import { announcementsTexts } from './catalogue/announcements.ts';
 import { appTexts } from './catalogue/app.ts';
 import { blocksTexts } from './catalogue/blocks.ts';
 import { channelArrivalsTexts } from './catalogue/channel-arrivals.ts';
+import { channelCasesTexts } from './catalogue/channel-cases.ts';
 import { channelMembersTexts } from './catalogue/channel-members.ts';
 import { channelNoticesTexts } from './catalogue/channel-notices.ts';
 import { channelActivityTexts } from './catalogue/channel-activity.ts';
@@ -71,6 +72,7 @@ export const catalogue = {
   ...appTexts,
   ...blocksTexts,
   ...channelArrivalsTexts,
+  ...channelCasesTexts,
   ...channelMembersTexts,
   ...channelNoticesTexts,
   ...channelActivityTexts,

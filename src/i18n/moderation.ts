@@ -13,6 +13,15 @@ const actionMessages = {
   RESTORE: 'moderationLog.suspensionLifted',
 } as const;
 
+const channelActionMessages = {
+  REPLACE_MANAGERS: 'channelCases.managersReplaced',
+  APPOINT_MANAGER: 'channelCases.managerAppointed',
+  CLEAR_PROFILE: 'channelCases.profileCleared',
+  SUSPEND: 'channelCases.suspended',
+  RESTORE: 'channelCases.restored',
+  DELETE: 'channelCases.deleted',
+} as const;
+
 const kindMessages = {
   DECISION: 'moderationLog.dismissed',
   ENDED: 'moderationLog.expired',
@@ -49,13 +58,19 @@ export interface ModerationNotice {
   readonly measures?: readonly (keyof typeof actionMessages)[];
 }
 
-type Target = { readonly post?: { readonly isMessage?: boolean } | null | undefined };
+interface Target {
+  readonly post?: { readonly isMessage?: boolean } | null | undefined;
+  readonly channel?: { readonly measures: readonly (keyof typeof channelActionMessages)[] } | null | undefined;
+}
+
 type HeadlineId =
   | 'moderationLog.messageDeleted'
   | (typeof kindMessages)[ModerationNotice['kind']]
-  | (typeof actionMessages)[keyof typeof actionMessages];
+  | (typeof actionMessages)[keyof typeof actionMessages]
+  | (typeof channelActionMessages)[keyof typeof channelActionMessages];
 
-export function headlineOf({ kind, measures = [], post }: ModerationNotice & Target, t: (id: HeadlineId) => string): string {
+export function headlineOf({ kind, measures = [], post, channel }: ModerationNotice & Target, t: (id: HeadlineId) => string): string {
   const messages = post?.isMessage ? ({ ...actionMessages, DELETE: 'moderationLog.messageDeleted' } as const) : actionMessages;
-  return measures.map((measure) => t(messages[measure])).join(' · ') || t(kindMessages[kind]);
+  const ids = channel ? channel.measures.map((measure) => channelActionMessages[measure]) : measures.map((measure) => messages[measure]);
+  return ids.map((id) => t(id)).join(' · ') || t(kindMessages[kind]);
 }

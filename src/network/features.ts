@@ -64,6 +64,7 @@ export { accountStatusFeature } from './moderation/account-status/feature.ts';
 export { administrationFeature } from './moderation/administration/feature.ts';
 export { announcementsFeature } from './moderation/announcements/feature.ts';
 export { casesFeature } from './moderation/cases/feature.ts';
+export { channelCasesFeature } from './moderation/channel-cases/feature.ts';
 export { decisionsFeature } from './moderation/decisions/feature.ts';
 export { evidenceFeature } from './moderation/evidence/feature.ts';
 export { recordFeature } from './moderation/record/feature.ts';

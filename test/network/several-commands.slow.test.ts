@@ -90,6 +90,15 @@ const scenarios: Readonly<Record<string, Scenario>> = {
       return { run: () => succeeds(user.act('joinChannel', `id: "${id}" commandId: "once"`)), observe };
     },
   },
+  'decideChannel, taking over an open channel': {
+    harmless: ['NONE'],
+    async prepare(user) {
+      const { id, observe } = await prepareChannel(user, 'OPEN', 'BANNED');
+      await site.root.act('setModerator', `handle: "${user.handle}" moderator: true`);
+      const input = `id: "${id}" measures: [REPLACE_MANAGERS] manager: "${user.handle}" commandId: "once"`;
+      return { run: () => succeeds(user.act('decideChannel', input)), observe };
+    },
+  },
   'setChannelRole from NONE to MEMBER': admission('INVITATION', 'NONE', 'MEMBER', ['INVITED']),
   'setChannelRole from BANNED to MANAGER': admission('APPROVAL', 'BANNED', 'MANAGER', ['INVITED']),
   'setChannelRole in an open channel': admission('OPEN', 'BANNED', 'MANAGER', ['INVITED', 'MEMBER']),

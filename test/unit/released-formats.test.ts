@@ -9,6 +9,7 @@ import { describeFormats, type Formats } from '../released/formats/describe.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import type { PostId } from '../../src/network/model/values/post-id.ts';
 import { readReleased, releasedSets } from '../released/sets.ts';
+import { deriveChannelId } from '../../src/network/model/values/channel.ts';
 
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
@@ -21,6 +22,13 @@ const register = { type: 'RegisterUser', handle: 'ann' as Handle, name: 'Ann', p
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
 const newFields: Readonly<Record<string, Command>> = {
   'ChooseEmailDigests.includesChannels': { type: 'ChooseEmailDigests', enabled: true, includesChannels: true },
+  'CloseReport.ofChannel': { type: 'CloseReport', reportId: '' as never, ofChannel: true, byOperator: true },
+  'MakeReport.invitedBy': {
+    type: 'MakeReport',
+    reportId: '' as never,
+    userId: deriveChannelId('', '0c0c0c0c-0000-5000-8000-000000000003'),
+    reason: '',
+  },
   'CreateRecord.isSilent': { type: 'CreateRecord', recordId: '' as RecordId, collection: 'kudos', key: 'a', isSilent: true },
   'LeaveChannel.declines': { ...leave, declines: true },
   'LeaveChannel.senderId': { ...leave, senderId: userId },

@@ -63,10 +63,11 @@ function toJson(report: ListedReport) {
 }
 
 function describe(report: ListedReport): string[] {
-  const { id, reportedAt, closedAt, reporter, user, userDeleted, postId, postText, deletedText } = report;
+  const { id, reportedAt, closedAt, reporter, user, userDeleted, postId, postText, deletedText, channel } = report;
   const account = `${user ?? 'a deleted user'}${userDeleted ? ' (account deleted)' : ''}`;
   const kind = report.isMessage ? 'message' : 'post';
-  const subject = postId === null ? account : `a ${kind} by ${account}`;
+  const whole = channel ? `the channel "${sanitizeLine(channel.name)}" (${channel.id})` : account;
+  const subject = postId === null ? whole : `a ${kind} by ${account}`;
   const text =
     postText === null
       ? `(${report.erased ? 'erased' : 'deleted'}) ${sanitizeLine(deletedText ?? '')}`.trim()

@@ -6,6 +6,7 @@ import { counted } from '../../text/counted.ts';
 import { formatPeriod } from '../../text/period.ts';
 import { section } from '../terminal/arguments.ts';
 import { duration } from '../terminal/progress.ts';
+import { isChannelId } from '../../network/model/values/channel.ts';
 
 const minuteOf = (iso: string): string => `${iso.slice(0, 16).replace('T', ' ')} UTC`;
 
@@ -54,7 +55,7 @@ function describeDetails({ graceSeconds, deletedBy, events, holds }: ErasureSumm
 }
 
 export function describeHold({ kind, id, handle, userId, postId, until }: NamedHold): string {
-  const owner = handle === null ? `user ${userId}` : `@${handle}`;
+  const owner = handle === null ? `${isChannelId(userId) ? 'channel' : 'user'} ${userId}` : `@${handle}`;
   const reason = {
     'open-report': `report ${id} is open`,
     'open-appeal': `the appeal against decision ${id} is open`,

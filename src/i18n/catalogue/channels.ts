@@ -359,14 +359,6 @@ export const channelsTexts = {
     ja: '停止を解除するまで誰も投稿や参加ができず、各投稿は投稿者本人にだけ表示されます。',
     ar: 'إلى أن ترفع الإيقاف، لا يمكن لأحد النشر أو الانضمام، ولا يرى المنشور إلا كاتبه.',
   },
-  'channels.appoint': {
-    en: 'Appoint a manager',
-    de: 'Leitung ernennen',
-    es: 'Nombrar un gestor',
-    fr: 'Nommer un gestionnaire',
-    ja: 'マネージャーを任命',
-    ar: 'تعيين مدير',
-  },
   'channels.appointHint': {
     en: 'The person must already be a member of the channel.',
     de: 'Die Person muss bereits Mitglied des Kanals sein.',

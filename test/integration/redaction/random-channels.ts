@@ -52,6 +52,18 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
     deleted: [],
   }),
   SuspendChannel: ({ oneIn, otherId }) => ({ suspended: oneIn(4), staffId: otherId, byOperator: true }),
+  DecideChannel: ({ all, marker, otherId, pick, state, id }) => ({
+    decisionId: id(),
+    by: otherId,
+    rule: '',
+    words: marker(),
+    reportIds: all('ReportMade').flatMap(({ userId, reportId }) => (userId === state.userId ? reportId : [])),
+    ...pick([
+      { measures: ['REPLACE_MANAGERS'], managerId: otherId },
+      { measures: ['CLEAR_PROFILE'], name: marker() },
+    ]),
+  }),
+  AppealForChannel: ({ own, marker }) => ({ ...own('ModerationDecided'), by: own('ChannelManagerAdded')?.userId, words: marker() }),
   // Most attempts come from an outsider and are rejected, so that channels live long enough to accumulate content.
   DeleteChannel: ({ oneIn, otherId }) => (oneIn(5) ? { byOperator: true } : { by: otherId }),
 };

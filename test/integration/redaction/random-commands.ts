@@ -275,6 +275,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     const [post, message] = [any('PostCreated'), any('MessageSent')];
     const subject = pick([
       { userId: otherId },
+      { userId: any('ChannelCreated')?.owner, invitedBy: otherId },
       { userId: post?.owner, postId: post?.postId },
       { userId: message?.owner, postId: message?.messageId },
     ]);

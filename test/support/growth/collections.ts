@@ -5,6 +5,7 @@ import { createChannelMembers } from './channel-activity.ts';
 import { createArchive, growArchive } from './channel-search.ts';
 import { channelAccounts, createChannels, growChannels } from './channels.ts';
 import type { Site } from './site.ts';
+import { growChannelCases } from './channel-cases.ts';
 
 /** Only this share of the fans joins the list, which is limited to 500 members, and takes the steps that are costly. */
 export const smallShare = 0.4;
@@ -158,6 +159,7 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   }, someFans);
   await step(() => site.mutate('star', 'sendMessage', { conversationId: '<conversation>', text: 'Hello' }));
 
+  await growChannelCases(site, step, someFans);
   await step((fan) => site.mutate(fan, 'report', { postId: posts.get(fan), reason: 'Spam' }), someFans);
   await step((handle) => site.mutate('root', 'decide', { handle, measures: ['WARN'], words: 'Please stop.' }), someFans);
   await step(async (fan) => {

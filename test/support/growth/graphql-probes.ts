@@ -148,7 +148,12 @@ export const graphqlProbes: readonly Probe[] = [
   field('Moderation.waiting', 'root', 'moderation { waiting }', {
     exemption: 'It is an exact count of the open items that this moderator may decide.',
   }),
+  fieldPages('Moderation.channelCases', 'root', 'moderation { channelCases($page) { name reports { reason } profiles { name } } }', {
+    share: 0,
+  }),
+  field('Moderation.channelCase', 'root', 'moderation { channelCase(id: "<channel>") { managers { handle } candidates { handle } } }'),
   field('Query.unreadStanding', 'fan0', 'unreadStanding'),
+  field('Query.unreadStanding, with channels', 'fan0', 'unreadStanding(includeChannels: true)'),
   field('Standing.unread', 'fan0', 'standing { unread { kind } }'),
   fieldPages('Query.applications', 'root', 'applications($page) { cursor handle }'),
   field('Query.applicationCount', 'root', 'applicationCount', {

@@ -75,6 +75,7 @@ export const mutationProbes: readonly Probe[] = [
     const id = await postInChannel(site);
     return [true, false].map((pinned) => ['star', 'pinChannelPost', { id, pinned }]);
   }),
+  write('decideChannel', () => [['root', 'decideChannel', { id: '<channel>', measures: ['REPLACE_MANAGERS'], manager: 'star' }]]),
   write('suspendChannel', () => [true, false].map((suspended) => ['root', 'suspendChannel', { id: '<channel>', suspended }])),
 
   write('sendMessage, many requests', (user) => [[user, 'sendMessage', { to: ['private'], text }]]),

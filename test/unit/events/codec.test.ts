@@ -778,6 +778,8 @@ const version1: Record<
   ],
 };
 
+const reportedChannelId = '9b2f7c11-0d44-8a6b-9c0e-6a1f4e7d8c21' as typeof otherId;
+
 test.each<[json: string, event: DomainEvent]>([
   ['["PasswordChanged",2,"$argon2id$new",true]', { type: 'PasswordChanged', passwordHash: '$argon2id$new', byOperator: true }],
   [
@@ -786,6 +788,31 @@ test.each<[json: string, event: DomainEvent]>([
   ],
   [`["PostDeleted",2,"${postId}",true]`, { type: 'PostDeleted', postId, byOperator: true }],
   ['["AccountDeleted",1,true]', { type: 'AccountDeleted', byOperator: true }],
+  [
+    `["ReportMade",3,"${reportId}","${reportedChannelId}",null,"spam"]`,
+    { type: 'ReportMade', reportId, userId: reportedChannelId, reason: 'spam' },
+  ],
+  [
+    `["ReportMade",3,"${reportId}","${reportedChannelId}",null,"spam","${otherId}"]`,
+    { type: 'ReportMade', reportId, userId: reportedChannelId, reason: 'spam', invitedBy: otherId },
+  ],
+  [`["ReportClosed",2,"${reportId}",true]`, { type: 'ReportClosed', reportId, ofChannel: true }],
+  [`["AppealMade",2,"${decisionId}","Why","${otherId}"]`, { type: 'AppealMade', decisionId, words: 'Why', by: otherId }],
+  [
+    `["ModerationDecided",3,"${decisionId}","${otherId}",null,["REPLACE_MANAGERS"],"","",null,[],{"managerId":"${otherId}"}]`,
+    {
+      type: 'ModerationDecided',
+      decisionId,
+      by: otherId,
+      postId: null,
+      measures: ['REPLACE_MANAGERS'],
+      rule: '',
+      words: '',
+      until: null,
+      reportIds: [],
+      channel: { managerId: otherId },
+    },
+  ],
   [`["ChannelModerated",1,"${otherId}"]`, { type: 'ChannelModerated', by: otherId }],
   [`["ChannelPostRemoved",1,"${postId}","${otherId}"]`, { type: 'ChannelPostRemoved', postId, by: otherId }],
 ])('stores who made a change: %s', (row, event) => {

@@ -149,6 +149,7 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'Channel.viewerMayPost',
     'Channel.viewerOptions',
     'Channel.viewerRole',
+    'ChannelCase.viewerIsManager',
     'Conversation.viewerMayWrite',
     'Conversation.viewerOwnsGroup',
     'ConversationGroup.viewerAllowsRejoin',

@@ -145,6 +145,14 @@ export const moderationErrorTexts = {
     ja: '自分のアカウントに関する件のため、別のスタッフが対応する必要があります。',
     ar: 'يتعلق هذا بحسابك، لذا يجب أن يتولاه عضو آخر في الفريق.',
   },
+  'error.managesChannel': {
+    en: 'This concerns a channel that you manage or managed, so another staff member has to handle it.',
+    de: 'Das betrifft einen Kanal, den du leitest oder geleitet hast, daher muss ein anderes Teammitglied es übernehmen.',
+    es: 'Esto afecta a un canal que gestionas o gestionaste, así que debe encargarse otro miembro del equipo.',
+    fr: 'Cela concerne un canal que tu gères ou as géré : un autre membre de l’équipe doit s’en charger.',
+    ja: '自分がマネージャーである（またはあった）チャンネルに関する件のため、別のスタッフが対応する必要があります。',
+    ar: 'يتعلق هذا بقناة تديرها أو أدرتها، لذا يجب أن يتولاه عضو آخر في الفريق.',
+  },
   'error.siteChanged': {
     en: 'Another admin has changed the site settings. Review their changes before you save again.',
     de: 'Ein anderer Admin hat die Einstellungen der Website geändert. Prüfe die Änderungen, bevor du erneut speicherst.',

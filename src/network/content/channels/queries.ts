@@ -36,7 +36,7 @@ export type ChannelList = 'listed' | 'all' | 'joined' | 'invited';
 /** `$3` is the viewer. */
 export const channelListSql: Readonly<Record<ChannelList, string>> = {
   listed: `select id, place from ${live}.channels
-    where not deleted and access <> 'INVITATION' and ${isBlocked('$3::uuid', 'channels.id')} is not true`,
+    where not deleted and not delisted and access <> 'INVITATION' and ${isBlocked('$3::uuid', 'channels.id')} is not true`,
   all: `select id, place from ${live}.channels where not deleted and ($3::uuid is null or true)`,
   joined: `select followee as id, place from ${live}.follows
     where follower = $3 and ${isChannel('followee')} and ${isDeleted('follows.followee')} is not true`,

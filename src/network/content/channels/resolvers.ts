@@ -16,7 +16,7 @@ import {
 } from './service/read.ts';
 import { listOwnChannelPosts, pinChannelPost, removeChannelPost, listChannelPins } from './service/posts.ts';
 import { mayCreateChannels, setChannelCreators } from './service/creators.ts';
-import { createChannel, updateChannel, deleteChannel, suspendChannel } from './service/manage.ts';
+import { createChannel, updateChannel, deleteChannel } from './service/manage.ts';
 import { joinChannel, leaveChannel, setChannelOptions } from './service/membership.ts';
 import { setChannelRole } from './service/roles.ts';
 import { findRestoredChannels } from './restored/service.ts';
@@ -48,7 +48,6 @@ export const resolvers = {
     createChannel: (_, { input }, context) => toPayload(createChannel(context, input)),
     updateChannel: (_, { input }, context) => toPayload(updateChannel(context, input)),
     deleteChannel: (_, { input }, context) => toPayload(deleteChannel(context, input)),
-    suspendChannel: (_, { input }, context) => toPayload(suspendChannel(context, input)),
     joinChannel: (_, { input }, context) => toPayload(joinChannel(context, input)),
     leaveChannel: (_, { input }, context) => toPayload(leaveChannel(context, input)),
     setChannelOptions: (_, { input }, context) => toPayload(setChannelOptions(context, input)),

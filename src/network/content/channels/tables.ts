@@ -19,12 +19,14 @@ const channels = readModelTable({
     deleted: 'boolean not null',
     // The staff member who last suspended or restored it.
     moderated_by: 'uuid',
+    // All its managers are limited, suspended or deleted. `refreshListing` keeps it current.
+    delisted: 'boolean not null',
     member_count: 'count',
   },
   key: ['id'],
   indexes: {
     channels_by_place: '(place) where not deleted',
-    listed_channels_by_place: `(place) where not deleted and access <> 'INVITATION'`,
+    listed_channels_by_place: `(place) where not deleted and not delisted and access <> 'INVITATION'`,
   },
   addedBy: {
     ChannelCreated: ({ access, posting }, { user }) => ({
@@ -36,6 +38,7 @@ const channels = readModelTable({
       posting,
       deleted: false,
       moderated_by: null,
+      delisted: false,
     }),
   },
   changedBy: {

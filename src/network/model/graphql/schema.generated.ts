@@ -18,6 +18,8 @@ export type ChannelCreators = 'EVERYONE' | 'STAFF' | 'NOBODY';
 
 export type ChannelList = 'ALL' | 'JOINED' | 'INVITED';
 
+export type ChannelMeasure = 'REPLACE_MANAGERS' | 'APPOINT_MANAGER' | 'CLEAR_PROFILE' | 'SUSPEND' | 'RESTORE' | 'DELETE';
+
 export type ChannelPosting = 'MEMBERS' | 'MANAGERS';
 
 export type ChannelRole = 'NONE' | 'INVITED' | 'REQUESTED' | 'MEMBER' | 'MANAGER' | 'BANNED';
@@ -119,7 +121,8 @@ export interface AllowAppInput {
 }
 
 export interface AnswerAppealInput {
-  readonly handle: string;
+  readonly handle?: string | null;
+  readonly channelId?: string | null;
   readonly decisionId: string;
   readonly granted: boolean;
   readonly words?: string | null;
@@ -128,6 +131,7 @@ export interface AnswerAppealInput {
 
 export interface AppealInput {
   readonly decisionId: string;
+  readonly channelId?: string | null;
   readonly words: string;
   readonly pass?: string | null;
   readonly commandId?: string | null;
@@ -261,6 +265,15 @@ export interface CreateUserTokenInput {
   readonly externalId: string;
   readonly expiresInSeconds: number;
   readonly scopes?: ReadonlyArray<TokenScope> | null;
+}
+
+export interface DecideChannelInput {
+  readonly id: string;
+  readonly measures: ReadonlyArray<ChannelMeasure>;
+  readonly manager?: string | null;
+  readonly rule?: string | null;
+  readonly words?: string | null;
+  readonly commandId?: string | null;
 }
 
 export interface DecideInput {
@@ -613,6 +626,7 @@ export interface ReportInput {
   readonly postId?: string | null;
   readonly author?: string | null;
   readonly messageId?: string | null;
+  readonly channelId?: string | null;
   readonly handle?: string | null;
   readonly forward?: boolean | null;
   readonly reason: string;
@@ -898,6 +912,7 @@ export interface ObjectTypes {
   };
   Appeal: {
     readonly at: number;
+    readonly by?: string | null;
     readonly decision: Source<'RecordEntry'>;
     readonly viewerMayDecide: boolean;
     readonly words: string;
@@ -989,6 +1004,12 @@ export interface ObjectTypes {
     readonly viewerOptions?: Source<'ChannelOptions'> | null;
     readonly viewerRole: ChannelRole;
   };
+  ChannelAction: {
+    readonly id: string;
+    readonly manager?: string | null;
+    readonly measures: ReadonlyArray<ChannelMeasure>;
+    readonly name: string;
+  };
   ChannelActivity: {
     readonly latestPost?: Source<'Post'> | null;
     readonly oldestUnreadPostId?: string | null;
@@ -996,6 +1017,22 @@ export interface ObjectTypes {
   };
   ChannelActivityChange: {
     readonly channel?: Source<'Channel'> | null;
+  };
+  ChannelCase: {
+    readonly access: ChannelAccess;
+    readonly appeals: ReadonlyArray<Source<'Appeal'>>;
+    readonly candidates: ReadonlyArray<Source<'ModeratedPerson'>>;
+    readonly description: string;
+    readonly formerManagers: ReadonlyArray<Source<'ModeratedPerson'>>;
+    readonly history: ReadonlyArray<Source<'RecordEntry'>>;
+    readonly id: string;
+    readonly managers: ReadonlyArray<Source<'ModeratedPerson'>>;
+    readonly name: string;
+    readonly picture?: Source<'EvidencePicture'> | null;
+    readonly profiles: ReadonlyArray<Source<'ReportedProfile'>>;
+    readonly reports: ReadonlyArray<Source<'Report'>>;
+    readonly status: ChannelStatus;
+    readonly viewerIsManager: boolean;
   };
   ChannelConnection: {
     readonly edges: ReadonlyArray<Source<'ChannelEdge'>>;
@@ -1503,6 +1540,8 @@ export interface ObjectTypes {
     readonly appeals: ReadonlyArray<Source<'Appeal'>>;
     readonly case?: Source<'Case'> | null;
     readonly cases: ReadonlyArray<Source<'Case'>>;
+    readonly channelCase?: Source<'ChannelCase'> | null;
+    readonly channelCases: ReadonlyArray<Source<'ChannelCase'>>;
     readonly endedAnnouncements: ReadonlyArray<Source<'Announcement'>>;
     readonly members: Source<'ModeratedPersonConnection'>;
     readonly record: ReadonlyArray<Source<'RecordEntry'>>;
@@ -1560,6 +1599,7 @@ export interface ObjectTypes {
     readonly createPost: Source<'PostPayload'>;
     readonly createUserToken: Source<'UserTokenPayload'>;
     readonly decide: Source<'ModerationPayload'>;
+    readonly decideChannel: Source<'ModerationPayload'>;
     readonly declineMessageRequest: Source<'ConversationPayload'>;
     readonly deleteAccount: Source<'DeleteAccountPayload'>;
     readonly deleteChannel: Source<'ChannelPayload'>;
@@ -1749,6 +1789,7 @@ export interface ObjectTypes {
   };
   OwnReport: {
     readonly at: number;
+    readonly channel?: Source<'ReportedChannel'> | null;
     readonly handle: string;
     readonly id: string;
     readonly outcome: ReportOutcome;
@@ -2048,6 +2089,7 @@ export interface ObjectTypes {
     readonly appealable: boolean;
     readonly at: number;
     readonly by?: string | null;
+    readonly channel?: Source<'ChannelAction'> | null;
     readonly decisionId?: string | null;
     readonly handle: string;
     readonly id: string;
@@ -2091,11 +2133,16 @@ export interface ObjectTypes {
     readonly at: number;
     readonly by?: string | null;
     readonly id: string;
+    readonly invitedBy?: string | null;
     readonly reason: string;
   };
   ReportPayload: {
     readonly commandId?: string | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  ReportedChannel: {
+    readonly id: string;
+    readonly name: string;
   };
   ReportedProfile: {
     readonly avatar?: Source<'EvidencePicture'> | null;
@@ -2487,12 +2534,19 @@ export interface FieldArguments {
   };
   'Moderation.appeals': {
     readonly first: number | null;
+    readonly includeChannels: boolean | null;
   };
   'Moderation.case': {
     readonly handle: string;
     readonly postId?: string | null;
   };
   'Moderation.cases': {
+    readonly first: number | null;
+  };
+  'Moderation.channelCase': {
+    readonly id: string;
+  };
+  'Moderation.channelCases': {
     readonly first: number | null;
   };
   'Moderation.members': {
@@ -2510,6 +2564,10 @@ export interface FieldArguments {
   'Moderation.record': {
     readonly first: number | null;
     readonly after?: string | null;
+    readonly includeChannels: boolean | null;
+  };
+  'Moderation.waiting': {
+    readonly includeChannels: boolean | null;
   };
   'Mutation.acceptFollower': {
     readonly input: FollowInput;
@@ -2613,6 +2671,9 @@ export interface FieldArguments {
   };
   'Mutation.decide': {
     readonly input: DecideInput;
+  };
+  'Mutation.decideChannel': {
+    readonly input: DecideChannelInput;
   };
   'Mutation.declineMessageRequest': {
     readonly id: string;
@@ -2746,6 +2807,9 @@ export interface FieldArguments {
   };
   'Mutation.markNotificationsRead': {
     readonly upTo: string;
+  };
+  'Mutation.markStandingRead': {
+    readonly includeChannels: boolean | null;
   };
   'Mutation.moveAccount': {
     readonly input: MoveAccountInput;
@@ -3279,6 +3343,7 @@ export interface FieldArguments {
   };
   'Query.standing': {
     readonly pass?: string | null;
+    readonly includeChannels: boolean | null;
   };
   'Query.statistics': {
     readonly atLeast?: Position | null;
@@ -3326,6 +3391,9 @@ export interface FieldArguments {
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
   };
+  'Query.unreadStanding': {
+    readonly includeChannels: boolean | null;
+  };
   'Query.user': {
     readonly handle: string;
     readonly atLeast?: Position | null;
@@ -3338,6 +3406,9 @@ export interface FieldArguments {
   };
   'ReadNotifications.unread': {
     readonly includeRecords: boolean | null;
+    readonly includeChannels: boolean | null;
+  };
+  'StandingChange.unread': {
     readonly includeChannels: boolean | null;
   };
   'Statistics.runs': {

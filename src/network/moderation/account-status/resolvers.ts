@@ -13,24 +13,26 @@ import {
   watchAccountStatus,
   type AccountStatus,
 } from './service.ts';
+import type { OwnReport } from './queries.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
     Standing: AccountStatus;
     StandingChange: object;
+    OwnReport: OwnReport;
   }
 }
 
 export const resolvers = {
   Query: {
     standing: (_, args, context) => getAccountStatus(context, args),
-    unreadStanding: (_, __, context) => countUnreadNotices(context),
+    unreadStanding: (_, args, context) => countUnreadNotices(context, args),
   },
 
   Mutation: {
     appeal: (_, { input }, context) => toPayload(appealDecision(context, input)),
     deleteSuspendedAccount: (_, { input }, context) => toPayload(deleteSuspendedAccount(context, input)),
-    markStandingRead: (_, __, context) => toPayload(markNoticesRead(context)),
+    markStandingRead: (_, args, context) => toPayload(markNoticesRead(context, args)),
   },
 
   Subscription: {
@@ -44,7 +46,7 @@ export const resolvers = {
   },
 
   StandingChange: {
-    unread: (_, __, context) => countUnreadNotices(context),
+    unread: (_, args, context) => countUnreadNotices(context, args),
   },
 
   SessionPayload: {

@@ -15,9 +15,10 @@ import { parseDecisionId } from '../decisions/events.ts';
 import { requireModerationText } from '../decisions/input.ts';
 import { notifyStaff } from '../decisions/notify.ts';
 import { isUncontestedStrike, type RecordEntry } from '../record/entry.ts';
-import { findDecision, readNotices, readUnreadNotices } from '../record/queries.ts';
+import { findDecision, readNotices, readUnreadNotices, type ChannelChoice } from '../record/queries.ts';
 import { findPassOwner, storePass } from './passes.ts';
 import { advanceReadMarker, readOwnReports, readUnreadCount, type OwnReport } from './queries.ts';
+import { findConcerned, findManagedChannel } from '../channel-cases/concerned.ts';
 
 export interface PassInput {
   /** Authenticates a suspended user, in place of a session. */
@@ -25,6 +26,8 @@ export interface PassInput {
 }
 
 export interface AppealInput extends PassInput, IdempotentInput {
+  /** Set if the viewer appeals for a channel that they manage. */
+  readonly channelId?: string | null;
   readonly decisionId: string;
   readonly words: string;
 }
@@ -34,34 +37,34 @@ export interface DeleteSuspendedAccountInput extends IdempotentInput {
 }
 
 /** The caller's own account. Only `getAccountStatus` creates one, so the functions that take it need no further check. */
-export interface AccountStatus extends ModeratedAccount {
+export interface AccountStatus extends ModeratedAccount, ChannelChoice {
   readonly isOwn: true;
 }
 
-export async function getAccountStatus(context: Context, input: PassInput): Promise<AccountStatus> {
+export async function getAccountStatus(context: Context, input: PassInput & ChannelChoice): Promise<AccountStatus> {
   const account = await findAccount(context.services.database, await authenticate(context, input));
   if (account === undefined) throw apiError('UNAUTHENTICATED');
-  return { ...account, isOwn: true };
+  return { ...account, isOwn: true, includeChannels: input.includeChannels ?? false };
 }
 
-export function listNotices({ services }: Context, { id }: AccountStatus): Promise<RecordEntry[]> {
-  return readNotices(services.database, id);
+export function listNotices({ services }: Context, status: AccountStatus): Promise<RecordEntry[]> {
+  return readNotices(services.database, status.id, status);
 }
 
-export function listUnreadNotices({ services }: Context, { id }: AccountStatus): Promise<RecordEntry[]> {
-  return readUnreadNotices(services.database, id);
+export function listUnreadNotices({ services }: Context, status: AccountStatus): Promise<RecordEntry[]> {
+  return readUnreadNotices(services.database, status.id, status);
 }
 
-export function listOwnReports({ services }: Context, { id }: AccountStatus): Promise<OwnReport[]> {
-  return readOwnReports(services.database, id);
+export function listOwnReports({ services }: Context, status: AccountStatus): Promise<OwnReport[]> {
+  return readOwnReports(services.database, status.id, status);
 }
 
-export async function countUnreadNotices(context: Context): Promise<number> {
-  return readUnreadCount(context.services.database, viewerOf(context));
+export async function countUnreadNotices(context: Context, choice: ChannelChoice): Promise<number> {
+  return readUnreadCount(context.services.database, viewerOf(context), choice);
 }
 
-export async function markNoticesRead(context: Context): Promise<Result> {
-  await advanceReadMarker(context.services.database, viewerOf(context));
+export async function markNoticesRead(context: Context, choice: ChannelChoice): Promise<Result> {
+  await advanceReadMarker(context.services.database, viewerOf(context), choice);
   return { ok: true };
 }
 
@@ -76,14 +79,18 @@ export async function appealDecision(context: Context, input: AppealInput): Prom
   const words = requireModerationText(input.words);
   const decisionId = parseDecisionId(input.decisionId);
   if (decisionId === undefined) return fail('cannot-appeal', 'decisionId');
+  const subjectId = input.channelId == null ? userId : await findManagedChannel(context.services.database, userId, input.channelId);
+  if (subjectId === undefined) return fail('cannot-appeal', 'channelId');
   // Actors have no clock. An appeal that was already made still reaches the actor, which recognizes a retry.
-  const decision = await findDecision(context.services.database, userId, decisionId);
+  const decision = await findDecision(context.services.database, subjectId, decisionId);
   if (decision && isUncontestedStrike(decision) && !isInAppealPeriod(decision, context.services.clock.now())) {
     const message = serverMessage('error.appealTooLate', { days: limits.appealDays });
     return { ok: false, error: { code: 'cannot-appeal', message, field: ['decisionId'] } };
   }
-  const reply = await sendCommand(context, { type: 'Appeal', decisionId, words }, input.commandId, userId);
-  if (reply.accepted && !reply.repeated) await notifyStaff(context.services, 'appeals.pending', [userId]);
+  const appeal = subjectId === userId ? ({ type: 'Appeal' } as const) : ({ type: 'AppealForChannel', by: userId } as const);
+  const reply = await sendCommand(context, { ...appeal, decisionId, words }, input.commandId, subjectId);
+  if (reply.accepted && !reply.repeated)
+    await notifyStaff(context.services, 'appeals.pending', await findConcerned(context.services.database, subjectId));
   return toResult(reply, 'decisionId');
 }
 

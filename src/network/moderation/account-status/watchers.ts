@@ -39,6 +39,8 @@ export class AccountStatusWatchers {
     );
     const users = await this.#database.query<{ id: UserId }>({
       text: `select user_id as id from ${live}.mod_record entry where place = any($1::bigint[]) and ${isShownToUser}
+        union select term.user_id from ${live}.mod_record entry join ${live}.manager_terms term on channel_id = entry.user_id
+          where entry.place = any($1::bigint[]) and ${isShownToUser} and (entry.place < ended) is not false
         union select reporter_id from ${live}.reports where id = any($2::uuid[])`,
       values: [plainArray(recorded.map(({ position }) => positionParameter(position))), plainArray(reportIds)],
     });

@@ -4,6 +4,8 @@ import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { DecisionId } from '../decisions/events.ts';
 import { findStaff } from '../../identity/roles/roles.ts';
+import { isChannel } from '../../model/values/channel.ts';
+import { managersOfAppeal } from '../channel-cases/concerned.ts';
 
 // These rules say which staff members may review or overturn an earlier decision.
 
@@ -13,12 +15,14 @@ export interface AppealAuthority {
   readonly userId: UserId;
   readonly decisionId: DecisionId;
   /** Why the viewer may not decide this appeal. Undefined if they may. */
-  readonly refusal: 'operators-only' | 'suspended-by-operator' | 'own-decision' | undefined;
+  readonly refusal: 'operators-only' | 'suspended-by-operator' | 'own-decision' | 'manages-channel' | undefined;
 }
 
 interface OpenAppeal extends Omit<AppealAuthority, 'refusal'> {
   readonly decidedBy: UserId | null;
   readonly isByStaff: boolean;
+  /** Empty for a user's appeal. */
+  readonly managerIds: readonly UserId[];
   readonly liftsOperatorSuspension: boolean | null;
 }
 
@@ -46,7 +50,8 @@ export async function checkOpenAppeals(services: Services, viewer: UserId, user:
         (select by_id from ${live}.mod_record entry
           where (entry.user_id, entry.decision_id, kind) = (appeal.user_id, appeal.decision_id, 'DECISION') limit 1) as "decidedBy",
         user_id = any($1::uuid[]) or user_id in (select user_id from ${live}.moderators) as "isByStaff",
-        decision_id = ${operatorSuspension('appeal.user_id')} as "liftsOperatorSuspension"
+        ${managersOfAppeal}::text[] as "managerIds",
+        not ${isChannel('user_id')} and decision_id = ${operatorSuspension('appeal.user_id')} as "liftsOperatorSuspension"
       from ${live}.open_appeals appeal where user_id <> $2 and ${user === null ? 'true' : 'user_id = $3'}`,
     values: [plainArray(operators), viewer, ...(user === null ? [] : [user])],
   });
@@ -70,9 +75,12 @@ function rejectionOf(
   staff: readonly UserId[],
   operators: readonly UserId[],
 ): AppealAuthority['refusal'] {
-  const { userId, decidedBy, isByStaff, liftsOperatorSuspension } = appeal;
+  const { userId, decidedBy, isByStaff, liftsOperatorSuspension, managerIds } = appeal;
+  if (managerIds.includes(viewer)) return 'manages-channel';
   const isEligible = (member: UserId) => operators.includes(member) || !(isByStaff || liftsOperatorSuspension);
   if (!isEligible(viewer)) return isByStaff ? 'operators-only' : 'suspended-by-operator';
-  const hasOtherReviewer = staff.some((member) => member !== viewer && member !== userId && isEligible(member));
+  const hasOtherReviewer = staff.some(
+    (member) => member !== viewer && member !== userId && !managerIds.includes(member) && isEligible(member),
+  );
   return decidedBy === viewer && hasOtherReviewer ? 'own-decision' : undefined;
 }

@@ -4,9 +4,10 @@ import type { Database, Queryable } from '../../../projections/postgres/database
 import { live } from '../../model/sql/live-schema.ts';
 import type { Case } from '../decisions/case.ts';
 import { isOpenInCase } from '../reports/open-reports.ts';
+import { isChannel } from '../../model/values/channel.ts';
 
 /** Moderators never see cases about themselves, because reports name the reporter. */
-const openReports = `from ${live}.reports report where (closed_at is not null) = false and user_id <> $1`;
+const openReports = `from ${live}.reports report where (closed_at is not null) = false and user_id <> $1 and not ${isChannel('user_id')}`;
 
 /** One case for each post or account with open reports, oldest first. */
 export function readQueue(db: Queryable, viewer: UserId, count: number): Promise<Case[]> {

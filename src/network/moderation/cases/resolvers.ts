@@ -49,7 +49,7 @@ export const resolvers = {
   },
 
   Moderation: {
-    waiting: (_, __, context) => countPendingItems(context),
+    waiting: (_, args, context) => countPendingItems(context, args),
     cases: (_, args, context) => listCases(context, args),
     case: (_, args, context) => getCase(context, args),
     appeals: (_, args, context) => listAppeals(context, args),

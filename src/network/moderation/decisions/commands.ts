@@ -14,6 +14,7 @@ import {
   type DecisionFields,
   type DecisionId,
 } from './events.ts';
+import type { ChannelState } from '../../content/channels/state.ts';
 
 // These commands go to the actor of the user they concern. The use case has already checked the sender's permission.
 
@@ -108,10 +109,12 @@ const resolveAppeal = defineCommand('AnswerAppeal', {
   format: 6,
   fields: { decisionId: field.id(parseDecisionId), by: field.userId, granted: field.boolean, words: moderationText },
   fingerprint: ['decisionId', 'by', 'granted', 'words'],
-  decide(command, { standing, moderated }: State) {
+  decide(command, { standing, moderated, channel }: State & Partial<ChannelState>) {
     if (standing === 'deleted') return reject('account-deleted');
     if (!moderated.appealed?.includes(command.decisionId)) return reject('already-decided');
-    return accept({ ...command, type: 'AppealAnswered' }, ...(command.granted ? lift(command.decisionId, moderated) : []));
+    const lifted = command.granted ? lift(command.decisionId, moderated) : [];
+    if (channel && lifted.length > 0) lifted.unshift({ type: 'ChannelModerated', by: command.by });
+    return accept({ ...command, type: 'AppealAnswered' }, ...lifted);
   },
 });
 

@@ -6,8 +6,9 @@ import type { Branded } from '../../../platform/branded.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { parseReportId } from '../../model/values/report-id.ts';
 import { profileMeasures, strikeMeasures } from '../../model/values/strikes.ts';
+import { withAddedField } from '../../../events/added-field.ts';
 
-// These events are in the stream of the user they concern. The effects of a decision, an appeal or an expiry follow it in the same commit.
+// These events are in the stream of the user or channel they concern. The effects of a decision, an appeal or an expiry follow it in the same commit.
 
 export const allMeasures = [
   'MESSAGE',
@@ -22,6 +23,12 @@ export const allMeasures = [
   'RESTORE',
 ] as const;
 export type Measure = (typeof allMeasures)[number];
+
+/** In a decision about a channel, `DELETE` deletes the channel. `APPOINT_MANAGER` demotes nobody. */
+export const channelMeasures = ['REPLACE_MANAGERS', 'APPOINT_MANAGER', 'CLEAR_PROFILE', 'SUSPEND', 'RESTORE', 'DELETE'] as const;
+export type ChannelMeasure = (typeof channelMeasures)[number];
+
+export type AnyMeasure = Measure | ChannelMeasure;
 
 export const moderationText = field.text.where((text) => text.length <= limits.moderationWordsBytesMax);
 
@@ -44,18 +51,33 @@ export const decisionFields = {
 
 export type DecisionFields = ValuesOf<typeof decisionFields>;
 
+/** The event generation from which channels have reports, decisions and appeals. */
+export const channelCasesGeneration = 7;
+
+const moderationDecided = defineEvent('ModerationDecided', {
+  version: 3,
+  generation: channelCasesGeneration,
+  // Version 1 could not change profiles.
+  upcasters: { 1: (fields) => fields },
+  fields: {
+    ...decisionFields,
+    measures: field.oneOf([...allMeasures, ...channelMeasures]).list(),
+    /** Set in the stream of a channel. `managerId` is the member whom the decision makes a manager. */
+    channel: field.record({ managerId: field.userId.optional() }).optional(),
+  },
+  affects: ['cache', 'subscriptions'],
+  ifUndone: { warn: 'moderation decision' },
+  redaction: { keepBecause: 'the moderation record outlives the account' },
+});
+
 export const moderationEvents = {
-  ModerationDecided: defineEvent('ModerationDecided', {
-    version: 2,
-    generation: 5,
-    oldest: ({ measures }) => (changesProfile(measures) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
-    // Version 1 could not change profiles.
-    upcasters: { 1: (fields) => fields },
-    fields: decisionFields,
-    affects: ['cache', 'subscriptions'],
-    ifUndone: { warn: 'moderation decision' },
-    redaction: { keepBecause: 'the moderation record outlives the account' },
-  }),
+  ModerationDecided: {
+    ...withAddedField(5, moderationDecided),
+    oldest({ measures, channel }) {
+      if (channel) return { version: 3, generation: channelCasesGeneration };
+      return changesProfile(measures) ? { version: 2, generation: 5 } : { version: 1, generation: 4 };
+    },
+  } as typeof moderationDecided,
 
   /** A staff-only note, with no effect on the account. */
   NoteMade: defineEvent('NoteMade', {
@@ -66,13 +88,18 @@ export const moderationEvents = {
     redaction: { rules: [{ fields: ['words'] }] },
   }),
 
-  AppealMade: defineEvent('AppealMade', {
-    generation: 4,
-    fields: { decisionId: field.id(parseDecisionId), words: moderationText.personal() },
-    affects: ['cache'],
-    ifUndone: { warn: 'appeal' },
-    redaction: { rules: [{ fields: ['words'] }] },
-  }),
+  /** `by` is the manager who appeals for a channel. */
+  AppealMade: withAddedField(
+    4,
+    defineEvent('AppealMade', {
+      version: 2,
+      generation: channelCasesGeneration,
+      fields: { decisionId: field.id(parseDecisionId), words: moderationText.personal(), by: field.userId.optional() },
+      affects: ['cache'],
+      ifUndone: { warn: 'appeal' },
+      redaction: { rules: [{ fields: ['words'] }] },
+    }),
+  ),
 
   AppealAnswered: defineEvent('AppealAnswered', {
     generation: 4,
@@ -109,18 +136,18 @@ export const moderationEvents = {
 
 export type ModerationDecided = EventOf<typeof moderationEvents, 'ModerationDecided'>;
 
-export function changesProfile(measures: readonly Measure[]): boolean {
+export function changesProfile(measures: readonly AnyMeasure[]): boolean {
   return profileMeasures.some((measure) => measures.includes(measure));
 }
 
 /** Whether the decision penalizes the user. Only strikes can be appealed, and a message alone is not one. */
-export function isStrike(measures: readonly Measure[]): boolean {
+export function isStrike(measures: readonly AnyMeasure[]): boolean {
   return strikeMeasures.some((measure) => measures.includes(measure));
 }
 
 /** The only detail of a decision that reporters can see. */
-export function reportOutcome(measures: readonly Measure[]): 'ACTED' | 'DISMISSED' {
-  return isStrike(measures) || measures.includes('MESSAGE') ? 'ACTED' : 'DISMISSED';
+export function reportOutcome(measures: readonly AnyMeasure[]): 'ACTED' | 'DISMISSED' {
+  return isStrike(measures) || measures.includes('MESSAGE') || measures.includes('REPLACE_MANAGERS') ? 'ACTED' : 'DISMISSED';
 }
 
 /** A UUIDv7, or `commandLineDecisionId`. */

@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { isStrike, reportOutcome, type Measure } from './events.ts';
+import { isStrike, reportOutcome, type AnyMeasure, type ChannelMeasure } from './events.ts';
 import { findStaff } from '../../identity/roles/roles.ts';
 import { headlineOf, outcomeMessages, type ModerationNotice } from '../../../i18n/moderation.ts';
 
@@ -12,21 +12,27 @@ export interface NotificationServices extends Pick<NetworkServices, 'logger' | '
   readonly mail: Pick<NetworkServices['mail'], 'toUsers'>;
 }
 
-/** Sends one notification, however many actions were taken. */
-export async function notifyUser(
-  services: NotificationServices,
-  user: UserId,
-  notice: ModerationNotice & { rule?: string; words?: string; post?: { readonly isMessage?: boolean } | undefined },
-): Promise<void> {
-  const { kind, measures, rule, words } = notice;
+interface Notice extends ModerationNotice {
+  readonly rule?: string;
+  readonly words?: string;
+  readonly post?: { readonly isMessage?: boolean } | undefined;
+  readonly channel?: { readonly name: string; readonly measures: readonly ChannelMeasure[] };
+  /** The recipients no longer manage the channel, so they cannot appeal. */
+  readonly isFinal?: boolean;
+}
+
+/** Notifies a user, or the managers of a channel. It sends one notification, however many actions were taken. */
+export async function notifyUser(services: NotificationServices, users: UserId | readonly UserId[], notice: Notice): Promise<void> {
+  const { kind, channel, rule, words, isFinal } = notice;
+  const measures: readonly AnyMeasure[] | undefined = channel?.measures ?? notice.measures;
   if (kind === 'DECISION' && measures?.length === 0) return;
-  const canAppeal = kind === 'DECISION' && isStrike(measures ?? []);
+  const canAppeal = kind === 'DECISION' && isStrike(measures ?? []) && !isFinal;
   const restricts = measures?.some((measure) => measure === 'LIMIT' || measure === 'SUSPEND');
-  await notify(services, [user], {
+  await notify(services, [users].flat(), {
     path: 'standing',
     headline: (t) => headlineOf(notice, t),
     paragraphs: (t, headline, site) => [
-      t('mail.moderation.notice', { site }),
+      channel ? t('channelCases.mailNotice', { site, name: channel.name }) : t('mail.moderation.notice', { site }),
       headline,
       ...(rule ? [t('moderationLog.rule', { rule })] : []),
       ...(words ? [t('mail.moderation.message', { message: words })] : []),
@@ -38,7 +44,11 @@ export async function notifyUser(
   });
 }
 
-export function notifyReporters(services: NotificationServices, reporters: readonly UserId[], measures: readonly Measure[]): Promise<void> {
+export function notifyReporters(
+  services: NotificationServices,
+  reporters: readonly UserId[],
+  measures: readonly AnyMeasure[],
+): Promise<void> {
   return notify(services, [...new Set(reporters)], {
     path: 'standing',
     headline: (t) => t(outcomeMessages[reportOutcome(measures)]),

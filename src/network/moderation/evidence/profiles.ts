@@ -39,20 +39,30 @@ export function readDecidedProfiles(
   return readProfiles(sources, moments, [userId, limits.pageSizeDefault, id, now]);
 }
 
+/** The name of a channel just before a log position. If that name has been erased, it is the present one. */
+export async function findChannelName(sources: EvidenceServices, id: UserId, place: string): Promise<string> {
+  const [found] = await sources.database.query<{ name: string; changed: string | null }>({
+    text: `select name, (select max(place) from ${live}.profile_changes change where user_id = $1 and field = 'name' and change.place < $2) as changed
+      from ${live}.channels where id = $1`,
+    values: [id, place],
+  });
+  return (found?.changed && (await rebuildProfile(sources, [found.changed])).name) || (found?.name ?? '');
+}
+
 /** `moments` is a query for log positions. `values` begin with the user and the maximum number of versions. */
-async function readProfiles(sources: EvidenceServices, moments: string, values: readonly unknown[]): Promise<ReportedProfile[]> {
+export async function readProfiles(sources: EvidenceServices, moments: string, values: readonly unknown[]): Promise<ReportedProfile[]> {
   const versions = await sources.database.query<{ places: string[] }>({
-    text: `select users.place || array(
+    text: `select array(select place from ${live}.users where id = $1) || array(
         select max(change.place) from ${live}.profile_changes change
         where change.user_id = $1 and change.place < moment.place group by field order by 1) as places
-      from (${moments}) moment join ${live}.users on users.id = $1
+      from (${moments}) moment
       group by 1 order by min(moment.place) limit $2`,
     values,
   });
   return Promise.all(versions.map(({ places }) => rebuildProfile(sources, places)));
 }
 
-/** `places` holds the log positions of the registration and of each field's last change, in ascending order. */
+/** `places` holds the log positions of a user's registration and of each field's last change, in ascending order. */
 async function rebuildProfile(sources: EvidenceServices, places: readonly string[]): Promise<ReportedProfile> {
   let profile: ReportedProfile = { name: '', bio: '', fields: [], avatar: null, header: null };
   for (const event of await Promise.all(places.map((place) => readEventAt(sources, place)))) {

@@ -1,7 +1,7 @@
 import { readVersions, toPostVersion, withPolls, type PostVersion } from '../../content/edits/versions.ts';
 import type { Context } from '../../model/context.ts';
 import type { Case } from '../decisions/case.ts';
-import { changesProfile, type Measure } from '../decisions/events.ts';
+import { changesProfile, type AnyMeasure } from '../decisions/events.ts';
 import { cutoffAt, findEvidence, isErasedVersion, isPubliclyReadable, type Evidence, type EvidenceServices } from './posts.ts';
 import { findReportCutoff } from './report-cutoff.ts';
 import { isAppealable, type RecordEntry } from '../record/entry.ts';
@@ -15,7 +15,7 @@ interface RecordedAction extends Case {
   /** The entry's log position. */
   readonly id: string;
   readonly userDeleted: boolean;
-  readonly measures: readonly Measure[];
+  readonly measures: readonly AnyMeasure[];
 }
 
 /** The post or message of a case, or undefined if the viewer may not read it. */
@@ -39,7 +39,9 @@ export async function findRecordEvidence(context: Context, entry: RecordedAction
 export async function listRecordProfiles({ services, viewerId }: Context, entry: RecordEntry): Promise<ReportedProfile[]> {
   const mayHaveAny = entry.kind === 'DECISION' && (entry.postId === null || changesProfile(entry.measures));
   const isHeld = entry.appeal === 'OPEN' || isAppealable(entry, services.clock.now());
-  return mayHaveAny && isHeld && entry.userId !== viewerId ? readDecidedProfiles(services, entry, services.clock.now()) : [];
+  return mayHaveAny && isHeld && entry.userId !== viewerId && !entry.concernsViewer
+    ? readDecidedProfiles(services, entry, services.clock.now())
+    : [];
 }
 
 /** Without `isReadable`, this returns only what the entry itself gives access to. */

@@ -2,20 +2,22 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { isInAppealPeriod } from '../decisions/appeal-period.ts';
-import { isStrike, type DecisionId, type Measure } from '../decisions/events.ts';
+import { isStrike, type DecisionId, type AnyMeasure } from '../decisions/events.ts';
 
 export interface RecordEntry {
   /** The entry's log position. */
   readonly id: string;
   readonly at: number;
   readonly kind: string;
+  /** A user or a channel. */
   readonly userId: UserId;
+  /** Empty for a channel. */
   readonly handle: Handle;
   readonly userDeleted: boolean;
   readonly by: Handle | null;
   readonly decisionId: DecisionId | null;
   readonly postId: PostId | null;
-  readonly measures: readonly Measure[];
+  readonly measures: readonly AnyMeasure[];
   readonly rule: string;
   readonly words: string;
   readonly until: number | null;
@@ -25,10 +27,16 @@ export interface RecordEntry {
   readonly isLifted: boolean;
   /** True while the account is limited or suspended because of this decision. */
   readonly isInEffect: boolean;
+  /** The member whom the decision made the channel's manager. */
+  readonly manager: Handle | null;
+  /** The viewer manages the entry's channel, or did at its time. */
+  readonly concernsViewer: boolean;
+  /** The viewer is told about the entry's channel, but can no longer act for it. */
+  readonly isFormerManager: boolean;
 }
 
 export function isAppealable(entry: RecordEntry, now: number): boolean {
-  return isUncontestedStrike(entry) && !entry.userDeleted && isInAppealPeriod(entry, now);
+  return isUncontestedStrike(entry) && !entry.userDeleted && !entry.isFormerManager && isInAppealPeriod(entry, now);
 }
 
 /** Whether the decision counts against the user. */

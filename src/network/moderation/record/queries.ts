@@ -8,11 +8,27 @@ import { commandLineDecisionId, type DecisionId } from '../decisions/events.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { RecordEntry } from './entry.ts';
 import { appealStatusSql, isContestable, isInEffect } from '../../visibility/decisions-sql.ts';
+import { isChannel } from '../../model/values/channel.ts';
+import { isConcerned, isManaging, managersOfAppeal } from '../channel-cases/concerned.ts';
+import { findAccount } from '../decisions/accounts.ts';
 
-/** Newest first. `where` can refer to `entry`, and to `users` for the affected account. */
-function read(db: Queryable, where: string, values: readonly unknown[], count: number): Promise<RecordEntry[]> {
+/** Entries about channels have no handle, so they reach only the clients that ask for them. */
+export interface ChannelChoice {
+  readonly includeChannels?: boolean | null;
+}
+
+/** The user or channel that `entry` is about. */
+const subject = 'coalesce(reports.user_id, entry.user_id)';
+
+const concerns = (viewer: string) => isConcerned(viewer, subject, 'entry.place');
+
+/** Newest first. `where` can refer to `entry` and `subject`. `viewer` is a parameter, which entries about channels need. */
+function read(db: Queryable, where: string, values: readonly unknown[], count: number, viewer?: '$1'): Promise<RecordEntry[]> {
+  const concernsViewer = viewer ? `(users.id is null and ${concerns(viewer)})` : 'false';
   return db.query({
-    text: `select entry.place as id, at::float8, kind, users.id as "userId", users.handle, ${isDeleted('users.id')} as "userDeleted",
+    text: `select entry.place as id, at::float8, kind, ${subject} as "userId", coalesce(users.handle, '') as handle,
+        ${isDeleted(subject)} as "userDeleted", (select handle from ${live}.users where id = manager_id) as manager,
+        ${concernsViewer} as "concernsViewer", ${viewer ? `${concernsViewer} and not ${isManaging(viewer, subject)}` : 'false'} as "isFormerManager",
         (select handle from ${live}.users where id = by_id) as by, decision_id as "decisionId",
         coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, until::float8, people::float8, (${appealStatusSql}) as appeal,
         coalesce((select text from ${live}.announcements where saved_place = entry.place), words) as words,
@@ -20,8 +36,8 @@ function read(db: Queryable, where: string, values: readonly unknown[], count: n
           select from ${live}.absences where (absences.user_id, absences.place) = (entry.user_id, entry.place)) as "isLifted",
         ${isInEffect} as "isInEffect"
       from ${live}.mod_record entry left join ${live}.reports on reports.id = report_id
-        join ${live}.users on users.id = coalesce(reports.user_id, entry.user_id)
-      where ${where} order by entry.place desc limit ${count}`,
+        left join ${live}.users on users.id = ${subject}
+      where (users.id is not null or ${isChannel(subject)}) and ${where} order by entry.place desc limit ${count}`,
     values,
   });
 }
@@ -34,11 +50,33 @@ const isAdmission = `entry.kind in ('${admissionKinds.join("', '")}')`;
 export const isShownToUser = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and not ${isSiteWide}
   and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
 
-/** Moderators see no more about themselves than any other user does. */
-export async function readRecord(db: Queryable, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
-  const where = `(users.id <> $1 or ${isShownToUser} or ${isAdmission} or ${isSiteWide}) and entry.place < $2`;
-  const entries = await read(db, where, [viewer, after ?? Number.MAX_SAFE_INTEGER], count);
-  return entries.map((each) => (each.userId === viewer && each.by !== each.handle ? { ...each, by: null } : each));
+/** Moderators see no more about themselves and their channels than any other user does. */
+async function readForStaff(db: Queryable, viewer: UserId, where: string, value: unknown, count: number): Promise<RecordEntry[]> {
+  const isOwn = `(${subject} = $1 or (users.id is null and ${concerns('$1')}))`;
+  const entries = await read(
+    db,
+    `(not ${isOwn} or ${isShownToUser} or ${isAdmission} or ${isSiteWide}) and ${where}`,
+    [viewer, value],
+    count,
+    '$1',
+  );
+  const handle = (await findAccount(db, viewer))?.handle;
+  return entries.map((each) => ((each.userId === viewer || each.concernsViewer) && each.by !== handle ? { ...each, by: null } : each));
+}
+
+export function readRecord(
+  db: Queryable,
+  viewer: UserId,
+  after: string | null,
+  count: number,
+  { includeChannels }: ChannelChoice = {},
+): Promise<RecordEntry[]> {
+  const where = `entry.place < $2 ${includeChannels ? '' : 'and users.id is not null'}`;
+  return readForStaff(db, viewer, where, after ?? Number.MAX_SAFE_INTEGER, count);
+}
+
+export function readChannelHistory(db: Queryable, viewer: UserId, channel: UserId): Promise<RecordEntry[]> {
+  return readForStaff(db, viewer, 'entry.user_id = $2', channel, limits.pageSizeMax);
 }
 
 export function readHistory(db: Queryable, user: UserId): Promise<RecordEntry[]> {
@@ -46,15 +84,29 @@ export function readHistory(db: Queryable, user: UserId): Promise<RecordEntry[]>
   return read(db, `entry.user_id = $1 and report_id is null and people is null and not ${isSiteWide}`, [user], limits.pageSizeMax);
 }
 
+/**
+ * SQL condition on `entry`: it is a notice for the user `$1`. A manager can read what happened to a channel before their time, because they
+ * may want to appeal it, but that is not `news` to them.
+ */
+export function isNotice({ includeChannels }: ChannelChoice, which: 'all' | 'news'): string {
+  if (!includeChannels) return `entry.user_id = $1 and ${isShownToUser}`;
+  // The decision that appoints a manager precedes their term, in the same commit.
+  const firstCommit = `term.place - term.place % ${limits.eventsPerCommitMax}`;
+  const since = which === 'all' ? `case when term.ended is null then 0 else ${firstCommit} end` : firstCommit;
+  const ofChannels = `select noticed.place from ${live}.manager_terms term, lateral (select place from ${live}.mod_record
+    where user_id = term.channel_id and place >= ${since} and (place < term.ended) is not false offset 0) noticed where term.user_id = $1`;
+  return `entry.place = any(array(select place from ${live}.mod_record where user_id = $1 union all ${ofChannels})) and ${isShownToUser}`;
+}
+
 /** Omits the moderators' names. */
-export async function readNotices(db: Queryable, user: UserId): Promise<RecordEntry[]> {
-  const entries = await read(db, `entry.user_id = $1 and ${isShownToUser}`, [user], limits.pageSizeMax);
+export async function readNotices(db: Queryable, user: UserId, choice: ChannelChoice = {}): Promise<RecordEntry[]> {
+  const entries = await read(db, isNotice(choice, 'all'), [user], limits.pageSizeMax, '$1');
   return entries.map((notice) => ({ ...notice, by: null }));
 }
 
-export async function readUnreadNotices(db: Queryable, user: UserId): Promise<RecordEntry[]> {
+export async function readUnreadNotices(db: Queryable, user: UserId, choice: ChannelChoice): Promise<RecordEntry[]> {
   const isUnread = `kind <> 'APPEAL' and entry.place > coalesce((select place from starling.standing_marks where user_id = $1), 0)`;
-  const entries = await read(db, `entry.user_id = $1 and ${isShownToUser} and ${isUnread}`, [user], limits.pageSizeMax);
+  const entries = await read(db, `${isNotice(choice, 'news')} and ${isUnread}`, [user], limits.pageSizeMax, '$1');
   return entries.map((unread) => ({ ...unread, by: null }));
 }
 
@@ -75,9 +127,15 @@ export async function findAppealOutcome(db: Queryable, user: UserId, id: Decisio
   return (await read(db, `entry.user_id = $1 and decision_id = $2 and kind in ('APPEAL_GRANTED', 'APPEAL_DECLINED')`, [user, id], 1))[0];
 }
 
-/** The oldest open appeals, except the viewer's own. */
-export async function readOpenAppeals(db: Queryable, viewer: UserId, count: number): Promise<RecordEntry[]> {
-  const oldest = `select place from ${live}.open_appeals where user_id <> $1 order by place limit ${count}`;
+/** The oldest open appeals, except those of the viewer and the viewer's channels. */
+export async function readOpenAppeals(
+  db: Queryable,
+  viewer: UserId,
+  count: number,
+  { includeChannels }: ChannelChoice,
+): Promise<RecordEntry[]> {
+  const isLeftOut = includeChannels ? `$1 = any(${managersOfAppeal})` : isChannel('appeal.user_id');
+  const oldest = `select place from ${live}.open_appeals appeal where user_id <> $1 and not ${isLeftOut} order by place limit ${count}`;
   return (await read(db, `entry.place = any(array(${oldest}))`, [viewer], count)).toReversed();
 }
 

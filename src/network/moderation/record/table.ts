@@ -2,6 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 import type { EventContext, Row } from '../../../projections/tables/table.ts';
 import { commandLineDecisionId } from '../decisions/events.ts';
+import { isChannelId } from '../../model/values/channel.ts';
 
 /** Every staff action, whether it came from an API or from the command line. */
 export const moderationRecord = readModelTable({
@@ -12,6 +13,7 @@ export const moderationRecord = readModelTable({
     at: 'bigint not null',
     // A `RecordKind` of the schema.
     kind: 'text not null',
+    // A user or a channel.
     user_id: 'uuid not null',
     by_id: 'uuid',
     decision_id: 'text',
@@ -22,16 +24,27 @@ export const moderationRecord = readModelTable({
     words: 'text not null',
     until: 'bigint',
     people: 'bigint',
+    // The member whom a decision made the channel's manager.
+    manager_id: 'uuid',
   },
   key: ['place'],
   indexes: { mod_record_by_user: '(user_id, place)' },
   readsSystemStreams: true,
   addedBy: {
-    ModerationDecided: ({ decisionId, by, postId, measures, rule, words, until }, context) =>
-      toRow('DECISION', context, { decision_id: decisionId, by_id: by, post_id: postId, measures: measures.join(' '), rule, words, until }),
+    ModerationDecided: ({ decisionId, by, postId, measures, rule, words, until, channel }, context) =>
+      toRow('DECISION', context, {
+        decision_id: decisionId,
+        by_id: by,
+        post_id: postId,
+        measures: measures.join(' '),
+        rule,
+        words,
+        until,
+        manager_id: channel?.managerId ?? null,
+      }),
     MeasuresEnded: ({ decisionId }, context) => toRow('ENDED', context, { decision_id: decisionId }),
     NoteMade: ({ by, words }, context) => toRow('NOTE', context, { by_id: by, words }),
-    AppealMade: ({ decisionId, words }, context) => toRow('APPEAL', context, { decision_id: decisionId, words }),
+    AppealMade: ({ decisionId, words, by = null }, context) => toRow('APPEAL', context, { decision_id: decisionId, by_id: by, words }),
     AppealAnswered: ({ decisionId, by, granted, words }, context) =>
       toRow(granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED', context, { decision_id: decisionId, by_id: by, words }),
     TrendModerated: ({ kind, name, removed }, context) =>
@@ -47,8 +60,8 @@ export const moderationRecord = readModelTable({
     AnnouncementSaved: ({ by, revision, endsAt }, context) =>
       toRow(revision === 1 ? 'ANNOUNCEMENT_PUBLISHED' : 'ANNOUNCEMENT_EDITED', context, { user_id: by, by_id: by, until: endsAt }),
     AnnouncementRemoved: ({ by }, context) => toRow('ANNOUNCEMENT_REMOVED', context, { user_id: by, by_id: by }),
-    AccountSuspended: (_, context) => fromCommandLine('DECISION', context, { measures: 'SUSPEND', decision_id: commandLineDecisionId }),
-    AccountRestored: (_, context) => fromCommandLine('DECISION', context, { measures: 'RESTORE' }),
+    AccountSuspended: (_, context) => withoutDecision('DECISION', context, { measures: 'SUSPEND', decision_id: commandLineDecisionId }),
+    AccountRestored: (_, context) => withoutDecision('DECISION', context, { measures: 'RESTORE' }),
     PostDeleted: ({ postId, byOperator }, context) =>
       byOperator ? fromCommandLine('DECISION', context, { measures: 'DELETE', post_id: postId }) : [],
     PasswordChanged: ({ byOperator }, context) => (byOperator ? fromCommandLine('PASSWORD_SET', context) : []),
@@ -63,10 +76,16 @@ export const moderationRecord = readModelTable({
 
 function toRow(kind: string, { user, time }: EventContext, fields?: Row) {
   const defaults = { by_id: null, decision_id: null, post_id: null, report_id: null, measures: '', rule: '', words: '', until: null };
-  return { at: time, kind, user_id: user, people: null, ...defaults, ...fields };
+  return { at: time, kind, user_id: user, people: null, manager_id: null, ...defaults, ...fields };
 }
 
 /** An event from the command line is the first of its commit. A later one is the effect of a decision, which has its own entry. */
 function fromCommandLine(kind: string, context: EventContext, fields?: Row) {
   return context.place % limits.eventsPerCommitMax === 0 ? toRow(kind, context, fields) : [];
+}
+
+/** A server key suspends or restores a channel without a decision. `ChannelModerated` then begins the commit, so this event is its second. */
+function withoutDecision(kind: string, context: EventContext, fields: Row) {
+  if (!isChannelId(context.user)) return fromCommandLine(kind, context, fields);
+  return context.place % limits.eventsPerCommitMax === 1 ? toRow(kind, context, fields) : [];
 }

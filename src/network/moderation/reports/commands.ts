@@ -5,6 +5,7 @@ import { operatorOnly } from '../../model/values/operator-flag.ts';
 import { limits } from '../../../config/limits.ts';
 import { accept, defineCommand, type CommandOf } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
+import { isChannelId } from '../../model/values/channel.ts';
 
 // No command depends on earlier reports, so they are not part of the actor state. The gateway checks that the reported user or post exists.
 
@@ -18,8 +19,10 @@ const makeReport = defineCommand('MakeReport', {
     postId: field.id(parsePostId).optional(),
     reason: field.text.where((reason) => reason.length <= limits.reportReasonBytesMax),
     versions: field.matching(isVersionRange).optional(),
+    invitedBy: field.userId.optional(),
     forward: field.flag,
   },
+  requiredFormat: ({ userId }) => (isChannelId(userId) ? 9 : undefined),
   fingerprint: ({ userId, postId, reason }) => [postId ?? userId, reason],
   conflictKey: ({ reportId }) => reportId,
   decide({ forward, ...report }) {
@@ -33,10 +36,11 @@ export type MakeReport = CommandOf<typeof makeReport>;
 /** Sent by an operator to the reporter's actor. */
 const closeReport = defineCommand('CloseReport', {
   format: 5,
-  fields: { reportId: field.id(parseReportId), byOperator: operatorOnly },
+  fields: { reportId: field.id(parseReportId), ofChannel: field.flag, byOperator: operatorOnly },
+  requiredFormat: ({ ofChannel }) => ofChannel && 9,
   fingerprint: ['reportId'],
   conflictKey: ({ reportId }) => reportId,
-  decide: ({ reportId }) => accept({ type: 'ReportClosed', reportId }),
+  decide: ({ reportId, ofChannel }) => accept({ type: 'ReportClosed', reportId, ...(ofChannel && { ofChannel }) }),
 });
 
 export const reportCommands = {

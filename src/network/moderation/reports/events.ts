@@ -4,10 +4,13 @@ import { defineEvent, isId, isText, type EventOf } from '../../../events/event-t
 import { field } from '../../../events/fields.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { parseReportId, type ReportId } from '../../model/values/report-id.ts';
+import { isChannelId } from '../../model/values/channel.ts';
+import { withAddedField } from '../../../events/added-field.ts';
+import { channelCasesGeneration } from '../decisions/events.ts';
 
 // These events are stored in the reporter's stream.
 
-/** `userId` is the reported user, or the author of the reported post. `postId` may be a direct message's id. */
+/** `userId` is the reported user or channel, or the author of the reported post. `postId` may be a direct message's id. */
 export type ReportMade = {
   readonly type: 'ReportMade';
   readonly reportId: ReportId;
@@ -16,6 +19,8 @@ export type ReportMade = {
   readonly reason: string;
   /** Set if the reporter had access to only some versions of an edited post. */
   readonly versions?: VersionRange;
+  /** The manager who last invited the reporter to the reported channel. */
+  readonly invitedBy?: UserId;
 };
 /** Versions are numbered by edit, and the original post is 0. Both ends are included. */
 export type VersionRange = { readonly first: number; readonly last: number };
@@ -30,10 +35,13 @@ export const reportEvents = {
     affects: ['cache'],
     ifUndone: 'harmless',
   }),
-  ReportMade: defineEvent<ReportMade, [ReportId, UserId, PostId | null, string, number?, number?]>({
-    version: 2,
-    generation: 5,
-    oldest: ({ versions }) => (versions === undefined ? { version: 1, generation: 3 } : { version: 2, generation: 5 }),
+  ReportMade: defineEvent<ReportMade, [ReportId, UserId, PostId | null, string, (number | UserId)?, number?]>({
+    version: 3,
+    generation: channelCasesGeneration,
+    oldest({ userId, versions }) {
+      if (isChannelId(userId)) return { version: 3, generation: channelCasesGeneration };
+      return versions === undefined ? { version: 1, generation: 3 } : { version: 2, generation: 5 };
+    },
     personal: ['reason'],
     affects: [],
     ifUndone: { warn: 'report' },
@@ -43,27 +51,29 @@ export const reportEvents = {
         { fields: ['reason'], until: reportKey, outlivesStream: true, repair: { noneBecause: 'a report without a reason can be closed' } },
       ],
     },
-    toFields: ({ reportId, userId, postId, reason, versions }) =>
-      versions === undefined
-        ? [reportId, userId, postId ?? null, reason]
-        : [reportId, userId, postId ?? null, reason, versions.first, versions.last],
+    // Only a post has versions, and only a channel has an inviter, so they share the last fields.
+    toFields({ reportId, userId, postId, reason, versions, invitedBy }) {
+      const common = [reportId, userId, postId ?? null, reason] as const;
+      if (versions) return [...common, versions.first, versions.last];
+      return invitedBy ? [...common, invitedBy] : [...common];
+    },
     fits: ([reportId, userId, postId, reason, ...rest]) =>
       isId(reportId) &&
       isId(userId) &&
       (postId === null || isId(postId)) &&
       isText(reason) &&
-      [0, 2].includes(rest.length) &&
-      rest.every(isVersionNumber),
+      (isChannelId(userId as string) ? rest.length <= 1 && rest.every(isId) : [0, 2].includes(rest.length) && rest.every(isVersionNumber)),
     fromFields: ([reportId, userId, postId, reason, first, last]) => ({
       type: 'ReportMade',
       reportId,
       userId,
       ...(postId !== null && { postId }),
       reason,
-      ...(first !== undefined && last !== undefined && { versions: { first, last } }),
+      ...(typeof first === 'number' && last !== undefined && { versions: { first, last } }),
+      ...(typeof first === 'string' && { invitedBy: first }),
     }),
-    // Version 1 always referred to all versions up to the report.
-    upcasters: { 1: (fields) => fields },
+    // Version 1 always referred to all versions up to the report, and version 2 could not be about a channel.
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields },
   }),
 
   /** An operator has purged the remote reporter's domain. If the report was open, `ReportClosed` follows in the same commit. */
@@ -76,12 +86,16 @@ export const reportEvents = {
   }),
 
   /** An operator closed the report. Closing it again has no effect. */
-  ReportClosed: defineEvent('ReportClosed', {
-    generation: 3,
-    fields: { reportId: field.id(parseReportId) },
-    affects: ['cache', 'subscriptions'],
-    ifUndone: 'harmless',
-  }),
+  ReportClosed: withAddedField(
+    3,
+    defineEvent('ReportClosed', {
+      version: 2,
+      generation: channelCasesGeneration,
+      fields: { reportId: field.id(parseReportId), ofChannel: field.flag },
+      affects: ['cache', 'subscriptions'],
+      ifUndone: 'harmless',
+    }),
+  ),
 };
 
 export type ReportClosed = EventOf<typeof reportEvents, 'ReportClosed'>;

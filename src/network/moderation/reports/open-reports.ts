@@ -14,9 +14,11 @@ export interface Report {
   readonly reporterId: UserId;
   /** Null if the reporter's account is deleted. */
   readonly by: Handle | null;
+  readonly invitedBy: Handle | null;
 }
 
-const reportColumns = `id, reported_at::float8 as at, reason, reporter_id as "reporterId",
+export const reportColumns = `id, reported_at::float8 as at, reason, reporter_id as "reporterId",
+    (select handle from ${live}.users where users.id = reports.invited_by) as "invitedBy",
     (select handle from ${live}.users where users.id = reporter_id and not ${isDeleted('users.id')}) as by
   from ${live}.reports`;
 

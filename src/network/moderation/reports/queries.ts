@@ -7,11 +7,14 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { reportCutoff } from '../evidence/report-cutoff.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
+import { isChannel } from '../../model/values/channel.ts';
 
 // Queries for individual reports, as the command line shows them.
 
 export interface ReportRow {
   readonly id: ReportId;
+  /** The report's log position. */
+  readonly place: string;
   readonly reportedAt: number;
   readonly closedAt: number | null;
   readonly reason: string;
@@ -21,6 +24,8 @@ export interface ReportRow {
   /** The reported user, or the author of the reported post. */
   readonly user: Handle | null;
   readonly userDeleted: boolean;
+  /** Set if the report is about a channel. `user` is then null. */
+  readonly channelId: UserId | null;
   readonly postId: PostId | null;
   /** If true, the `post…` fields describe a direct message. */
   readonly isMessage: boolean;
@@ -35,6 +40,7 @@ export interface ReportRow {
 /** The driver returns float8 as a number, but bigint as a string. */
 const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,
   reporter_id as "reporterId", reporter.handle as reporter, reported.handle as "user", ${isDeleted('reported.id')} as "userDeleted",
+  case when ${isChannel('reports.user_id')} then reports.user_id end as "channelId", reports.place,
   reports.post_id as "postId", sent.id is not null as "isMessage",
   coalesce(posts.text, messages.text) as "postText",
   coalesce((select max(place) from ${live}.post_edits where post_id = reports.post_id and place < ${reportCutoff}),

@@ -11,15 +11,17 @@ import type { MakeReport } from './commands.ts';
 import { explainUnreportable } from './deleted-content.ts';
 import { findPastAccess, type AccessQuery } from './past-access.ts';
 import { isMessageDeleted } from './queries.ts';
+import { findChannelSubject } from '../channel-cases/report-subject.ts';
 
 /** With the handle of its `author`, a post can be reported even if the reporter can no longer see it. */
 export type ReportTarget =
   | { readonly handle: string }
   | { readonly messageId: string }
+  | { readonly channelId: string }
   | { readonly postId: string; readonly author: string | null };
 
-/** The account, post or message that a report is recorded against. */
-type Subject = Pick<MakeReport, 'userId' | 'postId' | 'versions'>;
+/** The account, channel, post or message that a report is recorded against. */
+type Subject = Pick<MakeReport, 'userId' | 'postId' | 'versions' | 'invitedBy'>;
 
 /** Fails unless the viewer has, or once had, access to the target. */
 export async function findSubject(target: ReportTarget, context: Context): Promise<Subject | Failure> {
@@ -27,6 +29,7 @@ export async function findSubject(target: ReportTarget, context: Context): Promi
     const userId = await findActiveOrSuspended(target.handle, context);
     return userId ? { userId } : fail('user-not-found', 'handle');
   }
+  if ('channelId' in target) return (await findChannelSubject(context, target.channelId)) ?? fail('channel-not-found', 'channelId');
   if ('messageId' in target) return findMessageSubject(target.messageId, context);
   return (await findPostSubject(target.postId, target.author, context)) ?? fail('post-not-found', 'postId');
 }
@@ -58,7 +61,7 @@ async function findPostSubject(id: string, author: string | null, context: Conte
 
 /** Limits the report of a restricted post to the versions that the viewer could read. Returns undefined if they never had access. */
 async function withReadableVersions(
-  subject: Required<Omit<Subject, 'versions'>>,
+  subject: Required<Pick<Subject, 'userId' | 'postId'>>,
   { restrictedTo, channel }: Pick<AccessQuery, 'restrictedTo' | 'channel'>,
   context: Context,
 ): Promise<Subject | undefined> {

@@ -5,6 +5,7 @@ import { evidenceFragment } from '../evidence/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type AppealInput = {
+  readonly channelId?: string | null;
   readonly commandId?: string | null;
   readonly decisionId: string;
   readonly pass?: string | null;

@@ -5,10 +5,11 @@ import type { ReportedProfile } from '../evidence/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type AnswerAppealInput = {
+  readonly channelId?: string | null;
   readonly commandId?: string | null;
   readonly decisionId: string;
   readonly granted: boolean;
-  readonly handle: string;
+  readonly handle?: string | null;
   readonly words?: string | null;
 };
 

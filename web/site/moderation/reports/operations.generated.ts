@@ -4,6 +4,7 @@ import { type UserError, userErrorFragment } from '../../model/operations.genera
 
 export type ReportInput = {
   readonly author?: string | null;
+  readonly channelId?: string | null;
   readonly commandId?: string | null;
   readonly forward?: boolean | null;
   readonly handle?: string | null;

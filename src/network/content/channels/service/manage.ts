@@ -6,13 +6,13 @@ import { mayCreateChannels } from './creators.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { parseClientCommandId } from '../../../../gateway/send-command.ts';
-import { newCommandId, type UserId } from '../../../../events/ids.ts';
+import { newCommandId, newTimedId, type UserId } from '../../../../events/ids.ts';
 import { findCurrentView, hasOwnersRights, loadChannel, isProduct } from './access.ts';
 import { acceptInvitationFor } from './membership.ts';
-import { asOneAction } from '../../../../gateway/context.ts';
+import { asOneAction, viewerOf } from '../../../../gateway/context.ts';
 import { findExternalChannelId } from './read.ts';
 import { findChannels } from '../queries.ts';
-import { requireModerator } from '../../../identity/roles/roles.ts';
+import { findAbsentManagers } from '../role-queries.ts';
 import { parseName, parseBio } from '../../../identity/accounts/names.ts';
 import { claimImage } from '../../../instance/media/service/claim.ts';
 
@@ -93,17 +93,18 @@ export async function deleteChannel(context: Context, { id, commandId }: Channel
   );
 }
 
-/** @throws UNAUTHENTICATED, FORBIDDEN */
-export async function suspendChannel(context: Context, input: ChannelInput & { readonly suspended: boolean }): Promise<ChannelResult> {
-  const staff = isProduct(context) ? {} : { staffId: await requireModerator(context) };
-  const view = await findCurrentView(context, input.id);
-  if (view === undefined) return fail('channel-not-found', 'id');
-  return sendToChannel(
-    context,
-    view.channel.id,
-    { type: 'SuspendChannel', suspended: input.suspended, ...staff, byOperator: true },
-    input.commandId,
-  );
+/** Staff give a channel that has no manager a new one. It is a moderation decision, so that the log records it. */
+export async function appointManager(
+  context: Context,
+  channelId: UserId,
+  managerId: UserId,
+  commandId: ChannelInput['commandId'],
+): Promise<ChannelResult> {
+  const { clock, random, database } = context.services;
+  const decision = { decisionId: newTimedId(clock, random) as never, by: viewerOf(context), rule: '', words: '', reportIds: [] };
+  const absent = await findAbsentManagers(database, channelId);
+  const command = { type: 'DecideChannel', ...decision, measures: ['APPOINT_MANAGER'], managerId, absent } as const;
+  return sendToChannel(context, channelId, command, commandId, 'user');
 }
 
 async function parseProfile(context: Context, { name: enteredName, description, picture }: ProfileInput) {

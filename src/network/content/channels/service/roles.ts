@@ -13,6 +13,7 @@ import type { Command } from '../../../../actors/decider.ts';
 import { findRole } from '../../../identity/roles/roles.ts';
 import { invite, type Invitation } from '../invitations/service.ts';
 import { acceptInvitationFor } from './membership.ts';
+import { appointManager } from './manage.ts';
 
 interface RoleInput extends ChannelInput {
   readonly user: string;
@@ -47,6 +48,7 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const isWaiting = isMember(role) && !isMember(current);
   // Staff cannot read a private channel, so they must not let anyone into one.
   if (isWaiting && (isByStaff || current !== 'REQUESTED')) return fail('user-not-in-channel', 'user');
+  if (isByStaff && recordsAnswers(context)) return appointManager(context, channelId, userId, commandId);
   const command = { type: 'SetChannelRole', userId, role, absent: await findAbsentManagers(database, channelId) } as const;
   const sender = isByStaff ? ({ ifUnmanaged: true } as const) : manager;
   const notifies = current === 'REQUESTED' && recordsAnswers(context);

@@ -21,6 +21,8 @@ import { readOpenReports } from '../../reports/open-reports.ts';
 import { findAppealRejection, hasSuspensionAuthority } from '../authority.ts';
 import { withOperatorLock } from '../queries.ts';
 import { requireCurrentModerator } from './access.ts';
+import type { ChannelRow } from '../../../model/values/channel.ts';
+import { findAnyChannel } from '../../channel-cases/queries.ts';
 
 export interface DecideInput extends MeasuresInput, IdempotentInput {
   readonly handle: string;
@@ -29,7 +31,8 @@ export interface DecideInput extends MeasuresInput, IdempotentInput {
 }
 
 export interface DecideAppealInput extends IdempotentInput {
-  readonly handle: string;
+  readonly handle?: string | null;
+  readonly channelId?: string | null;
   readonly decisionId: string;
   readonly granted: boolean;
   readonly words?: string | null;
@@ -84,17 +87,39 @@ export async function decideAppeal(context: Context, input: DecideAppealInput): 
   const by = await requireCurrentModerator(context);
   const decisionId = requireDecisionId(input.decisionId);
   const words = parseModerationText(input.words);
-  const account = await findAccountByHandle(services, input.handle);
-  if (account === undefined) return fail('user-not-found', 'handle');
-  const failure = await checkRank(context, by, account.id);
-  if (failure) return failure;
-  const conflict = await findAppealRejection(services, by, account.id, decisionId);
+  const appellant = await findAppellant(context, by, input);
+  if ('error' in appellant) return appellant;
+  const { id, channel } = appellant;
+  const conflict = await findAppealRejection(services, by, id, decisionId);
   if (conflict) return fail(conflict, 'decisionId');
 
-  const reply = await sendCommand(context, { type: 'AnswerAppeal', decisionId, by, granted, words }, input.commandId, account.id);
+  const reply = await sendCommand(context, { type: 'AnswerAppeal', decisionId, by, granted, words }, input.commandId, id);
   if (reply.accepted && !reply.repeated)
-    await notifyUser(services, account.id, { kind: granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED', words });
-  return toDecisionResult(context, reply, () => findAppealOutcome(services.database, account.id, decisionId));
+    await notifyUser(services, channel?.managerIds ?? id, {
+      kind: granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED',
+      words,
+      ...(channel && { channel: { name: channel.name, measures: [] } }),
+    });
+  // The earlier answer names a moderator, which the channel's own managers must not learn.
+  return channel
+    ? toResult(reply, 'decisionId')
+    : toDecisionResult(context, reply, () => findAppealOutcome(services.database, id, decisionId));
+}
+
+/** @throws BAD_USER_INPUT */
+async function findAppellant(
+  context: Context,
+  by: UserId,
+  { handle, channelId }: DecideAppealInput,
+): Promise<{ readonly id: UserId; readonly channel?: ChannelRow } | Failure> {
+  if ((handle == null) === (channelId == null)) throw badUserInput('Pass either "handle" or "channelId".');
+  if (handle == null) {
+    const channel = await findAnyChannel(context.services.database, channelId!);
+    return channel && channel.status !== 'DELETED' ? { id: channel.id, channel } : fail('channel-not-found', 'channelId');
+  }
+  const account = await findAccountByHandle(context.services, handle);
+  if (account === undefined) return fail('user-not-found', 'handle');
+  return (await checkRank(context, by, account.id)) ?? { id: account.id };
 }
 
 /** Adds a note that only the staff can read. */

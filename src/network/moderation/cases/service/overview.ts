@@ -6,12 +6,14 @@ import type { Context } from '../../../model/context.ts';
 import { findAccount, type ModeratedAccount } from '../../decisions/accounts.ts';
 import type { Case } from '../../decisions/case.ts';
 import type { RecordEntry } from '../../record/entry.ts';
-import { readOpenAppeals, readRecord } from '../../record/queries.ts';
+import { readOpenAppeals, readRecord, type ChannelChoice } from '../../record/queries.ts';
 import { checkOpenAppeals } from '../authority.ts';
 import { countCases, readQueue } from '../queries.ts';
 import { requireReviewer } from './access.ts';
+import { isChannelId } from '../../../model/values/channel.ts';
+import { countChannelCases } from '../../channel-cases/queries.ts';
 
-export interface ListInput {
+export interface ListInput extends ChannelChoice {
   readonly first: number | null;
 }
 
@@ -21,12 +23,13 @@ export interface RecordInput extends ListInput {
 }
 
 /** Counts what the viewer can act on: cases, appeals and requests to join. */
-export async function countPendingItems(context: Context): Promise<number> {
+export async function countPendingItems(context: Context, { includeChannels }: ChannelChoice): Promise<number> {
   const { services } = context;
   const viewerId = await requireReviewer(context);
   const cases = await countCases(services.database, viewerId);
-  const appeals = await checkOpenAppeals(services, viewerId);
-  return cases + appeals.filter(({ refusal }) => refusal === undefined).length + (await countApplications(services));
+  const channelCases = includeChannels ? await countChannelCases(services.database, viewerId) : 0;
+  const appeals = (await checkOpenAppeals(services, viewerId)).filter(({ userId }) => includeChannels || !isChannelId(userId));
+  return cases + channelCases + appeals.filter(({ refusal }) => refusal === undefined).length + (await countApplications(services));
 }
 
 export async function listCases(context: Context, input: ListInput): Promise<Case[]> {
@@ -36,14 +39,14 @@ export async function listCases(context: Context, input: ListInput): Promise<Cas
 
 export async function listAppeals(context: Context, input: ListInput): Promise<RecordEntry[]> {
   const viewerId = await requireReviewer(context);
-  return readOpenAppeals(context.services.database, viewerId, parsePageSize(context, input));
+  return readOpenAppeals(context.services.database, viewerId, parsePageSize(context, input), input);
 }
 
 export async function listRecord(context: Context, input: RecordInput): Promise<RecordEntry[]> {
   const viewerId = await requireReviewer(context);
   const { after = null } = input;
   if (after !== null && !/^\d{1,18}$/.test(after)) throw apiError('CURSOR_INVALID');
-  return readRecord(context.services.database, viewerId, after, parsePageSize(context, input));
+  return readRecord(context.services.database, viewerId, after, parsePageSize(context, input), input);
 }
 
 export async function listStaff(context: Context): Promise<ModeratedAccount[]> {
@@ -53,6 +56,6 @@ export async function listStaff(context: Context): Promise<ModeratedAccount[]> {
   return accounts.filter((account) => account !== undefined);
 }
 
-function parsePageSize({ services }: Context, { first }: ListInput): number {
+export function parsePageSize({ services }: Context, { first }: ListInput): number {
   return pageRange({ first }, 'moderation', services.logId).count;
 }

@@ -67,14 +67,14 @@ export class HoldTracker {
         });
       if (event.type === 'ReportClosed') this.#close(event.reportId, commit.commit);
       if (event.type === 'ModerationDecided') this.#decide(event, commit);
+      // Deleting an account or a channel withdraws its appeals. Reports about it stay open.
+      if (event.type === 'AccountDeleted') this.#accounts.delete(commit.stream);
       if (account === undefined) continue;
       const appealed = event.type === 'AppealMade' && account.strikes.get(event.decisionId);
       if (appealed) appealed.isAppealed = true;
       if (event.type === 'AppealAnswered') account.strikes.delete(event.decisionId);
       if (event.type === 'AccountUnlimited') account.limitedBy = null;
       if (event.type === 'AccountRestored') account.suspendedBy = null;
-      // Deleting an account withdraws its appeals. Reports about it stay open.
-      if (event.type === 'AccountDeleted') this.#accounts.delete(commit.stream);
     }
   }
 

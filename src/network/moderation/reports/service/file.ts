@@ -15,13 +15,15 @@ import { readOpenReports } from '../open-reports.ts';
 import { findSubject, type ReportTarget } from '../subject.ts';
 import { lengthMessage } from '../../../model/values/length-message.ts';
 import { isSiteFederating } from '../../../instance/members-only/federating.ts';
+import { findConcerned } from '../../channel-cases/concerned.ts';
 
-/** Needs exactly one of `postId`, `messageId` and `handle`. */
+/** Needs exactly one of `postId`, `messageId`, `channelId` and `handle`. */
 export interface ReportInput extends IdempotentInput {
   readonly postId?: string | null;
   /** The handle of the post's author. Needed to report a post that the viewer can no longer see. */
   readonly author?: string | null;
   readonly messageId?: string | null;
+  readonly channelId?: string | null;
   readonly handle?: string | null;
   readonly reason: string;
   /** Also sends the report to the server of a remote user. */
@@ -89,7 +91,8 @@ async function submitReport(context: Context, target: ReportTarget, { reason, fo
     commandId,
   );
   // All reports about one post form one case, so only the first notifies the staff.
-  if (reply.accepted && !reply.repeated && !earlier) await notifyStaff(services, 'reports.pending', [viewerId, subject.userId]);
+  if (reply.accepted && !reply.repeated && !earlier)
+    await notifyStaff(services, 'reports.pending', [viewerId, ...(await findConcerned(services.database, subject.userId))]);
   return toResult(reply, 'commandId');
 }
 
@@ -107,7 +110,11 @@ function parseReason(text: string, category = ''): string {
 }
 
 /** @throws BAD_USER_INPUT unless the input names exactly one target. */
-function parseTarget({ postId, messageId, author = null, handle }: ReportInput): ReportTarget {
+function parseTarget({ postId, messageId, channelId, author = null, handle }: ReportInput): ReportTarget {
+  if (channelId != null) {
+    if ((postId ?? messageId ?? handle) != null) throw badUserInput('To report a channel, specify only "channelId".');
+    return { channelId };
+  }
   if (messageId != null) {
     if ((postId ?? handle) != null)
       throw badUserInput('To report a direct message, specify only "messageId", without "postId" or "handle".');

@@ -5,6 +5,7 @@ import { isErasedContent, readEventAt } from '../../evidence/posts.ts';
 import { findReport, readReports, type ReportRow } from '../queries.ts';
 import { decodeData, type Data } from '../../../model/values/data.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
+import { findChannelName } from '../../evidence/profiles.ts';
 
 // The command line handles reports one by one. Moderators handle them as cases.
 
@@ -15,7 +16,9 @@ export interface ListReportsInput {
   readonly count: number;
 }
 
-export interface ListedReport extends Omit<ReportRow, 'postPlace'> {
+export interface ListedReport extends Omit<ReportRow, 'place' | 'postPlace' | 'channelId'> {
+  /** Set if a channel is reported, with its name at that time. */
+  readonly channel?: { readonly id: string; readonly name: string };
   /** The reported text of a post that has been deleted since. */
   readonly deletedText: string | null;
   /** Set if the reported post or message has been erased. */
@@ -43,10 +46,16 @@ export async function listReports(caller: CommandLine, input: ListReportsInput):
   await caller.waitForLogTail();
   const { reports: rows, open, closed } = await readReports(services.database, { ...input, count: input.count + 1 });
   const reports: ListedReport[] = [];
-  for (const { postPlace, ...row } of rows.slice(0, input.count)) {
+  for (const { place, postPlace, channelId, ...row } of rows.slice(0, input.count)) {
     const event = postPlace === null ? undefined : await readEventAt(services, postPlace);
     const [text, postData] = [textOf(event), dataOf(event)];
-    const report = { ...row, ...(postData && { postData }), ...(event && isErasedContent(event) && { erased: true as const }) };
+    const channel = channelId && { id: channelId, name: await findChannelName(services, channelId, place) };
+    const report = {
+      ...row,
+      ...(channel && { channel }),
+      ...(postData && { postData }),
+      ...(event && isErasedContent(event) && { erased: true as const }),
+    };
     reports.push(report.postText === null ? { ...report, deletedText: text } : { ...report, postText: text ?? '', deletedText: null });
   }
   return { reports, open, closed, next: rows.length > reports.length ? reports.at(-1)!.id : null };
@@ -54,10 +63,11 @@ export async function listReports(caller: CommandLine, input: ListReportsInput):
 
 export async function closeReport(
   caller: CommandLine,
-  { id, reporterId, closedAt }: ReportRow,
+  { id, reporterId, closedAt, channelId }: ReportRow,
 ): Promise<Result<{ readonly changed: boolean }>> {
   if (closedAt !== null) return { ok: true, changed: false };
-  return toResult(await caller.send(reporterId, { type: 'CloseReport', reportId: id, byOperator: true }), 'id', { changed: true });
+  const command = { type: 'CloseReport', reportId: id, ...(channelId && { ofChannel: true as const }), byOperator: true } as const;
+  return toResult(await caller.send(reporterId, command), 'id', { changed: true });
 }
 
 function textOf(event: DomainEvent | undefined): string | null {

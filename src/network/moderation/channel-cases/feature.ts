@@ -1,0 +1,21 @@
+import type { Feature } from '../../model/feature.ts';
+import { channelCaseCommands } from './commands.ts';
+import { channelCaseErrors } from './errors.ts';
+import { refreshListing } from './listing.ts';
+import { managerTerms } from './table.ts';
+
+/** What staff do about channels. A channel is an account, so its reports, decisions and appeals are stored as those of a user are. */
+export const channelCasesFeature: Feature<'channelCases'> = {
+  commands: [channelCaseCommands],
+  errors: channelCaseErrors,
+  tables: [managerTerms],
+  afterBatch: [refreshListing],
+  resolvers: () => import('./resolvers.ts'),
+  export: { noneBecause: "it is the staff's record" },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    channelCases: { commands: [typeof channelCaseCommands]; errors: typeof channelCaseErrors };
+  }
+}

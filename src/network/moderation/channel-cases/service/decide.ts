@@ -1,0 +1,129 @@
+import { newTimedId, type UserId } from '../../../../events/ids.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { translatorOf } from '../../../../i18n/catalogue.ts';
+import { findMemberships, isMember } from '../../../content/channels/role-queries.ts';
+import { findCurrentView, isProduct } from '../../../content/channels/service/access.ts';
+import { type ChannelInput, type ChannelResult, sendToChannel } from '../../../content/channels/service/send.ts';
+import { sendFollow } from '../../../graph/follows/service.ts';
+import type { Context } from '../../../model/context.ts';
+import { findUserId } from '../../../model/lookups.ts';
+import { fail, type Result, toResult } from '../../../model/result.ts';
+import type { ChannelRow } from '../../../model/values/channel.ts';
+import { requireCurrentModerator } from '../../cases/service/access.ts';
+import { type ChannelMeasure, channelCasesGeneration, channelMeasures, type DecisionId } from '../../decisions/events.ts';
+import { parseModerationText } from '../../../model/values/moderation-text.ts';
+import { notifyReporters, notifyUser } from '../../decisions/notify.ts';
+import { findDecision } from '../../record/queries.ts';
+import type { Report } from '../../reports/open-reports.ts';
+import type { DecideChannel } from '../commands.ts';
+import { findConcerned } from '../concerned.ts';
+import { findAnyChannel, isOwnSuspension, readChannelReports } from '../queries.ts';
+
+export interface DecideChannelInput extends ChannelInput {
+  readonly measures: readonly ChannelMeasure[];
+  readonly manager?: string | null;
+  readonly rule?: string | null;
+  readonly words?: string | null;
+}
+
+type Decision = Pick<DecideChannel, 'by' | 'measures' | 'rule' | 'words' | 'managerId'>;
+
+/**
+ * Closes the open reports about a channel, applies the actions, and notifies its managers and the reporters.
+ * @throws UNAUTHENTICATED, FORBIDDEN, BAD_USER_INPUT
+ */
+export async function decideChannel(context: Context, input: DecideChannelInput): Promise<Result> {
+  const { database } = context.services;
+  const by = await requireCurrentModerator(context);
+  const action = parseAction(input);
+  const channel = await findAnyChannel(database, input.id);
+  if (channel === undefined) return fail('channel-not-found', 'id');
+  if (action.measures.length === 0 && channel.managerIds.includes(by)) return fail('manages-channel', 'id');
+  if (action.measures.includes('RESTORE') && !(await mayRestore(context, channel.id, by))) return fail('manages-channel', 'measures');
+
+  const managerId = input.manager == null ? undefined : await findUserId(input.manager, context);
+  if (input.manager != null && managerId === undefined) return fail('user-not-found', 'manager');
+  const joins = managerId !== undefined && !isMember((await findMemberships(database, managerId, [channel.id]))[0]!.role);
+  // Staff read a private channel only through reports, so they must not let anyone into one. Nobody else is made a member unasked.
+  if (joins && (channel.access !== 'OPEN' || managerId !== by)) return fail('user-not-in-channel', 'manager');
+
+  const reports = await readChannelReports(database, channel.id, by);
+  const result = await send(context, channel, { by, ...action, ...(managerId && { managerId }) }, reports, input);
+  // A late retry must not bring back someone who has left since.
+  if (!result.ok || !joins || !(await findConcerned(database, channel.id)).includes(by)) return result;
+  // The decision has taken effect, so no rate limit may refuse this step. If it is lost, a retry or "Join" completes it.
+  const followed = await sendFollow({ ...context, action: { hasBegun: true } }, by, channel.id, null);
+  return { ...toResult(followed, 'id'), commandId: result.commandId! };
+}
+
+/**
+ * Unlike `decideChannel`, it leaves the reports open, because its caller has not seen them.
+ * @throws UNAUTHENTICATED, FORBIDDEN
+ */
+export async function suspendChannel(context: Context, input: ChannelInput & { readonly suspended: boolean }): Promise<ChannelResult> {
+  const { suspended, commandId } = input;
+  const by = isProduct(context) ? undefined : await requireCurrentModerator(context);
+  const { channel } = (await findCurrentView(context, input.id)) ?? {};
+  if (channel === undefined) return fail('channel-not-found', 'id');
+  if (by && !suspended && !(await mayRestore(context, channel.id, by))) return fail('manages-channel', 'id');
+  // A decision needs a staff member, and nodes that can all read it.
+  if (by && context.services.cluster.understands(channelCasesGeneration))
+    return send(context, channel, { by, measures: [suspended ? 'SUSPEND' : 'RESTORE'], rule: '', words: '' }, [], input);
+  return sendToChannel(context, channel.id, { type: 'SuspendChannel', suspended, ...(by && { staffId: by }), byOperator: true }, commandId);
+}
+
+/** A moderator does not undo a suspension of their own channel. An operator may be the only staff member left, and can. */
+async function mayRestore({ services }: Context, channelId: UserId, by: UserId): Promise<boolean> {
+  return services.operators.named.includes(by) || !(await isOwnSuspension(services.database, channelId, by));
+}
+
+async function send(
+  context: Context,
+  channel: ChannelRow,
+  decision: Decision,
+  reports: readonly Report[],
+  { commandId }: ChannelInput,
+): Promise<ChannelResult> {
+  const { services } = context;
+  const decisionId = newTimedId(services.clock, services.random) as DecisionId;
+  const cleared = decision.measures.includes('CLEAR_PROFILE') && { name: await neutralName(context, channel.id) };
+  const command = { type: 'DecideChannel', decisionId, ...decision, ...cleared, reportIds: reports.map(({ id }) => id) } as const;
+  const result = await sendToChannel(context, channel.id, command, commandId);
+  // A retry, or a decision that changes nothing, has no entry with this id.
+  const recorded = result.ok && (await findDecision(services.database, channel.id, decisionId));
+  if (!recorded) return result;
+
+  const measures = recorded.measures as readonly ChannelMeasure[];
+  const notice = { kind: 'DECISION', rule: decision.rule, words: decision.words, channel: { name: channel.name, measures } } as const;
+  const present = await findConcerned(services.database, channel.id);
+  const others = (ids: readonly UserId[]) => ids.filter((id) => id !== decision.by);
+  await notifyUser(services, others(present), notice);
+  await notifyUser(services, others(channel.managerIds.filter((id) => !present.includes(id))), { ...notice, isFinal: true });
+  await notifyReporters(
+    services,
+    reports.map(({ reporterId }) => reporterId),
+    measures,
+  );
+  return result;
+}
+
+/** Clients take an empty name for a deleted channel, and members must still tell their channels apart. */
+async function neutralName({ services }: Context, id: UserId): Promise<string> {
+  return translatorOf((await services.about.read()).language)('channelCases.neutralName', { code: id.slice(0, 6) });
+}
+
+/** @throws BAD_USER_INPUT */
+function parseAction(input: DecideChannelInput): Pick<Decision, 'measures' | 'rule' | 'words'> {
+  const has = (measure: ChannelMeasure) => input.measures.includes(measure);
+  const measures = channelMeasures.filter(has);
+  const [rule, words] = [parseModerationText(input.rule, 'rule'), parseModerationText(input.words)];
+  const problems: readonly (readonly [boolean, string])[] = [
+    [has('APPOINT_MANAGER'), 'To appoint a manager, use REPLACE_MANAGERS or "setChannelRole".'],
+    [has('REPLACE_MANAGERS') !== (input.manager != null), 'The REPLACE_MANAGERS action requires "manager", which no other action takes.'],
+    [has('SUSPEND') && has('RESTORE'), 'A decision cannot both apply and lift the same action.'],
+    [has('DELETE') && measures.length > 1, 'The DELETE action cannot be combined with another.'],
+    [measures.length === 0 && rule + words !== '', 'A decision without an action does not notify the managers, so it takes no reason.'],
+  ];
+  for (const [applies, message] of problems) if (applies) throw badUserInput(message);
+  return { measures, rule, words };
+}

@@ -1,0 +1,167 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { password } from '../../../support/lived-in/people.ts';
+import { quietOperation, type Member } from '../../../support/moderated-site.ts';
+import { caseOf, decide, handles, noticesOf, replaceManagers, useChannelSite } from './channel-site.ts';
+
+const { site, join, openClub, asProduct, joinAsModerator } = useChannelSite();
+
+const logOf = async (id: string) => (await caseOf(site.mod2, id, 'history { by words channel { measures manager } }')).history;
+const entry = (by: string | null, measure: string, manager: string | null = null, words = '') => ({
+  by,
+  words,
+  channel: { measures: [measure], manager },
+});
+const appeal = (by: Member, id: string, decisionId: string) =>
+  by.act('appeal', `channelId: "${id}" decisionId: "${decisionId}" words: "Unfair"`);
+const answer = (by: Member, id: string, decisionId: string, granted = true) =>
+  by.act('answerAppeal', `channelId: "${id}" decisionId: "${decisionId}" granted: ${granted}`);
+
+test('staff replace the managers of a private channel with a member, and cannot get in that way', { tags: 'journey' }, async () => {
+  const { id, manager, ann, ben, outsider, setRole, act, read, post, page, roleOf } = await openClub('APPROVAL');
+  await setRole(ann, 'MANAGER');
+  await post(manager, 'Secret');
+  for (const user of [outsider, site.mod]) await act(user, 'joinChannel');
+  for (const user of [outsider, site.mod]) expect(await replaceManagers(site.mod, id, user)).toBe('user-not-in-channel');
+  expect([await replaceManagers(manager, id, ben), await logOf(id)]).toEqual(['FORBIDDEN', []]);
+  expect(handles((await caseOf(site.mod, id, 'candidates { handle }')).candidates)).toEqual(handles([manager, ann, ben]));
+
+  for (const _ of ['first attempt', 'retry'])
+    expect(await replaceManagers(site.mod, id, ben, 'words: "Spam" commandId: "once"')).toBe('ok');
+  expect(await Promise.all([manager, ann, ben].map(roleOf))).toEqual(['MEMBER', 'MEMBER', 'MANAGER']);
+  expect([await read(ben, 'viewerIsOwner'), await page(site.mod)]).toEqual([{ viewerIsOwner: true }, []]);
+  expect(await logOf(id)).toEqual([entry('mod', 'REPLACE_MANAGERS', ben.handle, 'Spam')]);
+  for (const user of [manager, ann, ben]) {
+    expect(await noticesOf(user, 'by words')).toEqual([{ by: null, words: 'Spam' }]);
+    const unread = () => user.ask('{ count: unreadStanding(includeChannels: true) }');
+    expect(await unread()).toEqual({ count: 1 });
+    await user.ask('mutation { markStandingRead(includeChannels: true) { position } }');
+    expect(await unread()).toEqual({ count: 0 });
+  }
+  await decide(site.mod, id, 'SUSPEND');
+  expect([(await noticesOf(manager, 'id')).length, (await noticesOf(ben, 'id')).length]).toEqual([1, 2]);
+});
+
+test('staff take over an open channel from which they were banned, even while it is suspended', async () => {
+  const { id, manager, outsider, setRole, roleOf } = await openClub('OPEN');
+  const admin = await join();
+  await setRole(admin, 'BANNED');
+  await site.root.act('setModerator', `handle: "${admin.handle}" moderator: true`);
+  await decide(admin, id, 'SUSPEND');
+  expect(await replaceManagers(admin, id, outsider)).toBe('user-not-in-channel');
+  expect([await replaceManagers(admin, id, admin), await decide(admin, id, 'RESTORE')]).toEqual(['ok', 'ok']);
+  expect([await roleOf(admin), await roleOf(manager)]).toEqual(['MANAGER', 'MEMBER']);
+});
+
+test('staff clear and delete a suspended channel without members, and the actions of a server key are logged too', async () => {
+  const id = await asProduct('createChannel', 'name: "Insult" description: "Slur" access: INVITATION');
+  for (const suspended of [true, false, true]) await asProduct('suspendChannel', `id: "${id}" suspended: ${suspended}`);
+  for (const invalid of ['DELETE, SUSPEND', 'REPLACE_MANAGERS', 'APPOINT_MANAGER', 'SUSPEND, RESTORE'])
+    expect(await decide(site.mod, id, invalid)).toBe('BAD_USER_INPUT');
+  await decide(site.mod, id, 'CLEAR_PROFILE, SUSPEND');
+  expect(await caseOf(site.mod, id, 'name description')).toEqual({ name: `Channel ${id.slice(0, 6)}`, description: '' });
+  for (const _ of ['first attempt', 'retry']) expect(await decide(site.root, id, 'DELETE', 'commandId: "once"')).toBe('ok');
+  expect(await site.mod.ask(`{ channel(id: "${id}") { id } }`)).toEqual({ channel: null });
+  const byKey = ['SUSPEND', 'RESTORE', 'SUSPEND'].map((measure) => entry(null, measure));
+  expect(await logOf(id)).toEqual([entry('root', 'DELETE'), entry('mod', 'CLEAR_PROFILE'), ...byKey]);
+});
+
+test('the managers of a deleted channel learn which one it was', async () => {
+  const { id, manager } = await openClub('INVITATION');
+  await decide(site.mod, id, 'DELETE', 'rule: "No spam"');
+  expect(await noticesOf(manager, 'rule appealable channel { name measures }')).toEqual([
+    { rule: 'No spam', appealable: false, channel: { name: 'The <Committee>', measures: ['DELETE'] } },
+  ]);
+});
+
+test('suspendChannel and the appointment of a missing manager are logged, and work during a rolling upgrade', async () => {
+  const { id, manager, ann, ben, act, setRole, read, roleOf } = await openClub('APPROVAL');
+  for (const suspended of [true, true, false]) await act(site.mod, 'suspendChannel', `suspended: ${suspended}`);
+  await manager.act('deleteAccount', `password: "${password}"`);
+  await setRole(ann, 'MANAGER', site.mod);
+  expect(await logOf(id)).toEqual([entry('mod', 'APPOINT_MANAGER', ann.handle), entry('mod', 'RESTORE'), entry('mod', 'SUSPEND')]);
+
+  await ann.act('deleteAccount', `password: "${password}"`);
+  const upgrade = vi.spyOn(site.system.services.cluster, 'understands').mockImplementation((generation) => generation <= 6);
+  const send = vi.spyOn(site.system.services.commands, 'send');
+  onTestFinished(() => [upgrade, send].forEach((spy) => spy.mockRestore()));
+  await setRole(ben, 'MANAGER', site.mod);
+  await act(site.mod, 'suspendChannel');
+  expect(send.mock.calls.map(([, { type }]) => type)).toEqual(['SetChannelRole', 'SuspendChannel']);
+  expect([await roleOf(ben), await read(site.mod, 'suspendedBy')]).toEqual(['MANAGER', { suspendedBy: 'mod' }]);
+});
+
+test('a present manager appeals a suspension once, and an appeal that other staff uphold restores the channel', async () => {
+  const { id, manager, ann, ben, setRole, act, read } = await openClub('APPROVAL');
+  const managing = await joinAsModerator();
+  await setRole(managing, 'INVITED');
+  await act(managing, 'joinChannel');
+  for (const user of [ann, managing]) await setRole(user, 'MANAGER');
+  await act(site.mod, 'suspendChannel');
+  await act(ann, 'leaveChannel');
+  const [{ decisionId, appealable }] = await noticesOf(manager, 'decisionId appealable');
+  expect([appealable, await noticesOf(ann, 'appealable')]).toEqual([true, [{ appealable: false }]]);
+  const appeals = [];
+  for (const user of [ann, ben, manager, managing]) appeals.push(await appeal(user, id, decisionId));
+  expect(appeals).toEqual(['cannot-appeal', 'cannot-appeal', 'ok', 'cannot-appeal']);
+
+  const open = async (viewer: Member) => [
+    (await viewer.ask('{ moderation { appeals(includeChannels: true) { by viewerMayDecide } } }')).moderation.appeals,
+    (await caseOf(viewer, id, 'appeals { by viewerMayDecide }')).appeals,
+  ];
+  const shown = [{ by: manager.handle, viewerMayDecide: true }];
+  expect([await open(site.mod2), await open(managing)]).toEqual([
+    [shown, shown],
+    [[], []],
+  ]);
+  expect((await caseOf(managing, id, 'history { by }')).history).toEqual([{ by: null }, { by: null }]);
+  await act(managing, 'leaveChannel');
+  expect([
+    await answer(managing, id, decisionId),
+    await decide(managing, id, 'RESTORE'),
+    await act(managing, 'suspendChannel', 'suspended: false'),
+  ]).toEqual(Array(3).fill('manages-channel'));
+  expect([await answer(site.mod, id, decisionId), await answer(site.mod2, id, decisionId)]).toEqual(['own-decision', 'ok']);
+  expect(await read(ben, 'status')).toEqual({ status: 'ACTIVE' });
+  expect(await noticesOf(manager, 'kind appeal')).toEqual([
+    { kind: 'APPEAL_GRANTED', appeal: null },
+    { kind: 'APPEAL', appeal: null },
+    { kind: 'DECISION', appeal: 'GRANTED' },
+  ]);
+});
+
+test('the suspension of a server key can be appealed, and a rejected appeal changes nothing', async () => {
+  const { id, manager, read } = await openClub('OPEN');
+  await asProduct('suspendChannel', `id: "${id}"`);
+  const [{ decisionId }] = await noticesOf(manager, 'decisionId');
+  expect([await appeal(manager, id, decisionId), await answer(site.mod, id, decisionId, false)]).toEqual(['ok', 'ok']);
+  expect(await read(manager, 'status')).toEqual({ status: 'SUSPENDED' });
+});
+
+test('the public list omits a channel while all its managers are limited, suspended or deleted, also after a replay', async () => {
+  const { id, manager, ann, ben, outsider, setRole } = await openClub('OPEN');
+  const unmanaged = await asProduct('createChannel', 'name: "News" access: OPEN');
+  const listOf = async (viewer: Member, list = 'ALL'): Promise<string[]> =>
+    (await viewer.ask(`{ channels(list: ${list}, first: 100) { edges { node { id } } } }`)).channels.edges.map(
+      ({ node }: { node: { id: string } }) => node.id,
+    );
+  const isListed = async () => (await listOf(outsider)).includes(id);
+  async function moderate({ handle }: Member, measure: string) {
+    const { moderation } = await site.mod.ask(`{ moderation { case(handle: "${handle}") { person { lastDecision } } } }`);
+    const seen = JSON.stringify(moderation.case.person.lastDecision);
+    expect(await site.mod.act('decide', `handle: "${handle}" measures: [${measure}] words: "Spam" seen: ${seen}`)).toBe('ok');
+    return isListed();
+  }
+  await setRole(ann, 'MANAGER');
+  expect([await moderate(manager, 'LIMIT'), await moderate(ann, 'SUSPEND'), await moderate(ann, 'RESTORE')]).toEqual([true, false, true]);
+  await site.system.runOperation({ job: 'delete-user', arguments: { handle: ann.handle } }, quietOperation);
+  await site.system.caughtUp();
+  expect([await isListed(), await listOf(ben, 'JOINED'), await listOf(site.mod)]).toEqual([false, [id], expect.arrayContaining([id])]);
+
+  const before = await listOf(outsider);
+  expect(await manager.act('createChannel', 'name: "Spam" access: OPEN')).toBe('ok');
+  expect([await listOf(outsider), before[0]]).toEqual([before, unmanaged]);
+  await site.system.runOperation({ job: 'replay', arguments: { force: true } }, quietOperation);
+  expect(await listOf(outsider)).toEqual(before);
+  await replaceManagers(site.mod, id, ben);
+  expect(await isListed()).toBe(true);
+});
