@@ -3,6 +3,7 @@ import { findBrowser } from '../support/browser.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import { openWindows } from '../support/windows.ts';
 import { channelActivity } from './features/channel-activity.ts';
+import { channelCases } from './features/channel-cases.ts';
 import { channels } from './features/channels.ts';
 import { channelSearch } from './features/channel-search.ts';
 import { edits } from './features/edits.ts';
@@ -33,6 +34,7 @@ const suites = {
   'a private channel on phones': channels,
   'unread posts and mentions in channels': channelActivity,
   'search and media in a channel': channelSearch,
+  'a reported channel on phones': channelCases,
   'mutes and notification filters': mutes,
   'filters on the site': filters,
   'private accounts': privateAccounts,

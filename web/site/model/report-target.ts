@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 type ReportTarget =
   | { readonly messageId: string; readonly author: string }
   | { readonly postId: string; readonly author: string }
+  | { readonly channelId: string }
   | { readonly handle: string };
 
 export const pendingReport = signal<{ readonly about: ReportTarget; readonly title: string } | null>(null);

@@ -6,6 +6,7 @@ import { viewer } from '../../model/viewer.ts';
 import { navigate } from '../../navigation/router.ts';
 import { joinChannelMutation, leaveChannelMutation, setChannelOptionsMutation } from './operations.generated.ts';
 import { showError, type ChannelProps } from './state.ts';
+import { showToast } from '../../../ui/toast.tsx';
 
 /** Lets an outsider join, ask to join or respond to an invitation, and says what joining means. */
 export function Joining({ channel: { id, access, viewerRole, viewerInvitedBy: sender }, change }: ChannelProps) {
@@ -14,8 +15,12 @@ export function Joining({ channel: { id, access, viewerRole, viewerInvitedBy: se
     // A private channel is usually small, and its members expect to hear of each post. The switch then appears in this place.
     if (access !== 'OPEN' && channel?.viewerRole === 'MEMBER') await change(setChannelOptionsMutation, { id, notify: true });
   };
-  const leave = () =>
-    void change(leaveChannelMutation, { id }).then(({ channel }) => channel ?? navigate('/channels', { replace: true }), showError);
+  const showOverview = () => {
+    navigate('/channels', { replace: true });
+    // The channel is hidden from now on, so this link is the way to report its invitation.
+    if (isInvited) showToast(t('channelCases.declined'), { text: t('channelCases.report'), href: siteUrl(`/channels/${id}`) });
+  };
+  const leave = () => void change(leaveChannelMutation, { id }).then(({ channel }) => channel ?? showOverview(), showError);
   const isInvited = viewerRole === 'INVITED';
   const isRequested = viewerRole === 'REQUESTED';
   // Staff can see a channel that they are not invited to, and lift their own ban from an open one.

@@ -29,7 +29,7 @@ type Tab = keyof typeof tabs;
 /** The list is a query parameter, because a path of the site has at most two segments. */
 export const membersPath = (id: string, tab: Tab = 'MEMBER'): string => `/channels/${id}?people=${tab.toLowerCase()}`;
 
-export const enteredHandle = ({ handle = '' }: FormValues): string => handle.trim().replace(/^@/, '');
+const enteredHandle = ({ handle = '' }: FormValues): string => handle.trim().replace(/^@/, '');
 
 /** Lists a channel's members. Managers also see requests, invitations and bans. */
 export function ChannelMembers(props: ChannelProps) {

@@ -43,8 +43,6 @@ export type SetChannelRoleInput = {
   readonly user: string;
 };
 
-export type SuspendChannelInput = { readonly commandId?: string | null; readonly id: string; readonly suspended?: boolean };
-
 export type UpdateChannelInput = {
   readonly access?: ChannelAccess | null;
   readonly commandId?: string | null;
@@ -166,11 +164,6 @@ export type SetChannelOptionsMutation = { readonly result: ChannelResult };
 export const setChannelOptionsMutation = (
   "mutation($input:SetChannelOptionsInput!){result:setChannelOptions(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<SetChannelOptionsMutation, { readonly input: SetChannelOptionsInput }>;
-
-export type SuspendChannelMutation = { readonly result: ChannelResult };
-export const suspendChannelMutation = (
-  "mutation($input:SuspendChannelInput!){result:suspendChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
-) as Operation<SuspendChannelMutation, { readonly input: SuspendChannelInput }>;
 
 export type PinChannelPostMutation = { readonly result: ChannelResult };
 export const pinChannelPostMutation = (

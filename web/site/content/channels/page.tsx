@@ -23,6 +23,7 @@ import { Options } from './options.tsx';
 import { canRead, useChannel, type ChannelProps } from './state.ts';
 import { AccessLabel, ChannelImage } from './summary.tsx';
 import { channelDraftKey, draftOf, isDraftEmpty } from '../../model/drafts.ts';
+import { ReportChannelButton } from './report.tsx';
 
 /** `Posts` renders the timeline, which belongs to a later area. */
 export function ChannelPage({ id, Posts }: { readonly id: string; readonly Posts: ComponentType<ChannelProps> }) {
@@ -34,7 +35,7 @@ export function ChannelPage({ id, Posts }: { readonly id: string; readonly Posts
       <>
         <PageHeader title={t('channels.title')} hasBack parentPath="/channels" />
         {composer}
-        {channel === null ? <NotFound /> : error ? <LoadError message={error.message} retry={actions.reload} /> : <Spinner />}
+        {channel === null ? <NotFound id={id} /> : error ? <LoadError message={error.message} retry={actions.reload} /> : <Spinner />}
       </>
     );
   const props = { channel, ...actions };
@@ -124,6 +125,11 @@ function Unreadable({ channel: { status, viewerRole, suspendedBy } }: { readonly
     return (
       <Empty title={t('channels.suspendedTitle')} text={t('channels.suspendedHint')}>
         {suspendedBy && <p>{rich('channels.suspendedBy', { name: <UserHandle handle={suspendedBy} /> })}</p>}
+        {viewerRole === 'MANAGER' && (
+          <a class="button small" href={siteUrl('/standing')}>
+            {t('channelCases.seeDecision')}
+          </a>
+        )}
         <OwnPostsLink />
       </Empty>
     );
@@ -137,7 +143,7 @@ function Unreadable({ channel: { status, viewerRole, suspendedBy } }: { readonly
   );
 }
 
-function NotFound() {
+function NotFound({ id }: { readonly id: string }) {
   return (
     <Empty title={t('channels.notFound')} text={t('channels.notFoundHint')}>
       {viewer.value ? (
@@ -147,6 +153,7 @@ function NotFound() {
           {t('login.logIn')}
         </a>
       )}
+      {viewer.value && <ReportChannelButton id={id} />}
     </Empty>
   );
 }

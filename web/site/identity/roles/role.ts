@@ -10,6 +10,11 @@ export function casePath(handle: string, postId?: string): string {
   return `/moderation/case?${new URLSearchParams({ handle, ...(postId && { post: postId }) }).toString()}`;
 }
 
+/** `action` is selected when the case opens. */
+export function channelCasePath(channel: string, action?: 'DELETE'): string {
+  return `/moderation/case?${new URLSearchParams({ channel, ...(action && { action }) }).toString()}`;
+}
+
 /** The items that moderators see in the menu of a post or profile. */
 export function moderatorItems(handle: string, postId?: string): MenuItem[] {
   return role.value ? [{ icon: 'warning', text: t('moderation.moderate'), run: () => navigate(casePath(handle, postId)) }] : [];

@@ -13,20 +13,20 @@ export type RoleAndNoticesQuery = {
   } | null;
 };
 export const roleAndNoticesQuery = (
-  "{viewerRole unreadStanding pendingChannelCount restoredChannels{restoredAt channels{id name}}}"
+  "{viewerRole unreadStanding(includeChannels:true)pendingChannelCount restoredChannels{restoredAt channels{id name}}}"
 ) as Operation<RoleAndNoticesQuery, Record<string, never>>;
 
 export type QueueLengthQuery = { readonly moderation: { readonly waiting: number } };
 export const queueLengthQuery = (
-  "{moderation{waiting}}"
+  "{moderation{waiting(includeChannels:true)}}"
 ) as Operation<QueueLengthQuery, Record<string, never>>;
 
 export type AccountStatusChangesSubscription = { readonly change: { readonly unread: number } };
 export const accountStatusChangesSubscription = (
-  "subscription{change:standingChanges{unread}}"
+  "subscription{change:standingChanges{unread(includeChannels:true)}}"
 ) as Operation<AccountStatusChangesSubscription, Record<string, never>>;
 
 export type UnreadNoticeIdsQuery = { readonly standing: { readonly unread: ReadonlyArray<{ readonly id: string }> } };
 export const unreadNoticeIdsQuery = (
-  "{standing{unread{id}}}"
+  "{standing(includeChannels:true){unread{id}}}"
 ) as Operation<UnreadNoticeIdsQuery, Record<string, never>>;

@@ -39,6 +39,12 @@ export function ModerationNotices() {
                 <a href={siteUrl('/standing')}>
                   <b>{headlineOf(notice, t)}</b>
                 </a>
+                {notice.channel?.name && (
+                  <>
+                    {' '}
+                    · <bdi>{notice.channel.name}</bdi>
+                  </>
+                )}
               </p>
               <p class="notification-post" dir="auto">
                 {notice.words || notice.rule}

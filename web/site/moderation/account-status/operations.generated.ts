@@ -12,6 +12,8 @@ export type AppealInput = {
   readonly words: string;
 };
 
+export type ChannelMeasure = 'APPOINT_MANAGER' | 'CLEAR_PROFILE' | 'DELETE' | 'REPLACE_MANAGERS' | 'RESTORE' | 'SUSPEND';
+
 export type DeleteSuspendedAccountInput = { readonly commandId?: string | null; readonly pass: string };
 
 export type Measure = 'CLEAR_PROFILE' | 'DELETE' | 'LIMIT' | 'MESSAGE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'RESTORE' | 'SUSPEND' | 'UNLIMIT' | 'WARN';
@@ -32,11 +34,12 @@ export type AccountStatusQuery = {
       readonly handle: string;
       readonly reason: string;
       readonly outcome: ReportOutcome;
+      readonly channel: { readonly name: string } | null;
     }>;
   };
 };
 export const accountStatusQuery = (
-  "query($pass:String){standing(pass:$pass){handle limited suspended history{...Entry}reports{id at handle reason outcome}}}" + entryFragment + evidenceFragment
+  "query($pass:String){standing(pass:$pass includeChannels:true){handle limited suspended history{...Entry}reports{id at handle reason outcome channel{name}}}}" + entryFragment + evidenceFragment
 ) as Operation<AccountStatusQuery, { readonly pass?: string | null }>;
 
 export type UnreadNoticesQuery = {
@@ -49,16 +52,17 @@ export type UnreadNoticesQuery = {
       readonly rule: string;
       readonly words: string;
       readonly post: { readonly isMessage: boolean } | null;
+      readonly channel: { readonly name: string; readonly measures: ReadonlyArray<ChannelMeasure> } | null;
     }>;
   };
 };
 export const unreadNoticesQuery = (
-  "{standing{unread{id at kind measures rule words post{isMessage}}}}"
+  "{standing(includeChannels:true){unread{id at kind measures rule words post{isMessage}channel{name measures}}}}"
 ) as Operation<UnreadNoticesQuery, Record<string, never>>;
 
 export type MarkNoticesReadMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const markNoticesReadMutation = (
-  "mutation{result:markStandingRead{userErrors{...UserError}}}" + userErrorFragment
+  "mutation{result:markStandingRead(includeChannels:true){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MarkNoticesReadMutation, Record<string, never>>;
 
 export type AppealMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };

@@ -15,7 +15,7 @@ import { navigate } from '../../navigation/router.ts';
 import { Query, type Reload } from '../../components/query.tsx';
 import { suspensionPass } from '../../model/suspension-pass.ts';
 import { unreadNotices } from '../../model/unread.ts';
-import { Handle, PlainText, MessageField } from '../evidence/text.tsx';
+import { ChannelName, Handle, PlainText, MessageField } from '../evidence/text.tsx';
 import { RecordEntry } from '../record/entry.tsx';
 import type { Entry } from '../record/operations.generated.ts';
 import {
@@ -60,7 +60,9 @@ function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQ
       {history.map((entry) => (
         <RecordEntry key={entry.id} entry={entry} where="standing">
           <AppealPeriod entry={entry} />
-          {entry.appealable && entry.decisionId && <AppealButton decisionId={entry.decisionId} reload={reload} />}
+          {entry.appealable && entry.decisionId && (
+            <AppealButton decisionId={entry.decisionId} channelId={entry.channel?.id} reload={reload} />
+          )}
         </RecordEntry>
       ))}
       {reports.length > 0 && <h2>{t('reports.yours')}</h2>}
@@ -68,7 +70,7 @@ function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQ
         <article key={report.id} class="card mod-card">
           <b>{t(outcomeMessages[report.outcome])}</b>
           <p class="mod-meta">
-            <Handle of={report.handle} /> <Time at={report.at} />
+            {report.channel ? <ChannelName name={report.channel.name} /> : <Handle of={report.handle} />} <Time at={report.at} />
           </p>
           <PlainText text={report.reason} />
         </article>
@@ -85,10 +87,16 @@ function AppealPeriod({ entry: { appealable, appealDeadline } }: { readonly entr
   );
 }
 
-function AppealButton({ decisionId, reload }: { readonly decisionId: string; readonly reload: Reload }) {
+interface AppealProps {
+  readonly decisionId: string;
+  readonly channelId: string | undefined;
+  readonly reload: Reload;
+}
+
+function AppealButton({ decisionId, channelId, reload }: AppealProps) {
   const [isOpen, setOpen] = useState(false);
   const appeal = async ({ words = '' }: FormValues) => {
-    await mutate(appealMutation, { decisionId, words, pass: suspensionPass.peek() });
+    await mutate(appealMutation, { decisionId, channelId, words, pass: suspensionPass.peek() });
     setOpen(false);
     await reload();
   };

@@ -3,7 +3,6 @@ import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
-import { Time } from '../../../ui/time.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -11,13 +10,14 @@ import { Empty } from '../../components/empty.tsx';
 import { Query, type Reload } from '../../components/query.tsx';
 import { AppealCard } from '../decisions/appeal-card.tsx';
 import { DecisionForm } from '../decisions/decide.tsx';
-import { Handle, PlainText, MessageField } from '../evidence/text.tsx';
+import { Handle, MessageField } from '../evidence/text.tsx';
 import { AccountOrigin, PostEvidence, UserSummary } from '../evidence/evidence.tsx';
 import { RecordEntry } from '../record/entry.tsx';
 import { AccountActions } from '../administration/account-actions.tsx';
 import { makeNoteMutation, lookAtCaseMutation, caseQuery, type Case } from './operations.generated.ts';
 import { isRemoteHandle } from '../../../../src/text/addresses.ts';
 import { ProfileEvidence, ProfileImages } from '../evidence/profile.tsx';
+import { Reports } from '../reports/list.tsx';
 
 interface CaseTarget {
   readonly handle: string;
@@ -91,23 +91,6 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
         </details>
       )}
       <Reports title={t('moderation.reportCount', { count: reports.length })} reports={reports} />
-    </>
-  );
-}
-
-function Reports({ title, reports }: { readonly title: string; readonly reports: Case['reports'] }) {
-  return (
-    <>
-      {' '}
-      {reports.length > 0 && <h2>{title}</h2>}
-      {reports.map(({ id, by, at, reason }) => (
-        <div key={id}>
-          <p class="mod-meta">
-            {by ? <Handle of={by} /> : t('moderationLog.accountDeleted')} <Time at={at} />
-          </p>
-          <PlainText text={reason} />
-        </div>
-      ))}
     </>
   );
 }

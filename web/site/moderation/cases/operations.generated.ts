@@ -3,6 +3,7 @@ import type { Operation } from '../../../base/operation.ts';
 import { appealFragment, type Appeal } from '../decisions/operations.generated.ts';
 import { entryFragment, type Entry } from '../record/operations.generated.ts';
 import { evidenceFragment, moderatedUserFragment, reportedProfileFragment, type Evidence, type ModeratedUser, type ReportedProfile } from '../evidence/fragments.generated.ts';
+import { queuedChannelFragment, type QueuedChannel } from '../channel-cases/operations.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type MakeNoteInput = { readonly commandId?: string | null; readonly handle: string; readonly words: string };
@@ -52,6 +53,7 @@ export type QueueQuery = {
   readonly moderation: {
     readonly waiting: number;
     readonly cases: ReadonlyArray<QueuedCase>;
+    readonly channelCases: ReadonlyArray<QueuedChannel>;
     readonly appeals: ReadonlyArray<Appeal>;
   };
   readonly applications: ReadonlyArray<{
@@ -62,7 +64,7 @@ export type QueueQuery = {
   }>;
 };
 export const queueQuery = (
-  "{moderation{waiting cases(first:50){...QueuedCase}appeals{...Appeal}}applications{id handle reason createdAt}}" + queuedCaseFragment + appealFragment + moderatedUserFragment + evidenceFragment + entryFragment + reportedProfileFragment
+  "{moderation{waiting(includeChannels:true)cases(first:50){...QueuedCase}channelCases(first:50){...QueuedChannel}appeals(includeChannels:true){...Appeal}}applications{id handle reason createdAt}}" + queuedCaseFragment + queuedChannelFragment + appealFragment + moderatedUserFragment + evidenceFragment + reportedProfileFragment + entryFragment
 ) as Operation<QueueQuery, Record<string, never>>;
 
 export type CaseQuery = {

@@ -8,6 +8,7 @@ import { Queue } from './queue.tsx';
 import { RecordPage } from '../record/page.tsx';
 import { Members } from '../administration/members.tsx';
 import { site } from '../../../base/site.ts';
+import { ChannelCasePage } from '../channel-cases/case.tsx';
 
 const tabs = [
   { path: '/moderation', name: 'moderation.queue', View: Queue },
@@ -17,6 +18,8 @@ const tabs = [
 
 export function ModerationPage() {
   const { path, query, key } = route.value;
+  const channelId = path === '/moderation/case' && query.get('channel');
+  if (channelId) return <ChannelCasePage key={key} id={channelId} />;
   if (path === '/moderation/case') return <CasePage key={key} handle={query.get('handle') ?? ''} postId={query.get('post')} />;
   const chosen = tabs.find((tab) => tab.path === path) ?? tabs[0];
   return (

@@ -10,6 +10,7 @@ import { Handle, PlainText } from '../evidence/text.tsx';
 import { formatData, UserSummary } from '../evidence/evidence.tsx';
 import { AppealCard } from '../decisions/appeal-card.tsx';
 import { queueQuery, type QueuedCase, type QueueQuery } from './operations.generated.ts';
+import { ChannelCaseCard } from '../channel-cases/summary.tsx';
 
 type Application = QueueQuery['applications'][number];
 
@@ -22,7 +23,7 @@ export function Queue() {
 }
 
 function Lists({ moderation: queued, applications, reload }: QueueQuery & { readonly reload: Reload }) {
-  const { cases, appeals } = queued;
+  const { cases, channelCases, appeals } = queued;
   // Keep the list and the navigation badge in sync.
   useEffect(() => {
     queueLength.value = queued.waiting;
@@ -33,6 +34,9 @@ function Lists({ moderation: queued, applications, reload }: QueueQuery & { read
     <>
       {cases.map((each) => (
         <CaseCard key={each.post?.postId ?? each.person.handle} {...each} />
+      ))}
+      {channelCases.map((each) => (
+        <ChannelCaseCard key={each.id} {...each} />
       ))}
       {applications.map((application) => (
         <ApplicationCard key={application.id} {...application} />

@@ -8,23 +8,26 @@ import { Time } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import type { Reload } from '../../components/query.tsx';
-import { casePath } from '../../identity/roles/role.ts';
+import { casePath, channelCasePath } from '../../identity/roles/role.ts';
 import { RecordEntry } from '../record/entry.tsx';
-import { PlainText, MessageField } from '../evidence/text.tsx';
+import { Handle, PlainText, MessageField } from '../evidence/text.tsx';
 import { answerAppealMutation, type Appeal } from './operations.generated.ts';
 import { ProfileEvidence } from '../evidence/profile.tsx';
 
 export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly reload: Reload }) {
   const [granted, setGranted] = useState<boolean>();
-  const { handle, decisionId, measures } = appeal.decision;
+  const { handle, decisionId, measures, channel } = appeal.decision;
   const decide = async ({ words }: FormValues) => {
     if (decisionId === null || granted === undefined) return;
     try {
-      await mutate(answerAppealMutation, { handle, decisionId, granted, words });
+      await mutate(answerAppealMutation, { ...(channel ? { channelId: channel.id } : { handle }), decisionId, granted, words });
       showToast(granted ? t('appeals.approved') : t('appeals.rejected'));
     } catch (error) {
       if ((error as ApiError).code !== 'already-decided') throw error;
-      showToast((error as ApiError).message, { text: t('moderation.history'), href: siteUrl(casePath(handle)) });
+      showToast((error as ApiError).message, {
+        text: t('moderation.history'),
+        href: siteUrl(channel ? channelCasePath(channel.id) : casePath(handle)),
+      });
     }
     setGranted(undefined);
     await reload();
@@ -41,7 +44,13 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
         </details>
       )}
       <div class="mod-hint">
-        <b>{t('appeals.appeal')}</b> · <Time at={appeal.at} />
+        <b>{t('appeals.appeal')}</b> ·{' '}
+        {appeal.by && (
+          <>
+            <Handle of={appeal.by} /> ·{' '}
+          </>
+        )}
+        <Time at={appeal.at} />
         <PlainText text={appeal.words} />
       </div>
       {appeal.viewerMayDecide ? (
@@ -60,7 +69,10 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
         <Dialog title={t('appeals.appeal')} onClose={() => setGranted(undefined)}>
           <Form submit={granted ? approveLabel : rejectLabel} onSubmit={decide}>
             {granted && measures.includes('DELETE') && <p>{t('decisions.deleteHint')}</p>}
-            <MessageField label={t('decisions.message')} hint={t('decisions.messageHint')} />
+            <MessageField
+              label={channel ? t('channelCases.message') : t('decisions.message')}
+              hint={channel ? t('channelCases.messageHint') : t('decisions.messageHint')}
+            />
           </Form>
         </Dialog>
       )}

@@ -125,20 +125,25 @@ function ActionDetails({ measures, rules }: { readonly measures: readonly Measur
           </select>
         </label>
       )}
-      {rules.length > 0 && (
-        <label class="field">
-          <span>{t('decisions.rule')}</span>
-          <select class="input" name="rule">
-            <option value="">{t('decisions.noRule')}</option>
-            {rules.map((rule) => (
-              <option key={rule} value={rule}>
-                {rule}
-              </option>
-            ))}
-          </select>
-        </label>
-      )}
+      <RuleField rules={rules} />
     </>
+  );
+}
+
+export function RuleField({ rules }: { readonly rules: readonly string[] }) {
+  if (rules.length === 0) return null;
+  return (
+    <label class="field">
+      <span>{t('decisions.rule')}</span>
+      <select class="input" name="rule">
+        <option value="">{t('decisions.noRule')}</option>
+        {rules.map((rule) => (
+          <option key={rule} value={rule}>
+            {rule}
+          </option>
+        ))}
+      </select>
+    </label>
   );
 }
 

@@ -28,11 +28,12 @@ export type Measure = 'CLEAR_PROFILE' | 'DELETE' | 'LIMIT' | 'MESSAGE' | 'REMOVE
 
 export type Appeal = {
   readonly at: string;
+  readonly by: string | null;
   readonly words: string;
   readonly viewerMayDecide: boolean;
   readonly decision: Entry & { readonly profiles: ReadonlyArray<ReportedProfile> };
 };
-export const appealFragment = "fragment Appeal on Appeal{at words viewerMayDecide decision{...Entry profiles{...ReportedProfile}}}";
+export const appealFragment = "fragment Appeal on Appeal{at by words viewerMayDecide decision{...Entry profiles{...ReportedProfile}}}";
 
 export type DecideMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const decideMutation = (

@@ -1,3 +1,4 @@
+import { t } from '../../../base/texts.ts';
 import './moderation.css';
 
 export function Handle({ of }: { readonly of: string }) {
@@ -6,6 +7,11 @@ export function Handle({ of }: { readonly of: string }) {
       @{of}
     </bdi>
   );
+}
+
+/** The name of a deleted channel may have been erased. */
+export function ChannelName({ name }: { readonly name: string }) {
+  return <bdi>{name || t('channelCases.channel')}</bdi>;
 }
 
 export function PlainText({ text }: { readonly text: string }) {

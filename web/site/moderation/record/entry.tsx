@@ -4,8 +4,8 @@ import { siteUrl } from '../../../base/urls.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { isViewer } from '../../model/viewer.ts';
-import { casePath } from '../../identity/roles/role.ts';
-import { Handle, PlainText } from '../evidence/text.tsx';
+import { casePath, channelCasePath } from '../../identity/roles/role.ts';
+import { ChannelName, Handle, PlainText } from '../evidence/text.tsx';
 import { PostEvidence } from '../evidence/evidence.tsx';
 import type { Entry } from './operations.generated.ts';
 
@@ -19,14 +19,21 @@ interface EntryProps {
 const appealStates = { OPEN: 'appeals.open', GRANTED: 'appeals.approved', DECLINED: 'appeals.rejected' } as const;
 
 export function RecordEntry({ entry, where, children }: EntryProps) {
-  const { kind, handle, by, rule, until, post, appeal } = entry;
-  const showsModerator = where !== 'standing' && (by !== null || !isViewer(handle)) && kind !== 'APPEAL' && kind !== 'ENDED';
+  const { kind, handle, by, rule, until, post, appeal, channel } = entry;
+  // A channel's entry names no moderator if a server key acted, or if the viewer manages the channel.
+  const isFromCommandLine = !channel && !isViewer(handle);
+  const showsModerator = where !== 'standing' && (by !== null || isFromCommandLine) && kind !== 'APPEAL' && kind !== 'ENDED';
   return (
     <article class="card mod-card">
       <header>
         <b>{headlineOf(entry, t)}</b>
         <p class="mod-meta">
-          {where === 'record' && handle !== by && (
+          {channel && where !== 'case' && (
+            <a href={siteUrl(where === 'record' ? channelCasePath(channel.id) : `/channels/${channel.id}`)}>
+              <ChannelName name={channel.name} />
+            </a>
+          )}
+          {where === 'record' && !channel && handle !== by && (
             <a href={siteUrl(isViewer(handle) ? '/standing' : casePath(handle))}>
               <Handle of={handle} />
             </a>
@@ -36,6 +43,7 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
           {appeal && <span class="mod-tag">{t(appealStates[appeal])}</span>}
         </p>
       </header>
+      {channel?.manager && <p>{rich('channelCases.newManagerIs', { name: <Handle of={channel.manager} /> })}</p>}
       {rule && <p>{rich('moderationLog.rule', { rule: <bdi>{rule}</bdi> })}</p>}
       <PlainText text={entry.words} />
       {entry.people !== null && <p>{t('moderationLog.people', { count: entry.people })}</p>}

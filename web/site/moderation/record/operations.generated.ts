@@ -4,6 +4,8 @@ import { evidenceFragment, type Evidence } from '../evidence/fragments.generated
 
 export type AppealState = 'DECLINED' | 'GRANTED' | 'OPEN';
 
+export type ChannelMeasure = 'APPOINT_MANAGER' | 'CLEAR_PROFILE' | 'DELETE' | 'REPLACE_MANAGERS' | 'RESTORE' | 'SUSPEND';
+
 export type Measure = 'CLEAR_PROFILE' | 'DELETE' | 'LIMIT' | 'MESSAGE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'RESTORE' | 'SUSPEND' | 'UNLIMIT' | 'WARN';
 
 export type RecordKind = 'ACCOUNT_DELETED' | 'ANNOUNCEMENT_EDITED' | 'ANNOUNCEMENT_PUBLISHED' | 'ANNOUNCEMENT_REMOVED' | 'APPEAL' | 'APPEAL_DECLINED' | 'APPEAL_GRANTED' | 'APPLICATIONS_REFUSED' | 'APPLICATION_APPROVED' | 'DECISION' | 'ENDED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'NOTE' | 'PASSWORD_SET' | 'REPORT_CLOSED' | 'RESET_LINK' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'TREND_REMOVED' | 'TREND_RESTORED';
@@ -25,10 +27,16 @@ export type Entry = {
   readonly appealDeadline: string | null;
   readonly appeal: AppealState | null;
   readonly post: Evidence | null;
+  readonly channel: {
+    readonly id: string;
+    readonly name: string;
+    readonly measures: ReadonlyArray<ChannelMeasure>;
+    readonly manager: string | null;
+  } | null;
 };
-export const entryFragment = "fragment Entry on RecordEntry{id at kind handle by decisionId measures rule words until people isStrike appealable appealDeadline appeal post{...Evidence}}";
+export const entryFragment = "fragment Entry on RecordEntry{id at kind handle by decisionId measures rule words until people isStrike appealable appealDeadline appeal post{...Evidence}channel{id name measures manager}}";
 
 export type RecordQuery = { readonly moderation: { readonly record: ReadonlyArray<Entry> } };
 export const recordQuery = (
-  "query($first:Int!$after:ID){moderation{record(first:$first after:$after){...Entry}}}" + entryFragment + evidenceFragment
+  "query($first:Int!$after:ID){moderation{record(first:$first after:$after includeChannels:true){...Entry}}}" + entryFragment + evidenceFragment
 ) as Operation<RecordQuery, { readonly first: number; readonly after?: string | null }>;

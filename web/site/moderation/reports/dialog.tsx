@@ -13,10 +13,11 @@ export function ReportDialog() {
   const { value } = pendingReport;
   if (!value) return null;
   const close = () => (pendingReport.value = null);
-  const host = site.federates && hostOfHandle('handle' in value.about ? value.about.handle : value.about.author);
+  const { about } = value;
+  const host = site.federates && !('channelId' in about) && hostOfHandle('handle' in about ? about.handle : about.author);
   const send = async ({ reason = '', forward }: FormValues) => {
-    await mutate(reportMutation, { ...value.about, reason, ...(forward && { forward: true }) });
-    neverSuggest('messageId' in value.about ? { handle: value.about.author } : value.about);
+    await mutate(reportMutation, { ...about, reason, ...(forward && { forward: true }) });
+    if (!('channelId' in about)) neverSuggest('messageId' in about ? { handle: about.author } : about);
     close();
     showToast(t('reports.sent'));
   };

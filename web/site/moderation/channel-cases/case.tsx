@@ -1,0 +1,83 @@
+import { t } from '../../../base/texts.ts';
+import { siteUrl } from '../../../base/urls.ts';
+import { Empty } from '../../components/empty.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
+import { Query } from '../../components/query.tsx';
+import { casePath } from '../../identity/roles/role.ts';
+import { AppealCard } from '../decisions/appeal-card.tsx';
+import { UserSummary } from '../evidence/evidence.tsx';
+import { ProfileEvidence } from '../evidence/profile.tsx';
+import { RecordEntry } from '../record/entry.tsx';
+import { Reports } from '../reports/list.tsx';
+import { ChannelDecisionForm } from './decide.tsx';
+import { channelCaseQuery, type ChannelCase } from './operations.generated.ts';
+import { ChannelSummary } from './summary.tsx';
+
+/** A case about a channel: what was reported, who manages it, the decision form and its history. */
+export function ChannelCasePage({ id }: { readonly id: string }) {
+  return (
+    <>
+      <PageHeader title={t('moderation.title')} hasBack />
+      <Query query={channelCaseQuery} forbidden={t('moderation.forbidden')} variables={{ id }}>
+        {({ about, moderation: { channelCase: found } }, reload) =>
+          found === null ? (
+            <Empty title={t('channels.notFound')} />
+          ) : (
+            <div class="mod-page">
+              <Reported {...found} />
+              {found.appeals.length > 0 && <h2>{t('appeals.title')}</h2>}
+              {found.appeals.map((appeal) => (
+                <AppealCard key={appeal.decision.id} appeal={appeal} reload={reload} />
+              ))}
+              {found.viewerIsManager && <p class="mod-hint">{t('channelCases.ownChannel')}</p>}
+              {(found.status !== 'DELETED' || found.reports.length > 0) && <ChannelDecisionForm found={found} rules={about.rules} />}
+              <h2>{t('moderation.history')}</h2>
+              {found.history.length === 0 && <p class="mod-meta">{t('common.empty')}</p>}
+              {found.history.map((entry) => (
+                <RecordEntry key={entry.id} entry={entry} where="case" />
+              ))}
+            </div>
+          )
+        }
+      </Query>
+    </>
+  );
+}
+
+function Reported(found: ChannelCase) {
+  const { id, name, description, picture, status, profiles, reports, managers, formerManagers } = found;
+  const isShown = profiles.some((each) => each.name === name && each.bio === description && each.avatar?.url === picture?.url);
+  const present = { name, bio: description, fields: [], avatar: picture, header: null };
+  return (
+    <>
+      {status === 'DELETED' ? (
+        <ChannelSummary {...found} />
+      ) : (
+        <a href={siteUrl(`/channels/${id}`)}>
+          <ChannelSummary {...found} />
+        </a>
+      )}
+      {profiles.map((profile, index) => (
+        <ProfileEvidence key={index} profile={profile} title={t('channelCases.reportedProfile')} />
+      ))}
+      {status !== 'DELETED' && !isShown && <ProfileEvidence profile={present} title={t('channelCases.presentProfile')} />}
+      <Reports title={t('moderation.reportCount', { count: reports.length })} reports={reports} />
+      <Accounts title={t('channelCases.managers')} people={managers} />
+      {status !== 'DELETED' && managers.length === 0 && <p class="mod-meta">{t('channelCases.noManagers')}</p>}
+      <Accounts title={t('channelCases.formerManagers')} people={formerManagers} />
+    </>
+  );
+}
+
+function Accounts({ title, people }: { readonly title: string; readonly people: ChannelCase['managers'] }) {
+  return (
+    <>
+      {people.length > 0 && <h2>{title}</h2>}
+      {people.map((person) => (
+        <a key={person.handle} href={siteUrl(casePath(person.handle))}>
+          <UserSummary person={person} />
+        </a>
+      ))}
+    </>
+  );
+}
