@@ -1,7 +1,6 @@
 import { Kind, type FragmentDefinitionNode, type GraphQLResolveInfo, type SelectionNode } from 'graphql';
 import { parseRunId, parseUserId } from '../../events/ids.ts';
-import type { NotificationRow } from '../../network/feeds/notifications/notification.ts';
-import { everyInclusion } from '../../network/feeds/notifications/notification.ts';
+import { everyInclusion, type NotificationRow } from '../../network/feeds/notifications/notification.ts';
 import { getNotification } from '../../network/feeds/notifications/service.ts';
 import type { Resolvers } from '../../network/model/graphql/resolvers.ts';
 import { parsePostId } from '../../network/model/values/post-id.ts';

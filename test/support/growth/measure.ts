@@ -13,7 +13,13 @@ import { Site } from './site.ts';
 export const sizes = { small: 120, large: 1_200 } as const;
 
 /** Writes come last, because they change the first pages. */
-export const probes: readonly Probe[] = [...graphqlProbes, ...channelActivityProbes, ...channelSearchProbes, ...routeProbes, ...mutationProbes];
+export const probes: readonly Probe[] = [
+  ...graphqlProbes,
+  ...channelActivityProbes,
+  ...channelSearchProbes,
+  ...routeProbes,
+  ...mutationProbes,
+];
 
 type Measure = 'statements' | 'buffers' | 'rows';
 

@@ -19,10 +19,10 @@ export async function compareChannels(comparing: CompareContext, logId: LogId, v
     if (!isDeepStrictEqual(shown, expected))
       findings.addFault('lists', `${what}: ${JSON.stringify(shown)} for ${JSON.stringify(expected)}`);
   };
-  const rows = await findChannels(session, [...model.channels.keys()]);
+  const channels = await findChannels(session, [...model.channels.keys()]);
   for (const channel of model.channels.values()) {
     const { id, texts, access, posting, standing, followers } = channel;
-    const row = rows.get(id);
+    const row = channels.get(id);
     compare(`channel ${id}`, row && [digestOf(row.name), digestOf(row.description), row.access, row.posting, row.status], [
       texts.name,
       texts.bio,

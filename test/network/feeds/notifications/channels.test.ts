@@ -19,7 +19,7 @@ async function subscribeDevice(user: Member, channels: boolean) {
   return async (from: Member): Promise<string[]> => {
     await from.post(`The end @${user.handle}`);
     await eventually(() => JSON.stringify(device.received).includes('The end'), 'the last push arrives');
-    return device.received.slice(0, -1).map(({ title }) => String(title));
+    return device.received.slice(0, -1).map(({ title }) => title);
   };
 }
 

@@ -1,6 +1,7 @@
 import { type IdempotentInput, fail } from '../../../model/result.ts';
 import { type ChannelRules, deriveChannelId, parseChannelId } from '../../../model/values/channel.ts';
 import { type ChannelInput, type ChannelResult, managerOf, sendToChannel } from './send.ts';
+import type { Command } from '../../../../actors/decider.ts';
 import type { Context } from '../../../model/context.ts';
 import { mayCreateChannels } from './creators.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
@@ -101,7 +102,8 @@ export async function appointManager(
   commandId: ChannelInput['commandId'],
 ): Promise<ChannelResult> {
   const { clock, random, database } = context.services;
-  const decision = { decisionId: newTimedId(clock, random) as never, by: viewerOf(context), rule: '', words: '', reportIds: [] };
+  const decisionId = newTimedId(clock, random) as Extract<Command, { type: 'DecideChannel' }>['decisionId'];
+  const decision = { decisionId, by: viewerOf(context), rule: '', words: '', reportIds: [] };
   const absent = await findAbsentManagers(database, channelId);
   const command = { type: 'DecideChannel', ...decision, measures: ['APPOINT_MANAGER'], managerId, absent } as const;
   return sendToChannel(context, channelId, command, commandId, 'user');
