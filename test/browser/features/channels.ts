@@ -49,6 +49,8 @@ export function channels(stage: () => Stage): void {
     await choose(chair, post(chair, 'The roof').getByRole('button', { name: 'More' }), 'Pin in channel');
     await chair.getByText('Pinned', { exact: true }).waitFor();
     expect(await chair.getByText('The roof will').count()).toBe(1);
+    await link(treasurer, 'Notifications').click();
+    await treasurer.getByText('Nothing here yet').waitFor();
     await link(chair, 'Invite people').click();
     await button(chair, 'Choose people').click();
     await chair.getByLabel('Name or username').fill('crake');
@@ -56,12 +58,13 @@ export function channels(stage: () => Stage): void {
     await button(chair, 'Invite').click();
     await button(chair, 'Withdraw crake').waitFor();
 
-    await link(treasurer, 'Notifications').click();
-    await link(treasurer, 'Channel invitations and requests').click();
-    await link(treasurer, 'Hide committee').click();
+    await link(treasurer, 'Channel invitations and requests').waitFor();
+    await link(treasurer, 'bittern invited you to Hide committee').click();
+    await treasurer.getByText('invited you to this channel').getByText('@bittern').waitFor();
     await treasurer.getByText('New members can read all earlier posts').waitFor();
     await button(treasurer, 'Accept invitation').click();
     await post(treasurer, 'The roof').waitFor();
+    await expect.poll(() => treasurer.getByLabel('Notify me').isChecked()).toBe(true);
 
     await guest.follow(channelUrl);
     await button(guest, 'Ask to join').press('Enter');
@@ -97,6 +100,19 @@ export function channels(stage: () => Stage): void {
     await guest.getByText('Posted.').waitFor();
     await link(guest, /^Home/).click();
     await post(guest, 'I will tell').getByText('In Hide committee').waitFor();
+  });
+
+  test('the author of a removed post reads the reason among their notifications', async () => {
+    await users[2].post('Buy my binoculars', { channel: channelUrl.split('/').at(-1) });
+    const manager = await open(users[0], new URL(channelUrl).pathname);
+    await choose(manager, post(manager, 'binoculars').getByRole('button', { name: 'More' }), 'Remove from channel');
+    await manager.getByLabel('Reason (optional)').fill('No <b>ads</b>, please.');
+    await confirm(manager, 'Delete');
+    await manager.getByText('Deleted.').waitFor();
+    const author = await open(users[2], '/notifications');
+    await author.locator('article', { hasText: 'Your post was removed from Hide committee' }).getByText('No <b>ads</b>, please.').waitFor();
+    await link(author, 'Your request to join Hide committee was approved').waitFor();
+    expect(await axeViolations(author, 'main')).toEqual([]);
   });
 
   test('after a restore, Home asks a manager to check the members, until they dismiss that', async () => {

@@ -33,7 +33,7 @@ function ChannelPosts(props: ChannelProps) {
   const [tab, setTab] = useHistoryState<TimelineTab | 'search'>('tab', 'posts');
   return (
     <>
-      <div class="tabs channel-tabs" role="group" aria-label={name}>
+      <div class="tabs channel-page-tabs" role="group" aria-label={name}>
         {(Object.keys(timelineTabs) as TimelineTab[]).map((each) => (
           <button key={each} type="button" aria-pressed={tab === each} onClick={() => setTab(each)}>
             {timelineTabs[each]}

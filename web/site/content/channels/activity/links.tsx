@@ -15,7 +15,7 @@ export function ChannelLinks() {
   const channels = joinedChannels.value?.slice(0, linksMax).toSorted((one, other) => one.name.localeCompare(other.name, locale));
   if (!isWide.value || !channels?.length) return null;
   return (
-    <ul class="channel-links" aria-label={t('channels.yours')}>
+    <ul class="joined-channels" aria-label={t('channels.yours')}>
       {channels.map((channel) => {
         const path = `/channels/${channel.id}`;
         return (
