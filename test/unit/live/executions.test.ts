@@ -1,4 +1,4 @@
-import { isObjectType, parse } from 'graphql';
+import { assertObjectType, isObjectType, parse } from 'graphql';
 import { describe, expect, test } from 'vitest';
 import type { Context } from '../../../src/network/model/context.ts';
 import { dependsOnViewer, getDocumentTraits } from '../../../src/gateway/websocket/document-traits.ts';
@@ -137,19 +137,31 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'Appeal.viewerMayDecide',
     'BlockPayload.viewer',
     'Channel.description',
+    'Channel.enrollment',
     'Channel.externalId',
     'Channel.hasManager',
+    'Channel.links',
     'Channel.memberCount',
     'Channel.members',
+    'Channel.owner',
     'Channel.picture',
     'Channel.pinnedPosts',
     'Channel.posts',
     'Channel.requestCount',
+    'Channel.rolesOf',
     'Channel.suspendedBy',
+    'Channel.viewerActivity',
+    'Channel.viewerInvitedBy',
+    'Channel.viewerIsOwner',
     'Channel.viewerMayPost',
     'Channel.viewerOptions',
     'Channel.viewerRole',
+    'ChannelActivity.latestPost',
+    'ChannelActivity.oldestUnreadPostId',
+    'ChannelActivity.unreadCount',
+    'ChannelActivityChange.channel',
     'ChannelCase.viewerIsManager',
+    'ChannelLinkPreview.viewerRole',
     'Conversation.viewerMayWrite',
     'Conversation.viewerOwnsGroup',
     'ConversationGroup.viewerAllowsRejoin',
@@ -234,4 +246,11 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'User.viewerMutesUntil',
     'User.viewerRequested',
   ]);
+});
+
+// A post's channel is part of shared events, and most of its fields depend on the viewer's role.
+test('only these fields of a channel are the same for every viewer', () => {
+  const fields = Object.values(assertObjectType(schema.getType('Channel')).getFields());
+  const shared = fields.filter((field) => !dependsOnViewer(field)).map(({ name }) => name);
+  expect(shared.toSorted()).toEqual(['access', 'id', 'isDefault', 'name', 'posting', 'status', 'url']);
 });

@@ -126,3 +126,16 @@ test('the code is in neither the event feed nor the list of commits', async () =
   expect(await findVisibleFields(commit.events[0], commit)).toEqual({});
   expect(publicEvents.filter(({ from }) => from.startsWith('ChannelLink'))).toEqual([]);
 });
+
+test('a member who shares a subscription with a manager does not receive the links', async () => {
+  const { id, code, manager, ann, post } = await openWithLink();
+  const { position } = (await ann.ask('{ homeTimeline { pageInfo { position } } }')).homeTimeline.pageInfo;
+  const streams = [manager, ann].map((user) =>
+    user.listen(`channelTimeline(id: "${id}", since: "${position}") { node { channel { links { code } } } }`),
+  );
+  const hasReceived = (count: number) =>
+    expect.poll(() => streams.map(({ entries }) => entries.length), { timeout: 20_000 }).toEqual([count, count]);
+  // The first post may be part of each subscriber's own catch-up.
+  for (const count of [1, 2]) await post(manager, 'Agenda').then(() => hasReceived(count));
+  expect(streams.map(({ entries }) => entries[1])).toEqual([[{ code }], []].map((links) => ({ node: { channel: { links } } })));
+});
