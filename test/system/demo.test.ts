@@ -24,7 +24,7 @@ test('the first page of the demo has pictures, a video and a link card, beside t
     250,
   );
   const media = posts.flatMap((post) => post.media);
-  expect(media.filter(({ playback }) => playback === null)).toHaveLength(4);
+  expect(media.filter(({ playback }) => playback === null)).toHaveLength(6);
   expect(media.filter(({ playback }) => playback?.type === 'VIDEO')).toHaveLength(ffmpegMissing ? 0 : 1);
   for (const { url, description } of media) expect([(await fetch(url)).status, description]).toEqual([200, expect.any(String)]);
   expect(posts.flatMap(({ linkPreview }) => linkPreview ?? [])).toHaveLength(1);

@@ -204,4 +204,12 @@ export const channelCasesTexts = {
     ja: '{site}のモデレーターから、チャンネル「{name}」についてのお知らせです。',
     ar: 'أرسل إليك مشرفو {site} إشعارًا بشأن القناة «{name}»:',
   },
+  'channelCases.reasonHint': {
+    en: 'Only moderators and admins can see your report. The channel’s managers are not told who reported it.',
+    de: 'Nur Moderation und Admins sehen deine Meldung. Die Leitung des Kanals erfährt nicht, von wem sie stammt.',
+    es: 'Solo los moderadores y administradores ven tu denuncia. Los gestores del canal no sabrán quién la hizo.',
+    fr: 'Seuls les modérateurs et les administrateurs voient ton signalement. Les gestionnaires du canal ne sauront pas qui l’a fait.',
+    ja: '通報はモデレーターと管理者だけが見られます。誰が通報したかはチャンネルのマネージャーに知らされません。',
+    ar: 'لا يرى بلاغك إلا المشرفون والمسؤولون، ولن يُخبَر مديرو القناة بمن أبلغ عنها.',
+  },
 } as const satisfies Texts;

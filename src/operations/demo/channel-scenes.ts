@@ -56,6 +56,11 @@ async function notices(town: Town): Promise<void> {
       ['jonkeeper', 'Found on the slipway: one yellow boot, left foot, with a crab in it. #LostProperty'],
       ['hannah_teaches', 'The boot is one of ours. The crab is not.'],
     ],
+    [['jonkeeper', 'Spring tide on Friday at 6:40. Move your cars off the quay, or they will move themselves.']],
+    [
+      ['jonkeeper', 'The fog horn will be tested at noon. It is not a comment on the choir.'],
+      ['lena_and_luna', 'Luna will be joining in.'],
+    ],
     [
       ['jonkeeper', 'The boat shed is closed on Saturday while we mend the roof.'],
       ['amara_sings', 'But it was our best percussionist.'],
@@ -81,6 +86,11 @@ async function choir(town: Town): Promise<void> {
       ['june_moves', 'I can be a chair donor.'],
       ['tom_tides', 'I know the real words. You will not want them.'],
     ],
+    [
+      ['mabel_1948', 'Whose turn is it for biscuits? I ask as the person who always brings them.'],
+      ['coach_ben', 'Mine. Do orange slices count?'],
+      ['mabel_1948', 'No.'],
+    ],
     [['coach_ben', 'Is shouting from the touchline a kind of tenor?']],
   );
 }
@@ -100,6 +110,10 @@ async function lighthouseCommittee(town: Town): Promise<void> {
       ['marlow_bakery', 'Does anyone know how to carry a three-tier cake up a spiral staircase?'],
       ['hannah_teaches', 'Twenty-six children, one slice each.'],
       ['june_moves', 'I have forks.'],
+    ],
+    [
+      ['hannah_teaches', 'The bunting is finished. It is eleven metres longer than the lighthouse is tall.'],
+      ['jonkeeper', 'Then we go round twice.'],
     ],
   );
   await ask('petes_chess');

@@ -8,10 +8,22 @@ import type { Town } from './town.ts';
 type MediaScene = (town: Town, studio: Studio) => Promise<void>;
 
 export const mediaScenes: readonly MediaScene[] = [
+  withPictures(
+    'tom_tides',
+    'Our only audience on Thursday. He left during the second verse. #Rehearsal',
+    { seal: 'A gray seal beside the boat shed' },
+    'choir',
+  ),
   withPictures('marlow_bakery', 'Eight left. Seven, once I have checked the quality. #MarketDay', {
     rolls: 'Eight cinnamon rolls on a dark baking tray',
   }),
   linkCard,
+  withPictures(
+    'jonkeeper',
+    'Berths four to six are free for visiting boats this weekend.',
+    { harbour: 'Sailing boats in the harbour' },
+    'notices',
+  ),
   video,
   withPictures('ferryline', 'Seen from the deck today: the harbour, and our least punctual passenger. #SealWatch', {
     harbour: 'Three sailing boats in front of a row of colorful houses',
@@ -24,11 +36,16 @@ export const mediaScenes: readonly MediaScene[] = [
 
 export const mediaAuthors: readonly Person[] = ['marlow_bakery', 'jonkeeper', 'felix_films', 'ferryline', 'saltmarsh_birds'];
 
-function withPictures(author: Person, text: string, descriptions: { readonly [Name in keyof typeof drawings]?: string }): MediaScene {
-  return async ({ say, idOf }, studio) => {
+function withPictures(
+  author: Person,
+  text: string,
+  descriptions: { readonly [Name in keyof typeof drawings]?: string },
+  openChannel?: string,
+): MediaScene {
+  return async ({ say, idOf, channelIdOf }, studio) => {
     const pictures = Object.entries(descriptions) as [keyof typeof drawings, string][];
     const media = await Promise.all(pictures.map(([name, description]) => studio.picture(idOf(author), name, description)));
-    await say(author, text, { media });
+    await say(author, text, { media, ...(openChannel && { channel: { id: channelIdOf(openChannel), open: true } }) });
   };
 }
 

@@ -18,7 +18,7 @@ export function channelCases(stage: () => Stage): void {
 
   test('an invited user declines and reports, an admin replaces the manager and suspends, and an appeal restores the channel', async () => {
     const [url] = stage().system.urls;
-    const [owner, member, invited] = await signUp(url, 'skua', 'tern', 'petrel');
+    const [owner, member, invited] = await signUp(url, 'skua', 'fulmar', 'petrel');
     const adminToken = await tokenOf(url, 'asha');
     await userClient(url, 'asha', adminToken).ask('mutation { setChannelCreators(creators: EVERYONE) { __typename } }');
     const create = 'mutation { createChannel(input: { name: "Petrel stinks", access: INVITATION }) { channel { id } } }';
@@ -40,7 +40,7 @@ export function channelCases(stage: () => Stage): void {
     await admin.getByText('Petrel stinks').waitFor();
     await admin.getByRole('link', { name: 'Invited by @skua' }).waitFor();
     await admin.getByLabel('Replace managers').check();
-    await admin.getByLabel('New manager').selectOption('tern');
+    await admin.getByLabel('New manager').selectOption('fulmar');
     await admin.getByLabel('Suspend channel').check();
     await admin.getByLabel('Message to the managers').fill('No insults, please.');
     expect(await axeViolations(admin, 'main')).toEqual([]);

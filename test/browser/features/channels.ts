@@ -107,7 +107,7 @@ export function channels(stage: () => Stage): void {
     const manager = await open(users[0], new URL(channelUrl).pathname);
     await choose(manager, post(manager, 'binoculars').getByRole('button', { name: 'More' }), 'Remove from channel');
     await manager.getByLabel('Reason (optional)').fill('No <b>ads</b>, please.');
-    await confirm(manager, 'Delete');
+    await confirm(manager, 'Remove from channel');
     await manager.getByText('Deleted.').waitFor();
     const author = await open(users[2], '/notifications');
     await author.locator('article', { hasText: 'Your post was removed from Hide committee' }).getByText('No <b>ads</b>, please.').waitFor();

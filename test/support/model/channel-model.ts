@@ -16,7 +16,10 @@ export function applyToChannels(channels: ReadonlyMap<UserId, ModelChannel>, own
   if (channel === undefined) return;
   if (event.type === 'ChannelRulesChanged') Object.assign(channel, { access: event.access, posting: event.posting });
   if (event.type === 'ChannelManagerAdded') channel.managers.add(event.userId);
-  if (event.type === 'ChannelManagerRemoved') channel.managers.delete(event.userId);
+  if (event.type === 'ChannelManagerRemoved') {
+    channel.managers.delete(event.userId);
+    for (const [user, sender] of channel.invited) if (sender === event.userId) channel.invited.delete(user);
+  }
   if (event.type === 'ChannelInvitationSent') channel.invited.set(event.userId, event.by === owner ? undefined : event.by);
   if (event.type === 'FollowerAccepted' || event.type === 'FollowerRemoved') channel.invited.delete(event.followerId);
   if (event.type === 'FollowerAccepted') channel.requestCounts.delete(event.followerId);

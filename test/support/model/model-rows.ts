@@ -85,10 +85,10 @@ export function canReadChannel({ id, access, standing, blocked }: ModelChannel, 
   return standing === 'active' && (access === 'OPEN' ? !blocked.has(reader.id) : reader.followees.has(id));
 }
 
-/** An invitation lapses with its sender's rights. */
-export function isInvited({ invited, managers }: ModelChannel, user: UserId, users: ReadonlyMap<UserId, ModelUser>): boolean {
+/** An invitation is void while its sender is suspended. */
+export function isInvited({ invited }: ModelChannel, user: UserId, users: ReadonlyMap<UserId, ModelUser>): boolean {
   const sender = invited.get(user);
-  return invited.has(user) && (sender === undefined || (managers.has(sender) && users.get(sender)!.standing === 'active'));
+  return invited.has(user) && (sender === undefined || users.get(sender)!.standing === 'active');
 }
 
 export function digestsOf({ name, bio, password_hash }: UserTexts): UserTexts {

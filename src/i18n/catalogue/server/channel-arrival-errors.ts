@@ -50,11 +50,11 @@ export const channelArrivalErrorTexts = {
     ar: 'الحد الأقصى للقنوات الافتراضية في الموقع هو {max}.',
   },
   'error.invitationChannels': {
-    en: 'An invitation can include up to {max} channels, which must be open or managed by you.',
-    de: 'Eine Einladung kann bis zu {max} Kanäle enthalten, die offen sein oder von dir geleitet werden müssen.',
-    es: 'Una invitación puede incluir hasta {max} canales, que deben ser abiertos o estar gestionados por ti.',
-    fr: 'Une invitation peut inclure jusqu’à {max} canaux, qui doivent être ouverts ou gérés par toi.',
-    ja: '招待に含められるチャンネルは{max}件までで、公開チャンネルか自分がマネージャーのチャンネルに限られます。',
-    ar: 'يمكن أن تشمل الدعوة حتى {max} من القنوات، على أن تكون مفتوحة أو تحت إدارتك.',
+    en: 'An invitation can include up to {max} channels, which must be open or owned by you.',
+    de: 'Eine Einladung kann bis zu {max} Kanäle enthalten, die offen sein oder dir gehören müssen.',
+    es: 'Una invitación puede incluir hasta {max} canales, que deben ser abiertos o de tu propiedad.',
+    fr: 'Une invitation peut inclure jusqu’à {max} canaux, qui doivent être ouverts ou t’appartenir.',
+    ja: '招待に含められるチャンネルは{max}件までで、公開チャンネルか自分がオーナーのチャンネルに限られます。',
+    ar: 'يمكن أن تشمل الدعوة حتى {max} من القنوات، على أن تكون مفتوحة أو مملوكة لك.',
   },
 } as const satisfies Texts;

@@ -8,12 +8,18 @@ import { findChannels } from '../channels/queries.ts';
 import { findMemberships } from '../channels/role-queries.ts';
 import { findView } from '../channels/service/access.ts';
 
-/** Returns those of the channels that the user can include in an invitation to the site now. */
+/**
+ * Returns those of the channels that the user can include in an invitation to the site now. For a private one, that is only its owner, because
+ * other managers could not see or revoke the invitation.
+ */
 export async function findOfferedChannels(db: Queryable, issuerId: UserId | null, ids: readonly UserId[]): Promise<OfferedChannels> {
   const [channels, memberships] = await Promise.all([findChannels(db, ids), findMemberships(db, issuerId, ids)]);
   const offered = ids.flatMap((id, index) => {
-    const [channel, role] = [channels.get(id), memberships[index]?.role];
-    return channel?.status === 'ACTIVE' && (channel.access === 'OPEN' ? role !== 'BANNED' : role === 'MANAGER') ? channel : [];
+    const [channel, membership] = [channels.get(id), memberships[index]];
+    return channel?.status === 'ACTIVE' &&
+      (channel.access === 'OPEN' ? membership?.role !== 'BANNED' : issuerId !== null && membership?.ownerId === issuerId)
+      ? channel
+      : [];
   });
   const idsOf = (isOpen: boolean) => offered.filter(({ access }) => (access === 'OPEN') === isOpen).map(({ id }) => id);
   return { openIds: idsOf(true), privateIds: idsOf(false) };

@@ -40,11 +40,13 @@ test('a guest is a member of the invitation’s channels on arrival', { tags: 'j
   expect(invitations).toEqual([{ channels: [{ id: committee.id }, { id: open.id }] }]);
 });
 
-test('an invitation includes only open channels and those that its creator manages', async () => {
+test('an invitation includes only open channels and those that its creator owns', async () => {
   const [committee, open] = [await openClub('APPROVAL'), await openClub('OPEN')];
   await open.setRole(open.ben, 'BANNED');
+  await committee.setRole(committee.ben, 'MANAGER');
   for (const [user, id] of [
     [committee.ann, committee.id],
+    [committee.ben, committee.id],
     [site.root, committee.id],
     [open.ben, open.id],
     [open.ann, 'nonsense'],
@@ -56,8 +58,8 @@ test('an invitation includes only open channels and those that its creator manag
 test('a guest skips the channels that the inviter has lost since', async () => {
   const [committee, suspended, open] = [await openClub('INVITATION'), await openClub('OPEN'), await openClub('OPEN')];
   await committee.setRole(committee.ann, 'MANAGER');
-  const code = await invite(committee.ann, committee.id, suspended.id, open.id);
-  await committee.setRole(committee.ann, 'MEMBER');
+  const code = await invite(committee.manager, committee.id, suspended.id, open.id);
+  await committee.setRole(committee.manager, 'MEMBER');
   await suspended.act(site.mod, 'suspendChannel', 'suspended: true');
   expect(await (await arrive(code)).joined()).toEqual([open.id]);
 });
@@ -68,11 +70,13 @@ test('after an interruption, a job admits the guest if the inviter is still a ma
   await lost.setRole(inviter, 'INVITED');
   await lost.act(inviter, 'joinChannel');
   await lost.setRole(inviter, 'MANAGER');
+  await lost.setRole(lost.manager, 'MEMBER');
   const { services } = site.system;
   const interrupted = vi.spyOn(services.firstChannels, 'admitGuest').mockRejectedValue(new Error('killed'));
   onTestFinished(() => interrupted.mockRestore());
   const guest = await arrive(await invite(inviter, kept.id, lost.id));
-  await lost.setRole(inviter, 'MEMBER');
+  await lost.setRole(lost.manager, 'MANAGER', inviter);
+  await lost.setRole(inviter, 'MEMBER', inviter);
   await completeAdmissionsBefore(services, Date.now() + 1);
   expect(await guest.joined()).toEqual([kept.id]);
   expect(await lost.read(guest, 'name')).toBeNull();

@@ -23,7 +23,10 @@ test('staff replace the managers of a private channel with a member, and cannot 
   for (const user of [outsider, site.mod]) await act(user, 'joinChannel');
   for (const user of [outsider, site.mod]) expect(await replaceManagers(site.mod, id, user)).toBe('user-not-in-channel');
   expect([await replaceManagers(manager, id, ben), await logOf(id)]).toEqual(['FORBIDDEN', []]);
-  expect(handles((await caseOf(site.mod, id, 'candidates { handle }')).candidates)).toEqual(handles([manager, ann, ben]));
+  const candidates = async () => handles((await caseOf(site.mod, id, 'candidates { handle }')).candidates);
+  expect(await candidates()).toEqual([]);
+  await outsider.act('report', `channelId: "${id}" reason: "Spam"`);
+  expect(await candidates()).toEqual(handles([manager, ann, ben]));
 
   for (const _ of ['first attempt', 'retry'])
     expect(await replaceManagers(site.mod, id, ben, 'words: "Spam" commandId: "once"')).toBe('ok');
@@ -39,6 +42,21 @@ test('staff replace the managers of a private channel with a member, and cannot 
   }
   await decide(site.mod, id, 'SUSPEND');
   expect([(await noticesOf(manager, 'id')).length, (await noticesOf(ben, 'id')).length]).toEqual([1, 2]);
+});
+
+test('a moderator cannot take a channel from other staff, or take a private one for themselves', async () => {
+  const { id, ann, manager, setRole, act } = await openClub('INVITATION');
+  await setRole(site.mod, 'INVITED');
+  await act(site.mod, 'joinChannel');
+  expect(await replaceManagers(site.mod, id, site.mod)).toBe('operators-only');
+  await site.root.act('setModerator', `handle: "${manager.handle}" moderator: true`);
+  const attempts = [
+    await replaceManagers(site.mod, id, ann),
+    await decide(site.mod, id, 'CLEAR_PROFILE'),
+    await decide(site.mod, id, 'DELETE'),
+  ];
+  expect(attempts).toEqual(Array(3).fill('operators-only'));
+  expect([await decide(site.mod, id, 'SUSPEND'), await replaceManagers(site.root, id, ann)]).toEqual(['ok', 'ok']);
 });
 
 test('staff take over an open channel from which they were banned, even while it is suspended', async () => {

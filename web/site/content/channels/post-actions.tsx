@@ -27,7 +27,7 @@ export function RemovePostDialog({ id, onClose }: PostDialogProps) {
   };
   return (
     <Dialog title={t('channels.removePost')} onClose={onClose}>
-      <Form submit={t('common.delete')} kind="danger" onSubmit={remove}>
+      <Form submit={t('channels.removePost')} kind="danger" onSubmit={remove}>
         <blockquote class="post-excerpt" dir="auto">
           {post && summaryOf(post)}
         </blockquote>

@@ -16,8 +16,7 @@ export function ChannelsField() {
         const offered = channels.edges
           .map(({ node }) => node)
           .filter(
-            ({ access, status, viewerRole, isDefault }) =>
-              status === 'ACTIVE' && !isDefault && (access === 'OPEN' || viewerRole === 'MANAGER'),
+            ({ access, status, viewerIsOwner, isDefault }) => status === 'ACTIVE' && !isDefault && (access === 'OPEN' || viewerIsOwner),
           );
         return (
           offered.length > 0 && (

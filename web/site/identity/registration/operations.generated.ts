@@ -4,8 +4,6 @@ import { type UserError, userErrorFragment } from '../../model/operations.genera
 
 export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
 
-export type ChannelRole = 'BANNED' | 'INVITED' | 'MANAGER' | 'MEMBER' | 'NONE' | 'REQUESTED';
-
 export type ChannelStatus = 'ACTIVE' | 'DELETED' | 'SUSPENDED';
 
 export type CreateInvitationInput = {
@@ -80,14 +78,14 @@ export type InvitationChannelsQuery = {
         readonly name: string;
         readonly access: ChannelAccess;
         readonly status: ChannelStatus;
-        readonly viewerRole: ChannelRole;
+        readonly viewerIsOwner: boolean;
         readonly isDefault: boolean;
       };
     }>;
   };
 };
 export const invitationChannelsQuery = (
-  "{channels(list:JOINED first:100){edges{node{id name access status viewerRole isDefault}}}}"
+  "{channels(list:JOINED first:100){edges{node{id name access status viewerIsOwner isDefault}}}}"
 ) as Operation<InvitationChannelsQuery, Record<string, never>>;
 
 export type OwnInvitationsQuery = {

@@ -5,6 +5,7 @@ import { t } from '../../../base/texts.ts';
 import { Form, type FormValues } from '../../../ui/form.tsx';
 import { HandleField } from '../../../ui/handle-field.tsx';
 import { showToast } from '../../../ui/toast.tsx';
+import { role } from '../../identity/roles/role.ts';
 import { mutate } from '../../model/mutate.ts';
 import { isViewer, viewer } from '../../model/viewer.ts';
 import { navigate, route } from '../../navigation/router.ts';
@@ -83,7 +84,7 @@ function ManagerField({ access, candidates }: ChannelCase) {
         <span>{t('channelCases.newManager')}</span>
         <select class="input" name="member" required onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
           <option value="" />
-          {(access === 'OPEN' || others.length < candidates.length) && (
+          {(access === 'OPEN' || (role.value === 'OPERATOR' && others.length < candidates.length)) && (
             <option value={viewer.value?.handle}>{t('channelCases.yourself')}</option>
           )}
           {others.map(({ handle, name }) => (

@@ -27,7 +27,7 @@ export function ReportDialog() {
         <label class="field">
           <span>{t('reports.reason')}</span>
           <textarea class="input" name="reason" dir="auto" rows={4} required />
-          <small>{t('reports.reasonHint')}</small>
+          <small>{'channelId' in about ? t('channelCases.reasonHint') : t('reports.reasonHint')}</small>
         </label>
         {host && (
           <label class="check">

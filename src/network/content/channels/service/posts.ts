@@ -2,8 +2,9 @@ import type { Context } from '../../../model/context.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import { type PageArguments, type Connection, pageRange, toConnection } from '../../../../gateway/connections.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
+import { checkProbation } from './probation.ts';
 import { viewerCanRead } from './read.ts';
-import { findCurrentView, canRead, isProduct } from './access.ts';
+import { findCurrentView, canRead, isProduct, type ChannelView } from './access.ts';
 import { listPinnedPosts } from '../../pins/service.ts';
 import { type AtLeast, waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
@@ -54,8 +55,10 @@ export async function removeChannelPost(
   const reason = parseModerationText(entered, 'reason');
   const found = await findManagedPost(context, id);
   if (!found.ok) return found;
-  const { postId, authorId, channelId } = found;
+  const { postId, authorId, channelId, isDeleted, view } = found;
   const { by: managerId } = managerOf(context);
+  const refusal = managerId !== authorId && !isDeleted && (await checkProbation(context, view, { postId }, 'id'));
+  if (refusal) return refusal;
   // During a rolling upgrade, a removal with a reason is refused instead of losing the reason.
   const notice = managerId !== authorId && (recordsAnswers(context) || reason !== '') && { channelId, ...(reason && { reason }) };
   const reply = await sendCommand(
@@ -67,7 +70,10 @@ export async function removeChannelPost(
   return { ...toResult(reply, 'id', { deletedId: postId }), ...key };
 }
 
-async function findManagedPost(context: Context, id: string): Promise<Result<ChannelEntry & { readonly postId: PostId }>> {
+async function findManagedPost(
+  context: Context,
+  id: string,
+): Promise<Result<ChannelEntry & { readonly postId: PostId; readonly view: ChannelView }>> {
   managerOf(context);
   await waitForLogTail(context.services);
   const postId = parsePostId(id);
@@ -76,5 +82,5 @@ async function findManagedPost(context: Context, id: string): Promise<Result<Cha
   if (!postId || !entry || !view) return fail('post-not-found', 'id');
   if (!isProduct(context) && view.role !== 'MANAGER')
     return fail(canRead(view.channel, view.role) ? 'not-a-channel-manager' : 'post-not-found', 'id');
-  return view.channel.status === 'SUSPENDED' ? fail('channel-suspended', 'id') : { ok: true, postId, ...entry };
+  return view.channel.status === 'SUSPENDED' ? fail('channel-suspended', 'id') : { ok: true, postId, view, ...entry };
 }

@@ -12,6 +12,7 @@ import { findCredentials } from '../../../identity/accounts/queries.ts';
 import type { Command } from '../../../../actors/decider.ts';
 import { findRole } from '../../../identity/roles/roles.ts';
 import { invite, type Invitation } from '../invitations/service.ts';
+import { checkProbation } from './probation.ts';
 import { acceptInvitationFor } from './membership.ts';
 import { appointManager } from './manage.ts';
 
@@ -42,6 +43,9 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const role = wanted === 'INVITED' && current === 'REQUESTED' ? 'MEMBER' : wanted;
   if (role === 'INVITED') return invite(context, { channelId, userId, hasLapsedInvitation, commandId });
   if (current === 'MANAGER' && userId !== context.viewerId && !hasOwnersRights(context, view)) return fail('not-the-channel-owner', 'user');
+  const isExpulsion = current === 'MEMBER' && !isMember(role);
+  const refusal = isExpulsion && (await checkProbation(context, view, { memberId: userId }, 'user'));
+  if (refusal) return refusal;
   if (role === 'BANNED' && view.channel.access === 'OPEN' && !isProduct(context) && (await findRole(context.services, userId)) !== null)
     return fail('cannot-ban-staff', 'user');
 

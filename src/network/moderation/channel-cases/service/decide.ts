@@ -2,10 +2,11 @@ import { newTimedId, type UserId } from '../../../../events/ids.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { translatorOf } from '../../../../i18n/catalogue.ts';
 import { findMemberships, isMember } from '../../../content/channels/role-queries.ts';
-import { findCurrentView, isProduct } from '../../../content/channels/service/access.ts';
+import { findCurrentView, isProduct, loadMembership } from '../../../content/channels/service/access.ts';
 import { type ChannelInput, type ChannelResult, sendToChannel } from '../../../content/channels/service/send.ts';
 import { sendFollow } from '../../../graph/follows/service.ts';
 import type { Context } from '../../../model/context.ts';
+import { findRole } from '../../../identity/roles/roles.ts';
 import { findUserId } from '../../../model/lookups.ts';
 import { fail, type Result, toResult } from '../../../model/result.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
@@ -41,12 +42,14 @@ export async function decideChannel(context: Context, input: DecideChannelInput)
   if (action.measures.length === 0 && channel.managerIds.includes(by)) return fail('manages-channel', 'id');
   if (action.measures.includes('RESTORE') && !(await mayRestore(context, channel.id, by))) return fail('manages-channel', 'measures');
 
+  if (!(await mayTakeAway(context, channel.id, by, action.measures))) return fail('operators-only', 'id');
   const managerId = input.manager == null ? undefined : await findUserId(input.manager, context);
   if (input.manager != null && managerId === undefined) return fail('user-not-found', 'manager');
   const joins = managerId !== undefined && !isMember((await findMemberships(database, managerId, [channel.id]))[0]!.role);
   // Staff read a private channel only through reports, so they must not let anyone into one. Nobody else is made a member unasked.
   if (joins && (channel.access !== 'OPEN' || managerId !== by)) return fail('user-not-in-channel', 'manager');
 
+  if (managerId === by && channel.access !== 'OPEN' && !isOperator(context, by)) return fail('operators-only', 'manager');
   const reports = await readChannelReports(database, channel.id, by);
   const result = await send(context, channel, { by, ...action, ...(managerId && { managerId }) }, reports, input);
   // A late retry must not bring back someone who has left since.
@@ -72,9 +75,18 @@ export async function suspendChannel(context: Context, input: ChannelInput & { r
   return sendToChannel(context, channel.id, { type: 'SuspendChannel', suspended, ...(by && { staffId: by }), byOperator: true }, commandId);
 }
 
+const isOperator = ({ services }: Context, user: UserId): boolean => services.operators.named.includes(user);
+
 /** A moderator does not undo a suspension of their own channel. An operator may be the only staff member left, and can. */
-async function mayRestore({ services }: Context, channelId: UserId, by: UserId): Promise<boolean> {
-  return services.operators.named.includes(by) || !(await isOwnSuspension(services.database, channelId, by));
+async function mayRestore(context: Context, channelId: UserId, by: UserId): Promise<boolean> {
+  return isOperator(context, by) || !(await isOwnSuspension(context.services.database, channelId, by));
+}
+
+/** Only operators act against staff. A moderator can still suspend the channel that another staff member owns, which can be undone. */
+async function mayTakeAway(context: Context, channelId: UserId, by: UserId, measures: readonly ChannelMeasure[]): Promise<boolean> {
+  if (isOperator(context, by) || measures.every((measure) => measure === 'SUSPEND' || measure === 'RESTORE')) return true;
+  const ownerId = (await loadMembership(context, channelId))?.ownerId;
+  return !ownerId || ownerId === by || (await findRole(context.services, ownerId)) === null;
 }
 
 async function send(

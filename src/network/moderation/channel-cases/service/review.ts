@@ -41,7 +41,11 @@ export const listManagers = ({ services }: Context, { id }: ChannelCase) => read
 export const listFormerManagers = ({ services }: Context, { id, reviewerId }: ChannelCase) =>
   readFormerManagers(services.database, id, reviewerId);
 
-export const listCandidates = ({ services }: Context, { id }: ChannelCase) => readCandidates(services.database, id);
+/** Staff learn the members of a private channel only through a report, as they do its posts. */
+export async function listCandidates(context: Context, found: ChannelCase) {
+  const isShown = found.access === 'OPEN' || (await listChannelReports(context, found)).length > 0;
+  return isShown ? readCandidates(context.services.database, found.id) : [];
+}
 
 export const listChannelReports = ({ services }: Context, { id, reviewerId }: ChannelCase) =>
   readChannelReports(services.database, id, reviewerId);
