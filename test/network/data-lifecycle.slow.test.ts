@@ -33,6 +33,7 @@ import { serverIdentityStream } from '../../src/network/federation/server/events
 import { systemStreamsOf } from '../../src/operations/runtime/system-streams.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
 import { deliveryProgressStream } from '../../src/network/federation/delivery/outbox/events.ts';
+import { completeAdmissionsBefore } from '../../src/network/content/channel-admissions/complete.ts';
 import { channelCreators } from '../../src/network/content/channels/setting.ts';
 import { deriveChannelId } from '../../src/network/model/values/channel.ts';
 import { postLength } from '../../src/network/content/post-length/setting.ts';
@@ -77,6 +78,7 @@ test('data from every feature stays consistent through a backup, a restore and l
   const [{ token }] = await signUp(system.urls[0], ...handles, friend);
   for (const handle of handles) await doEverything(system, handle);
   await addRemoteData(system);
+  await readOlderChannelPost(system, token);
   await system.setRegistration('INVITED');
   await system.runOperation({ job: 'set-operator', arguments: { handle: handles[0] } }, quiet);
   await eventually(async () => (await gql(system!.urls[0], '{ viewerRole }', {}, token)).viewerRole, 'the role arrives');
@@ -105,7 +107,16 @@ test('data from every feature stays consistent through a backup, a restore and l
   const before = await inspect(system, token);
   expect(before.faults).toEqual([]);
   expect(before.seen.user.privateNote).toBe('private_june_moves');
-  expect(before.seen.channels.edges).toMatchObject([{ node: { viewerRole: 'MANAGER', pinnedPosts: [{ text: 'private_june_moves' }] } }]);
+  expect(before.seen.channels.edges).toMatchObject([
+    {
+      node: {
+        viewerRole: 'MANAGER',
+        viewerActivity: { unreadCount: 1 },
+        links: [{ code: 'kept' }],
+        pinnedPosts: [{ text: 'private_june_moves' }],
+      },
+    },
+  ]);
   await system.runOperation({ job: 'backup', arguments: { file } }, quiet);
   await stop();
 
@@ -134,6 +145,16 @@ test('data from every feature stays consistent through a backup, a restore and l
   );
 });
 
+async function readOlderChannelPost(system: WholeSystem, token: string | undefined): Promise<void> {
+  await system.caughtUp();
+  // A job would otherwise complete the admissions at some point between two inspections.
+  await completeAdmissionsBefore(system.services, Date.now() + 1);
+  const id = deriveChannelId(handles[0], system.node.log.namespace);
+  const { channel } = await gql(system.urls[0], `{ channel(id: "${id}") { posts(first: 2) { pageInfo { endCursor } } } }`, {}, token);
+  const mark = `mutation { markChannelRead(input: { id: "${id}", upTo: "${channel.posts.pageInfo.endCursor}" }) { __typename } }`;
+  await gql(system.urls[0], mark, {}, token);
+}
+
 async function inspect(system: WholeSystem, token: string | undefined) {
   await system.caughtUp();
   const { log, readSide } = system.node;
@@ -144,10 +165,11 @@ async function inspect(system: WholeSystem, token: string | undefined) {
     followed: user(handle: "${friend}") { viewerFollowOptions { notify hideReposts } }
     defaultQuotePolicy
     followedTopics
-    channels(list: JOINED) { edges { node { name access viewerRole memberCount pinnedPosts { text topics } posts { edges { node { text } } } } } }
+    channels(list: JOINED) { edges { node { name access viewerRole memberCount viewerActivity { unreadCount } links { code }
+      pinnedPosts { text topics } posts { edges { node { text } } } } } }
     scheduledPosts { text scheduledAt failure { code } }
     announcements { text viewerDismissed }
-    homeTimeline { edges { node { text visibility } } } notifications { edges { node { kind } } } }`;
+    homeTimeline { edges { node { text visibility } } } notifications(includeChannels: true) { edges { node { kind } } } }`;
   return { faults: faults.flatMap(({ examples }) => examples), seen: await gql(system.urls[1], query, {}, token) };
 }
 
@@ -221,13 +243,24 @@ async function runChannel({ node }: WholeSystem, handle: (typeof handles)[number
   await execute('UpdateChannel', { by: me, profile: { name: secret, bio: secret }, access: 'INVITATION' });
   for (const member of [me, other]) await execute('FollowUser', { followeeId: id }, member);
   await execute('UseChannelInvitation', { userId: me });
-  await execute('SetChannelRole', { by: me, userId: other, role: 'MANAGER', absent: [], isWaiting: true });
+  await execute('SetChannelRole', { by: me, userId: other, role: 'MANAGER', absent: [], isWaiting: true, notifies: true });
   await execute('CreatePost', { postId, text: secret, channel: { id }, details: { topics: [`book:${secret}`] } }, me);
   await execute('PinChannelPost', { by: me, postId, pinned: true, deleted: [] });
   await execute('CreatePost', { postId: removedId, text: 'said_out_of_turn', channel: { id } }, other);
-  await execute('RemoveChannelPost', { postId: removedId, managerId: me, byOperator: true }, other);
+  await execute('RemoveChannelPost', { postId: removedId, managerId: me, byOperator: true, channelId: id, reason: secret }, other);
+  for (const text of ['Read', 'Unread']) await execute('CreatePost', { postId: newId(), text, channel: { id } }, other);
   await execute('SetChannelRole', { by: me, userId: other, role: 'BANNED', absent: [] });
+  await execute('SetChannelRole', { by: me, userId: other, role: 'INVITED', absent: [], notifies: true });
+  await execute('LeaveChannel', { userId: other, absent: [], byOperator: true, declines: true, senderId: me });
   await execute('AdmitToChannel', { userId: other, role: 'MEMBER' });
+  const guest = `guest_${handle}`;
+  await execute(
+    'RegisterUser',
+    { handle: guest, name: 'Guest', passwordHash: 'none', inviterId: me, privateChannelIds: [id] },
+    idOf(guest),
+  );
+  for (const code of ['kept', 'revoked']) await execute('CreateChannelLink', { by: me, code, now: 0, expiresAt: Date.now() + 86_400_000 });
+  await execute('RevokeChannelLink', { by: me, code: 'revoked' });
   for (const suspended of [true, false]) await execute('SuspendChannel', { suspended, byOperator: true });
   if (handle !== handles[0]) await execute('DeleteChannel', { by: me });
 }
