@@ -12,7 +12,7 @@ import {
 } from './notification.ts';
 
 // The notification statements are large, and every connection keeps their plans. All lists and filters therefore share one statement, and
-// differ only in its parameters.
+// differ only in its parameters. Only `includeChannels` selects a second one.
 
 export interface NotificationFilter extends Inclusions {
   /** The default is `ALL`. */

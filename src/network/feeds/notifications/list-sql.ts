@@ -19,7 +19,7 @@ import { filterParameters, matchesFilter, type FilterSql } from './filter.ts';
 import { newPostsFor } from './new-posts.ts';
 import { isRenewedRequest } from './repeated-requests.ts';
 import { selectSources } from './sources-sql.ts';
-import { requestsFor } from './of-channels/sql.ts';
+import { requestsFor, selectChannelNotifications } from './of-channels/sql.ts';
 import { showsRecordPost } from './of-records.ts';
 
 /** Whose notifications a statement reads, and which of them. */
@@ -28,6 +28,8 @@ export interface ReaderSql {
   /** Returns the condition for a user who is hidden from the recipient. */
   readonly hides: (other: UserSql) => string;
   readonly filter: FilterSql;
+  /** The kinds about channels make a statement much larger, so only the statements of clients that ask for them have their SQL. */
+  readonly readsChannels?: boolean;
 }
 
 /** `$3` is the recipient. The statement needs `hiddenFrom('$3')`. */
@@ -37,30 +39,33 @@ export const oneReader: ReaderSql = {
   filter: filterParameters,
 };
 
-export const notificationList = {
-  name: 'notifications',
-  schema: live,
-  with: `${hiddenFrom('$3')},`,
-  pageOfAnySize: (order, limit) => notificationsSql(oneReader, 'place < $1 and place > $2', order, limit),
-} satisfies List;
+export const notificationList = (readsChannels: boolean) =>
+  ({
+    name: readsChannels ? 'notifications with channels' : 'notifications',
+    schema: live,
+    with: `${hiddenFrom('$3')},`,
+    pageOfAnySize: (order, limit) => notificationsSql({ ...oneReader, readsChannels }, 'place < $1 and place > $2', order, limit),
+  }) satisfies List;
 
 /**
  * Selects (place, kind, actor, post_id, notified_at). `within` is a condition on `place`. The sources are merged before they are filtered, so
  * that the plan contains each rule only once.
  */
 export function notificationsSql(reader: ReaderSql, within: string, order: Order, limit: string): string {
-  const { recipient, hides, filter } = reader;
+  const { recipient, hides, filter, readsChannels } = reader;
   const nearest = `order by place ${order} limit ${limit}`;
   const isWanted = `(${filter.excluded} ? place::text) is not true and ${within}`;
+  const sources = selectSources(recipient, within, filter);
+  if (readsChannels) sources.push(`${selectChannelNotifications(recipient)} and 'CHANNEL_INVITATION' = any(${filter.kinds}) and ${within}`);
+  const requests = () => `union all select * from (${requestsFor(recipient, hides, isWanted, order, limit)}) requests
+    where 'CHANNEL_REQUEST' = any(${filter.kinds}) and ${filter.includesOrdinary}`;
   // `is true` keeps the conditions in this order, and keeps them from becoming joins.
   return `select * from (
-    (select place, kind, actor, post_id, notified_at from (${mergeByPlace(selectSources(recipient, within, filter), order)}) event
+    (select place, kind, actor, post_id, notified_at from (${mergeByPlace(sources, order)}) event
       where (${isFromWantedActor(reader)} and ${passesRulesOfKind(recipient)}) is true ${nearest})
     union all
     select * from (${newPostsFor(recipient, hides, filter.actor, isWanted, order, limit)}) new_posts where 'POST' = any(${filter.kinds})
-    union all
-    select * from (${requestsFor(recipient, hides, isWanted, order, limit)}) requests
-      where 'CHANNEL_REQUEST' = any(${filter.kinds}) and ${filter.includesOrdinary}
+    ${readsChannels ? requests() : ''}
   ) events ${nearest}`;
 }
 

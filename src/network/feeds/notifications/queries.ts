@@ -32,16 +32,15 @@ interface Columns extends UserColumns {
   readonly notified_post: PostId | null;
   readonly notified_at: string;
   readonly record: NotifyingRecord | null;
-  readonly channel: ChannelNotice | null;
+  readonly channel?: ChannelNotice | null;
   readonly filter_check: FilterCheck | null;
 }
 
-const columnsOf = (recipient: UserSql): string => `
+const columnsOf = (recipient: UserSql, readsChannels: boolean): string => `
   page.place, page.kind, ${recipient} as recipient, page.post_id as notified_post, page.notified_at, ${userColumns},
-  ${recordSql(recipient)} as record, ${channelNoticeSql(recipient)} as channel, ${filterCheckSql(recipient)} as filter_check`;
+  ${recordSql(recipient)} as record, ${readsChannels ? `${channelNoticeSql(recipient)} as channel,` : ''} ${filterCheckSql(recipient)} as filter_check`;
 
-const rows: Rows<Columns, NotificationRow> = {
-  columns: columnsOf('$3::uuid'),
+const rows: Omit<Rows<Columns, NotificationRow>, 'columns'> = {
   from: `join ${live}.users on users.id = page.actor`,
   toRow: (logId, found) => ({
     recipient: found.recipient,
@@ -60,10 +59,17 @@ interface CheckedRow {
   readonly passes: boolean;
 }
 
-const checkedRows: Rows<Columns, CheckedRow> = {
-  ...rows,
-  toRow: (logId, found) => ({ row: rows.toRow(logId, found), passes: passesFilters(found.filter_check) }),
-};
+function defineVariant(readsChannels: boolean) {
+  const checkedRows: Rows<Columns, CheckedRow> = {
+    ...rows,
+    columns: columnsOf('$3::uuid', readsChannels),
+    toRow: (logId, found) => ({ row: rows.toRow(logId, found), passes: passesFilters(found.filter_check) }),
+  };
+  return { list: notificationList(readsChannels), checkedRows };
+}
+
+const [plain, withChannels] = [defineVariant(false), defineVariant(true)];
+const variantFor = ({ includeChannels }: Inclusions) => (includeChannels ? withChannels : plain);
 
 export async function readNotifications(
   db: Queryable,
@@ -72,8 +78,9 @@ export async function readNotifications(
   range: PageRange,
   filter: NotificationFilter = {},
 ): Promise<Page<NotificationRow>> {
+  const { list, checkedRows } = variantFor(filter);
   const read = (part: PageRange) =>
-    readPage(db, logId, notificationList, checkedRows, withoutCleared(part, filter), [recipient, ...filterValues(filter)]);
+    readPage(db, logId, list, checkedRows, withoutCleared(part, filter), [recipient, ...filterValues(filter)]);
   const page = await fillPage(read, range);
   const { take, after, before, isOneWay } = range;
   // Looking behind the cursor in the same statement would double the size of its plan.
@@ -108,7 +115,12 @@ async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow>>, r
   };
 }
 
-const wantedReader: ReaderSql = { recipient: 'wanted.recipient', hides: (other) => isHidden('wanted.recipient', other), filter: noFilter };
+const wantedReader: ReaderSql = {
+  recipient: 'wanted.recipient',
+  hides: (other) => isHidden('wanted.recipient', other),
+  filter: noFilter,
+  readsChannels: true,
+};
 
 /** Returns one result per key, with null if the notification does not exist or is hidden from its recipient. */
 export async function findNotifications(db: Queryable, logId: LogId, keys: readonly NotificationKey[]): Promise<NotificationsAsOf> {
@@ -118,7 +130,7 @@ export async function findNotifications(db: Queryable, logId: LogId, keys: reado
       select always.read_at, rows.*
       from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
       left join (
-        select wanted.number, ${columnsOf('wanted.recipient')}
+        select wanted.number, ${columnsOf('wanted.recipient', true)}
         from unnest($1::uuid[], $2::bigint[]) with ordinality as wanted (recipient, place, number)
         cross join lateral (${notificationsSql(wantedReader, 'place = wanted.place', 'asc', '1')}) page
         join ${live}.users on users.id = page.actor
@@ -142,10 +154,11 @@ export async function countNotifications(
 ): Promise<number> {
   const range: PageRange = { take: 'first', count: max, before: read.upTo };
   const filter = { ...selection, except: read.singles.map((position) => ({ position })) };
+  const { list } = variantFor(selection);
   const [found] = await db.query<{ count: string; needs_check: boolean | null }>({
-    name: 'count-notifications',
+    name: `count-${list.name}`,
     text: `with ${hiddenFrom('$3')} select count(*) as count, bool_or(${needsFilterCheck('$3')}) as needs_check
-      from (${notificationList.pageOfAnySize('asc', '$10::int')}) page`,
+      from (${list.pageOfAnySize('asc', '$10::int')}) page`,
     values: [...boundsOf(range), recipient, ...filterValues(filter), max],
   });
   if (!found?.needs_check) return Number(found?.count ?? 0);

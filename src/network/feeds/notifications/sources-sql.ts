@@ -5,7 +5,6 @@ import { isMeantFor } from '../../visibility/sql.ts';
 import type { FilterSql } from './filter.ts';
 import { storedKinds } from './notification.ts';
 import { wasNotifiedAt } from './table.ts';
-import { selectChannelNotifications } from './of-channels/sql.ts';
 import { selectRecords } from './of-records.ts';
 
 // Each source selects (place, kind, actor, post_id, notified_at, is_valid, is_renewal). It flags a row as invalid instead of skipping it,
@@ -25,7 +24,6 @@ export function selectSources(recipient: UserSql, within: string, { kinds, actor
       where ${actor} is not null`,
     `${selectMentions(recipient)} and ${wants('MENTION')}`,
     `${selectRecords(recipient)} and ${wants('RECORD')}`,
-    `${selectChannelNotifications(recipient)} and ${wants('CHANNEL_INVITATION')}`,
     `${selectRequests(recipient)} and ${wants('FOLLOW_REQUEST')}`,
     `${selectPostUpdates(recipient)} and ${kinds} && '{EDIT,POLL}'`,
   ].map((source) => `${source} and ${within}`);

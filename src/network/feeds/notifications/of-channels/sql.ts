@@ -18,7 +18,7 @@ export interface ChannelNotice {
 const selectInvitation = (channel: string, user: string): string =>
   `select from ${live}.channel_invitations open where (open.channel_id, open.user_id) = (${channel}, ${user}) and ${isValidInvitation('open')}`;
 
-/** A source for sources-sql.ts. */
+/** A source like those in sources-sql.ts. */
 export const selectChannelNotifications = (recipient: UserSql): string => `
   select place, kind, actor, null::uuid, notified_at, not ${isInactive('notice.channel_id')} and (kind <> 'CHANNEL_INVITATION' or exists (
     ${selectInvitation('notice.channel_id', 'notice.recipient')} and coalesce(open.invited_by, open.user_id) = notice.actor offset 0)), false
