@@ -7,6 +7,7 @@ import { findVisibleFields } from '../../../../src/operations/commits/visible-fi
 import { directWrites } from '../../../support/direct-writes.ts';
 import { gql, gqlResponse } from '../../../support/graphql-client.ts';
 import type { Member } from '../../../support/moderated-site.ts';
+import { eventually } from '../../../support/wait-for.ts';
 import { homeOf, useClubSite } from '../channels/club-site.ts';
 import { createLink, useLink } from './links.ts';
 
@@ -133,9 +134,10 @@ test('a member who shares a subscription with a manager does not receive the lin
   const streams = [manager, ann].map((user) =>
     user.listen(`channelTimeline(id: "${id}", since: "${position}") { node { channel { links { code } } } }`),
   );
-  const hasReceived = (count: number) =>
-    expect.poll(() => streams.map(({ entries }) => entries.length), { timeout: 20_000 }).toEqual([count, count]);
   // The first post may be part of each subscriber's own catch-up.
-  for (const count of [1, 2]) await post(manager, 'Agenda').then(() => hasReceived(count));
+  for (const count of [1, 2]) {
+    await post(manager, 'Agenda');
+    await eventually(() => streams.every(({ entries }) => entries.length === count), 'both have the post');
+  }
   expect(streams.map(({ entries }) => entries[1])).toEqual([[{ code }], []].map((links) => ({ node: { channel: { links } } })));
 });
