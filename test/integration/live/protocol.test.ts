@@ -10,7 +10,7 @@ import { expectTiming } from '../../support/timing.ts';
 
 let gateway: LiveGateway;
 beforeEach(async () => {
-  gateway = await startLiveGateway({ timings: { connectionInitMs: 150, pingMs: 60_000 } });
+  gateway = await startLiveGateway({ timings: { connectionInitMs: 60_000, pingMs: 60_000 } });
 });
 afterEach(() => gateway.close());
 
@@ -96,6 +96,9 @@ test.each([['graphql-ws'], ['soap'], [null]])('an unsupported subprotocol closes
 });
 
 test('a missing connection_init closes with 4408', async () => {
+  // Only this test has a short timeout, which a busy machine would exceed in the others.
+  await gateway.close();
+  gateway = await startLiveGateway({ timings: { connectionInitMs: 150 } });
   expect(await closedAfter()).toEqual([4408, 'Connection initialisation timeout']);
 });
 
