@@ -104,7 +104,7 @@ export const writers: Readonly<Record<string, Writer>> = {
     await send('editPost', { ...post, text: mark('edited channel post') });
     await send('pinChannelPost', post);
     async function remove(): Promise<void> {
-      await server.send('removeChannelPost', post);
+      await server.mutate(`removeChannelPost(input: { id: "${post.id}" }, reason: "${mark('reason for a removal')}")`);
       await server.send('deleteChannel', { id });
     }
     if (handle === 'leaver') await remove();
