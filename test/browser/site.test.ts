@@ -160,6 +160,32 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     expect(cora.url()).toBe(`${proxy.url}/everyone`);
   });
 
+  test('keeps the order of keys that are pressed before the composer is first painted', async () => {
+    const { token } = await register(starling.url, 'quinn');
+    const quinn = await windows.open();
+    await quinn.logInWithToken(proxy.url, token);
+    await quinn.goto(`${proxy.url}/everyone`);
+    const open = quinn.getByRole('button', { name: 'New post' });
+    const field = quinn.getByRole('dialog').getByRole('textbox');
+    await open.click();
+    await field.fill('A long');
+    await quinn.keyboard.press('Escape');
+    await field.waitFor({ state: 'detached' });
+    await open.focus();
+    // A message is a task of its own, like a key press, but does not wait for a frame.
+    await quinn.evaluate(`(async () => {
+      const { port1, port2 } = new MessageChannel();
+      document.activeElement.click();
+      await new Promise((resolve) => new MutationObserver(resolve).observe(document.body, { childList: true, subtree: true }));
+      for (const key of ' thought') {
+        document.execCommand('insertText', false, key);
+        port2.postMessage(null);
+        await new Promise((resolve) => (port1.onmessage = resolve));
+      }
+    })()`);
+    expect(await field.inputValue()).toBe('A long thought');
+  });
+
   test('keeps focus while composing, preserves rejected posts, and discards drafts on logout', async () => {
     const [{ token }, { token: author }] = await Promise.all([register(starling.url, 'fritz'), register(starling.url, 'dana')]);
     const create = 'mutation { createPost(input: { text: "Soon gone" }) { post { id } position } }';

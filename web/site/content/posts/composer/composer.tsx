@@ -1,4 +1,4 @@
-import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
 import { Icon } from '../../../../ui/icon.tsx';
 import { Counter } from './counter.tsx';
@@ -89,7 +89,8 @@ export function Composer({
   const isEmpty = isDraftEmpty(draftOf(draftKey));
   useLayoutEffect(() => void (fixedChannel && !isEmpty && saveDraft(draftKey, { channel: fixedChannel })), [draftKey, isEmpty]);
   const isDropping = useDrop(form, onFiles);
-  useEffect(() => {
+  // A deferred effect would move the caret back after the first keys have been typed.
+  useLayoutEffect(() => {
     if (!isFocused) return;
     field.current?.focus();
     field.current?.setSelectionRange(text.length, text.length);
