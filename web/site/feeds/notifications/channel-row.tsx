@@ -1,3 +1,4 @@
+import { channelNotificationMessage, type DescribedKind } from '../../../../src/i18n/channel-notifications.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { Icon } from '../../../ui/icon.tsx';
@@ -9,16 +10,6 @@ import { isViewer } from '../../model/viewer.ts';
 import { cardLinkProps } from '../../navigation/router.ts';
 import type { Notification } from './live.ts';
 
-const textByKind = {
-  CHANNEL_INVITATION: 'channelNotices.invitation',
-  CHANNEL_INVITATION_ACCEPTED: 'channelNotices.invitationAccepted',
-  CHANNEL_INVITATION_DECLINED: 'channelNotices.invitationDeclined',
-  CHANNEL_REQUEST: 'channelNotices.request',
-  CHANNEL_REQUEST_APPROVED: 'channelNotices.requestApproved',
-  CHANNEL_REQUEST_DECLINED: 'channelNotices.requestDeclined',
-  CHANNEL_POST_REMOVED: 'channelNotices.postRemoved',
-} as const;
-
 /** An invitation, a request to join, the answer to either, or the removal of the viewer's post. */
 export function ChannelNotificationRow({
   notification: { kind, actor, channel, removal, createdAt },
@@ -26,10 +17,9 @@ export function ChannelNotificationRow({
   readonly notification: Notification;
 }) {
   if (!channel || isMutedOrBlocked(actor.handle)) return null;
-  // The viewer stands in for the managers, who stay unnamed.
+  // Where the managers stay unnamed, the viewer is given as the actor.
   const isNamed = !isViewer(actor.handle);
-  const text =
-    kind === 'CHANNEL_INVITATION' && !isNamed ? 'channelNotices.invitationFromSite' : textByKind[kind as keyof typeof textByKind];
+  const text = channelNotificationMessage(kind as DescribedKind, isNamed);
   const path = `/channels/${channel.id}${kind === 'CHANNEL_REQUEST' ? '?people=requested' : ''}`;
   const values = {
     name: (

@@ -7,7 +7,7 @@ import type { ChannelKind } from '../notification.ts';
 
 const keyOf = (recipient: UserId, channel: UserId, kind: ChannelKind, about: string) => ({ recipient, channel_id: channel, kind, about });
 
-/** Where the managers decide, they act for the channel and stay unnamed. The recipient then stands in as the actor. */
+/** Where the managers decide, they act for the channel and stay unnamed. The recipient is then given as the actor. */
 const rowOf = (recipient: UserId, kind: ChannelKind, actor: UserId, { user, time }: EventContext) => ({
   ...keyOf(recipient, user, kind, actor),
   actor,

@@ -1,0 +1,20 @@
+// The messages that describe notifications about channels on the website, in emails and in Web Push notifications.
+
+const messages = {
+  CHANNEL_INVITATION: 'channelNotices.invitation',
+  CHANNEL_INVITATION_ACCEPTED: 'channelNotices.invitationAccepted',
+  CHANNEL_INVITATION_DECLINED: 'channelNotices.invitationDeclined',
+  CHANNEL_REQUEST: 'channelNotices.request',
+  CHANNEL_REQUEST_APPROVED: 'channelNotices.requestApproved',
+  CHANNEL_REQUEST_DECLINED: 'channelNotices.requestDeclined',
+  CHANNEL_POST_REMOVED: 'channelNotices.postRemoved',
+} as const;
+
+export type DescribedKind = keyof typeof messages;
+
+type MessageId = (typeof messages)[DescribedKind] | 'channelNotices.invitationFromSite';
+
+/** `isNamed` is false if the notification does not say who acted. */
+export function channelNotificationMessage(kind: DescribedKind, isNamed: boolean): MessageId {
+  return kind === 'CHANNEL_INVITATION' && !isNamed ? 'channelNotices.invitationFromSite' : messages[kind];
+}
