@@ -22,7 +22,7 @@ export async function forgeLog(
 ): Promise<LmdbEventLog> {
   const directory = await tempDir('forged');
   const path = join(directory, logFileName);
-  const store = await openLmdbStore({ eventTypes, directory, path, readOnly: false, logger: silentLogger, describeNew: () => descriptor });
+  const store = await openLmdbStore({ eventTypes, directory, path, logger: silentLogger, describeNew: () => descriptor });
   const group = commits.map((recorded) => {
     const commit = encodedCommit(descriptor.id, recorded, eventTypes);
     if (damaged.includes(recorded.commit)) commit.encoded[commit.bytes - 3]! ^= 1;

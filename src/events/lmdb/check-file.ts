@@ -1,3 +1,4 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';
 
@@ -43,6 +44,14 @@ export async function assertLmdbFile(path: string, readOnly: boolean): Promise<v
   } finally {
     await file.close();
   }
+}
+
+/** Returns whether a small file exists, and starts with two complete meta pages. */
+export function hasMetaPages(path: string): boolean {
+  const bytes = existsSync(path) ? readFileSync(path) : Buffer.alloc(0);
+  if (bytes.length < metaBytes || !isMeta(bytes)) return false;
+  const pageBytes = bytes.readUInt32LE(48);
+  return bytes.length >= 2 * pageBytes && isMeta(bytes.subarray(pageBytes));
 }
 
 function isMeta(bytes: Buffer): boolean {

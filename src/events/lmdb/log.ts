@@ -67,7 +67,7 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog
   const path = join(directory, logFileName);
   if (!readOnly) await createDirectory(directory);
   const describeNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
-  const file = { directory, eventTypes, path, readOnly, logger, describeNew };
+  const file = { directory, eventTypes, path, logger, describeNew };
   const ports = { clock, logger, ...(metrics && { metrics }), ...(onStopped && { onStopped }) };
   const { log, store } = await (readOnly ? openReader(file, ports) : openWriter(file, ports));
   try {
@@ -103,7 +103,7 @@ export async function renewLogId({ directory, eventTypes, random, logger }: Omit
   const describeNew = () => {
     throw new LogCorrupt(`${path} is not a Starling event log`);
   };
-  const store = await openWithoutJournal({ directory, eventTypes, path, readOnly: false, logger, describeNew });
+  const store = await openWithoutJournal({ directory, eventTypes, path, logger, describeNew });
   const id = newLogId(random);
   try {
     await store.writeDescriptor({ ...store.descriptor, id });
@@ -128,7 +128,7 @@ export async function openLmdbImport(options: Omit<LmdbLogOptions, 'readOnly'> &
     copyOf: source.id,
     copyUnfinished: true,
   });
-  const store = await openWithoutJournal({ directory, eventTypes, path, readOnly: false, logger, describeNew });
+  const store = await openWithoutJournal({ directory, eventTypes, path, logger, describeNew });
   try {
     return createStoredImport(store, source);
   } catch (error) {

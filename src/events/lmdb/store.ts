@@ -9,7 +9,8 @@ import { syncPath } from '../../platform/disk/sync-path.ts';
 import { assertFreeSpace, toOpenError, toWriteError } from './failures.ts';
 import { assertLmdbFile } from './check-file.ts';
 import { parseDescriptor, serializeDescriptor, type LogDescriptor } from '../log-descriptor.ts';
-import { openEnvironment } from './environment.ts';
+import { betweenCommits, openCommitMutex, type CommitMutex } from './commit-mutex.ts';
+import { lockFileOf, openEnvironment } from './environment.ts';
 import { commitKey, commitOfKey, encodeHead, type EncodedCommit } from './format.ts';
 import {
   parseIndexCheckpoint,
@@ -48,8 +49,6 @@ export interface LmdbStoreOptions {
   /** The log's directory, which contains `path`. */
   readonly directory: string;
   readonly path: string;
-  /** If true, the file is neither created nor modified. */
-  readonly readOnly: boolean;
   readonly logger: Logger;
   /** Returns the descriptor for a new file. */
   readonly describeNew: () => LogDescriptor;
@@ -65,41 +64,50 @@ export interface LmdbStore extends CommitStore {
 }
 
 /**
- * Opens the file of an embedded log. Only this module and `environment.ts` call LMDB.
+ * Opens the file of an embedded log for writing, and creates it if it is missing.
  * @throws {LogUnavailable} with a suggested fix.
  * @throws {LogCorrupt}
  */
 export async function openLmdbStore(options: LmdbStoreOptions): Promise<LmdbStore> {
-  const { directory, path, readOnly } = options;
+  const { directory, path } = options;
   let env: RootDatabase | undefined;
+  let mutex: CommitMutex | undefined;
   try {
-    await assertLmdbFile(path, readOnly);
+    await assertLmdbFile(path, false);
     // Check that the lock table is writable, because LMDB would crash otherwise.
-    if (!readOnly) await (await openFile(lockFileOf(path), 'a', 0o600)).close();
-    env = openEnvironment(path, readOnly);
-    const tables = openTables(env);
-    if (!readOnly && tables.aboutTable?.get('log') === undefined) await putDescriptor(tables, options.describeNew(), directory);
-    return createStore(tables, options);
+    await (await openFile(lockFileOf(path), 'a', 0o600)).close();
+    mutex = await openCommitMutex(directory);
+    const tables = await mutex.hold(async () => {
+      const opened = openTables((env = openEnvironment(path, false)));
+      if (opened.aboutTable?.get('log') === undefined) await putDescriptor(opened, options.describeNew(), directory);
+      return opened;
+    });
+    return withMutex(createStore(tables, options), mutex);
   } catch (error) {
     await env?.close();
+    await mutex?.close();
     throw await toOpenError(error, directory);
   }
 }
 
+function withMutex(store: LmdbStore, mutex: CommitMutex): LmdbStore {
+  return {
+    ...store,
+    write: (group, slice) => mutex.hold(() => store.write(group, slice)),
+    writeDescriptor: (descriptor) => mutex.hold(() => store.writeDescriptor(descriptor)),
+    close: () => store.close().finally(mutex.close),
+  };
+}
+
 /** Opens a file synchronously. It must be known to be an intact LMDB file (see `assertLmdbFile`). */
 export function openForReading(options: LmdbStoreOptions): LmdbStore {
-  const env = openEnvironment(options.path, true);
+  const env = openEnvironment(options.path, true, (open) => betweenCommits(options.directory, open));
   try {
     return createStore(openTables(env), options);
   } catch (error) {
     void env.close();
     throw error;
   }
-}
-
-/** Returns the path of the lock table, through which the processes that use a file share its readers and its latest transaction. */
-export function lockFileOf(path: string): string {
-  return `${path}-lock`;
 }
 
 type Tables = ReturnType<typeof openTables>;

@@ -5,7 +5,9 @@ import { exists } from '../../../platform/disk/exists.ts';
 import { syncPath } from '../../../platform/disk/sync-path.ts';
 import { AppendOutcomeUnknown } from '../../event-log.ts';
 import type { LogDescriptor } from '../../log-descriptor.ts';
-import { lockFileOf, openLmdbStore, type LmdbStore, type LmdbStoreOptions } from '../store.ts';
+import { openCommitMutex } from '../commit-mutex.ts';
+import { lockFileOf } from '../environment.ts';
+import { openLmdbStore, type LmdbStore, type LmdbStoreOptions } from '../store.ts';
 
 // A draft is an LMDB file in a subfolder of the log, and is activated by renaming it over the log's file. That name therefore refers to a
 // complete log at all times, even for a version of Starling that knows nothing about editions.
@@ -50,7 +52,8 @@ export function createEditionFiles(options: LmdbStoreOptions, descriptor: LogDes
     },
     async install(draft) {
       former = await open(path, 'r');
-      await replaceFile(path, draft.path);
+      const mutex = await openCommitMutex(directory);
+      await mutex.hold(() => replaceFile(path, draft.path)).finally(mutex.close);
     },
     async removeOthers() {
       await former?.close();

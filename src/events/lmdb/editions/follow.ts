@@ -1,9 +1,10 @@
 import { statSync, unwatchFile, watchFile } from 'node:fs';
 import { LogUnavailable } from '../../event-log.ts';
 import type { LogId } from '../../ids.ts';
+import { lockFileOf } from '../environment.ts';
 import type { StoredCommits } from '../journal/frames.ts';
 import { createReadOnlyStore } from '../journal/recovery.ts';
-import { lockFileOf, openForReading, type LmdbStore, type LmdbStoreOptions } from '../store.ts';
+import { openForReading, type LmdbStore, type LmdbStoreOptions } from '../store.ts';
 import { delegateTo } from './delegate.ts';
 
 /** How often a reader that is idle or catching up checks whether it keeps a deleted file open. */
