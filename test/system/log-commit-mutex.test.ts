@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { chown, readFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { logFileName, openLmdbLog, type LmdbEventLog } from '../../src/events/lmdb/log.ts';
@@ -8,11 +8,12 @@ import { eventTypes } from '../../src/network/events.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { bundledProgram } from '../support/bundled-program.ts';
-import { allCommits, appendPost, logFiles } from '../support/editions.ts';
+import { allCommits, appendPost, logFiles, rewrite } from '../support/editions.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
 const readerProgram = await bundledProgram(new URL('log-reader-process.ts', import.meta.url));
-const canTrace = spawnSync('strace', ['-V']).status === 0 && process.getuid?.() === 0;
+const isRoot = process.getuid?.() === 0;
+const canTrace = isRoot && spawnSync('strace', ['-V']).status === 0;
 
 async function openLog(directory: string, readOnly = false): Promise<LmdbEventLog> {
   const log = await openLmdbLog({ eventTypes, directory, readOnly, random: systemRandom, logger: silentLogger });
@@ -105,4 +106,18 @@ test.each<[string, (path: string) => Promise<void>]>([
   expect(await readdir(directory)).toEqual(names);
   expect(await storedTexts(directory)).toEqual(['kept']);
   expect([await readdir(directory), (await readFile(path)).length]).toEqual([logFiles, length]);
+});
+
+test.skipIf(!isRoot)('the files that root creates belong to the owner of the directory', async () => {
+  const [directory, owner] = [await tempDir('log'), 65_534];
+  await chown(directory, owner, owner);
+  const owners = () => Promise.all(logFiles.map(async (name) => (await stat(join(directory, name))).uid));
+  const log = await openLog(directory);
+  await appendPost(log, 0, 'kept');
+  await rewrite(log);
+  await log.close();
+  expect(await owners()).toEqual(logFiles.map(() => owner));
+  await rm(join(directory, `${logFileName}-lock`));
+  await openLog(directory, true);
+  expect(await owners()).toEqual(logFiles.map(() => owner));
 });

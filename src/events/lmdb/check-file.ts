@@ -21,7 +21,7 @@ const metaBytes = 160;
  * @throws {LogUnavailable} if it is empty and opened read-only.
  */
 export async function assertLmdbFile(path: string, readOnly: boolean): Promise<void> {
-  const file = await open(path, readOnly ? 'r' : 'a+', 0o600);
+  const file = await open(path, readOnly ? 'r' : 'r+');
   try {
     const first = await file.read(Buffer.alloc(metaBytes), 0, metaBytes, 0);
     if (first.bytesRead === 0 && readOnly) throw new LogUnavailable(`${path} is empty: no event log has been created there`);

@@ -1,6 +1,7 @@
-import { accessSync, closeSync, constants, openSync, statSync, writeFileSync } from 'node:fs';
+import { accessSync, closeSync, constants, existsSync, openSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { ABORT, type RootDatabase } from 'lmdb';
+import { createPrivateFile } from '../../platform/disk/private-file.ts';
 import { LogUnavailable } from '../event-log.ts';
 import { hasMetaPages } from './check-file.ts';
 import { lockFileOf, openEnvironment } from './environment.ts';
@@ -35,7 +36,7 @@ const mutexFileOf = (directory: string) => join(directory, 'mutex.mdb');
 /** Opens the mutex for the log's writer. It is created if it is missing or damaged. */
 export async function openCommitMutex(directory: string): Promise<CommitMutex> {
   const path = mutexFileOf(directory);
-  if (!hasMetaPages(path)) await assertFreeSpace(directory, 0);
+  if (!hasMetaPages(path) || !existsSync(lockFileOf(path))) await assertFreeSpace(directory, 0);
   const mutex = openByFile.get(identityOf(path)) ?? openOrCreate(path);
   const identity = identityOf(path);
   openByFile.set(identity, mutex);
@@ -74,7 +75,7 @@ export async function openCommitMutex(directory: string): Promise<CommitMutex> {
 /** Runs `open` while no other process changes the log. Blocks the thread until a commit in progress has ended. */
 export function betweenCommits<T>(directory: string, open: () => T): T {
   const path = mutexFileOf(directory);
-  // Without an intact mutex there is no writer, and a reader that may not write to lock tables does no harm.
+  // Without an intact mutex no writer uses one, and a reader that may not write to lock tables does no harm.
   if (openByFile.has(identityOf(path)) || !isWritable(path) || !hasMetaPages(path)) return open();
   const env = openEnvironment(path, false);
   try {
@@ -85,9 +86,12 @@ export function betweenCommits<T>(directory: string, open: () => T): T {
 }
 
 function openOrCreate(path: string): OpenMutex {
-  if (!hasMetaPages(path)) writeFileSync(path, '', { mode: 0o600 });
-  // LMDB would crash on a file that it cannot write.
-  for (const file of [path, lockFileOf(path)]) closeSync(openSync(file, 'a', 0o600));
+  for (const file of [path, lockFileOf(path)]) {
+    createPrivateFile(file);
+    // LMDB would crash on a file that it cannot write.
+    closeSync(openSync(file, 'r+'));
+  }
+  if (!hasMetaPages(path)) truncateSync(path);
   return { env: openEnvironment(path, false), users: 0, holders: 0, unlock: () => {} };
 }
 

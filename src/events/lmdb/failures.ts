@@ -44,7 +44,9 @@ export async function toOpenError(thrown: unknown, directory: string): Promise<E
   const code = codeOf(error);
   const unavailable = (message: string) => new LogUnavailable(`${message} (${directory})`, { cause: error });
   if (code === EACCES || code === EPERM)
-    return unavailable('permission denied for the event log directory: make the user that runs Starling its owner');
+    return unavailable(
+      'permission denied for the event log directory: make the user that runs Starling its owner, and the owner of its files',
+    );
   if (code === EROFS) return unavailable('the event log directory is on a read-only file system');
   if (code === ENOSPC || code === EDQUOT) return unavailable('no space left for the event log: free some disk space');
   if (code === ENOENT) return unavailable('there is no event log here');

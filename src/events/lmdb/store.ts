@@ -5,6 +5,7 @@ import type { LogId, StreamName } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
+import { createPrivateFile } from '../../platform/disk/private-file.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { assertFreeSpace, toOpenError, toWriteError } from './failures.ts';
 import { assertLmdbFile } from './check-file.ts';
@@ -73,9 +74,11 @@ export async function openLmdbStore(options: LmdbStoreOptions): Promise<LmdbStor
   let env: RootDatabase | undefined;
   let mutex: CommitMutex | undefined;
   try {
+    createPrivateFile(path, directory);
     await assertLmdbFile(path, false);
+    createPrivateFile(lockFileOf(path), directory);
     // Check that the lock table is writable, because LMDB would crash otherwise.
-    await (await openFile(lockFileOf(path), 'a', 0o600)).close();
+    await (await openFile(lockFileOf(path), 'r+')).close();
     mutex = await openCommitMutex(directory);
     const tables = await mutex.hold(async () => {
       const opened = openTables((env = openEnvironment(path, false)));
@@ -101,6 +104,12 @@ function withMutex(store: LmdbStore, mutex: CommitMutex): LmdbStore {
 
 /** Opens a file synchronously. It must be known to be an intact LMDB file (see `assertLmdbFile`). */
 export function openForReading(options: LmdbStoreOptions): LmdbStore {
+  try {
+    // LMDB would create a missing lock table for the current user.
+    createPrivateFile(lockFileOf(options.path));
+  } catch {
+    // A reader of a read-only directory needs none.
+  }
   const env = openEnvironment(options.path, true, (open) => betweenCommits(options.directory, open));
   try {
     return createStore(openTables(env), options);

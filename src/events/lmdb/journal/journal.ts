@@ -1,6 +1,7 @@
 import { closeSync, fdatasyncSync, openSync, readFileSync, writeSync } from 'node:fs';
-import { constants, open, type FileHandle } from 'node:fs/promises';
+import { open, type FileHandle } from 'node:fs/promises';
 import type { Clock } from '../../../platform/clock.ts';
+import { createPrivateFile } from '../../../platform/disk/private-file.ts';
 import { AppendOutcomeUnknown } from '../../event-log.ts';
 import type { LogId } from '../../ids.ts';
 import { encodeFrame, decodeFrames, type StoredCommits } from './frames.ts';
@@ -116,7 +117,8 @@ async function fillWithZeros(file: FileHandle): Promise<void> {
 
 /** Writes every byte, even of an existing file: a copied file may be sparse, or share copy-on-write blocks with another file. */
 async function openPreallocated(path: string): Promise<FileHandle> {
-  const file = await open(path, constants.O_RDWR | constants.O_CREAT, 0o600);
+  createPrivateFile(path);
+  const file = await open(path, 'r+');
   try {
     await fillWithZeros(file);
     return file;
