@@ -45,7 +45,7 @@ async function renderArticle(context: Context, language: Language, post: PostRow
     <p>
       ${renderAvatar(context, author)} <a href="./@${author.handle}">${isolatedName(author)}</a> ·
       <a href="./${path}"><time datetime="${createdAt.toISOString()}">${formatTime(createdAt, language)}</time></a>
-      ${edited && html`· ${t('edits.edited')} ${formatTime(edited.at, language)}`}
+      ${edited?.at != null && html`· ${t('edits.edited')} ${formatTime(edited.at, language)}`}
     </p>
     ${contentWarning === null && text}
     ${

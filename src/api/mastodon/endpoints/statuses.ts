@@ -89,7 +89,7 @@ async function history(call: Call) {
   const post = await requirePost(call);
   const { content, spoiler_text, sensitive, created_at, account, media_attachments, emojis, poll } = await toPostStatus(post, context);
   const unchanged = { account, emojis, ...(poll && { poll }) };
-  if (!post.edited) return [{ ...unchanged, content, spoiler_text, sensitive, created_at, media_attachments }];
+  if (post.edited?.at == null) return [{ ...unchanged, content, spoiler_text, sensitive, created_at, media_attachments }];
   const mentioned = post.mentions && (await listMentionedUsers(context, post));
   const versions = (await listPostVersions(context, post, { first: limits.pageSizeMax })).toReversed();
   const attachments = await all(versions.map(({ media }) => toAttachments(media, context)));

@@ -17,6 +17,8 @@ import { IdSet } from '../../../actors/id-set.ts';
 
 export interface EditsState {
   editCounts: Record<PostId, number> | null;
+  /** How many of these edits a migration made. They do not count toward the author's limit. */
+  correctionCounts: Record<PostId, number> | null;
   /** The posts whose link preview the author has removed. */
   postsWithoutPreview: IdSet | undefined;
 }
@@ -86,7 +88,8 @@ const editPost = defineCommand('EditPost', {
     if (details.poll && !replacesPoll && (isPollOver || !state.openPolls?.has(postId))) return reject('poll-ended');
     const rejection = history || keepsText || details.remote ? importedTextRejection(text) : postTextRejection(text, lengthMax);
     if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);
-    if (number > (changesData || details.remote ? limits.dataEditsMax : limits.editsMax)) return reject('too-many-edits');
+    const ownEdits = number - (state.correctionCounts?.[postId] ?? 0);
+    if (ownEdits > (changesData || details.remote ? limits.dataEditsMax : limits.editsMax)) return reject('too-many-edits');
     if (refused) return reject('post-rejected');
     const edited: PostEdited = { type: 'PostEdited', postId, number, text, details, formerHandles, ...(history && { history }) };
     if (replacesPoll)
@@ -99,16 +102,21 @@ const editPost = defineCommand('EditPost', {
 export type EditPost = CommandOf<typeof editPost>;
 
 const handlers: EventHandlers<EditsState> = {
-  PostEdited: (state, { postId, number }) => void ((state.editCounts ??= {})[postId] = number),
+  PostEdited(state, { postId, number, isCorrection }) {
+    (state.editCounts ??= {})[postId] = number;
+    // Corrections come before all other edits.
+    if (isCorrection) (state.correctionCounts ??= {})[postId] = number;
+  },
   LinkPreviewRemoved: (state, { postId }) => void (state.postsWithoutPreview ??= new IdSet()).add(postId),
   PostDeleted(state, { postId }) {
     delete state.editCounts?.[postId];
+    delete state.correctionCounts?.[postId];
     state.postsWithoutPreview?.delete(postId);
   },
 };
 
 export const editCommands = {
-  initial: { editCounts: null, postsWithoutPreview: undefined } as EditsState,
+  initial: { editCounts: null, correctionCounts: null, postsWithoutPreview: undefined } as EditsState,
   rejections,
   commands: [editPost],
   handlers,

@@ -24,23 +24,26 @@ export type PostEdited = {
   readonly formerHandles?: readonly string[];
   /** The edit was imported from a personal archive, and notifies nobody. */
   readonly history?: Pick<PostHistory, 'editedAt'>;
+  /** A migration replaced the content. The post is not marked as edited, and its earlier versions are not shown. `history` is set too. */
+  readonly isCorrection?: true;
 };
 
 export const editEvents = {
   PostEdited: defineEvent<
     PostEdited,
-    [PostId, number, string, Omit<PostDetails, 'migratedId'> | null, readonly string[] | null, PostHistory?]
+    [PostId, number, string, Omit<PostDetails, 'migratedId' | 'externalId'> | null, readonly string[] | null, PostHistory?, true?]
   >({
-    version: 3,
-    generation: 6,
-    // Version 1 could not change a poll, and had no history or data. Version 2 had no channel or topics.
-    oldest({ details, history }) {
+    version: 4,
+    generation: 7,
+    // Version 1 could not change a poll, and had no history or data. Version 2 had no channel or topics, and version 3 no corrections.
+    oldest({ details, history, isCorrection }) {
+      if (isCorrection) return { version: 4, generation: 7 };
       if (hasChannelOrTopics(details)) return { version: 3, generation: 6 };
       return (details?.poll ?? details?.data ?? history) || isFederated(details) || hasClips(details?.media)
         ? { version: 2, generation: 5 }
         : { version: 1, generation: 4 };
     },
-    upcasters: { 1: (fields) => fields, 2: (fields) => fields },
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
     affects: ['cache', 'timelines'],
     ifUndone: { warn: 'post edit' },
@@ -56,17 +59,21 @@ export const editEvents = {
         removedImagesRule(),
       ],
     },
-    toFields: ({ postId, number, text, details = null, formerHandles = null, history }) =>
-      history ? [postId, number, text, details, formerHandles, history] : [postId, number, text, details, formerHandles],
-    fits: ([postId, number, text, details, handles, ...rest]) =>
+    toFields({ postId, number, text, details = null, formerHandles = null, history, isCorrection }) {
+      const content = [postId, number, text, details, formerHandles] as const;
+      if (history === undefined) return [...content];
+      return isCorrection ? [...content, history, isCorrection] : [...content, history];
+    },
+    fits: ([postId, number, text, details, handles, history = {}, isCorrection = true, ...rest]) =>
       isId(postId) &&
       Number.isInteger(number) &&
       isText(text) &&
       (details === null || isPostDetails(details)) &&
       (handles === null || (Array.isArray(handles) && handles.every(isText))) &&
-      rest.length <= 1 &&
-      rest.every(isPostHistory),
-    fromFields: ([postId, number, text, details, formerHandles, history]) => ({
+      isPostHistory(history) &&
+      isCorrection === true &&
+      rest.length === 0,
+    fromFields: ([postId, number, text, details, formerHandles, history, isCorrection]) => ({
       type: 'PostEdited',
       postId,
       number,
@@ -74,6 +81,7 @@ export const editEvents = {
       ...(details && { details }),
       ...(formerHandles && { formerHandles }),
       ...(history && { history }),
+      ...(isCorrection && { isCorrection }),
     }),
   }),
 };
@@ -94,7 +102,7 @@ export function newlyMentioned({ text, details, formerHandles = [], history }: T
 }
 
 /** Applies an edit to a row in memory, with the same result as the projection. */
-export function rowAfterEdit(before: PostRow, { text, details, number, history }: PostEdited, time: number): PostRow {
+export function rowAfterEdit(before: PostRow, { text, details, number, history, isCorrection }: PostEdited, time: number): PostRow {
   const { media: _media, data: _data, linkPreview: _preview, mentions: _mentions, topics: _topics, ...row } = before;
   const { contentWarning = null, sensitive = false, language = null, media, poll, data, mentions, remote, topics } = details ?? {};
   return {
@@ -109,7 +117,7 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history }
     ...(mentions && { mentions }),
     ...(remote && { remote }),
     ...(topics && { topics }),
-    edited: { at: editedElsewhereAt({ details, history }, time) ?? time, count: number },
+    edited: { at: isCorrection ? null : (editedElsewhereAt({ details, history }, time) ?? time), count: number },
   };
 }
 

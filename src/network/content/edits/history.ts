@@ -1,16 +1,19 @@
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import type { PostRow } from '../../model/rows/post-row.ts';
+import { writtenAt, type PostRow } from '../../model/rows/post-row.ts';
 import { readVersions, withPolls, type Version } from './versions.ts';
 import { isInBaseAudience } from '../../visibility/sql.ts';
 
 /** Returns up to `count` of the versions that the viewer may read, newest first. The viewer must be allowed to see the post. */
 export async function readHistory(post: PostRow, count: number, context: Context): Promise<Version[]> {
-  if (!post.edited) return [];
+  if (post.edited?.at == null) return [];
   if (post.edited.count === 0) return count > 0 ? [importedVersion(post, post.edited.at)] : [];
   const readable = Math.min(count, await countReadableVersions(post, context));
   // A version's poll may come from any earlier one.
-  return withPolls(await readVersions(context.services, post.id, post.poll ? null : readable)).slice(0, readable);
+  const versions = withPolls(await readVersions(context.services, post.id, post.poll ? null : readable)).slice(0, readable);
+  // What an author removed in a product without an edit history must not reappear here.
+  const original = versions.findIndex(({ isCorrection }) => isCorrection);
+  return original < 0 ? versions : [...versions.slice(0, original), { ...versions[original]!, createdAt: writtenAt(post) }];
 }
 
 /** If a post was edited before it was imported, only its last version is known. */

@@ -11,7 +11,12 @@ export const editPublicEvents = [
     fields: {
       ...contentFields,
       editedAt: ['string', "When it was edited. For an imported or remote edit, this is before the event's `time`."],
+      migrated: ['boolean | undefined', 'True if a migration made the change, which does not mark the post as edited. Otherwise absent.'],
     },
-    toData: (event, { time }) => ({ ...toContentData(event), editedAt: toIsoTime(editedElsewhereAt(event, time) ?? time) }),
+    toData: (event, { time }) => ({
+      ...toContentData(event),
+      editedAt: toIsoTime(editedElsewhereAt(event, time) ?? time),
+      migrated: event.isCorrection,
+    }),
   }),
 ];

@@ -18,6 +18,7 @@ interface Sources {
 export interface Version extends PostDetails {
   readonly text: string;
   readonly createdAt: number;
+  readonly isCorrection?: true;
 }
 
 /** Returns a post's versions, newest first, even if the post was deleted. Empty if it was never edited. */
@@ -45,6 +46,7 @@ async function readVersionAt({ evidenceLog: log }: Sources, place: string): Prom
   return {
     ...event.details,
     text: event.text,
+    ...('isCorrection' in event && { isCorrection: true }),
     createdAt:
       event.type === 'PostEdited'
         ? (editedElsewhereAt(event, commit.time) ?? commit.time)

@@ -1,7 +1,7 @@
 import { isDataJson } from '../../model/values/data.ts';
-import { hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails, inChannel } from './details.ts';
+import { externalIdOf, hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails, inChannel } from './details.ts';
 import { isPostHistory } from './history.ts';
-import { idTimestamp, parsePostId, undatedPostTime } from '../../model/values/post-id.ts';
+import { idTimestamp, parsePostId, type PostId, undatedPostTime } from '../../model/values/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import type { PostHistory } from '../../model/rows/post-row.ts';
 import { limits } from '../../../config/limits.ts';
@@ -34,6 +34,8 @@ export interface PostsState {
   posts: IdSet | undefined;
   /** Kept forever, so that deleting a post again succeeds and its id is never reused. */
   deletedPosts: IdSet | undefined;
+  /** Those of `posts` that have an external id, without their time. A row and a request may give the same post different dates. */
+  externalPosts: IdSet | undefined;
 }
 
 export interface QuoteDefaultState {
@@ -74,6 +76,7 @@ export type CreatePost = Typed<'CreatePost', typeof postFields>;
 export const createPost = defineCommand('CreatePost', {
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
+  requiredFormat: ({ details }) => (details?.externalId === undefined ? undefined : 9),
   fields: postFields,
   fingerprint({ text, inReplyTo, details, channel, quotePolicy }) {
     const baseFields: unknown[] = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
@@ -93,10 +96,12 @@ export const createPost = defineCommand('CreatePost', {
       details.poll && pollFingerprintFields(details.poll),
       details.data,
       details.topics,
+      details.externalId,
     ].filter((each) => each !== undefined);
     return [...baseFields, contentWarning, sensitive, language, visibility, ...images, ...optionalFields];
   },
-  conflictKey: ({ postId }) => postId,
+  // Another command may have the same external id under another `postId`.
+  conflictKey: ({ postId, details }) => (details?.externalId === undefined ? postId : undefined),
   decide: (command, state: PostingState) => decidePost(command, state),
   // If no event was recorded, the post already existed under the proposed id.
   replyFields: ({ postId }, recorded) => ({ postId: recorded.find((event) => event.type === 'PostCreated')?.postId ?? postId }),
@@ -105,6 +110,7 @@ export const createPost = defineCommand('CreatePost', {
 /** Creates a post from a personal archive: see `PostHistory`. */
 const importPost = defineCommand('ImportPost', {
   format: 7,
+  requiredFormat: ({ details }) => (details?.migratedId === undefined ? undefined : 9),
   fields: { ...postFields, history: field.matching(isPostHistory) },
   isValid: ({ history, inReplyTo }) => !(history.parentUnavailable && inReplyTo),
   fingerprint: ['postId'],
@@ -141,8 +147,9 @@ function decidePost(
   if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);
   // A restarted import sends the same post ids again, possibly after the actor's deduplication window has passed.
   if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
+  if (externalIdOf(details) && state.externalPosts?.has(withoutTime(postId))) return accept();
   // Such an id is a date and a hash. A second export may have another date for the same post, or none.
-  const isDerived = history ?? details?.migratedId ?? idTimestamp(postId) === undatedPostTime;
+  const isDerived = history ?? externalIdOf(details) ?? idTimestamp(postId) === undatedPostTime;
   if (isDerived && state.deletedPosts?.hasWithAnyTime(postId)) return accept();
   if (refused) return reject('post-rejected');
   const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
@@ -202,18 +209,24 @@ function isSupported(details: PostDetails): boolean {
   return isPublicOrUnlisted(details) || isRestrictedAudience(details.visibility);
 }
 
+const withoutTime = (id: PostId): string => `00000000-0000${id.slice(13)}`;
+
 const handlers: EventHandlers<PostsState> = {
-  PostCreated(state, { postId }) {
+  PostCreated(state, { postId, details }) {
     (state.posts ??= new IdSet()).add(postId);
+    if (externalIdOf(details)) (state.externalPosts ??= new IdSet()).add(withoutTime(postId));
   },
   PostDeleted(state, { postId }) {
     state.posts?.delete(postId);
+    state.externalPosts?.delete(withoutTime(postId));
+    // Erasure removes the external id from the event, and the state must be the same with and without it.
+    if (state.externalPosts?.size === 0) state.externalPosts = undefined;
     (state.deletedPosts ??= new IdSet()).add(postId);
   },
 };
 
 export const postCommands = {
-  initial: { posts: undefined, deletedPosts: undefined } as PostsState,
+  initial: { posts: undefined, deletedPosts: undefined, externalPosts: undefined } as PostsState,
   rejections,
   commands: [createPost, importPost, deletePost],
   handlers,

@@ -37,6 +37,8 @@ export interface PostDetails {
   readonly remote?: RemoteContent;
   /** The product's id of a post that it has migrated. Such a post notifies nobody, and its `postId` has the time when it was written. */
   readonly migratedId?: string;
+  /** The product's id of a post that it has created through the API. */
+  readonly externalId?: string;
   /** Reply controls. Absent if everyone can reply. */
   readonly answers?: 'followed' | 'mentioned' | 'nobody';
 }
@@ -100,6 +102,10 @@ export const isSilent = ({
   readonly details?: PostDetails | undefined;
 }): boolean => (history ?? details?.migratedId) !== undefined;
 
+/** The product's id of a post, from its details or its row. */
+export const externalIdOf = (post: Pick<PostDetails, 'migratedId' | 'externalId'> | undefined): string | undefined =>
+  post?.migratedId ?? post?.externalId;
+
 /** Whether the post may have an empty text. */
 export const hasOtherContent = (details: PostDetails | undefined): boolean => (details?.media ?? details?.data) !== undefined;
 
@@ -120,6 +126,7 @@ const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) =
   mentions: (handles) => Array.isArray(handles) && handles.every(isId),
   remote: isRemoteOrigin,
   migratedId: isId,
+  externalId: isId,
   to: (to) => isListOf(to, isId),
   answers: (answers) => answers === 'followed' || answers === 'mentioned' || answers === 'nobody',
 };

@@ -30,8 +30,8 @@ type PostCreatedFields =
 
 export const postEvents = {
   PostCreated: defineEvent<PostCreated, PostCreatedFields>({
-    version: 5,
-    generation: 6,
+    version: 6,
+    generation: 7,
     personal: ['text', 'details'],
     affects: ['cache', 'timelines'],
     ifUndone: 'harmless',
@@ -47,6 +47,7 @@ export const postEvents = {
       ],
     },
     oldest({ details, history }) {
+      if (details?.externalId !== undefined || (history && (details?.migratedId ?? details?.channel))) return { version: 6, generation: 7 };
       if (details?.migratedId !== undefined || hasChannelOrTopics(details)) return { version: 5, generation: 6 };
       if (history !== undefined || details?.data !== undefined) return { version: 4, generation: 5 };
       if (details?.quotePolicy || isFederated(details) || hasClips(details?.media)) return { version: 4, generation: 5 };
@@ -77,9 +78,9 @@ export const postEvents = {
       return history ? { ...detailed, history } : detailed;
     },
     // Version 1 had no details, version 2 had fewer, version 3 had no history, data or quote policy, and version 4 had no `migratedId`,
-    // channel or topics.
+    // channel or topics. Version 5 had no `externalId`, and its history was neither migrated nor in a channel.
     // The other fields are the same.
-    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields, 4: (fields) => fields },
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields, 4: (fields) => fields, 5: (fields) => fields },
   }),
 
   PostDeleted: defineEvent<PostDeleted, [PostId, true?]>({

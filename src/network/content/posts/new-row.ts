@@ -44,6 +44,7 @@ export function toNewPostRow(
     ...(details?.mentions && { mentions: details.mentions }),
     ...(details?.remote && { remote: details.remote }),
     ...(details?.migratedId && { migratedId: details.migratedId }),
+    ...(details?.externalId && { externalId: details.externalId }),
     ...(editedAt !== undefined && { edited: { at: editedAt, count: 0 } }),
   } satisfies PostRow;
   return row satisfies Complete<typeof row, Omit<PostRow, 'history' | 'linkPreview' | 'limited' | 'entry'>>;

@@ -15,6 +15,9 @@ import { isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 /** An SQL condition on a row of `posts`. */
 export const hasMedia = `media <> '[]'`;
 
+/** `externalIdOf` for a row of `posts`. */
+export const externalIdSql = 'coalesce(posts.migrated_id, posts.external_id)';
+
 function toTagColumns({ text, details }: Pick<PostContent, 'text' | 'details'>) {
   return { tag_keys: tagKeysOf(text, details?.topics).join(' ') || null, topics: details?.topics?.join(' ') ?? null };
 }
@@ -72,6 +75,7 @@ export const posts = readModelTable({
     // An index can be ordered by this, whereas `channel_id is null` would lose the order of the columns after it.
     in_channel: 'boolean not null',
     in_open_channel: 'boolean not null',
+    external_id: 'text collate "C"',
   },
   key: ['id'],
   // Free space lets an updated count stay on its page, so that the update writes to none of the indexes.
@@ -89,7 +93,7 @@ export const posts = readModelTable({
     threads_by_channel: '(channel_id, place) where in_channel and in_reply_to is null',
     channel_posts_by_place: '(place) where in_channel',
     open_channel_threads_by_place: '(place) where in_open_channel and in_reply_to is null',
-    posts_by_migrated_id: '(migrated_id) where migrated_id is not null',
+    posts_by_external_id: `(${externalIdSql}) where ${externalIdSql} is not null`,
     // For filtered timelines. A post without media and hashtags enters none of these.
     tagged_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and tag_keys is not null`,
     media_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and ${hasMedia}`,
@@ -128,6 +132,7 @@ export const posts = readModelTable({
       channel_id: details?.channel?.id ?? null,
       in_channel: details?.channel !== undefined,
       in_open_channel: details?.channel?.open ?? false,
+      external_id: details?.externalId ?? null,
     }),
   },
   changedBy: {
@@ -137,7 +142,7 @@ export const posts = readModelTable({
     ReplyDetached: ({ postId }) => ({ id: postId, in_reply_to: null, parent_author_id: null }),
     PollRemoved: ({ postId }) => ({ id: postId, poll: null }),
     QuotePolicyChanged: ({ postId, policy }) => ({ id: postId, quote_policy: policy === 'everybody' ? null : policy }),
-    PostEdited: ({ postId, number, text, details, history }, { time }) => ({
+    PostEdited: ({ postId, number, text, details, history, isCorrection }, { time }) => ({
       id: postId,
       text,
       content_warning: details?.contentWarning ?? null,
@@ -148,7 +153,7 @@ export const posts = readModelTable({
       link_preview: null,
       listed_mentions: details?.mentions ? JSON.stringify(details.mentions) : null,
       remote: details?.remote ? JSON.stringify(details.remote) : null,
-      edited_at: editedElsewhereAt({ details, history }, time) ?? time,
+      edited_at: isCorrection ? null : (editedElsewhereAt({ details, history }, time) ?? time),
       edit_count: number,
       ...toTagColumns({ text, details }),
       ...(details?.poll && { poll: JSON.stringify(details.poll) }),

@@ -27,13 +27,19 @@ export const reactionEvents = {
     ifUndone: 'harmless',
     redaction: { placeholder: true },
   }),
-  PostReposted: defineEvent('PostReposted', {
-    generation: 2,
-    fields,
-    affects: ['cache', 'timelines'],
-    ifUndone: 'harmless',
-    redaction: { placeholder: true },
-  }),
+  /** So does a migrated repost. As `history`, it counts but is in no timeline. */
+  PostReposted: withAddedField(
+    2,
+    defineEvent('PostReposted', {
+      version: 2,
+      generation: 7,
+      fields: { ...fields, originalTime: field.integer.optional(), history: field.flag },
+      affects: ['cache', 'timelines'],
+      ifUndone: 'harmless',
+      redaction: { placeholder: true },
+    }),
+    2,
+  ),
   RepostUndone: defineEvent('RepostUndone', {
     generation: 2,
     fields,

@@ -15,6 +15,8 @@ export const follows = readModelTable({
     place: 'bigint not null',
     // Milliseconds since the epoch.
     followed_at: 'bigint not null',
+    // Null unless a migration made it.
+    migrated: 'boolean',
   },
   key: ['follower', 'followee'],
   indexes: {
@@ -27,6 +29,7 @@ export const follows = readModelTable({
       follower: user,
       followee: followeeId,
       followed_at: originalTime ?? time,
+      migrated: originalTime === undefined ? null : true,
     }),
   },
   unless: [

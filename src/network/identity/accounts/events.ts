@@ -105,7 +105,12 @@ export const accountEvents = {
   }),
 
   /** The time at which a migrated user joined the product. */
-  JoinDateSet: defineEvent('JoinDateSet', { generation: 6, fields: { joinedAt: field.integer }, affects: [], ifUndone: 'harmless' }),
+  JoinDateSet: defineEvent('JoinDateSet', {
+    generation: 6,
+    fields: { joinedAt: field.integer },
+    affects: ['cache', 'timelines'],
+    ifUndone: 'harmless',
+  }),
   PasswordChanged: defineEvent<PasswordChanged, [string, (true | string)?]>({
     version: 2,
     generation: 3,

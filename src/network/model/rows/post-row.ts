@@ -35,7 +35,11 @@ export interface PostRow extends PostCounts {
   /** Set if the post was imported from a personal archive. */
   readonly history?: Pick<PostHistory, 'parentUnavailable'>;
   readonly media?: readonly Image[];
-  readonly edited?: { readonly at: number; readonly count: number };
+  readonly edited?: {
+    /** Null if a migration made all the changes, which are not shown as edits. */
+    readonly at: number | null;
+    readonly count: number;
+  };
   /** Set even if the quote was revoked. */
   readonly quotedId?: PostId;
   /** Use `quotePolicyOf` or `canQuote`, which also consider the visibility. */
@@ -48,6 +52,7 @@ export interface PostRow extends PostCounts {
   readonly remote?: RemoteContent;
   /** As in `PostDetails`. */
   readonly migratedId?: string;
+  readonly externalId?: string;
   /** The author's account is limited. Set only in rows that are read for subscriptions. */
   readonly limited?: true;
   /** The repost, like or bookmark that put the post into the list that was read. */
@@ -106,6 +111,7 @@ const selection = {
   listed_mentions: column<string | null>('post.listed_mentions'),
   remote: column<string | null>('post.remote'),
   migrated_id: column<string | null>('post.migrated_id'),
+  post_external_id: column<string | null>('post.external_id'),
   history: column<boolean>('post.history'),
   parent_unavailable: column<boolean>('post.parent_unavailable'),
   ...countSelection,
@@ -140,7 +146,9 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     ...(found.topics !== null && { topics: found.topics.split(' ') }),
     ...(found.history && { history: found.parent_unavailable ? { parentUnavailable: true } : {} }),
     ...postCounts(found),
-    ...(found.edit_count !== null && { edited: { at: Number(found.edited_at), count: found.edit_count } }),
+    ...(found.edit_count !== null && {
+      edited: { at: found.edited_at === null ? null : Number(found.edited_at), count: found.edit_count },
+    }),
     ...(found.quoted_id !== null && { quotedId: found.quoted_id }),
     ...(found.quote_policy !== null && { quotePolicy: found.quote_policy }),
     ...(found.poll !== null && { poll: JSON.parse(found.poll) as Poll }),
@@ -149,6 +157,7 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     ...(found.listed_mentions !== null && { mentions: JSON.parse(found.listed_mentions) as string[] }),
     ...(found.remote !== null && { remote: JSON.parse(found.remote) as RemoteContent }),
     ...(found.migrated_id !== null && { migratedId: found.migrated_id }),
+    ...(found.post_external_id !== null && { externalId: found.post_external_id }),
     ...(found.media !== null && { media: JSON.parse(found.media) as Image[] }),
   } satisfies PostRow;
   return row satisfies Complete<typeof row, Omit<PostRow, 'limited' | 'entry'>>;
@@ -182,6 +191,7 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
     mentions: row.mentions,
     remote: row.remote,
     migratedId: row.migratedId,
+    externalId: row.externalId,
     limited: row.limited,
     entry: row.entry,
     replyCount,

@@ -57,7 +57,7 @@ export async function writePost(services: FederatingServices, post: PostRow): Pr
     id: objectUri(origin, post.id),
     url: postUrl(context, post),
     published: toIsoTime(writtenAt(post)),
-    updated: post.edited && toIsoTime(post.edited.at),
+    updated: post.edited?.at == null ? undefined : toIsoTime(post.edited.at),
     // A reply to a post that is kept local must still look like a reply, so it names a parent that does not exist.
     inReplyTo: post.inReplyTo ? (inReplyTo ?? `${objectUri(origin, post.id)}/parent`) : undefined,
     ...(audience !== 'followers' && { replies: writeReplies(origin, post.id), ...(await writeGroupAudience(services, post, note)) }),

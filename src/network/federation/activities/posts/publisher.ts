@@ -30,6 +30,8 @@ export const postPublisher: Publisher<PostJob> = {
         if (isCustomAudience(event.details?.visibility) || isSilent(event) || !isWrittenHere(event.postId, time)) return undefined;
         return { ...about('Create', event.postId), broadcast: 'followers', to: addresseesOf(event, namespace) };
       case 'PostEdited':
+        // A post that the product wrote through the API has copies on other servers.
+        if (event.isCorrection && !isCustomAudience(event.details?.visibility)) return postRefresh(sender, event.postId);
         return event.history || isCustomAudience(event.details?.visibility)
           ? undefined
           : { ...stateOf('Update', event.postId), broadcast: 'everyone', to: newlyMentioned(event, namespace) };

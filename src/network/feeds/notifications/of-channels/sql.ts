@@ -35,7 +35,7 @@ const isFirstRequest = `(select not exists (select from ${live}.unfollows
 
 /**
  * The pending requests to the recipient's channels. They are merged on read, so a request costs no row for each manager. Accepting an
- * invitation passes through a request too, which is left out.
+ * invitation and migrating a member pass through a request too, which is left out.
  */
 export const requestsFor = (
   recipient: UserSql,
@@ -48,7 +48,7 @@ export const requestsFor = (
     where user_id = ${recipient} and ${isInactive('own.channel_id')} is not true offset 0) managed
   cross join lateral (
     select place, 'CHANNEL_REQUEST'::text, follower, null::uuid, followed_at from ${live}.follow_requests request
-    where followee = managed.channel_id and ${condition} and (follower <> ${recipient} and not ${hides('request.follower')}
+    where followee = managed.channel_id and ${condition} and (migrated is null and follower <> ${recipient} and not ${hides('request.follower')}
       and (not ${isLimited('request.follower')} or ${doesFollow(recipient, 'request.follower')}) and ${isFirstRequest}
       and not exists (${selectInvitation('request.followee', 'request.follower')} offset 0)) is true
     order by place ${order} limit ${limit}) nearest`;

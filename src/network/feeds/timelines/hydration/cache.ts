@@ -114,6 +114,7 @@ export class IndexedHydrationCache implements HydrationCache {
       case 'UserRegistered':
       case 'RemoteActorChanged':
       case 'ProfileChanged':
+      case 'JoinDateSet':
       case 'AccountMoved':
       case 'AccountMoveCanceled':
       case 'AccountLocked':

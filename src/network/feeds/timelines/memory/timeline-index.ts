@@ -98,6 +98,8 @@ export class TimelineIndex {
       this.entries.removeRepost(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {
       this.#authors.change(this.relations.numberOf(user), profileChanges(event));
+    } else if (event.type === 'JoinDateSet') {
+      this.#authors.change(this.relations.numberOf(user), { createdAt: event.joinedAt });
     } else if (event.type === 'RemoteActorChanged') {
       if (event.actor) this.#authors.change(this.relations.numberOf(user), { remote: event.actor.shown });
       if (event.actor?.shown.group) this.addHistory(user, Infinity);
