@@ -75,6 +75,8 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     dashboard: {} as Dashboard,
     eventFeed: {} as EventFeed,
     imports: {} as NetworkServices['imports'],
+    externalPosts: {} as NetworkServices['externalPosts'],
+    hasEmbeddedLog: false,
     evidenceLog: log,
     settings: {} as NetworkServices['settings'],
     operators: new Operators([], log.namespace),

@@ -5,6 +5,7 @@ import type { MigrationRow } from '../../client/src/index.ts';
 import { createClient } from '../../client/src/node.ts';
 import { serverKey } from '../../test/support/server-api.ts';
 import { atLeast, spreadOf, type Result } from '../harness.ts';
+import { untilIdle } from '../measure/server.ts';
 import { startNode, startProgram } from '../program.ts';
 import type { Testbed } from '../testbed.ts';
 
@@ -35,7 +36,8 @@ function* generateRows(count: number): Generator<MigrationRow> {
 }
 
 /** Migrates the same rows into two empty systems: with `starling import --rows`, and with the client through the API. */
-export async function measureMigration({ folder, progress }: Testbed): Promise<readonly Result[]> {
+export async function measureMigration(testbed: Testbed): Promise<readonly Result[]> {
+  const { folder, progress } = testbed;
   const file = join(folder, 'rows.jsonl');
   await pipeline(function* () {
     for (const row of generateRows(rowCount)) yield `${JSON.stringify(row)}\n`;
@@ -63,8 +65,16 @@ export async function measureMigration({ folder, progress }: Testbed): Promise<r
     if (created !== rowCount) throw new Error(`only ${created} rows were migrated`);
     await client.request('{ postByExternalId(externalId: 0) { id } }');
   });
+  const importRate = await measureImportRate(testbed);
   const about = { scenario: 'migration', notes: [`${rowCount} generated rows, one round`] };
   return [
+    {
+      ...about,
+      title: 'migration through the API, against the import of tables',
+      measured: spreadOf([api.rate / importRate]),
+      unit: 'x',
+      target: atLeast(0.7),
+    },
     {
       ...about,
       title: 'migration through the API, against the command',
@@ -75,4 +85,14 @@ export async function measureMigration({ folder, progress }: Testbed): Promise<r
     { ...about, title: 'migration through the API', measured: spreadOf([api.rate]), unit: 'rows/s' },
     { ...about, title: 'migration through the API, peak memory of the server', measured: spreadOf([api.peakMb]), unit: 'MB' },
   ];
+}
+
+/** Returns the commands per second of one round of the `import` scenario. */
+async function measureImportRate(testbed: Testbed): Promise<number> {
+  testbed.progress('migration: import of tables');
+  const system = await testbed.startSystem('migration-import');
+  await untilIdle([system]);
+  const { commands, seconds } = await system.call('importFiles', { ...testbed.input, inFlight: testbed.sizes.commandsInFlight });
+  await system.stop();
+  return commands / seconds;
 }

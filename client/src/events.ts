@@ -215,6 +215,8 @@ interface EventData {
     readonly remoteUri?: string;
     /** When it was edited. For an imported or remote edit, this is before the event's `time`. */
     readonly editedAt: string;
+    /** True if a migration made the change, which does not mark the post as edited. Otherwise absent. */
+    readonly migrated?: boolean;
   };
   /** The user removed their post from a post that quotes it. The quoting post remains, without the quote. */
   'quote.revoked': {
@@ -235,6 +237,8 @@ interface EventData {
     readonly data: Record<string, unknown> | null;
     /** The user in `notify`, if there is one. A block or a mute may hide the notification. */
     readonly notifiedId?: string;
+    /** When it happened in your product. Present only if you migrated it. */
+    readonly originalTime?: string;
   };
   /** One of the user's records was deleted. Find it by `recordId`, because erasure empties the key. */
   'record.deleted': {

@@ -1,4 +1,4 @@
-import type { MigrationRow } from './migrate.ts';
+import type { MigrationRow } from './migration-rows.ts';
 
 /**
  * The users whose rows were invalid in one migration. Such a row may have said that the account is private. The server holds back their
@@ -17,7 +17,7 @@ export class HeldAuthors {
 
   /** Returns the reason why the row must not be sent, if there is one. */
   explain(row: MigrationRow): string | undefined {
-    if (row.type !== 'post' || !(this.#hasUnknown || this.#ids.has(String(row.author)))) return undefined;
+    if (row.type !== 'post' || row.deleted || !(this.#hasUnknown || this.#ids.has(String(row.author)))) return undefined;
     const cause = this.#ids.has(String(row.author)) ? "The author's row was rejected" : "A user's row has no id";
     return `${cause}, so it is unknown whether the author's account is private. Correct that row, and run the migration again.`;
   }

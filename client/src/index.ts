@@ -4,7 +4,8 @@ import type { CreateClient } from './types.ts';
 export { StarlingError } from './error.ts';
 export type { GraphqlError, UserError } from './error.ts';
 export type { FeedEvent, FeedPage } from './events.ts';
-export type { MigrateOptions, MigrationRow, MigrationTotals } from './migrate.ts';
+export type { MigrateOptions, MigrationTotals } from './migrate.ts';
+export type { MigrationRow } from './migration-rows.ts';
 export type { FeedNotification } from './notifications.ts';
 export type {
   Client,

@@ -2,45 +2,26 @@ import type { ClientContext } from './context.ts';
 import { HeldAuthors } from './held-authors.ts';
 import { fetchJson } from './http.ts';
 import { migrationBytesMax, migrationLookaheadBytes, migrationRowsMax, migrationTimeoutMs } from './limits.ts';
+import type { MigrationRow } from './migration-rows.ts';
 import { withRetries } from './retry.ts';
 import type { RetryOptions } from './types.ts';
 
-/** An id of your product. */
-type Id = string | number | bigint;
-/** A `Date`, or a time in ISO 8601 format. */
-type Time = string | Date;
-type Data = Record<string, unknown>;
-type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | null | undefined };
-
-export type MigrationRow =
-  | ({ readonly type: 'user'; readonly id: Id } & Optional<{
-      handle: string;
-      name: string;
-      bio: string;
-      locked: boolean;
-      data: Data;
-      createdAt: Time;
-    }>)
-  | ({ readonly type: 'post'; readonly id: Id; readonly author: Id; readonly createdAt: Time } & Optional<{
-      text: string;
-      inReplyTo: Id;
-      mentions: readonly Id[];
-      visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
-      contentWarning: string;
-      language: string;
-      data: Data;
-    }>)
-  | ({ readonly type: 'follow'; readonly follower: Id; readonly followee: Id } & Optional<{ createdAt: Time }>)
-  | ({ readonly type: 'like'; readonly user: Id; readonly post: Id } & Optional<{ createdAt: Time }>);
-
 export interface MigrationTotals {
   readonly created: number;
-  /** The rows that were migrated before. */
+  /** The rows that changed or deleted something. Present only with `update`. */
+  readonly updated?: number;
+  /** The rows with which Starling agreed already. */
   readonly unchanged: number;
   readonly rejected: number;
 }
 
 export interface MigrateOptions extends RetryOptions {
+  /** Also changes and deletes what earlier rows created, unless it was changed in Starling. */
+  readonly update?: boolean | undefined;
+  /** Adds new posts as history, which does not enter home timelines or subscriptions. */
+  readonly history?: boolean | undefined;
+  /** Writes nothing, and rejects each row that is `missing` or `different`. */
+  readonly compare?: boolean | undefined;
   /** Called for each row that Starling does not accept. The migration continues unless this throws. */
   readonly onRejected?: ((row: MigrationRow, reason: { readonly code: string; readonly message: string }) => unknown) | undefined;
   /** Called after each batch. */
@@ -66,15 +47,16 @@ interface Entry {
 
 /** Sends one batch at a time, so that the rows need not fit in memory. A batch is safe to retry. */
 export async function migrate(context: ClientContext, rows: Rows, options: MigrateOptions = {}): Promise<MigrationTotals> {
-  const url = new URL('migrate', context.url).href;
-  let totals = { created: 0, unchanged: 0, rejected: 0 };
+  const url = new URL('migrate', context.url);
+  for (const name of ['update', 'history', 'compare'] as const) if (options[name]) url.searchParams.set(name, 'true');
+  let totals: MigrationTotals = { created: 0, ...(options.update && { updated: 0 }), unchanged: 0, rejected: 0 };
   const held = new HeldAuthors();
   async function reject(row: MigrationRow, code: string, message: string): Promise<void> {
     held.add(row, code);
     await options.onRejected?.(row, { code, message });
     totals = { ...totals, rejected: totals.rejected + 1 };
   }
-  for await (const entries of toBatches(usersFirst(rows))) {
+  for await (const entries of toBatches(audiencesFirst(rows))) {
     const batch: Entry[] = [];
     for (const entry of entries) {
       const reason = held.explain(entry.row);
@@ -86,12 +68,12 @@ export async function migrate(context: ClientContext, rows: Rows, options: Migra
     }
     if (batch.length === 0) continue;
     const body = batch.map(({ line }) => line).join('');
-    const { created, unchanged, rejected, position } = await withRetries(
+    const { created, updated, unchanged, rejected, position } = await withRetries(
       context,
       { timeoutMs: migrationTimeoutMs, ...options },
       (headers, signal) =>
         fetchJson<BatchResult>(
-          url,
+          url.href,
           { method: 'POST', headers: { ...headers, 'content-type': 'application/jsonl' }, body, signal },
           'created',
         ),
@@ -99,21 +81,24 @@ export async function migrate(context: ClientContext, rows: Rows, options: Migra
     if (position) context.position.advanceTo(position);
     for (const { line, code, message } of rejected) if (!batch[line - 1]!.isStandIn) await reject(batch[line - 1]!.row, code, message);
     totals = { ...totals, created: totals.created + created, unchanged: totals.unchanged + unchanged };
+    if (updated) totals = { ...totals, updated: totals.updated! + updated };
     options.onProgress?.(totals);
   }
   return totals;
 }
 
-/** The server must learn that a user's row was rejected, to hold back their posts in later migrations too. It rejects the unknown field. */
+/** The server must learn that such a row was rejected, to hold back its posts in later migrations too. It rejects the unknown field. */
 function standInFor(entry: Entry): Entry[] {
-  if (entry.row.type !== 'user') return [];
-  const line = `${JSON.stringify({ type: 'user', id: String(entry.row.id), tooLarge: true })}\n`;
+  if (!decidesAudience(entry.row)) return [];
+  const line = `${JSON.stringify({ type: entry.row.type, id: String(entry.row.id), tooLarge: true })}\n`;
   // A character takes up to three bytes.
   return 3 * line.length > migrationBytesMax ? [] : [{ ...entry, line, isStandIn: true }];
 }
 
-/** A user's row decides who can read their posts, so it overtakes the other rows. Those stay in order. */
-async function* usersFirst(rows: Rows): AsyncGenerator<Entry> {
+const decidesAudience = (row: MigrationRow) => row.type === 'user' || row.type === 'channel';
+
+/** The rows of users and channels decide who can read posts, so they overtake the other rows. Those stay in order. */
+async function* audiencesFirst(rows: Rows): AsyncGenerator<Entry> {
   const encoder = new TextEncoder();
   const lookaheadBytes = Array.isArray(rows) ? Infinity : migrationLookaheadBytes;
   const waiting = new Set<Entry>();
@@ -121,7 +106,7 @@ async function* usersFirst(rows: Rows): AsyncGenerator<Entry> {
   for await (const row of rows) {
     const line = `${JSON.stringify(row, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value))}\n`;
     const entry = { row, line, bytes: encoder.encode(line).length };
-    if (row.type === 'user') {
+    if (decidesAudience(row)) {
       yield entry;
       continue;
     }

@@ -1,6 +1,7 @@
 import type { StarlingError } from './error.ts';
 import type { FeedEvent } from './events.ts';
-import type { MigrateOptions, MigrationRow, MigrationTotals } from './migrate.ts';
+import type { MigrateOptions, MigrationTotals } from './migrate.ts';
+import type { MigrationRow } from './migration-rows.ts';
 import type { FeedNotification } from './notifications.ts';
 
 /** Returns a user's token, or null if nobody is logged in. It is called on first use, and again when Starling rejects the token. */

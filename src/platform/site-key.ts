@@ -26,8 +26,13 @@ const formatPrefix = 'v1.';
 export function createSiteKey(hex: string, random: Random): SiteKey {
   const keyFor = (purpose: string): Buffer => Buffer.from(hkdfSync('sha256', Buffer.from(hex, 'hex'), 'starling', purpose, keyBytes));
 
+  // A migration hashes many ids in a row, and deriving the key costs more than each hash.
+  let last: { readonly purpose: string; readonly key: Buffer } | undefined;
   return {
-    digest: (purpose, text) => createHmac('sha256', keyFor(purpose)).update(text).digest('hex'),
+    digest(purpose, text) {
+      if (last?.purpose !== purpose) last = { purpose, key: keyFor(purpose) };
+      return createHmac('sha256', last.key).update(text).digest('hex');
+    },
     seal(purpose, secret) {
       const nonce = random.bytes(nonceBytes);
       const cipher = createCipheriv('aes-256-gcm', keyFor(purpose), nonce);

@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { freshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
+import { day, post as postRow, user, valuesOf } from '../support/migration.ts';
+import { createClient } from '../../client/src/node.ts';
 import { toJsonLines } from '../support/product.ts';
 import { serverKey } from '../support/server-api.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
@@ -57,7 +59,48 @@ test('a migration continues after kill -9, and writes each row once', async () =
     postCount,
     postCount,
   ]);
+
+  const changed = [...rows()].map((row) => ({ ...row, ...(row.type === 'post' ? { text: 'New' } : { deleted: row.type === 'like' }) }));
+  await writeFile(path, toJsonLines(changed));
+  const update = migrate('--update');
+  const textOf = async () => (await gql(starling.url, '{ it: postByExternalId(externalId: 0) { text } }', {}, serverKey)).it.text;
+  await eventually(async () => (await textOf()) === 'New', 'the update has changed a post', 60_000);
+  await starling.kill();
+  expect((await update).exitCode).toBe(1);
+  starling = await start();
+  for (const [option, exitCode] of [
+    ['--compare', 1],
+    ['--update', 0],
+    ['--compare', 0],
+  ] as const)
+    expect(await migrate(option)).toMatchObject({ exitCode });
   expect((await runStarling(['verify', '--data', data])).exitCode).toBe(0);
+});
+
+test.for(['1', '4'])('posts and followers keep their order with --cores %s, also if only some actors are in memory', async (cores) => {
+  const dataDirectory = await freshData('empty');
+  const start = () => startStarling({ dataDirectory, env: { STARLING_SERVER_KEYS: serverKey, STARLING_CORES: cores } });
+  let starling = await start();
+  onTestFinished(async () => void (await starling.stop()));
+  const ids = Array.from({ length: 100 }, (_, index) => String(index));
+  await createClient({ url: starling.url, serverKey }).migrate([...ids, 'star'].map((id) => user(id, { name: id })));
+  await starling.stop();
+  starling = await start();
+  const client = createClient({ url: starling.url, serverKey });
+  const posts = ids.map((id, index) => postRow(id, String(Math.floor((index * index) / 7) % 23), index + 1));
+  await client.migrate(posts.toReversed());
+  await client.migrate(
+    ids.flatMap((follower, index) =>
+      [String((index + 1) % 100), 'star']
+        .slice(index % 2)
+        .map((followee) => ({ type: 'follow', follower, followee, createdAt: day(100 - index) }) as const),
+    ),
+  );
+  const seen = await client
+    .asUser('star')
+    .request('{ publicTimeline(first: 100) { edges { node { text } } } viewer { followers(first: 100) { edges { node { name } } } } }');
+  expect(valuesOf(seen.publicTimeline)).toEqual(ids.toReversed());
+  expect(valuesOf(seen.viewer.followers)).toEqual(ids);
 });
 
 test('a dry run finds an id with two contents, and a missing parent', async () => {

@@ -1,21 +1,27 @@
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
+import { migrationSwitches } from '../../network/integration/migration/batch.ts';
+import type { MigrationSummary } from '../../operations/migrate/migrate-file.ts';
 import { migrateOperation } from '../../operations/migrate/operation.ts';
 import { previewMigration } from '../../operations/migrate/preview.ts';
 import { describeRejected } from '../../operations/migrate/read-rows.ts';
 import { createSpill } from '../../operations/sort/spill.ts';
 import { counted } from '../../text/counted.ts';
+import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import type { CommandContext } from '../command.ts';
 import type { Config } from '../../config/config.ts';
 import { systemClock } from '../../platform/clock.ts';
 
-/** `starling import --rows`. It exits with 1 if a row was rejected, so that a script notices. */
+/** `starling import --rows`. It exits with 1 if a row was rejected or a comparison found a difference, so that a script notices. */
 export async function importRows(given: Arguments, context: CommandContext, config: Config, isNewSystem: boolean): Promise<number> {
   const { rows: file, report } = given.text;
   const path = resolve(file!);
   const print = (lines: readonly string[]) => lines.forEach((line) => context.terminal.print(line));
 
+  const isComparison = given.switches.has('compare');
+  const other = isComparison && ['update', 'history', 'dry-run'].find((name) => given.switches.has(name));
+  if (other) throw new UsageError(`--compare cannot be combined with --${other}`);
   async function preview() {
     const spill = createSpill([tmpdir()]);
     const reading = { spill, signal: context.interrupts.signal, report: () => undefined };
@@ -24,8 +30,9 @@ export async function importRows(given: Arguments, context: CommandContext, conf
 
   if (given.switches.has('dry-run')) {
     const { rows, problemCount, problems } = await preview();
+    const counts = Object.entries(rows).map(([kind, count]) => counted(count, kind));
     print([
-      `Would import ${counted(rows.user, 'user')}, ${counted(rows.follow, 'follow')}, ${counted(rows.post, 'post')} and ${counted(rows.like, 'like')}.`,
+      `Would import ${counts.slice(0, -1).join(', ')} and ${counts.at(-1)}.`,
       ...(problemCount > 0 ? [`Found ${counted(problemCount, 'possible problem')}:`, ...describeRejected(problems, problemCount)] : []),
       'Nothing was written. A dry run does not check what exists already.',
     ]);
@@ -33,13 +40,35 @@ export async function importRows(given: Arguments, context: CommandContext, conf
   }
 
   // Starting a node creates the data directory, which an import that cannot succeed should not leave behind.
-  const beforeTemporaryNode = async () => void (isNewSystem && (await preview()));
-  const args = { rows: path, report: report && resolve(report) };
+  async function beforeTemporaryNode(): Promise<void> {
+    if (!isNewSystem) return;
+    if (isComparison && config.logEngine === 'lmdb')
+      throw new UsageError(`${config.dataDirectory} has nothing to compare with: check --data`);
+    await preview();
+  }
+  // A node of an earlier release refuses these arguments, even if they are false.
+  const switches = Object.fromEntries(migrationSwitches.filter((name) => given.switches.has(name)).map((name) => [name, true]));
+  const args = { rows: path, report: report && resolve(report), ...switches };
   const summary = await context.doOperation(migrateOperation, args, { config, roles: ['actors', 'projections'], beforeTemporaryNode });
-  const { created, unchanged, rejected, rejectedCount, elapsedMs } = summary;
-  print([`Imported ${counted(created, 'row')} in ${(elapsedMs / 1_000).toFixed(1)} s.`]);
-  if (unchanged > 0) print([`Skipped ${counted(unchanged, 'row')} that ${unchanged === 1 ? 'was' : 'were'} imported before.`]);
-  if (rejectedCount > 0) print([`Rejected ${counted(rejectedCount, 'row')}:`, ...describeRejected(rejected, rejectedCount)]);
-  if (rejectedCount > rejected.length && report === undefined) print(['To list them all, run the import again with --report FILE.']);
+  const { rejected, rejectedCount } = summary;
+  print([...(isComparison ? describeComparison(summary) : describeImport(summary)), ...describeRejected(rejected, rejectedCount)]);
+  if (rejectedCount > rejected.length) {
+    const counts = Object.entries(summary.countsByCode).map(([code, count]) => `${count.toLocaleString('en')} ${code}`);
+    print([`By code: ${counts.join(', ')}.`, ...(report ? [] : ['To list them all, run the import again with --report FILE.'])]);
+  }
   return rejectedCount > 0 ? 1 : 0;
+}
+
+function describeImport({ created, updated, unchanged, rejectedCount, elapsedMs }: MigrationSummary & { elapsedMs: number }): string[] {
+  return [
+    `Imported ${counted(created, 'row')} in ${(elapsedMs / 1_000).toFixed(1)} s.`,
+    updated > 0 && `Applied ${counted(updated, 'change')} to what existed.`,
+    unchanged > 0 && `Skipped ${counted(unchanged, 'row')} that ${unchanged === 1 ? 'was' : 'were'} imported before.`,
+    rejectedCount > 0 && `Rejected ${counted(rejectedCount, 'row')}:`,
+  ].filter((line) => line !== false);
+}
+
+function describeComparison({ unchanged, rejectedCount }: MigrationSummary): string[] {
+  const agreed = `Starling agrees with ${counted(unchanged, 'row')}.`;
+  return [agreed, rejectedCount > 0 ? `Found ${counted(rejectedCount, 'difference')}:` : 'Found no differences.'];
 }

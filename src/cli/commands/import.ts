@@ -11,6 +11,7 @@ import { wholeNumber } from '../terminal/whole-number.ts';
 import { previewLines, summaryLines } from '../output/import-summary.ts';
 import { importOperation, parseImportArguments } from '../../operations/import/operation.ts';
 import { previewImport } from '../../import/import-network.ts';
+import { migrationSwitches } from '../../network/integration/migration/batch.ts';
 import { importRows } from './import-rows.ts';
 
 export const spec: CommandSpec = {
@@ -28,8 +29,12 @@ export const spec: CommandSpec = {
     },
     rows: {
       placeholder: 'FILE',
-      description: "a product's users, posts, follows and likes as JSON Lines, with its own ids and dates; see docs/building/migration.md",
+      description:
+        "a product's users, channels, posts and their relations as JSON Lines, with its own ids and dates; see docs/building/migration.md",
     },
+    update: { description: 'with --rows: also change and delete what earlier rows created, unless it was changed in Starling' },
+    history: { description: 'with --rows: add new posts as history, which does not enter home timelines or subscriptions' },
+    compare: { description: 'with --rows: write nothing, list the differences, and exit with code 1 if there are any' },
     author: { placeholder: 'HANDLE', description: 'author of the posts, if the file names no author or you want a different handle' },
     'followers-only': {
       description: "make an archive's account private and all its posts followers-only; use this for protected tweets",
@@ -106,10 +111,14 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const config = readConfig(given.flags);
   if (rows !== undefined) {
     const isGiven = (name: string) => given.text[name] !== undefined || given.switches.has(name);
-    const other = Object.keys(spec.options!).find((name) => isGiven(name) && !['rows', 'dry-run', 'report'].includes(name));
+    const other = Object.keys(spec.options!).find(
+      (name) => isGiven(name) && !['rows', 'dry-run', 'report', ...migrationSwitches].includes(name),
+    );
     if (other !== undefined) throw new UsageError(`--rows cannot be combined with --${other}`);
     return importRows(given, context, config, await isEmpty(config.dataDirectory));
   }
+  const misplaced = migrationSwitches.find((name) => given.switches.has(name));
+  if (misplaced !== undefined) throw new UsageError(`--${misplaced} works only with --rows`);
   const path = (file: string | undefined) => (file === undefined ? undefined : resolve(file));
   const files = { follows: path(follows), posts: path(posts), reactions: path(reactions), messages: path(messages) };
   // Options that were not given are not sent, because a node of an older release refuses unknown ones.

@@ -1,14 +1,16 @@
 import { limits } from '../../config/limits.ts';
 import { migrateRows } from '../../network/integration/migration/migrate.ts';
-import { addOutcomes, type MigrationResult, type Rejected } from '../../network/integration/migration/outcome.ts';
-import { rowTypes, type MigrationRow } from '../../network/integration/migration/rows.ts';
-import type { LegacyRowServices } from '../../network/integration/migration/send.ts';
+import type { MigrationResult, Rejected } from '../../network/integration/migration/outcome.ts';
+import { rowTypes, type MigrationRow } from '../../network/integration/migration/rows/types.ts';
+import type { Pass } from '../../network/integration/migration/batch.ts';
 import { createSorter, type SortContext, type Sorter } from '../sort/sorter.ts';
+import { ExtraRows } from './extra-rows.ts';
 import { examplesMax, readRows } from './read-rows.ts';
 
 export interface MigrationSummary extends MigrationResult {
   /** `rejected` has only the first few. */
   readonly rejectedCount: number;
+  readonly countsByCode: Readonly<Record<string, number>>;
 }
 
 interface MigrationContext extends SortContext {
@@ -16,38 +18,64 @@ interface MigrationContext extends SortContext {
   onRejected?(rejected: readonly Rejected[]): Promise<void>;
 }
 
+/** This many replies that lack their parent join each next batch, so that they follow it closely instead of ending up on top of timelines. */
+const carriedMax = 250;
+
 /**
- * Checks the whole file, and then writes its rows by type and date, whatever their order in the file. It sorts them on disk.
+ * Checks the whole file, and then applies its rows by type and date, whatever their order in the file. It sorts them on disk.
  * @throws {ImportFileError}, and the errors of `migrateRows`.
  */
-export async function migrateFile(services: LegacyRowServices, path: string, context: MigrationContext): Promise<MigrationSummary> {
+export async function migrateFile(pass: Pass, path: string, context: MigrationContext): Promise<MigrationSummary> {
   let queue = new RowQueue(context);
-  await readRows(path, services.clock.now(), context, (row) => queue.add(row));
+  const extra = pass.mode === 'compare' ? new ExtraRows(context) : undefined;
+  await readRows(path, pass.services.clock.now(), context, (row) => {
+    queue.add(row);
+    extra?.add(row);
+  });
   const total = queue.size;
-  let summary: MigrationSummary = { created: 0, unchanged: 0, rejected: [], rejectedCount: 0 };
-  const report = () =>
-    context.report({ phase: 'importing', done: summary.created + summary.unchanged + summary.rejectedCount, total, unit: 'rows' });
+  const summary = {
+    created: 0,
+    updated: 0,
+    unchanged: 0,
+    rejected: [] as Rejected[],
+    rejectedCount: 0,
+    countsByCode: {} as Record<string, number>,
+  };
+  function report(): void {
+    const done = summary.created + summary.updated + summary.unchanged + summary.rejectedCount;
+    context.report({ phase: extra ? 'comparing' : 'importing', done, total, unit: 'rows' });
+  }
+  async function addRejected(rejected: readonly Rejected[]): Promise<void> {
+    await context.onRejected?.(rejected);
+    summary.rejected.push(...rejected.slice(0, examplesMax - summary.rejected.length));
+    summary.rejectedCount += rejected.length;
+    for (const { code } of rejected) summary.countsByCode[code] = (summary.countsByCode[code] ?? 0) + 1;
+  }
   // A reply can be dated before its parent. Rows that lack a post are therefore tried again, for as long as that helps.
-  for (let isLastPass = false; queue.size > 0;) {
+  for (let isLastRound = false; queue.size > 0;) {
     const [deferred, createdBefore] = [new RowQueue(context), summary.created];
-    await queue.drain(async (rows) => {
+    let carried: MigrationRow[] = [];
+    await queue.drain(async (next) => {
       report();
-      const { rejected, ...counts } = addOutcomes({ ...summary, rejected: [] }, await migrateRows(services, rows));
-      const waits = new Set(rejected.flatMap(({ code, line }) => (code === 'post-not-found' && !isLastPass ? line : [])));
-      for (const row of rows) if (waits.has(row.line)) deferred.add(row);
-      const final = rejected.filter(({ line }) => !waits.has(line));
-      await context.onRejected?.(final);
-      summary = {
-        ...counts,
-        rejected: [...summary.rejected, ...final].slice(0, examplesMax),
-        rejectedCount: summary.rejectedCount + final.length,
-      };
+      const rows = [...carried, ...next];
+      const result = await migrateRows(pass, rows);
+      for (const name of ['created', 'updated', 'unchanged'] as const) summary[name] += result[name];
+      const waits = new Set(result.rejected.flatMap(({ code, line }) => (code === 'post-not-found' && !isLastRound ? line : [])));
+      await addRejected(result.rejected.filter(({ line }) => !waits.has(line)));
+      const waiting = rows.filter(({ line }) => waits.has(line));
+      carried = next.at(-1)!.type === 'post' || next.at(-1)!.type === 'repost' ? waiting.splice(-carriedMax) : [];
+      for (const row of waiting) deferred.add(row);
     });
-    [queue, isLastPass] = [deferred, summary.created === createdBefore];
+    for (const row of carried) deferred.add(row);
+    [queue, isLastRound] = [deferred, summary.created === createdBefore];
   }
   report();
+  await extra?.find(pass.services, addRejected);
   return summary;
 }
+
+/** Deleted posts come before all others, which share one rank with the reposts. */
+const rankOf = ({ type, deleted }: MigrationRow): number => rowTypes.indexOf(type === 'post' && !deleted ? 'repost' : type);
 
 /** Returns rows in batches, in the order in which they must be written. */
 class RowQueue {
@@ -61,7 +89,7 @@ class RowQueue {
   }
 
   add(row: MigrationRow): void {
-    const key = [rowTypes.indexOf(row.type), row.createdAt ?? 0, row.line].map((part) => String(part).padStart(14, '0'));
+    const key = [rankOf(row), row.createdAt ?? 0, row.line].map((part) => String(part).padStart(14, '0'));
     this.#sorter.add(key.join(), 0, row);
     this.size += 1;
   }

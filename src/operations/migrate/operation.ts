@@ -1,22 +1,26 @@
 import { tmpdir } from 'node:os';
 import { hasCode } from '../../gateway/errors.ts';
 import { throttledCommands } from '../../import/sending/throttled-commands.ts';
+import { toOptions } from '../../network/integration/migration/batch.ts';
 import type { Rejected } from '../../network/integration/migration/outcome.ts';
 import { readSiteKey } from '../../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../../platform/site-key.ts';
 import { withReport } from '../import/report-file.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
-import { defineOperation, optional, pathArg, requireReadSide } from '../runtime/operation.ts';
+import { booleanArg, defineOperation, invalidArgument, optional, pathArg, requireReadSide } from '../runtime/operation.ts';
 import { waitUntilProjected, waitUntilReadable } from '../runtime/wait.ts';
 import { createSpill } from '../sort/spill.ts';
 import { migrateFile } from './migrate-file.ts';
+import { withLine } from './read-rows.ts';
 
-const toReportItem = ({ line, code, message }: Rejected) => ({ what: code, count: 1, item: `line ${line}: ${message}` });
+const toReportItem = (rejected: Rejected) => ({ what: rejected.code, count: 1, item: withLine(rejected) });
 
 export const migrateOperation = defineOperation(
   'migrate',
-  { rows: pathArg, report: optional(pathArg) },
-  async (node, { rows, report }, context) => {
+  { rows: pathArg, report: optional(pathArg), update: booleanArg, history: booleanArg, compare: booleanArg },
+  async (node, { rows, report, ...switches }, context) => {
+    const options = toOptions(switches);
+    if (options === undefined) throw invalidArgument('compare', 'cannot be combined with "update" or "history"');
     const { log, clock, random } = node;
     const { database, caughtUp } = requireReadSide(node);
     const startedAt = clock.monotonicMs();
@@ -29,6 +33,7 @@ export const migrateOperation = defineOperation(
       namespace: log.namespace,
       logId: log.id,
       evidenceLog: log,
+      hasEmbeddedLog: node.embeddedLog !== undefined,
       logTail: async () => (await log.tail())?.position,
       commands: throttledCommands(node),
       siteKey: key === undefined ? undefined : createSiteKey(key, random),
@@ -37,7 +42,11 @@ export const migrateOperation = defineOperation(
     const spill = createSpill([tmpdir(), node.directory.path]);
     try {
       const summary = await withReport(report, (write) =>
-        migrateFile(services, rows, { ...context, spill, onRejected: async (rejected) => write?.(rejected.map(toReportItem)) }),
+        migrateFile({ services, ...options }, rows, {
+          ...context,
+          spill,
+          onRejected: async (rejected) => write?.(rejected.map(toReportItem)),
+        }),
       );
       await waitUntilProjected(node, context);
       return { ...summary, elapsedMs: clock.monotonicMs() - startedAt };

@@ -1,11 +1,12 @@
 import { hash } from 'node:crypto';
 import type { Rejected } from '../../network/integration/migration/outcome.ts';
-import { referencesOf, type MigrationRow } from '../../network/integration/migration/rows.ts';
+import { referencesOf } from '../../network/integration/migration/rows/identity.ts';
+import type { RowType } from '../../network/integration/migration/rows/types.ts';
 import { createSorter, type SortContext } from '../sort/sorter.ts';
 import { examplesMax, readRows } from './read-rows.ts';
 
 export interface MigrationPreview {
-  readonly rows: Readonly<Record<MigrationRow['type'], number>>;
+  readonly rows: Readonly<Partial<Record<RowType | 'deletion', number>>>;
   /** Ids that have different rows, and references to ids that the file does not have. */
   readonly problemCount: number;
   readonly problems: readonly Pick<Rejected, 'line' | 'message'>[];
@@ -16,16 +17,17 @@ export interface MigrationPreview {
  * @throws {ImportFileError}
  */
 export async function previewMigration(path: string, now: number, context: SortContext): Promise<MigrationPreview> {
-  const rows = { user: 0, follow: 0, post: 0, like: 0 };
+  const rows: Partial<Record<RowType | 'deletion', number>> = { user: 0, follow: 0, post: 0, like: 0 };
   /** The digest of a row that defines the id, or null for a reference to it. */
   const uses = createSorter<string | null>(context);
   await readRows(path, now, context, (row) => {
-    rows[row.type] += 1;
+    const kind = row.deleted ? 'deletion' : row.type;
+    rows[kind] = (rows[kind] ?? 0) + 1;
     if ('id' in row)
       uses.add(`${row.type} ${JSON.stringify(row.id)}`, row.line, hash('sha256', JSON.stringify({ ...row, line: 0 }), 'base64url'));
-    const { users, posts } = referencesOf(row);
-    for (const id of users) uses.add(`user ${JSON.stringify(id)}`, row.line, null);
-    for (const id of posts) uses.add(`post ${JSON.stringify(id)}`, row.line, null);
+    if (row.deleted) return;
+    for (const [type, ids] of Object.entries(referencesOf(row)))
+      for (const id of ids) uses.add(`${type} ${JSON.stringify(id)}`, row.line, null);
   });
   const problems: Pick<Rejected, 'line' | 'message'>[] = [];
   let problemCount = 0;

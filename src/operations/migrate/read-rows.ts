@@ -1,7 +1,8 @@
 import { ImportFileError } from '../../import/text/import-file-error.ts';
 import { readLines } from '../../import/text/lines.ts';
 import type { Rejected } from '../../network/integration/migration/outcome.ts';
-import { parseLines, type MigrationRow } from '../../network/integration/migration/rows.ts';
+import { parseLines } from '../../network/integration/migration/rows/parse.ts';
+import type { MigrationRow } from '../../network/integration/migration/rows/types.ts';
 import type { OperationContext } from '../runtime/context.ts';
 
 /** How many invalid or rejected lines a message lists. */
@@ -35,5 +36,8 @@ export async function readRows(
 
 export function describeRejected(examples: readonly Pick<Rejected, 'line' | 'message'>[], count: number): string[] {
   const more = count > examples.length ? [`  and ${count - examples.length} more`] : [];
-  return [...examples.map(({ line, message }) => `  line ${line}: ${message}`), ...more];
+  return [...examples.map((example) => `  ${withLine(example)}`), ...more];
 }
+
+export const withLine = ({ line, message }: Pick<Rejected, 'line' | 'message'>): string =>
+  line > 0 ? `line ${line}: ${message}` : message;

@@ -172,6 +172,8 @@ export async function startSystem(
     dashboard: new Dashboard({ ...ports, cluster }),
     eventFeed: openEventFeed({ log, clock: systemClock }),
     imports: {} as NetworkServices['imports'],
+    externalPosts: {} as NetworkServices['externalPosts'],
+    hasEmbeddedLog: false,
     evidenceLog: log,
     operators: new Operators([operator], log.namespace),
     attempts: createPostgresAttemptLimits({ clock: systemClock, database: counted, namespace: log.namespace }),

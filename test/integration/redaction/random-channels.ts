@@ -26,6 +26,8 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
     posting: 'MEMBERS',
     ...turn.pick([{ externalId: turn.marker() }, { managerId: turn.otherId }]),
   }),
+  MigrateChannel: ({ state, marker }) => ({ version: state.profileVersion, profile: { name: marker() } }),
+  MigrateRole: ({ otherId, pick }) => ({ userId: otherId, role: pick(['NONE', 'MANAGER', 'BANNED']) }),
   UpdateChannel: (turn) => ({ profile: profile(turn), posting: turn.pick(channelPostings) }),
   SetChannelRole: (turn) => ({
     userId: applicant(turn),

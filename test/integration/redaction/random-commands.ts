@@ -189,6 +189,21 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   LikePost: anyPost,
   MigrateLike: (turn) => ({ ...anyPost(turn), originalTime: 1_000 }),
   MigrateFollow: ({ otherId }) => ({ followeeId: otherId, originalTime: 1_000 }),
+  MigrateRepost: (turn) => ({ ...anyPost(turn), originalTime: 1_000, history: turn.oneIn(2) }),
+  MigrateBlock: ({ otherId, oneIn }) => ({ blockedId: otherId, ends: oneIn(3) }),
+  MigrateProfile: ({ state, marker }) => ({ version: state.profileVersion, profile: { bio: marker() }, joinedAt: 1_000 }),
+  MigrateRecord: ({ id, marker }) => ({
+    subject: id().replaceAll('-', ''),
+    collection: 'kudos',
+    key: marker(),
+    record: { recordId: id(), data: JSON.stringify({ note: marker() }), originalTime: 1_000 },
+  }),
+  CorrectPost(turn) {
+    const edit = newEdit(turn);
+    return turn.state.isRemote || edit?.details.poll ? undefined : edit;
+  },
+  DeleteUneditedPost: ownPost,
+  LinkDeletedReply: ({ id, any }) => ({ postId: id(), parentId: any('PostCreated')?.postId, isRestricted: true }),
   UnlikePost: ({ own }) => own('PostLiked'),
   Repost: anyPost,
   UndoRepost: ({ own }) => own('PostReposted'),

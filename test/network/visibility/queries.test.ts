@@ -44,6 +44,7 @@ const exemptions = {
   'model/rows/entry-row.ts': 'the rows of entries that a list has already selected',
   'moderation/administration/queries.ts': 'the author of a post, for the command line',
   'moderation/reports/queries.ts': 'reported posts, for the command line',
+  'integration/migration/stored-rows.ts': 'the external ids of posts, for a comparison on the command line',
   'integration/migration/queries.ts': 'the posts that a product has sent, to compare them with its rows',
 };
 

@@ -448,6 +448,13 @@ const version1: Record<
     code: 'blocked',
   }),
   AliasAdded: written(`["AliasAdded",1,"you","a@b","uri"]`, { type: 'AliasAdded', aliasId: 'you' as never, handle: 'a@b', uri: 'uri' }),
+  RowMigrated: written('["RowMigrated",1,"ab",true]', { type: 'RowMigrated', subject: 'ab', isOwned: true }),
+  DeletedReplyLinked: written(`["DeletedReplyLinked",1,"${postId}","${postId}",false]`, {
+    type: 'DeletedReplyLinked',
+    postId,
+    parentId: postId,
+    isRestricted: false,
+  }),
   JoinDateSet: written('["JoinDateSet",1,9]', { type: 'JoinDateSet', joinedAt: 9 }),
   ChannelCreated: written('["ChannelCreated",1,"APPROVAL","MEMBERS"]', { type: 'ChannelCreated', access: 'APPROVAL', posting: 'MEMBERS' }),
   ChannelRulesChanged: written('["ChannelRulesChanged",1,"INVITATION","MANAGERS"]', {
@@ -822,6 +829,22 @@ test.each<[json: string, event: DomainEvent]>([
 });
 
 test.each<[json: string, event: DomainEvent]>([
+  [
+    `["PostReposted",2,"${postId}","${otherId}",9,true]`,
+    { type: 'PostReposted', postId, authorId: otherId, originalTime: 9, history: true },
+  ],
+  [
+    `["PostCreated",6,"${postId}","hi",null,null,{"externalId":"7"}]`,
+    { type: 'PostCreated', postId, text: 'hi', details: { externalId: '7' } },
+  ],
+  [
+    `["PostEdited",4,"${postId}",1,"hi",null,null,{},true]`,
+    { type: 'PostEdited', postId, number: 1, text: 'hi', history: {}, isCorrection: true },
+  ],
+  [
+    `["RecordCreated",3,"${postId}","kudos","k",null,null,null,9]`,
+    { type: 'RecordCreated', recordId: postId as never, collection: 'kudos', key: 'k', originalTime: 9 },
+  ],
   [`["UserFollowed",2,"${otherId}",9]`, { type: 'UserFollowed', followeeId: otherId, originalTime: 9 }],
   [`["PostLiked",2,"${postId}","${otherId}",9]`, { type: 'PostLiked', postId, authorId: otherId, originalTime: 9 }],
   [
@@ -1153,6 +1176,8 @@ describe('the codec', () => {
       AliasAdded: ['handle', 'uri'],
       AliasRemoved: [],
       JoinDateSet: [],
+      RowMigrated: [],
+      DeletedReplyLinked: [],
       PostLengthSet: [],
       SmallCommunitySet: [],
       ChannelCreated: [],

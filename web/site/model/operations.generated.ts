@@ -7,6 +7,7 @@ export type CreatePostInput = {
   readonly commandId?: string | null;
   readonly contentWarning?: string | null;
   readonly data?: object | string | number | boolean | null;
+  readonly externalId?: string | null;
   readonly inReplyTo?: string | null;
   readonly language?: string | null;
   readonly media?: ReadonlyArray<MediaInput> | null;

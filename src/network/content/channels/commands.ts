@@ -43,7 +43,7 @@ const createChannel = defineCommand('CreateChannel', {
   },
 });
 
-const updateChannel = defineCommand('UpdateChannel', {
+export const updateChannel = defineCommand('UpdateChannel', {
   rateLimit: 'profile',
   format: 8,
   fields: { by: byField, profile: field.record(profile), access: access.optional(), posting: posting.optional() },

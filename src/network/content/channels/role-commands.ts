@@ -42,7 +42,7 @@ const promote = ({ managers }: ChannelState, userId: UserId): UserEvent[] =>
 const hasRoomForManager = ({ managers, invitedManagers }: ChannelState, userId: UserId): boolean =>
   managers?.has(userId) || invitedManagers?.has(userId) || (managers?.size ?? 0) + (invitedManagers?.size ?? 0) < limits.channelManagersMax;
 
-const setChannelRole = defineCommand('SetChannelRole', {
+export const setChannelRole = defineCommand('SetChannelRole', {
   rateLimit: {
     charges: ({ userId, role }, sender) => [
       ownCharge('SetChannelRole', sender),

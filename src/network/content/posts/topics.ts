@@ -8,7 +8,7 @@ import { parseTopic } from '../../../text/tags.ts';
  * @throws FORBIDDEN, BAD_USER_INPUT
  */
 export function parseTopics(
-  { hasServerKey }: Credentials,
+  { hasServerKey }: Pick<Credentials, 'hasServerKey'>,
   input: readonly string[] | null | undefined,
 ): readonly string[] | null | undefined {
   if (input === undefined) return undefined;

@@ -9,14 +9,14 @@ import { isCollectionName, isRecordKey, parseRecordId, type RecordKey } from './
 import { createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
 
 /** A record takes 32 bytes, and a deleted one leaves nothing. Erasing the key from both of its events therefore yields the same state. */
-interface RecordsState {
+export interface RecordsState {
   recordIds: IdSet | undefined;
   recordKeyHashes: IdSet | undefined;
 }
 
 const rejections = ['post-not-found', 'record-exists', 'too-many-records'] as const;
 
-const createRecord = defineCommand('CreateRecord', {
+export const createRecord = defineCommand('CreateRecord', {
   rateLimit: {
     charges: ({ notify }, user) => [
       createCharge('commands', user),

@@ -9,10 +9,10 @@ const contentKey = ({ recordId }: { readonly recordId: RecordId }) => `record ${
 export const recordEvents = {
   /** A record is a product's own kind of fact about a user, such as kudos. It never changes after it is created. */
   RecordCreated: withAddedField(
-    5,
+    [5, 6],
     defineEvent('RecordCreated', {
-      version: 2,
-      generation: 6,
+      version: 3,
+      generation: 7,
       fields: {
         recordId: field.id(parseRecordId),
         collection: field.nonEmptyText,
@@ -21,6 +21,8 @@ export const recordEvents = {
         data: field.text.optional().personal(),
         /** `subject` is a hash of the collection and key. It is not erased with the key, so that a replay still notifies only once. */
         notifies: field.record({ userId: field.userId, subject: field.nonEmptyText }).optional(),
+        /** When a migrated record was created in the product. */
+        originalTime: field.integer.optional(),
       },
       affects: ['subscriptions'],
       ifUndone: 'harmless',
@@ -29,7 +31,7 @@ export const recordEvents = {
           {
             fields: ['key', 'data'],
             until: contentKey,
-            repair: ({ data, notifies: _notifies, ...record }) =>
+            repair: ({ data, notifies: _notifies, originalTime: _time, ...record }) =>
               record.key === '' && data === undefined && { ...record, type: 'RecordDeleted' },
             redact: ({ data: _data, ...record }) => ({ ...record, key: '' }),
           },

@@ -1,3 +1,4 @@
+import { toIsoTime } from '../../../platform/iso-time.ts';
 import { decodeData } from '../../model/values/data.ts';
 import { publicEvent } from '../../model/declarations/public-event.ts';
 
@@ -17,14 +18,16 @@ export const recordPublicEvents = [
       postId: ['string | null', 'The post that it refers to, which may be deleted or followers-only.'],
       data: ['Record<string, unknown> | null', "The record's structured data."],
       notifiedId: ['string | undefined', 'The user in `notify`, if there is one. A block or a mute may hide the notification.'],
+      originalTime: ['string | undefined', 'When it happened in your product. Present only if you migrated it.'],
     },
-    toData: ({ recordId, collection, key, postId = null, data, notifies }) => ({
+    toData: ({ recordId, collection, key, postId = null, data, notifies, originalTime }) => ({
       recordId,
       collection,
       key,
       postId,
       data: decodeData(data),
       notifiedId: notifies?.userId,
+      originalTime: originalTime === undefined ? undefined : toIsoTime(originalTime),
     }),
   }),
   publicEvent({

@@ -70,7 +70,8 @@ async function findRecipient({ services }: Context, input: unknown): Promise<Use
   return userId && (await findRegistered(services, [userId])).length > 0 ? userId : undefined;
 }
 
-function parseRecordKey({ collection, key }: RecordKey): RecordKey {
+/** @throws BAD_USER_INPUT */
+export function parseRecordKey({ collection, key }: RecordKey): RecordKey {
   if (!isCollectionName(collection))
     throw badUserInput(
       `"collection" must start with a letter, and have at most ${limits.recordCollectionLengthMax} lowercase letters, digits and underscores.`,

@@ -24,10 +24,10 @@ export const records = readModelTable({
     records_by_subject: '(user_id, subject) where subject is not null',
   },
   addedBy: {
-    RecordCreated: ({ recordId, collection, key, postId = null, data = null, notifies }, { user, time }) => ({
+    RecordCreated: ({ recordId, collection, key, postId = null, data = null, notifies, originalTime }, { user, time }) => ({
       id: recordId,
       user_id: user,
-      created_at: time,
+      created_at: originalTime ?? time,
       collection,
       key,
       post_id: postId,

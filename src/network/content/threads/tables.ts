@@ -45,6 +45,13 @@ const threadLinks = readModelTable({
       closed: !isPublicOrUnlisted(details),
       detached: false,
     })),
+    DeletedReplyLinked: ({ postId, parentId, isRestricted }) => ({
+      post_id: postId,
+      parent_id: parentId,
+      thread_id: null,
+      closed: isRestricted,
+      detached: false,
+    }),
   },
   // Each reply inherits its parent's thread. Only parents at an earlier position count, so batch boundaries do not affect the result. The
   // batch is indexed as JSON, because a join would rescan it for each level of a deep thread. The parent's position is compared

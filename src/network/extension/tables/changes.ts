@@ -71,7 +71,7 @@ function addEvent(changes: Changes, event: DomainEvent, userId: UserId, time: nu
     changes.posts.delete(event.postId);
   } else if (event.type === 'RecordCreated') {
     // An erased record has an empty key, and is deleted later in the log.
-    if (event.key !== '') changes.records.set(event.recordId, { event, userId, time });
+    if (event.key !== '') changes.records.set(event.recordId, { event, userId, time: event.originalTime ?? time });
   } else if (event.type === 'RecordDeleted') {
     changes.deletedRecords.add(event.recordId);
     changes.records.delete(event.recordId);

@@ -1,50 +1,72 @@
-import type { InvalidUsers } from './invalid-users.ts';
-import { findUserEntries, recordUsers, type UserFacts } from './ledger.ts';
-import type { Outcome } from './outcome.ts';
+import type { Pass } from './batch.ts';
+import { findEntriesById } from './ledger/rows.ts';
+import { findUserEntries, recordUsers, type UserFacts } from './ledger/users.ts';
+import { codeOf, type Outcome, type Refusal } from './outcome.ts';
 import { findKnownUsers, type KnownUser } from './queries.ts';
-import type { MigratedUser } from './rows.ts';
-import type { LegacyRowServices } from './send.ts';
+import type { InvalidRows } from './rows/invalid-rows.ts';
+import type { UserRow } from './rows/types.ts';
 
-/** A user whom the rows of a batch refer to. */
+/** The users whom the rows of a batch refer to, by external id. */
+export interface Authors {
+  readonly users: ReadonlyMap<string, Author>;
+  /** Those without an account whose row says that they are deleted. */
+  readonly deletedUsers: ReadonlyMap<string, Pick<Author, 'isPrivate'>>;
+}
+
 export interface Author extends KnownUser {
   /** The account is private here or in the product. A user who has made it public here has not published their earlier posts by that. */
   readonly isPrivate: boolean;
+  readonly isPrivateInProduct: boolean;
   /** `unknown` if the user has no row, and this batch has an invalid line that may be theirs. */
   readonly row: 'rejected' | 'unknown' | undefined;
   /** The user has deleted an account, and then got this one. */
   readonly hasReturned: boolean;
 }
 
-/** Records what has become of the users' rows, and returns the users that exist, by external id. */
+/** These concern only the profile: the row has been understood. */
+const understood = new Set<Refusal['code'] | undefined>([undefined, 'conflict', 'changed-in-starling']);
+
+/** Records what has become of the users' rows, and looks up the users. */
 export async function resolveAuthors(
-  services: LegacyRowServices,
+  { services, mode }: Pass,
   referenced: readonly string[],
-  outcomes: ReadonlyMap<MigratedUser, Outcome>,
-  invalid: InvalidUsers | undefined,
-): Promise<Map<string, Author>> {
-  const ids = new Set([...referenced, ...[...outcomes.keys()].map(({ id }) => id), ...(invalid?.ids ?? [])]);
-  const users = await findKnownUsers(services.database, [...ids]);
+  outcomes: ReadonlyMap<UserRow, Outcome>,
+  invalid: InvalidRows | undefined,
+): Promise<Authors> {
+  const ids = [...new Set([...referenced, ...[...outcomes.keys()].map(({ id }) => id), ...(invalid?.users ?? [])])];
+  const [known, before] = await Promise.all([findKnownUsers(services.database, ids), findUserEntries(services, ids)]);
   const facts = new Map<string, UserFacts>();
   const add = (id: string, isRejected?: boolean, isPrivate?: boolean) => {
     // If a batch has several rows for a user, the narrower value wins.
-    const known = facts.get(id);
+    const other = facts.get(id);
     facts.set(id, {
-      userId: users.get(id)?.userId,
-      isRejected: known?.isRejected === true || isRejected,
-      isPrivate: known?.isPrivate === true || (isPrivate ?? known?.isPrivate),
+      userId: known.get(id)?.userId,
+      isRejected: other?.isRejected === true || isRejected,
+      isPrivate: other?.isPrivate === true || (isPrivate ?? other?.isPrivate),
     });
   };
-  for (const id of users.keys()) add(id);
-  for (const id of invalid?.ids ?? []) add(id, true);
-  // A conflict concerns only the profile: its row has been understood.
-  for (const [{ id, locked }, outcome] of outcomes) add(id, typeof outcome === 'object' && outcome.code !== 'conflict', locked);
-  await recordUsers(services, facts);
-  const entries = await findUserEntries(services, [...users.keys()]);
-  return new Map(
-    [...users].map(([id, user]) => {
-      const { wasDeleted, isRejected, isPrivate } = entries.get(id)!;
-      const row = isRejected ? 'rejected' : isRejected === null && invalid?.hasUnknown ? 'unknown' : undefined;
-      return [id, { ...user, isPrivate: user.locked || isPrivate === true, row, hasReturned: wasDeleted }];
-    }),
+  for (const id of known.keys()) if (!before.get(id)?.hasAccount) add(id);
+  for (const id of invalid?.users ?? []) add(id, true);
+  for (const [{ id, locked, deleted }, outcome] of outcomes) {
+    // If an account outlives the row that deletes it, that user's posts must not be published.
+    if (deleted) add(id, !(known.has(id) && before.get(id)?.wasDeleted), locked);
+    else if (codeOf(outcome) !== 'outdated') add(id, !understood.has(codeOf(outcome)), locked);
+  }
+  if (mode !== 'compare') await recordUsers(services, facts);
+  const entries = new Map([...before, ...(await findUserEntries(services, [...facts.keys()]))]);
+
+  const users = new Map<string, Author>();
+  for (const [id, user] of known) {
+    const { wasDeleted = false, isRejected = null, isPrivate } = entries.get(id) ?? {};
+    const row = isRejected ? 'rejected' : isRejected === null && invalid?.hasUnknownUser ? 'unknown' : undefined;
+    const isPrivateInProduct = isPrivate === true;
+    users.set(id, { ...user, isPrivate: user.locked || isPrivateInProduct, isPrivateInProduct, row, hasReturned: wasDeleted });
+  }
+  const absent = await findEntriesById(
+    services,
+    'user',
+    ids.filter((id) => !known.has(id)),
   );
+  const deleted = [...absent].filter(([, { isDeleted }]) => isDeleted);
+  return { users, deletedUsers: new Map(deleted.map(([id]) => [id, { isPrivate: entries.get(id)?.isPrivate === true }])) };
 }

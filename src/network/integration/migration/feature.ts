@@ -1,16 +1,27 @@
 import type { Feature } from '../../model/feature.ts';
-import { migrationCommands } from './commands.ts';
-import { ledgerState, ledgerTables } from './tables.ts';
+import { channelCommands } from './commands/channels.ts';
+import { contentCommands } from './commands/content.ts';
+import { relationCommands } from './commands/relations.ts';
+import { migrationEvents } from './events.ts';
+import { ledgerState, ledgerTables, rowVersions } from './ledger/tables.ts';
 
 export const migrationFeature: Feature<'migration'> = {
-  commands: [migrationCommands],
-  state: { migrations: [ledgerTables], tables: ledgerState },
+  events: migrationEvents,
+  commands: [relationCommands, contentCommands, channelCommands],
+  state: { migrations: [ledgerTables, rowVersions], tables: ledgerState },
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'what it imports belongs to other features' },
 };
 
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
-    migration: { commands: [typeof migrationCommands] };
+    migration: { events: typeof migrationEvents; commands: [typeof relationCommands, typeof contentCommands, typeof channelCommands] };
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    /** One process then has all actors and the log. */
+    readonly hasEmbeddedLog: boolean;
   }
 }

@@ -1,44 +1,75 @@
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { resolveAuthors, type Author } from './authors.ts';
-import type { InvalidUsers } from './invalid-users.ts';
-import type { Outcome, Rejected } from './outcome.ts';
-import { migratePosts } from './posts.ts';
-import { migrateFollows, migrateLikes } from './relations.ts';
-import { referencesOf, type MigrationRow } from './rows.ts';
-import type { LegacyRowServices } from './send.ts';
-import { migrateUsers } from './users.ts';
+import { resolveAuthors, type Authors } from './authors.ts';
+import type { Batch, Pass } from './batch.ts';
+import { named, summarize, type MigrationResult, type Outcome, type Refusal } from './outcome.ts';
+import { planChannels, resolveChannels } from './plans/channels.ts';
+import { planDeletedPosts } from './plans/deleted-posts.ts';
+import { planBlocks, planFollows } from './plans/follows.ts';
+import { planMemberships } from './plans/memberships.ts';
+import type { Planner } from './plans/plan.ts';
+import { planPosts } from './plans/posts.ts';
+import { planLikes } from './plans/reactions.ts';
+import { planRecords } from './plans/records.ts';
+import { planUsers } from './plans/users.ts';
+import { reconcile } from './reconcile.ts';
+import { referencesOf } from './rows/identity.ts';
+import type { InvalidRows } from './rows/invalid-rows.ts';
+import type { MigrationRow, PostRow, RowType } from './rows/types.ts';
 
 /**
- * Writes a batch of rows, which may refer to each other in any order, and to earlier batches. A batch can be repeated or interrupted at any
- * point. The outcomes are in no particular order.
+ * Applies a batch of rows, which may refer to each other in any order, and to earlier batches. A batch can be repeated or interrupted at any
+ * point. The rejected rows are in no particular order.
  * @throws OVERLOADED, TIMEOUT, NOT_CAUGHT_UP
  */
-export async function migrateRows(services: LegacyRowServices, rows: readonly MigrationRow[], invalid?: InvalidUsers): Promise<Outcome[]> {
-  await waitForLogTail(services);
-  const ofUsers = await migrateUsers(services, ofType(rows, 'user'));
-  const referenced = rows.flatMap((row) => referencesOf(row).users);
-  const users = await resolveAuthors(services, referenced, ofUsers, invalid);
-  const outcomes = [...ofUsers.values()];
-  const current: MigrationRow[] = [];
-  for (const row of rows) {
-    const rejected = checkFormerAccounts(row, users);
-    if (rejected) outcomes.push(rejected);
-    else current.push(row);
+export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], invalid?: InvalidRows): Promise<MigrationResult> {
+  const outcomes = new Map<MigrationRow, Outcome>();
+  const pending = <Type extends RowType>(...types: Type[]) =>
+    rows.filter((row): row is Extract<MigrationRow, { type: Type }> => types.includes(row.type as Type) && !outcomes.has(row));
+  async function apply<Row extends MigrationRow>(some: readonly Row[], planner: Planner<Row>): Promise<Map<Row, Outcome>> {
+    const results = await reconcile(pass, some, planner);
+    for (const [row, outcome] of results) outcomes.set(row, outcome);
+    return results;
   }
-  outcomes.push(...(await migrateFollows(services, ofType(current, 'follow'), users)));
-  outcomes.push(...(await migratePosts(services, ofType(current, 'post'), users)));
-  outcomes.push(...(await migrateLikes(services, ofType(current, 'like'), users)));
-  return outcomes;
+
+  await waitForLogTail(pass.services);
+  const references = rows.map((row) => referencesOf(row));
+  const ofUsers = await apply(pending('user'), planUsers(pass));
+  const authors = await resolveAuthors(
+    pass,
+    references.flatMap(({ user }) => user),
+    ofUsers,
+    invalid,
+  );
+  const ofChannels = await apply(pending('channel'), planChannels(pass));
+  const channels = await resolveChannels(
+    pass,
+    references.flatMap(({ channel }) => channel),
+    ofChannels,
+    invalid,
+  );
+  const batch: Batch = { ...pass, ...authors, ...channels };
+  for (const row of rows) {
+    const refusal = checkFormerAccounts(row, authors);
+    if (refusal) outcomes.set(row, pass.mode === 'compare' ? { ...refusal, code: 'missing' } : refusal);
+  }
+
+  const isGone = ({ deleted, author }: PostRow) => deleted ?? authors.deletedUsers.has(author!);
+  await apply(pending('block'), planBlocks(batch));
+  await apply(pending('follow'), planFollows(batch));
+  await apply(pending('membership'), planMemberships(batch));
+  await apply(pending('post').filter(isGone), planDeletedPosts(batch));
+  await apply(pending('post', 'repost'), planPosts(batch));
+  await apply(pending('like'), planLikes(batch));
+  await apply(pending('record'), planRecords(batch));
+  return summarize(outcomes);
 }
 
-const ofType = <Type extends MigrationRow['type']>(rows: readonly MigrationRow[], type: Type) =>
-  rows.filter((row): row is Extract<MigrationRow, { type: Type }> => row.type === type);
-
 /** What went with a deleted account does not return with the user's next one. */
-function checkFormerAccounts(row: MigrationRow, users: ReadonlyMap<string, Author>): Rejected | undefined {
-  const involved = row.type === 'post' ? [row.author] : referencesOf(row).users;
+function checkFormerAccounts(row: MigrationRow, { users }: Authors): Refusal | undefined {
+  if (row.deleted) return undefined;
+  const involved = row.type === 'post' ? [row.author!] : referencesOf(row).user;
   const id = involved.find((each) => users.get(each)?.hasReturned && (row.createdAt ?? 0) < users.get(each)!.createdAt);
   if (id === undefined) return undefined;
-  const message = `The user ${JSON.stringify(id)} deleted their account and signed up again. Only rows with a later "createdAt" are migrated.`;
-  return { line: row.line, code: 'account-deleted', message };
+  const message = `The ${named('user', id)} deleted their account and signed up again. Only rows with a later "createdAt" are migrated.`;
+  return { code: 'account-deleted', message };
 }

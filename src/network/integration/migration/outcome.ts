@@ -1,44 +1,62 @@
-export interface Rejected {
-  readonly line: number;
+/** Why a row was not applied or, in a comparison, how it disagrees. */
+export interface Refusal {
   /** Products act on these codes, so they are permanent. */
   readonly code:
     | 'row-invalid'
     | 'conflict'
+    | 'outdated'
+    | 'changed-in-starling'
     | 'user-not-found'
     | 'user-rejected'
+    | 'channel-not-found'
+    | 'channel-rejected'
+    | 'channel-suspended'
     | 'post-not-found'
+    | 'post-deleted'
+    | 'audience-unclear'
+    | 'limit-reached'
     | 'handle-taken'
     | 'account-suspended'
-    | 'account-deleted';
+    | 'account-deleted'
+    | 'missing'
+    | 'different'
+    | 'extra';
   readonly message: string;
 }
 
-export type Outcome = 'created' | 'unchanged' | Rejected;
+export interface Rejected extends Refusal {
+  /** 0 if it concerns something that has no row. */
+  readonly line: number;
+}
+
+export type Outcome = 'created' | 'updated' | 'unchanged' | Refusal;
 
 export interface MigrationResult {
   readonly created: number;
-  /** The rows that were migrated before. */
+  /** Includes deletions. */
+  readonly updated: number;
+  /** The rows with which Starling agreed already. */
   readonly unchanged: number;
   readonly rejected: readonly Rejected[];
 }
 
-export function addOutcomes({ created, unchanged, rejected }: MigrationResult, outcomes: readonly Outcome[]): MigrationResult {
-  return {
-    created: created + outcomes.filter((outcome) => outcome === 'created').length,
-    unchanged: unchanged + outcomes.filter((outcome) => outcome === 'unchanged').length,
-    rejected: [...rejected, ...outcomes.filter((outcome) => typeof outcome === 'object')],
-  };
+export function summarize(outcomes: Iterable<readonly [{ readonly line: number }, Outcome]>): MigrationResult {
+  const result = { created: 0, updated: 0, unchanged: 0, rejected: [] as Rejected[] };
+  for (const [{ line }, outcome] of outcomes) {
+    if (typeof outcome === 'string') result[outcome] += 1;
+    else result.rejected.push({ line, ...outcome });
+  }
+  return result;
 }
 
-export function notFound(line: number, type: 'user' | 'post', id: string): Rejected {
-  const message = `The ${type} ${JSON.stringify(id)} has not been migrated, or was deleted. If it is missing, send it and then this row again.`;
-  return { line, code: `${type}-not-found`, message };
+export const codeOf = (outcome: Outcome): Refusal['code'] | undefined => (typeof outcome === 'object' ? outcome.code : undefined);
+
+/** For messages, such as `user "42"`. */
+export const named = (type: 'user' | 'channel' | 'post', id: string): string => `${type} ${JSON.stringify(id)}`;
+
+export function notFound(type: 'user' | 'channel' | 'post', id: string): Refusal {
+  const message = `The ${named(type, id)} has not been migrated, or was deleted. Send its row, with "deleted" if it is gone, and then this row again.`;
+  return { code: `${type}-not-found`, message };
 }
 
-/** Compares a row with what has its id already. Each entry of `differs` says whether that field differs. */
-export function compare(line: number, type: 'user' | 'post', id: string, differs: Readonly<Record<string, boolean>>): Outcome {
-  const fields = Object.keys(differs).filter((name) => differs[name]);
-  if (fields.length === 0) return 'unchanged';
-  const message = `The ${type} ${JSON.stringify(id)} exists already, and differs in ${fields.join(', ')}. Starling keeps the existing ${fields.length === 1 ? 'value' : 'values'}.`;
-  return { line, code: 'conflict', message };
-}
+export const changedInStarling: Refusal = { code: 'changed-in-starling', message: 'It was changed in Starling, and that change is kept.' };

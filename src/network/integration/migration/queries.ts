@@ -1,5 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
+import type { PostDetails } from '../../content/posts/details.ts';
+import { externalIdSql } from '../../content/posts/tables.ts';
+import type { RecordId, RecordKey } from '../../content/records/keys.ts';
+import type { ChannelRules } from '../../model/values/channel.ts';
+import { isInChannel } from '../../visibility/timelines-sql.ts';
 import type { DataJson } from '../../model/values/data.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
@@ -15,8 +20,6 @@ export interface KnownUser {
   /** Milliseconds since the epoch. */
   readonly createdAt: number;
   readonly locked: boolean;
-  /** The account is private, or has been. */
-  readonly wasLocked: boolean;
 }
 
 export interface KnownPost {
@@ -27,6 +30,33 @@ export interface KnownPost {
   readonly contentWarning: string | null;
   readonly data: DataJson | null;
   readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+  readonly isRestricted: boolean;
+  readonly channelId: UserId | null;
+  readonly isInOpenChannel: boolean;
+  readonly language: string | null;
+  readonly sensitive: boolean;
+  readonly media: NonNullable<PostDetails['media']> | null;
+  readonly topics: readonly string[] | null;
+  readonly listedMentions: readonly string[] | null;
+  /** The external ids of the mentioned users, with null for one who has none or was deleted. */
+  readonly mentionedIds: readonly (string | null)[];
+  /** False if the product wrote it with `createPost`. */
+  readonly isMigrated: boolean;
+  /** It was edited in Starling. `editCount` also includes corrections. */
+  readonly isEdited: boolean;
+  readonly editCount: number;
+}
+
+export interface KnownChannel extends ChannelRules {
+  readonly channelId: UserId;
+  readonly name: string;
+  readonly description: string;
+}
+
+export interface KnownRecord {
+  readonly recordId: RecordId;
+  readonly postId: PostId | null;
+  readonly data: DataJson | null;
 }
 
 /** By external id. It includes suspended users. */
@@ -34,22 +64,69 @@ export function findKnownUsers(db: Queryable, externalIds: readonly string[]): P
   return findByExternalId(
     db,
     `select users.id as "userId", handle, name, bio, user_data as data, users.created_at::float8 as "createdAt",
-        exists (select from ${live}.locks where locks.user_id = users.id and ended is null) as locked,
-        exists (select from ${live}.locks where locks.user_id = users.id) as "wasLocked"
+        exists (select from ${live}.locks where locks.user_id = users.id and ended is null) as locked
       from ${live}.external_users link join ${live}.users on users.id = link.user_id where link.external_id = wanted.id order by link.place limit 1`,
     externalIds,
   );
 }
 
 /** By external id. If concurrent requests gave one id to different posts, the first in the log wins. */
-export function findMigratedPosts(db: Queryable, externalIds: readonly string[]): Promise<Map<string, KnownPost>> {
+export function findKnownPosts(db: Queryable, externalIds: readonly string[]): Promise<Map<string, KnownPost>> {
   return findByExternalId(
     db,
-    `select id as "postId", author_id as "authorId", text, in_reply_to as "parentId", content_warning as "contentWarning", data,
-        case when closed then 'FOLLOWERS' when unlisted then 'UNLISTED' else 'PUBLIC' end as visibility
-      from (select * from ${live}.posts where migrated_id = wanted.id offset 0) posts where not ${isDeleted('author_id')} order by place limit 1`,
+    `select id as "postId", author_id as "authorId", text, in_reply_to as "parentId", content_warning as "contentWarning", data, language,
+        sensitive, media::json, string_to_array(topics, ' ') as topics, listed_mentions::json as "listedMentions",
+        channel_id as "channelId", in_open_channel as "isInOpenChannel", closed as "isRestricted", migrated_id is not null as "isMigrated",
+        edited_at is not null as "isEdited", coalesce(edit_count, 0) as "editCount",
+        case when closed then 'FOLLOWERS' when unlisted then 'UNLISTED' else 'PUBLIC' end as visibility,
+        array(select (select external_id from ${live}.external_users where user_id = (select id from ${live}.users where handle = mentions.handle))
+          from ${live}.mentions where post_id = posts.id) as "mentionedIds"
+      from (select * from ${live}.posts where ${externalIdSql} = wanted.id offset 0) posts where not ${isDeleted('author_id')} order by place limit 1`,
     externalIds,
   );
+}
+
+/** By external id. It omits deleted channels. */
+export function findKnownChannels(db: Queryable, externalIds: readonly string[]): Promise<Map<string, KnownChannel>> {
+  return findByExternalId(
+    db,
+    `select id as "channelId", name, description, access, posting
+      from ${live}.external_users link join ${live}.channels on channels.id = link.user_id where link.external_id = wanted.id limit 1`,
+    externalIds,
+  );
+}
+
+/** Omits deleted channels. */
+export async function findChannelsById(
+  db: Queryable,
+  ids: readonly UserId[],
+): Promise<{ id: UserId; isOpen: boolean; externalId: string | null }[]> {
+  if (ids.length === 0) return [];
+  return db.query({
+    text: `select id, access = 'OPEN' as "isOpen", (select external_id from ${live}.external_users where user_id = id) as "externalId"
+      from ${live}.channels where id = any($1::uuid[]) and not deleted`,
+    values: [plainArray([...new Set(ids)])],
+  });
+}
+
+/** Whether the channel has a post that the product does not have. */
+export async function hasOwnPosts(db: Queryable, channelId: UserId): Promise<boolean> {
+  const text = `select from ${live}.posts where ${isInChannel('$1')} and ${externalIdSql} is null limit 1`;
+  return (await db.query({ text, values: [channelId] })).length > 0;
+}
+
+/** Returns one result for each of `wanted`. */
+export async function findKnownRecords(
+  db: Queryable,
+  wanted: readonly (RecordKey & { readonly userId: UserId | undefined })[],
+): Promise<(KnownRecord | undefined)[]> {
+  const rows = await db.query<{ record: KnownRecord | null }>({
+    text: `select (select json_build_object('recordId', id, 'postId', post_id, 'data', data) from ${live}.records
+        where (user_id, collection, key) = ((item ->> 'userId')::uuid, item ->> 'collection', item ->> 'key') limit 1) as record
+      from jsonb_array_elements($1) with ordinality as wanted (item, number) order by number`,
+    values: [JSON.stringify(wanted)],
+  });
+  return rows.map(({ record }) => record ?? undefined);
 }
 
 /** Counts the user's migrated posts that anyone can read. */
@@ -70,17 +147,18 @@ async function findByExternalId<Row>(db: Queryable, select: string, externalIds:
   return new Map(rows.map((row) => [row.externalId, row]));
 }
 
-export interface Follow {
-  readonly followerId: UserId;
-  readonly followeeId: UserId;
-}
-
-/** Those of the follows that a migration has left as requests. Any request that a user made themselves has a row in `notifications`. */
-export function findMigratedRequests(db: Queryable, follows: readonly Follow[]): Promise<Follow[]> {
-  return db.query({
-    text: `select distinct follower as "followerId", followee as "followeeId" from unnest($1::uuid[], $2::uuid[]) as wanted (follower, followee)
-      join ${live}.follow_requests using (follower, followee)
-      where not exists (select from ${live}.notifications where (recipient, kind, actor, about) = (followee, 'FOLLOW', follower, follower))`,
-    values: [follows.map(({ followerId }) => followerId), follows.map(({ followeeId }) => followeeId)],
+/** Runs `select` with the ids `one` and `other` of each row that has both, and returns what it finds. */
+export async function findByPair<Row, Found extends object>(
+  db: Queryable,
+  select: string,
+  rows: readonly Row[],
+  pairOf: (row: Row) => readonly [string | undefined, string | undefined],
+): Promise<Map<Row, Found>> {
+  const wanted = rows.filter((row) => !pairOf(row).includes(undefined));
+  if (wanted.length === 0) return new Map();
+  const found = await db.query<Found & { number: number }>({
+    text: `select number::int, found.* from unnest($1::uuid[], $2::uuid[]) with ordinality as wanted (one, other, number), lateral (${select}) found`,
+    values: [0, 1].map((side) => plainArray(wanted.map((row) => pairOf(row)[side]!))),
   });
+  return new Map(found.map((each) => [wanted[each.number - 1]!, each]));
 }

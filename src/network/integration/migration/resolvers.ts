@@ -1,3 +1,4 @@
+import { externalIdOf } from '../../content/posts/details.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { getPostByExternalId } from './service.ts';
 
@@ -7,6 +8,6 @@ export const resolvers = {
   },
 
   Post: {
-    externalId: ({ migratedId }, _, { hasServerKey }) => (hasServerKey ? migratedId : null),
+    externalId: (post, _, { hasServerKey }) => (hasServerKey ? externalIdOf(post) : null),
   },
 } satisfies Resolvers;

@@ -3,64 +3,76 @@ import { limits } from '../../../config/limits.ts';
 import { type UserId, newCommandId } from '../../../events/ids.ts';
 import type { CommandResult } from '../../../gateway/context.ts';
 import { toCommandResult } from '../../../gateway/send-command.ts';
-import { Semaphore } from '../../../platform/semaphore.ts';
-import type { NetworkServices } from '../../model/context.ts';
-import type { Outcome } from './outcome.ts';
+import type { MigrationServices } from './batch.ts';
+import type { Refusal } from './outcome.ts';
+import { findCompetingActors, toWaves, type Write } from './waves.ts';
 
-/** What a migration needs, which both a gateway and `starling import` have. */
-export type LegacyRowServices = Pick<
-  NetworkServices,
-  'database' | 'namespace' | 'logId' | 'logTail' | 'evidenceLog' | 'caughtUp' | 'commands' | 'clock' | 'random' | 'siteKey'
-> &
-  Partial<Pick<NetworkServices, 'operators'>>;
-
-export interface Write {
-  readonly userId: UserId;
-  readonly command: Command;
-}
+/** `ignored`: the actor recorded nothing. `skipped`: the write that it comes `after` was not recorded. */
+export type WriteResult = 'recorded' | 'ignored' | 'skipped' | Refusal;
 
 /** The users for whom one batch writes at a time. */
-export const usersAtOnce = 64;
+const usersAtOnce = 64;
 
-/**
- * Sends each user's commands in order. They need no stable command ids, because the actors' state makes them idempotent.
- * @throws TIMEOUT, OVERLOADED
- */
-export async function sendWrites({ commands, random }: LegacyRowServices, writes: readonly Write[]): Promise<CommandResult[]> {
-  const byUser = new Map<UserId, number[]>();
-  for (const [index, { userId }] of writes.entries()) (byUser.get(userId) ?? byUser.set(userId, []).get(userId)!).push(index);
-  const results: CommandResult[] = [];
-  await forEachAtOnce([...byUser], async ([userId, indexes]) => {
-    while (indexes.length > 0) {
-      const sent = indexes.splice(0, limits.commandsTogetherMax);
-      const requests = sent.map((index) => ({ commandId: newCommandId(random), clientChose: false, command: writes[index]!.command }));
-      const replies = await commands.sendAll(userId, [requests[0]!, ...requests.slice(1)]);
-      for (const [at, index] of sent.entries()) results[index] = toCommandResult(replies[at]!, requests[at]!.commandId);
-    }
-  });
+/** In a cluster, rows whose dates are this close can change places. */
+const clusterSpanMs = 3_600_000;
+
+/** @throws TIMEOUT, OVERLOADED */
+export async function sendWrites(services: MigrationServices, writes: readonly Write[]): Promise<Map<Write, WriteResult>> {
+  const waves = toWaves(writes, services.hasEmbeddedLog ? Infinity : clusterSpanMs);
+  // The actors of one process append in the order in which their commands arrive, unless they must first load their state. A command that
+  // changes nothing makes them do that now.
+  if (services.hasEmbeddedLog)
+    await forEachAtOnce([...findCompetingActors(waves)], (userId) => sendCommands(services, userId, [{ type: 'UpdateProfile' }]));
+  const results = new Map<Write, WriteResult>(writes.map((write) => [write, 'skipped']));
+  for (const wave of waves) {
+    await forEachAtOnce(wave, async (message) => {
+      const due = message.filter(({ after }) => after === undefined || results.get(after) === 'recorded');
+      const replies = await sendCommands(
+        services,
+        message[0]!.userId,
+        due.map(({ command }) => command),
+      );
+      for (const [index, write] of due.entries()) results.set(write, toWriteResult(replies[index]!, write));
+    });
+  }
   return results;
 }
 
-/** After a failure it starts nothing more, so that a retry does not compete with the rest of this attempt. */
-export async function forEachAtOnce<Item>(items: readonly Item[], work: (item: Item) => Promise<void>): Promise<void> {
-  const semaphore = new Semaphore(usersAtOnce);
+/**
+ * The commands need no stable ids, because the actors' state makes them idempotent.
+ * @throws TIMEOUT, OVERLOADED
+ */
+export async function sendCommands(
+  { commands, random }: MigrationServices,
+  userId: UserId,
+  all: readonly Command[],
+): Promise<CommandResult[]> {
+  const requests = all.map((command) => ({ commandId: newCommandId(random), clientChose: false, command }));
+  if (requests.length === 0) return [];
+  const replies = await commands.sendAll(userId, [requests[0]!, ...requests.slice(1)]);
+  return replies.map((reply, index) => toCommandResult(reply, requests[index]!.commandId));
+}
+
+/** Starts the work in order. After a failure it starts nothing more, so that a retry does not compete with the rest of this attempt. */
+export async function forEachAtOnce<Item>(items: readonly Item[], work: (item: Item) => Promise<unknown>): Promise<void> {
   const errors: unknown[] = [];
-  await Promise.all(
-    items.map((item) => semaphore.run(async () => errors.length > 0 || work(item).catch((error: unknown) => errors.push(error)))),
-  );
+  let next = 0;
+  async function workOff(): Promise<void> {
+    while (next < items.length && errors.length === 0) await work(items[next++]!).catch((error: unknown) => errors.push(error));
+  }
+  await Promise.all(Array.from({ length: Math.min(usersAtOnce, items.length) }, workOff));
   if (errors.length > 0) throw errors[0];
 }
 
-/** `user` is the external id of the user who acts. */
-export function toOutcome(result: CommandResult, line: number, user: string): Outcome {
-  if (result.accepted) return result.repeated ? 'unchanged' : 'created';
-  if (result.rejection === 'account-suspended')
-    return {
-      line,
-      code: 'account-suspended',
-      message: `The user ${JSON.stringify(user)} is suspended. Send this row again after restoring them.`,
-    };
-  if (result.rejection === 'user-not-found')
-    return { line, code: 'account-deleted', message: `The user ${JSON.stringify(user)} was deleted.` };
-  throw new Error(`a valid row was rejected: ${result.rejection}`);
+function toWriteResult(result: CommandResult, { actor }: Write): WriteResult {
+  if (result.accepted) return result.repeated ? 'ignored' : 'recorded';
+  const { rejection: code } = result;
+  if (code === 'account-suspended' || code === 'channel-suspended')
+    return { code, message: `The ${actor} is suspended. Send this row again after the suspension has ended.` };
+  if (code === 'user-not-found' || code === 'account-deleted') return { code: 'account-deleted', message: `The ${actor} was deleted.` };
+  if (code === 'channel-not-found') return { code, message: `The ${actor} was deleted, and a migration does not bring it back.` };
+  if (code === 'too-many-channel-managers')
+    return { code: 'limit-reached', message: `The ${actor} has ${limits.channelManagersMax} managers already. Use the role MEMBER.` };
+  if (code === 'too-many-records') return { code: 'limit-reached', message: `The ${actor} has ${limits.recordsMax} records already.` };
+  throw new Error(`a valid row was rejected: ${code}`);
 }

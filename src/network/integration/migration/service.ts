@@ -5,31 +5,32 @@ import { externalIdRule, parseExternalId } from '../../identity/external-users/e
 import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import { findInvalidUsers } from './invalid-users.ts';
+import type { MigrationOptions } from './batch.ts';
 import { migrateRows } from './migrate.ts';
-import { addOutcomes, type MigrationResult } from './outcome.ts';
-import { findMigratedPosts } from './queries.ts';
-import { parseLines } from './rows.ts';
+import type { MigrationResult } from './outcome.ts';
+import { findKnownPosts } from './queries.ts';
+import { findInvalidRows } from './rows/invalid-rows.ts';
+import { parseLines } from './rows/parse.ts';
 
 /**
  * Migrates the valid lines of a JSON Lines text, and reports the others. It is safe to repeat after any error.
  * @throws BAD_USER_INPUT, OVERLOADED, TIMEOUT, NOT_CAUGHT_UP
  */
-export async function migrateLines(context: Context, text: string): Promise<MigrationResult> {
+export async function migrateLines(context: Context, text: string, options: MigrationOptions): Promise<MigrationResult> {
   requireServerKey(context);
   const lines = text.replace(/^\uFEFF/, '').split('\n');
   if (lines.filter((line) => line.trim() !== '').length > limits.migrationRowsMax)
     throw badUserInput(`A request can have at most ${limits.migrationRowsMax} rows. Send the others in further requests.`);
   const { rows, invalid } = parseLines(lines, 1, context.services.clock.now());
-  const invalidUsers = findInvalidUsers(invalid.map(({ line }) => lines[line - 1]!));
-  const result = addOutcomes({ created: 0, unchanged: 0, rejected: invalid }, await migrateRows(context.services, rows, invalidUsers));
-  return { ...result, rejected: result.rejected.toSorted((a, b) => a.line - b.line) };
+  const invalidRows = findInvalidRows(invalid.map(({ line }) => lines[line - 1]!));
+  const result = await migrateRows({ services: context.services, ...options }, rows, invalidRows);
+  return { ...result, rejected: [...invalid, ...result.rejected].toSorted((a, b) => a.line - b.line) };
 }
 
 export async function getPostByExternalId(context: Context, externalId: string): Promise<PostRow | null> {
   requireServerKey(context);
   if (parseExternalId(externalId) === undefined) throw badUserInput(`An external id ${externalIdRule}.`);
   await waitForAtLeast(context, ['network'], await context.services.logTail());
-  const post = (await findMigratedPosts(context.services.database, [externalId])).get(externalId);
+  const post = (await findKnownPosts(context.services.database, [externalId])).get(externalId);
   return post ? context.loaders.posts.load(post.postId) : null;
 }

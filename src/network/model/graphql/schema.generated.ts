@@ -259,6 +259,7 @@ export interface CreatePostInput {
   readonly mentions?: ReadonlyArray<string> | null;
   readonly channel?: string | null;
   readonly topics?: ReadonlyArray<string> | null;
+  readonly externalId?: string | null;
 }
 
 export interface CreateUserTokenInput {

@@ -43,6 +43,10 @@ export function deriveChannelId(seed: string, namespace: string): UserId {
   return customIdOf(`channel ${seed}`, namespace) as UserId;
 }
 
+/** A deleted channel keeps its id, so its successor takes the next `number`. */
+export const externalChannelId = (externalId: string, namespace: string, number = 0): UserId =>
+  deriveChannelId(`external ${number} ${externalId}`, namespace);
+
 export function isPostChannel(value: unknown): value is PostChannel {
   const { id, open = true, ...rest } = (value ?? {}) as Record<string, unknown>;
   return typeof id === 'string' && parseChannelId(id) !== undefined && open === true && Object.keys(rest).length === 0;

@@ -9,33 +9,17 @@ import { codeBlocksOf } from '../../../support/code-blocks.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { quietOperation } from '../../../support/moderated-site.ts';
 import { toJsonLines, useProduct } from '../../../support/product.ts';
-import { serverKey } from '../../../support/server-api.ts';
+import { migrationOf, post, user } from '../../../support/migration.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
 
 const product = useProduct({ rates: 'on' });
-const day = (number: number) => new Date(Date.UTC(2019, 0, number)).toISOString();
-const user = (id: string, more: object = {}) => ({ type: 'user', id, ...more }) as const;
-const post = (id: string, author: string, number: number, more: object = {}) =>
-  ({ type: 'post', id, author, text: id, createdAt: day(number), ...more }) as const;
-const as = (externalId: string, document: string, variables = {}) => product.server.asUser(externalId).request(document, variables);
-const find = async (externalId: string, fields: string) =>
-  (await product.server.request(`query ($externalId: ID!) { postByExternalId(externalId: $externalId) { ${fields} } }`, { externalId }))
-    .postByExternalId;
+const { send, as, find, logLength } = migrationOf(product);
 const logIn = (externalId: string) =>
   product.server.request('mutation ($externalId: ID!) { ensureUser(input: { externalId: $externalId }) { __typename } }', { externalId });
-const logLength = async () => (await product.system.node.log.tail())!.position.commit;
-
-async function send(rows: readonly (object | string)[] | string, token = serverKey) {
-  const body = typeof rows === 'string' ? rows : toJsonLines(rows);
-  const response = await fetch(`${product.url}/migrate`, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body });
-  const result = JSON.parse(await response.text());
-  product.server.advanceTo(result.position);
-  return result;
-}
 
 test("the manual's rows arrive with their ids, dates and data, and a second run changes nothing", { tags: 'journey' }, async () => {
-  const rows = codeBlocksOf(await readFile(new URL('../../../../docs/building/migration.md', import.meta.url), 'utf8'))[0]!.code;
+  const rows = codeBlocksOf(await readFile(new URL('../../../../docs/building/migration-rows.md', import.meta.url), 'utf8'))[0]!.code;
   expect(await send(rows)).toMatchObject({ created: 6, unchanged: 0, rejected: [] });
   expect(
     await find(
@@ -310,7 +294,7 @@ test('concurrent runs of the client write each row once, beyond the size of a re
 
 test('a request needs the server key, and has limits', async () => {
   const { token } = await product.customer();
-  expect((await send([user('k')], token)).error.code).toBe('FORBIDDEN');
+  expect((await send([user('k')], '', token)).error.code).toBe('FORBIDDEN');
   expect((await send(Array.from({ length: 1_001 }, () => user('k')))).error.message).toContain('at most 1000 rows');
   expect((await send(' '.repeat(limits.migrationBytesMax + 1))).error.message).toContain('at most 1048576 bytes');
   expect(await product.server.request('{ userByExternalId(externalId: "k") { id } }')).toEqual({ userByExternalId: null });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { migrationBytesMax, migrationRowsMax } from '../../../../client/src/limits.ts';
 import { limits } from '../../../../src/config/limits.ts';
-import { parseDate } from '../../../../src/network/integration/migration/dates.ts';
-import { parseLines } from '../../../../src/network/integration/migration/rows.ts';
+import { parseDate } from '../../../../src/network/integration/migration/rows/dates.ts';
+import { parseLines } from '../../../../src/network/integration/migration/rows/parse.ts';
 
 const now = Date.UTC(2026, 0, 1);
 const post = { type: 'post', id: 1, author: 2, text: 'Hi', createdAt: '2020-02-03T04:05:06Z' };
@@ -23,7 +23,15 @@ test.each(['2021-02-30T00:00:00Z', '2021-13-01', '2020-02-03T25:00:00Z', '03/02/
 test.each([
   ['{"type": "post", "id": 1', 'not a complete JSON object'],
   ['[{"type": "user", "id": 1}]', 'without an enclosing array'],
-  [{ type: 'repost' }, '"type" must be one of'],
+  [{ type: 'message' }, '"type" must be one of'],
+  [{ type: 'channel', id: 1, name: 'Club' }, '"access" is missing'],
+  [{ type: 'channel', id: 1, name: 'Club', access: 'private' }, '"access" must be OPEN, APPROVAL or INVITATION'],
+  [{ type: 'membership', user: 1, channel: 1, role: 'pending' }, '"role" must be'],
+  [{ type: 'record', user: 1, collection: 'reactions', key: '{post}:x' }, '"post" is missing'],
+  [{ type: 'block', blocker: 1, blocked: 1 }, 'cannot block themselves'],
+  [{ ...post, deleted: 1 }, '"deleted" must be true or false'],
+  [{ ...post, topics: ['no colon'] }, '"topics" can have'],
+  [{ ...post, updatedAt: 5 }, '"updatedAt" must be'],
   [{ ...post, deleted_at: '2021-01-01' }, 'Unknown field "deleted_at"'],
   [{ ...post, visibility: 'direct' }, '"visibility" must be'],
   [{ ...post, createdAt: '2026-01-01T00:06:00Z' }, 'in the future'],

@@ -1,5 +1,5 @@
 import { type IdempotentInput, fail } from '../../../model/result.ts';
-import { type ChannelRules, deriveChannelId, parseChannelId } from '../../../model/values/channel.ts';
+import { type ChannelRules, deriveChannelId, externalChannelId, parseChannelId } from '../../../model/values/channel.ts';
 import { type ChannelInput, type ChannelResult, managerOf, sendToChannel } from './send.ts';
 import type { Command } from '../../../../actors/decider.ts';
 import type { Context } from '../../../model/context.ts';
@@ -51,13 +51,13 @@ export async function createChannel(context: Context, input: CreateInput): Promi
   return managerId ? acceptInvitationFor(action, managerId, created) : created;
 }
 
-/** Concurrent requests arrive at the same id. A deleted channel keeps its own, so its successor takes the next one. */
+/** Concurrent requests arrive at the same id. */
 async function chooseExternalChannelId(context: Context, externalId: string): Promise<UserId> {
   const { database, namespace } = context.services;
   const current = await findExternalChannelId(context, externalId);
   if (current !== undefined) return current;
   for (let number = 0; ; number += 1) {
-    const id = deriveChannelId(`external ${number} ${externalId}`, namespace);
+    const id = externalChannelId(externalId, namespace, number);
     if ((await findChannels(database, [id])).get(id)?.status !== 'DELETED') return id;
   }
 }

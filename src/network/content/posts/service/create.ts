@@ -1,9 +1,9 @@
 import { viewerOf } from '../../../../gateway/context.ts';
-import { badUserInput } from '../../../../gateway/errors.ts';
+import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import { claimAttachments, type MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
 import { newPostId } from '../../../model/values/post-id.ts';
-import { toResult, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
+import { fail, toResult, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/values/storable.ts';
 import { parsePoll, type PollInput } from '../../polls/input.ts';
 import { requestPreview } from '../../link-previews/request.ts';
@@ -19,6 +19,9 @@ import { resolveMentions, resolveListedMentions } from '../mentions.ts';
 import { parseServerData } from '../../../model/values/data-input.ts';
 import { parseTopics } from '../topics.ts';
 import { isCustomAudience } from '../../../model/values/audience.ts';
+import { parseClientCommandId } from '../../../../gateway/send-command.ts';
+import { externalIdRule, parseExternalId } from '../../../identity/external-users/external-id.ts';
+import { externalPostId } from '../external-ids.ts';
 
 export interface CreatePostInput extends PostOptions, IdempotentInput {
   readonly text: string;
@@ -42,6 +45,8 @@ export interface CreatePostInput extends PostOptions, IdempotentInput {
   readonly channel?: string | null;
   /** It requires a server key. */
   readonly topics?: readonly string[] | null;
+  /** The post's id in the product. It requires a server key. */
+  readonly externalId?: string | null;
 }
 
 /**
@@ -54,9 +59,37 @@ export interface CreatePostInput extends PostOptions, IdempotentInput {
  * @throws UNAUTHENTICATED, FORBIDDEN, BAD_USER_INPUT, RATE_LIMITED
  */
 export async function createPost(context: Context, input: CreatePostInput): Promise<PostResult> {
+  if (typeof input.externalId === 'string') return createExternalPost(context, input, input.externalId);
   const prepared = await preparePost(context, input);
-  if (!prepared.ok) return prepared;
-  const { command, draft, targetFailure } = prepared;
+  return prepared.ok ? publish(context, prepared, input) : prepared;
+}
+
+async function createExternalPost(context: Context, input: CreatePostInput, externalId: string): Promise<PostResult> {
+  const { services } = context;
+  const { externalPosts, clock } = services;
+  const authorId = viewerOf(context);
+  if (!context.hasServerKey) throw apiError('FORBIDDEN', 'Writing "externalId" requires a server key. Send this request from your server.');
+  if (parseExternalId(externalId) === undefined) throw badUserInput(`"externalId" ${externalIdRule}.`);
+  let found = await externalPosts.find(services, externalId);
+  let { commandId } = parseClientCommandId(input.commandId);
+  if (found === undefined) {
+    const prepared = await preparePost(context, input);
+    if (!prepared.ok) return prepared;
+    const postId = externalPostId(authorId, externalId, Math.floor(clock.now()));
+    const command = { ...prepared.command, postId, details: { ...prepared.command.details, externalId } };
+    await externalPosts.announce(services, externalId, postId);
+    const result = await publish(context, { ...prepared, command }, input);
+    if (!result.ok) return result;
+    // A row or another request may have been faster.
+    found = await externalPosts.find(services, externalId);
+    commandId = result.commandId;
+  }
+  if (found?.authorId === authorId && !found.isDeleted)
+    return { ok: true, postId: found.postId, position: await services.logTail(), ...(commandId && { commandId }) };
+  return fail('post-id-taken', 'externalId');
+}
+
+async function publish(context: Context, { command, draft, targetFailure }: PreparedPost, input: IdempotentInput): Promise<PostResult> {
   const sent = await sendPostCommand(context, command, draft, input.commandId);
   if (!sent.ok) return sent;
   const { outcome } = sent;

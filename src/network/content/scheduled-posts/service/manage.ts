@@ -37,6 +37,7 @@ interface UpdateInput extends DetailChanges, IdempotentInput {
  * @throws UNAUTHENTICATED, FORBIDDEN, BAD_USER_INPUT, RATE_LIMITED
  */
 export async function schedulePost(context: Context, input: CreatePostInput, scheduledAt: number): Promise<ScheduleResult> {
+  if (typeof input.externalId === 'string') throw badUserInput('A scheduled post cannot have an "externalId".');
   const prepared = await preparePost(context, input);
   if (!prepared.ok) return prepared;
   const scheduleId = newTimedId(context.services.clock, context.services.random) as ScheduleId;

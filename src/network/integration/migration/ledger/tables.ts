@@ -1,6 +1,6 @@
-import type { StateTableSql } from '../../../projections/migrate-schema.ts';
-import { keepRows } from '../../model/declarations/recovery.ts';
-import type { StateTable } from '../../model/declarations/state-table.ts';
+import type { StateTableSql } from '../../../../projections/migrate-schema.ts';
+import { keepRows } from '../../../model/declarations/recovery.ts';
+import type { StateTable } from '../../../model/declarations/state-table.ts';
 
 export const ledgerTables: StateTableSql = {
   name: 'the ledger of migrations',
@@ -20,6 +20,23 @@ create table if not exists starling.migrated_posts (
   post_id uuid not null);`,
 };
 
+export const rowVersions: StateTableSql = {
+  name: 'versions of migrated rows, and placeholders',
+  schema: 'starling',
+  // `RowEntry` and `PostEntry` describe the columns.
+  sql: `
+create table if not exists starling.migrated_rows (
+  key text collate "C" primary key,
+  version bigint,
+  is_deleted boolean not null,
+  is_held boolean not null);
+alter table starling.migrated_posts
+  add column if not exists is_restricted boolean,
+  add column if not exists is_placeholder boolean,
+  add column if not exists channel_id uuid,
+  add column if not exists parent_key text collate "C";`,
+};
+
 const policies = {
   notInLogBecause: 'erasure removes external ids from the log',
   backup: 'all',
@@ -33,4 +50,5 @@ const policies = {
 export const ledgerState: StateTable[] = [
   { name: 'starling.migrated_users', description: 'the record of which users were migrated, and whose rows were rejected', ...policies },
   { name: 'starling.migrated_posts', description: 'the record of which posts were migrated', ...policies },
+  { name: 'starling.migrated_rows', description: 'the time of the newest row that a migration has sent for each thing', ...policies },
 ];

@@ -1,0 +1,53 @@
+import { accept, defineCommand, type Decision } from '../../../../actors/decider.ts';
+import { field } from '../../../../events/fields.ts';
+import { updateChannel } from '../../../content/channels/commands.ts';
+import { setChannelRole } from '../../../content/channels/role-commands.ts';
+import { checkChannelCommand, type ChannelState } from '../../../content/channels/state.ts';
+import type { BlocksState } from '../../../graph/blocks/commands.ts';
+import { channelAccesses, channelPostings } from '../../../model/values/channel.ts';
+import { memberRoles } from '../rows/types.ts';
+import { subjectOf, type MigrationState } from './state.ts';
+
+/** Like `MigrateProfile`. */
+const migrateChannel = defineCommand('MigrateChannel', {
+  rateLimit: 'unlimited',
+  format: 9,
+  fields: {
+    version: field.integer,
+    profile: field.record({ name: field.nonEmptyText.optional(), bio: field.text.optional() }),
+    access: field.oneOf(channelAccesses).optional(),
+    posting: field.oneOf(channelPostings).optional(),
+  },
+  fingerprint: ['version'],
+  decide: ({ version, ...changes }, state: MigrationState & ChannelState) =>
+    version === state.profileVersion ? asMigrated(updateChannel.decide({ ...changes, type: 'UpdateChannel' }, state)) : accept(),
+});
+
+/** A new member has followed the channel before. */
+const migrateRole = defineCommand('MigrateRole', {
+  rateLimit: 'unlimited',
+  format: 9,
+  fields: { userId: field.userId, role: field.oneOf([...memberRoles, 'NONE'] as const), isWaiting: field.flag },
+  fingerprint: ['userId', 'role'],
+  // The managers share a limit.
+  conflictKey: ({ userId, role }) => (role === 'MANAGER' ? undefined : userId),
+  decide(command, state: MigrationState & ChannelState & BlocksState) {
+    const subject = subjectOf('role', command.userId);
+    const isBarred = state.blocked?.has(command.userId) && command.role !== 'NONE';
+    if (isBarred || state.settled?.has(subject)) return accept();
+    return asMigrated(setChannelRole.decide({ ...command, type: 'SetChannelRole', absent: [] }, state), subject);
+  },
+});
+
+function asMigrated<Reason extends string>(decision: Decision<Reason>, subject?: string): Decision<Reason> {
+  if (!decision.accepted || decision.events.length === 0) return decision;
+  return accept(...decision.events, { type: 'RowMigrated', ...(subject && { subject }) });
+}
+
+export const channelCommands = {
+  initial: {},
+  rejections: [],
+  commands: [migrateChannel, migrateRole],
+  handlers: {},
+  guard: checkChannelCommand,
+} as const;

@@ -1,0 +1,58 @@
+import type { UserId } from '../../../../events/ids.ts';
+import { plainArray } from '../../../../projections/postgres/database.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
+import { isDeleted } from '../../../visibility/accounts-sql.ts';
+import type { LedgerServices } from './keys.ts';
+
+/** What the replies to a post need to know, even after it is gone. */
+export interface PostEntry {
+  readonly key: string;
+  readonly postId: PostId;
+  /** Null if it is unknown who could read the post. */
+  readonly isRestricted: boolean | null;
+  /** The product deleted the post before Starling received it, so the log knows nothing of its channel and its parent. */
+  readonly isPlaceholder?: boolean;
+  readonly channelId?: UserId | null;
+  readonly parentKey?: string | null;
+}
+
+export interface RecordedPost extends Required<PostEntry> {
+  /** Null for a placeholder. */
+  readonly authorId: UserId | null;
+  readonly isDeleted: boolean;
+  /** The placeholder has its place below its parent. */
+  readonly isLinked: boolean;
+}
+
+/** Returns the entries by key, with those of the placeholders' ancestors. An entry whose post was never written is left out. */
+export async function findRecordedPosts({ database }: LedgerServices, keys: readonly string[]): Promise<Map<string, RecordedPost>> {
+  if (keys.length === 0) return new Map();
+  const selectEntry = (key: string) => `lateral (select * from starling.migrated_posts where key = ${key} limit 1) found`;
+  const rows = await database.query<RecordedPost>({
+    text: `with recursive recorded as (
+        select found.* from unnest($1::text[]) as wanted (key), ${selectEntry('wanted.key')}
+        union select found.* from recorded, ${selectEntry('recorded.parent_key')})
+      select key, post_id as "postId", is_restricted as "isRestricted", is_placeholder is true as "isPlaceholder", parent_key as "parentKey",
+        coalesce(entry.channel_id, recorded.channel_id) as "channelId", owner_id as "authorId", is_deleted is not false as "isDeleted",
+        is_placeholder is true and exists (select from ${live}.thread_links link where link.post_id = recorded.post_id offset 0) as "isLinked"
+      from recorded left join lateral (select owner_id, channel_id, ended is not null or ${isDeleted('entries.owner_id')} as is_deleted
+        from ${live}.entries where entries.post_id = recorded.post_id and not reposted limit 1) entry on true
+      where is_placeholder or owner_id is not null`,
+    values: [plainArray(keys)],
+  });
+  return new Map(rows.map((row) => [row.key, row]));
+}
+
+/** Call this before the posts are written. */
+export async function recordPosts({ database }: LedgerServices, entries: readonly PostEntry[]): Promise<void> {
+  if (entries.length === 0) return;
+  await database.query({
+    text: `insert into starling.migrated_posts (key, post_id, is_restricted, is_placeholder, channel_id, parent_key)
+      select * from json_to_recordset($1)
+        as given (key text, "postId" uuid, "isRestricted" boolean, "isPlaceholder" boolean, "channelId" uuid, "parentKey" text) order by key
+      on conflict (key) do update set (post_id, is_restricted, is_placeholder, channel_id, parent_key) =
+        (excluded.post_id, excluded.is_restricted, excluded.is_placeholder, excluded.channel_id, excluded.parent_key)`,
+    values: [JSON.stringify(entries)],
+  });
+}

@@ -1,0 +1,111 @@
+import type { UserId } from '../../../../events/ids.ts';
+import { externalChannelId } from '../../../model/values/channel.ts';
+import type { Pass } from '../batch.ts';
+import { findEntriesById, findRowEntries, recordHeldChannels } from '../ledger/rows.ts';
+import { codeOf, named, type Outcome } from '../outcome.ts';
+import { findKnownChannels, hasOwnPosts, type KnownChannel } from '../queries.ts';
+import type { InvalidRows } from '../rows/invalid-rows.ts';
+import type { ChannelRow } from '../rows/types.ts';
+import { keptFields, readOwnChanges } from './own-changes.ts';
+import { differing, missing, remaining, type Plan, type Planner } from './plan.ts';
+
+/** The channels that the rows of a batch name, by external id. */
+export interface Channels {
+  readonly channels: ReadonlyMap<string, KnownChannel>;
+  /** Those that do not exist, and whose row says that they are deleted. */
+  readonly deletedChannels: ReadonlySet<string>;
+}
+
+export function planChannels(pass: Pass): Planner<ChannelRow> {
+  const { services } = pass;
+  return async (rows) => {
+    const [channels, entries] = await Promise.all([
+      findKnownChannels(
+        services.database,
+        rows.map(({ id }) => id),
+      ),
+      findRowEntries(services, rows),
+    ]);
+    const plans = new Map<ChannelRow, Plan>();
+    for (const row of rows) {
+      const channel = channels.get(row.id);
+      if (channel === undefined) plans.set(row, planAbsent(pass, row, entries.get(row)!.isDeleted));
+      else plans.set(row, await (row.deleted ? planDeletion : planUpdate)(pass, row, channel));
+    }
+    return plans;
+  };
+}
+
+/** Records which channels must get no posts, because the product may not have shown them to the same readers, and looks up the channels. */
+export async function resolveChannels(
+  { services, mode }: Pass,
+  referenced: readonly string[],
+  outcomes: ReadonlyMap<ChannelRow, Outcome>,
+  invalid: InvalidRows | undefined,
+): Promise<Channels> {
+  const channels = await findKnownChannels(services.database, [...referenced, ...[...outcomes.keys()].map(({ id }) => id)]);
+  const isHeld = new Map([...(invalid?.channels ?? [])].map((id) => [id, true]));
+  for (const [{ id, deleted, access }, outcome] of outcomes) {
+    if (codeOf(outcome) === 'outdated') continue;
+    isHeld.set(id, isHeld.get(id) === true || deleted === true || (access !== 'OPEN' && channels.get(id)?.access === 'OPEN'));
+  }
+  if (mode !== 'compare') await recordHeldChannels(services, isHeld);
+  const absent = await findEntriesById(
+    services,
+    'channel',
+    [...new Set(referenced)].filter((id) => !channels.has(id)),
+  );
+  return { channels, deletedChannels: new Set([...absent].flatMap(([id, { isDeleted }]) => (isDeleted ? id : []))) };
+}
+
+/** Returns the id for a channel that exists, or that a row has deleted. */
+export function channelIdOf({ channels, deletedChannels, services }: Pass & Channels, externalId: string): UserId | undefined {
+  return deletedChannels.has(externalId) ? externalChannelId(externalId, services.namespace) : channels.get(externalId)?.channelId;
+}
+
+function planAbsent(
+  { services }: Pass,
+  { id, name, description, access, posting = 'MEMBERS', deleted }: ChannelRow,
+  wasDeleted: boolean,
+): Plan {
+  const actor = named('channel', id);
+  if (deleted) return 'unchanged';
+  if (wasDeleted) return { code: 'channel-not-found', message: `The ${actor} was deleted, and a migration does not bring it back.` };
+  const profile = { name: name!, ...(description && { bio: description }) };
+  const command = { type: 'CreateChannel', profile, access: access!, posting, externalId: id } as const;
+  return missing(actor, { writes: [{ userId: externalChannelId(id, services.namespace), actor, command }] });
+}
+
+async function planDeletion({ services }: Pass, { id }: ChannelRow, { channelId }: KnownChannel): Promise<Plan> {
+  const actor = named('channel', id);
+  const message = 'It has been edited or has got new posts in Starling. To delete it anyway, call deleteChannel.';
+  if ((await readOwnChanges(services, channelId)).fields.size > 0 || (await hasOwnPosts(services.database, channelId)))
+    return remaining(actor, { refusal: { code: 'changed-in-starling', message } });
+  return remaining(actor, { writes: [{ userId: channelId, actor, command: { type: 'DeleteChannel', byOperator: true } }] });
+}
+
+async function planUpdate({ services }: Pass, row: ChannelRow, channel: KnownChannel): Promise<Plan> {
+  const actor = named('channel', row.id);
+  const fields = (['name', 'description', 'access', 'posting'] as const).filter(
+    (name) => row[name] !== undefined && row[name] !== channel[name],
+  );
+  if (fields.length === 0) return 'unchanged';
+  if ((row.access === 'OPEN') !== (channel.access === 'OPEN')) {
+    const message = 'A channel stays open or private forever. Delete it, and send it and its posts under new ids.';
+    return differing(actor, fields, { refusal: { code: 'conflict', message } });
+  }
+  const own = await readOwnChanges(services, channel.channelId);
+  const kept = fields.filter((name) => own.fields.has(name === 'description' ? 'bio' : name));
+  const applied = new Set(fields.filter((name) => !kept.includes(name)));
+  const command = {
+    type: 'MigrateChannel',
+    version: own.version,
+    profile: { ...(applied.has('name') && { name: row.name! }), ...(applied.has('description') && { bio: row.description! }) },
+    ...(applied.has('access') && { access: row.access! }),
+    ...(applied.has('posting') && { posting: row.posting! }),
+  } as const;
+  return differing(actor, fields, {
+    writes: applied.size > 0 ? [{ userId: channel.channelId, actor, command }] : [],
+    refusal: keptFields(kept),
+  });
+}

@@ -1,0 +1,141 @@
+import type { UserId } from '../../../../events/ids.ts';
+import { extractEntities } from '../../../../text/entities.ts';
+import type { PostDetails } from '../../../content/posts/details.ts';
+import { externalPostId } from '../../../content/posts/external-ids.ts';
+import type { PostChannel } from '../../../model/values/channel.ts';
+import type { Author } from '../authors.ts';
+import type { Batch } from '../batch.ts';
+import { findEntriesById } from '../ledger/rows.ts';
+import { named, notFound, type Refusal } from '../outcome.ts';
+import { findChannelsById } from '../queries.ts';
+import type { PostRow } from '../rows/types.ts';
+import type { Write } from '../waves.ts';
+import { channelIdOf } from './channels.ts';
+import { placeholderFor } from './deleted-posts.ts';
+import { missing, type Plan } from './plan.ts';
+import { keysAbove, type PostLookup, type Target } from './post-lookup.ts';
+
+/** The channels that a batch's posts are in, except the deleted ones. */
+export type PostChannels = ReadonlyMap<UserId, { readonly reference: PostChannel; readonly refusal: Refusal | undefined }>;
+
+/** The author of every placeholder. No account has this id. */
+const nobody = '00000000-0000-5000-8000-000000000000' as UserId;
+
+export async function findPostChannels({ services, channels }: Batch, { targets }: PostLookup): Promise<PostChannels> {
+  const found = await findChannelsById(
+    services.database,
+    [...channels.values(), ...targets.values()].flatMap(({ channelId }) => channelId ?? []),
+  );
+  const entries = await findEntriesById(
+    services,
+    'channel',
+    found.flatMap(({ externalId }) => externalId ?? []),
+  );
+  return new Map(
+    found.map(({ id, isOpen, externalId }) => {
+      const message = `The row of the ${named('channel', externalId ?? id)} was rejected, so its posts could reach the wrong readers. Send a row for it that Starling accepts, and then this row again.`;
+      const refusal = externalId !== null && entries.get(externalId)!.isHeld ? ({ code: 'channel-rejected', message } as const) : undefined;
+      return [id, { reference: { id, ...(isOpen && { open: true as const }) }, refusal }];
+    }),
+  );
+}
+
+/** Adds the post to `posts.targets`. Its author need not be a member of its channel any more. */
+export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, channels: PostChannels): Plan {
+  const author = batch.users.get(row.author!);
+  if (author === undefined) return notFound('user', row.author!);
+  const keys = row.inReplyTo === undefined ? [] : keysAbove(posts, posts.keyOf(row.inReplyTo));
+  const above = keys.flatMap((key) => posts.targets.get(key) ?? []);
+  const audience = checkAuthorsRow(row, author) ?? checkAncestors(row, above) ?? findAudience(batch, row, author, above);
+  if ('code' in audience) return audience;
+
+  const { channelId, isRestricted } = audience;
+  const [key, what, channel] = [posts.keyOf(row.id), named('post', row.id), channelId && channels.get(channelId)];
+  if (channel === undefined) {
+    // The channel is deleted. The placeholder tells that to the post's replies and likes.
+    const postEntry = { ...placeholderFor(key), ...audience };
+    posts.targets.set(key, { ...postEntry, authorId: null, isDeleted: true });
+    return batch.mode === 'compare' ? 'unchanged' : missing(what, { postEntry });
+  }
+  if (channel?.refusal) return channel.refusal;
+  if (channel?.reference.open && row.visibility === 'FOLLOWERS')
+    return unclear('Everyone can read an open channel, so a post in it cannot be for FOLLOWERS.');
+
+  const sender = { userId: author.userId, actor: named('user', row.author!), order: { list: 'timelines', time: row.createdAt! } };
+  const links = linkPlaceholders(posts, keys, sender, channelId !== null);
+  const parent = keys.length > 0 ? posts.targets.get(keys[0]!) : undefined;
+  const post = {
+    postId: externalPostId(author.userId, row.id, row.createdAt!),
+    text: row.text,
+    details: { ...row.details, ...mentionsOf(batch, row), migratedId: row.id },
+    closed: isRestricted,
+    ...(channel && { channel: channel.reference }),
+    ...(parent && { inReplyTo: { postId: parent.postId, authorId: parent.authorId ?? nobody } }),
+  };
+  const command = batch.asHistory ? ({ type: 'ImportPost', ...post, history: {} } as const) : ({ type: 'CreatePost', ...post } as const);
+  const write = { ...sender, command, after: parent?.write };
+  posts.targets.set(key, { postId: post.postId, authorId: author.userId, ...audience, write });
+  return missing(what, { writes: [...links, write], postEntry: { key, postId: post.postId, isRestricted } });
+}
+
+export function mentionsOf({ users }: Batch, { text, mentions: ids }: PostRow): Pick<PostDetails, 'mentions'> {
+  // A mentioned user may have been deleted, which must not keep the post out.
+  const mentions = ids.flatMap((user) => users.get(user)?.handle ?? []);
+  // A name in the text is one of the product's. The user who has it as a handle here must not gain access to the post.
+  return mentions.length > 0 || extractEntities(text).handles.length > 0 ? { mentions } : {};
+}
+
+/** Even a followers-only post is held back, because anyone could follow an account that should be private. */
+export function checkAuthorsRow({ author }: PostRow, { row }: Author): Refusal | undefined {
+  if (row === undefined) return undefined;
+  const cause = row === 'rejected' ? 'was rejected' : 'may be among the invalid lines';
+  const message = `The row of the ${named('user', author!)} ${cause}, so it is unknown whether their account is private. Send a valid row for them, and then this row again.`;
+  return { code: 'user-rejected', message };
+}
+
+function checkAncestors({ inReplyTo }: PostRow, above: readonly Target[]): Refusal | undefined {
+  if (inReplyTo === undefined) return undefined;
+  if (above.length === 0) return notFound('post', inReplyTo);
+  const message = `A post above the deleted ${named('post', inReplyTo)} has not been migrated. Send it, and then this row again.`;
+  return above.at(-1)!.parentKey ? { code: 'post-not-found', message } : undefined;
+}
+
+/** `above` has the parent and, if that is a placeholder, the posts that it inherits from. */
+function findAudience(
+  batch: Batch,
+  { channel, visibility, inReplyTo }: PostRow,
+  author: Author,
+  above: readonly Target[],
+): Refusal | { readonly channelId: UserId | null; readonly isRestricted: boolean } {
+  const own = channel === undefined ? null : channelIdOf(batch, channel);
+  if (own === undefined) return notFound('channel', channel!);
+  const top = above.at(-1);
+  const stated = [own, ...above.map(({ channelId }) => channelId)].filter((id) => id !== null);
+  const channelId = stated[0] ?? null;
+  if (new Set(stated).size > 1 || (top && !top.isPlaceholder && top.channelId !== channelId))
+    return unclear(`A reply is in the channel of its thread, but "channel" differs between this row and the posts above it.`);
+  if (channelId !== null || visibility !== undefined) return { channelId, isRestricted: channelId !== null || visibility === 'FOLLOWERS' };
+  if (top?.isRestricted === null)
+    return unclear(
+      `It is unknown who could read the deleted ${named('post', inReplyTo!)}. Add "channel" or "visibility" to this row, or to that of the thread's first post.`,
+    );
+  return { channelId, isRestricted: author.isPrivate || above.some(({ isRestricted }) => isRestricted) };
+}
+
+const unclear = (message: string): Refusal => ({ code: 'audience-unclear', message });
+
+/** A placeholder enters its thread with the first reply below it. `keys` lead upward. */
+function linkPlaceholders({ targets }: PostLookup, keys: readonly string[], sender: Omit<Write, 'command'>, isInChannel: boolean): Write[] {
+  const writes: Write[] = [];
+  let isRestricted = isInChannel;
+  for (const key of keys.toReversed()) {
+    const target = targets.get(key)!;
+    isRestricted ||= target.isRestricted === true;
+    if (!target.parentKey || target.isLinked) continue;
+    const parent = targets.get(target.parentKey)!;
+    const command = { type: 'LinkDeletedReply', postId: target.postId, parentId: parent.postId, isRestricted } as const;
+    writes.push({ ...sender, command, after: parent.write });
+    targets.set(key, { ...target, isLinked: true, write: writes.at(-1) });
+  }
+  return writes;
+}

@@ -1,0 +1,53 @@
+import type { DomainEvent } from '../../../../events/event-types.ts';
+import { userStreamOf, type UserId } from '../../../../events/ids.ts';
+import { externalIdOf } from '../../../content/posts/details.ts';
+import type { MigrationServices } from '../batch.ts';
+import { profileEvents } from '../commands/state.ts';
+import type { Refusal } from '../outcome.ts';
+
+/** What has been done to a user or a channel in Starling, rather than by a migration. */
+export interface OwnChanges {
+  /** The fields of the profile that were given another value. A channel's description is its `bio`. */
+  readonly fields: ReadonlySet<string>;
+  /** The user has written something that the product does not have. */
+  readonly hasWritten: boolean;
+  /** `MigrationState.profileVersion`. */
+  readonly version: number;
+}
+
+/** Reads the whole stream, because only a commit shows whether a change was part of the account's creation. Use it for a row that differs. */
+export async function readOwnChanges({ evidenceLog }: MigrationServices, userId: UserId): Promise<OwnChanges> {
+  const changes = { fields: new Set<string>(), hasWritten: false, version: 0 };
+  const values = new Map<string, unknown>([
+    ['bio', ''],
+    ['data', null],
+  ]);
+  for await (const commits of evidenceLog.read(userStreamOf(userId))) {
+    for (const { events } of commits) {
+      const isOwn = !events.some(({ type }) => type === 'RowMigrated' || type === 'ExternalIdLinked');
+      for (const event of events) {
+        if (profileEvents.some((type) => type === event.type)) changes.version += 1;
+        changes.hasWritten ||= event.type === 'MessageSent' || (event.type === 'PostCreated' && !externalIdOf(event.details));
+        for (const [name, value] of Object.entries(valuesOf(event))) {
+          // A form saves all its fields, including those that the user left alone.
+          if (value === undefined || value === values.get(name)) continue;
+          values.set(name, value);
+          if (isOwn) changes.fields.add(name);
+        }
+      }
+    }
+  }
+  return changes;
+}
+
+function valuesOf(event: DomainEvent): Readonly<Record<string, unknown>> {
+  if (event.type === 'UserRegistered') return { name: event.name };
+  if (event.type === 'ProfileChanged') return { name: event.name, bio: event.bio, data: event.data };
+  if (event.type === 'ChannelCreated' || event.type === 'ChannelRulesChanged') return { access: event.access, posting: event.posting };
+  return event.type === 'AccountLocked' || event.type === 'AccountUnlocked' ? { locked: event.type === 'AccountLocked' } : {};
+}
+
+export function keptFields(fields: readonly string[]): Refusal | undefined {
+  if (fields.length === 0) return undefined;
+  return { code: 'changed-in-starling', message: `An update keeps what was changed in Starling: ${fields.join(', ')}.` };
+}

@@ -1,0 +1,87 @@
+import { inChannel, mentionedHandles } from '../../../content/posts/details.ts';
+import { parsePostOptions } from '../../../content/posts/input.ts';
+import { idTimestamp } from '../../../model/values/post-id.ts';
+import type { Batch } from '../batch.ts';
+import { changedInStarling, named, type Refusal } from '../outcome.ts';
+import type { KnownPost } from '../queries.ts';
+import type { PostRow } from '../rows/types.ts';
+import { checkAuthorsRow, mentionsOf, type PostChannels } from './new-post.ts';
+import { differing, isSameData, namesOf, type Plan } from './plan.ts';
+import { targetOf, type PostLookup } from './post-lookup.ts';
+
+/** If the audience differs, the new text may not be meant for the post's readers, so nothing is corrected. */
+export function planCorrection(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, channels: PostChannels): Plan {
+  const [fixed, content] = [compareFixedFields(batch, row, post, posts), compareContent(batch, row, post)];
+  const [what, fields] = [named('post', row.id), [...fixed, ...content]];
+  if (fields.length === 0) return 'unchanged';
+  if (fixed.length > 0) return differing(what, fields, { refusal: cannotChange(fixed) });
+  const channel = post.channelId === null ? undefined : channels.get(post.channelId)!;
+  const refusal = post.isEdited ? changedInStarling : (checkAuthorsRow(row, batch.users.get(row.author!)!) ?? channel?.refusal);
+  if (refusal) return differing(what, fields, { refusal });
+
+  const formerHandles = post.listedMentions ?? mentionedHandles(post);
+  const { visibility: _visibility, ...given } = row.details;
+  const details = {
+    ...given,
+    ...(statesMentions(row, post)
+      ? mentionsOf(batch, row)
+      : { mentions: post.listedMentions ?? mentionedHandles({ text: row.text }).filter((handle) => formerHandles.includes(handle)) }),
+    ...(post.sensitive && post.contentWarning === null && { sensitive: true as const }),
+    ...(post.media && { media: post.media }),
+    ...(channel ? inChannel(channel.reference) : parsePostOptions({ visibility: post.visibility })),
+  };
+  const command = { type: 'CorrectPost', postId: post.postId, number: post.editCount + 1, text: row.text, details, formerHandles } as const;
+  return differing(what, fields, { writes: [{ userId: post.authorId, actor: named('user', row.author!), command }] });
+}
+
+function compareFixedFields({ users, channels, mode }: Batch, row: PostRow, post: KnownPost, posts: PostLookup): string[] {
+  const author = users.get(row.author!);
+  const parentId = row.inReplyTo === undefined ? null : targetOf(posts, row.inReplyTo)?.postId;
+  const visibility = row.visibility ?? (mode !== 'create' && author?.isPrivateInProduct ? 'FOLLOWERS' : post.visibility);
+  // A parent that was deleted before the ledger had it is unknown, or has become a placeholder.
+  const isParentKnown = row.inReplyTo === undefined || (parentId !== undefined && !targetOf(posts, row.inReplyTo)!.isPlaceholder);
+  return namesOf({
+    author: post.authorId !== author?.userId,
+    // Each system has its own time for a post that was written to both.
+    createdAt: post.isMigrated && idTimestamp(post.postId) !== row.createdAt,
+    inReplyTo: isParentKnown ? post.parentId !== parentId : post.parentId === null,
+    channel:
+      row.channel === undefined
+        ? row.inReplyTo === undefined && post.channelId !== null
+        : channels.get(row.channel)?.channelId !== post.channelId,
+    visibility: post.channelId === null ? visibility !== post.visibility : post.isInOpenChannel && row.visibility === 'FOLLOWERS',
+  });
+}
+
+/** Without `update` or `compare`, the last three fields count only as far as they did for rows of release 0.4.0. */
+function compareContent({ users, mode }: Batch, row: PostRow, post: KnownPost): string[] {
+  const { contentWarning = null, data, language = null, topics } = row.details;
+  const isExact = mode !== 'create';
+  return namesOf({
+    text: post.text !== row.text,
+    contentWarning: post.contentWarning !== contentWarning,
+    data: !isSameData(data, post.data),
+    topics: (isExact || topics !== undefined) && !isSameSet(topics ?? [], post.topics ?? []),
+    language: isExact && post.language !== language,
+    mentions:
+      isExact &&
+      statesMentions(row, post) &&
+      !isSameSet(
+        row.mentions.filter((id) => users.has(id)),
+        post.mentionedIds.filter((id) => id !== null),
+      ),
+  });
+}
+
+/** A post from `createPost` may have taken its mentions from its text. */
+const statesMentions = ({ mentions }: PostRow, { isMigrated }: KnownPost): boolean => isMigrated || mentions.length > 0;
+
+const isSameSet = (some: readonly string[], others: readonly string[]): boolean =>
+  some.length === others.length && some.every((each) => others.includes(each));
+
+function cannotChange(fields: readonly string[]): Refusal {
+  return {
+    code: 'conflict',
+    message: `Its ${fields.join(' and ')} cannot change. Correct the row, or delete the post and send it under a new id.`,
+  };
+}

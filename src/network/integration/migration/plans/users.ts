@@ -1,0 +1,143 @@
+import { userIdOf } from '../../../../events/ids.ts';
+import type { Handle } from '../../../../platform/handle.ts';
+import { counted } from '../../../../text/counted.ts';
+import { isDeleted } from '../../../identity/external-users/queries.ts';
+import { assign, type Assigner } from '../../../identity/external-users/service/assign.ts';
+import { isHandleReserved } from '../../../identity/external-users/service/users.ts';
+import type { MigrationServices, Pass } from '../batch.ts';
+import { findRowEntries } from '../ledger/rows.ts';
+import { findUserEntries, recordUsers } from '../ledger/users.ts';
+import { named, type Outcome, type Refusal } from '../outcome.ts';
+import { countOpenMigratedPosts, findKnownUsers, type KnownUser } from '../queries.ts';
+import type { UserRow } from '../rows/types.ts';
+import { sendCommands } from '../send.ts';
+import { keptFields, readOwnChanges } from './own-changes.ts';
+import { differing, isSameData, missing, namesOf, remaining, type Plan, type Planner } from './plan.ts';
+
+export function planUsers(pass: Pass): Planner<UserRow> {
+  const { services } = pass;
+  return async (rows) => {
+    const ids = rows.map(({ id }) => id);
+    const [users, accounts, entries] = await Promise.all([
+      findKnownUsers(services.database, ids),
+      findUserEntries(services, ids),
+      findRowEntries(services, rows),
+    ]);
+    const plans = new Map<UserRow, Plan>();
+    for (const row of rows) {
+      const [user, wasDeleted] = [users.get(row.id), accounts.get(row.id)?.wasDeleted === true];
+      const isOfFormerAccount = wasDeleted && (row.updatedAt ?? 0) < (user?.createdAt ?? 0);
+      if (user === undefined) plans.set(row, planAbsent(services, row, wasDeleted || entries.get(row)!.isDeleted));
+      else if (row.deleted) plans.set(row, isOfFormerAccount ? 'unchanged' : await planDeletion(pass, row, user));
+      // The date of a second account tells its rows from those of the first, so it stays.
+      else plans.set(row, await planProfile(pass, wasDeleted ? { ...row, createdAt: undefined } : row, user, isOfFormerAccount));
+    }
+    return plans;
+  };
+}
+
+function planAbsent(services: MigrationServices, row: UserRow, wasDeleted: boolean): Plan {
+  if (row.deleted) return 'unchanged';
+  if (wasDeleted)
+    return { code: 'account-deleted', message: `The ${named('user', row.id)} was deleted, and a migration does not bring them back.` };
+  return missing(named('user', row.id), { run: () => createUser(services, row) });
+}
+
+async function planDeletion({ services, mode }: Pass, { id }: UserRow, { userId }: KnownUser): Promise<Plan> {
+  const actor = named('user', id);
+  const { fields, hasWritten } = await readOwnChanges(services, userId);
+  const message = 'They have written something or edited their profile in Starling. To delete the account anyway, call deleteUser.';
+  if (fields.size > 0 || hasWritten) return remaining(actor, { refusal: { code: 'changed-in-starling', message } });
+  // The deletion unlinks the external id, so the ledger must know the account beforehand.
+  if (mode === 'update') await recordUsers(services, new Map([[id, { userId, isRejected: undefined, isPrivate: undefined }]]));
+  return remaining(actor, { writes: [{ userId, actor, command: { type: 'DeleteSuspendedAccount' } }] });
+}
+
+async function planProfile({ services, mode }: Pass, row: UserRow, user: KnownUser, isOfFormerAccount: boolean): Promise<Plan> {
+  const fields = findDifferences(row, user, mode !== 'create');
+  if (fields.length === 0) return 'unchanged';
+  const actor = named('user', row.id);
+  const own = await readOwnChanges(services, user.userId);
+  // Even without `update`, an account that `ensureUser` created must not publish the private posts that follow.
+  const isWanted = (name: string) =>
+    (name === 'locked' && row.locked === true) || (mode !== 'create' && !isOfFormerAccount && name !== 'handle');
+  const applied = new Set(fields.filter((name) => isWanted(name) && !own.fields.has(name)));
+  const left = fields.filter((name) => !applied.has(name));
+  const command = {
+    type: 'MigrateProfile',
+    version: own.version,
+    profile: {
+      ...(applied.has('name') && { name: row.name! }),
+      ...(applied.has('bio') && { bio: row.bio ?? '' }),
+      ...(applied.has('data') && { data: row.data ?? null }),
+    },
+    ...(applied.has('locked') && { locked: row.locked! }),
+    ...(applied.has('createdAt') && { joinedAt: row.createdAt! }),
+  } as const;
+  const writes = applied.size > 0 ? [{ userId: user.userId, actor, command }] : [];
+  const reasons = [
+    keptFields(left.filter((name) => own.fields.has(name))),
+    left.includes('handle') && conflict('A handle cannot change. Omit it from the row.'),
+    left.length > 0 && isOfFormerAccount && conflict('The row is older than the account, which replaces a deleted one.'),
+    left.length > 0 && mode === 'create' && conflict('Starling keeps what it has, unless you ask for an update.'),
+    command.locked && (await checkEarlierPosts(services, user)),
+  ].filter((reason) => typeof reason === 'object');
+  const refusal = reasons[0] && {
+    code: mode === 'create' ? 'conflict' : reasons[0].code,
+    message: reasons.map(({ message }) => message).join(' '),
+  };
+  const shown = mode === 'compare' || left.length === 0 ? fields : left;
+  return { ...differing(actor, shown, { writes, refusal }), isMissing: mode === 'create' && writes.length > 0 };
+}
+
+/** Unless `isExact`, null makes no claim about a field, and neither does the date. */
+function findDifferences({ handle, name, bio, locked, data, createdAt }: UserRow, user: KnownUser, isExact: boolean): string[] {
+  const isGiven = (value: unknown) => value !== undefined && (isExact || value !== null);
+  return namesOf({
+    handle: isGiven(handle) && handle !== user.handle,
+    name: isGiven(name) && name !== user.name,
+    bio: isGiven(bio) && (bio ?? '') !== user.bio,
+    locked: isGiven(locked) && locked !== user.locked,
+    data: isGiven(data) && !isSameData(data, user.data),
+    createdAt: isExact && isGiven(createdAt) && createdAt !== user.createdAt,
+  });
+}
+
+const conflict = (message: string): Refusal => ({ code: 'conflict', message });
+
+/** A row that makes an account private comes too late for the posts that earlier requests have published. */
+async function checkEarlierPosts({ database }: MigrationServices, { userId }: KnownUser): Promise<Refusal | undefined> {
+  const count = await countOpenMigratedPosts(database, userId);
+  if (count === 0) return undefined;
+  return conflict(
+    `The row makes the account private, but anyone can read ${counted(count, 'post')} that came before it. Delete those that must not be public.`,
+  );
+}
+
+/** Returns undefined if another request was faster. */
+async function createUser(services: MigrationServices, row: UserRow): Promise<Outcome | undefined> {
+  const { id, name, bio, data, locked, createdAt, handle = generateHandle(services, id) } = row;
+  if (await isDeleted(services.database, userIdOf(handle, services.namespace)))
+    return { code: 'account-deleted', message: `The account "${handle}" was deleted, and a migration does not bring it back.` };
+  const taken = { code: 'handle-taken', message: `The handle "${handle}" is taken. Choose another, or omit it.` } as const;
+  if (await isHandleReserved(services, handle)) return taken;
+  const profile = {
+    ...(bio && { bio }),
+    ...(data && { data }),
+    ...(locked && { locked }),
+    ...(createdAt !== undefined && { joinedAt: createdAt }),
+  };
+  const assigner: Assigner = { services, send: async (userId, command) => (await sendCommands(services, userId, [command]))[0]! };
+  const result = await assign(assigner, id, { handle, action: 'create' }, { name, profile });
+  if (result.ok) return result.created ? 'created' : undefined;
+  return result.error.code === 'account-suspended' ? undefined : taken;
+}
+
+/**
+ * Starling forgets the external id of a deleted account, but not its handle. Deriving one from the other keeps a repeated migration from
+ * reviving an account that the ledger lacks. Handles are public and external ids are not, so that needs a secret.
+ */
+function generateHandle({ siteKey, random }: MigrationServices, externalId: string): Handle {
+  const digits = siteKey?.digest('handle of a migrated user', externalId) ?? Buffer.from(random.bytes(8)).toString('hex');
+  return `user_${digits.slice(0, 16)}` as Handle;
+}

@@ -1,0 +1,122 @@
+import { waitForLogTail } from '../../model/read-your-writes.ts';
+import type { Pass } from './batch.ts';
+import { recordPosts } from './ledger/posts.ts';
+import { findRowEntries, recordRows } from './ledger/rows.ts';
+import { changedInStarling, type Outcome, type Refusal } from './outcome.ts';
+import type { Change, Plan, Planner } from './plans/plan.ts';
+import { identityOf, isFinal, versionOf } from './rows/identity.ts';
+import type { MigrationRow } from './rows/types.ts';
+import { forEachAtOnce, sendWrites, type WriteResult } from './send.ts';
+
+// Every type of row and every mode takes the same steps: a planner finds the differences, and the mode decides which of them to write.
+//
+// A plan can be out of date when its command arrives, so the actor has the last word, and ignores a command that would repeat or override
+// something. The row is then planned again. If the actor ignores it a second time, no concurrent request was the cause, but a user's change.
+
+const outdated: Refusal = { code: 'outdated', message: 'Starling has received a newer row for it, and ignores this one.' };
+const needsUpdate: Refusal = { code: 'conflict', message: 'Starling keeps what it has, unless you ask for an update.' };
+
+/** Makes Starling agree with the rows, as far as the mode allows. Returns once the read model shows the result. */
+export async function reconcile<Row extends MigrationRow>(
+  pass: Pass,
+  all: readonly Row[],
+  planner: Planner<Row>,
+): Promise<Map<Row, Outcome>> {
+  const outcomes = new Map<Row, Outcome>();
+  if (all.length === 0) return outcomes;
+  const rows = all.toSorted((a, b) => (a.createdAt ?? 0) - (b.createdAt ?? 0));
+  if (pass.mode === 'compare') return new Map([...(await planner(rows))].map(([row, plan]) => [row, toFinding(plan)]));
+
+  const chosen = chooseRows(pass, all);
+  const isChosen = new Set(chosen.values());
+  const ignored = new Set<Row>();
+  for (let pending = rows.filter((row) => isChosen.has(row)); pending.length > 0; pending = pending.filter((row) => !outcomes.has(row))) {
+    const changes = await planRound(pass, pending, planner, outcomes);
+    for (const [row, result] of await write(pass, changes)) {
+      if (result === 'skipped') continue;
+      if (result !== 'ignored') outcomes.set(row, result);
+      else if (ignored.has(row)) outcomes.set(row, refuse(pass, changes.get(row)!, changedInStarling));
+      else ignored.add(row);
+    }
+  }
+
+  const others = rows.filter((row) => !isChosen.has(row));
+  for (const [row, plan] of others.length > 0 ? await planner(others) : []) {
+    const ofChosen = outcomes.get(chosen.get(identityOf(row))!)!;
+    outcomes.set(row, isChange(plan) ? (plan.isMissing && typeof ofChosen === 'object' ? ofChosen : refuse(pass, plan, outdated)) : plan);
+  }
+  return outcomes;
+}
+
+/** Of several rows about one thing, only one is written: in an update the newest, and otherwise the first of those that reveal least. */
+function chooseRows<Row extends MigrationRow>({ mode }: Pass, rows: readonly Row[]): Map<string, Row> {
+  function rankOf(row: MigrationRow): number {
+    if (isFinal(row)) return Infinity;
+    if (mode === 'update') return versionOf(row) ?? Number.MAX_VALUE;
+    return Number(row.deleted === true || ('locked' in row && row.locked === true) || ('access' in row && row.access !== 'OPEN'));
+  }
+  const chosen = new Map<string, Row>();
+  for (const row of mode === 'update' ? rows.toReversed() : rows) {
+    const identity = identityOf(row);
+    if (!chosen.has(identity) || rankOf(row) > rankOf(chosen.get(identity)!)) chosen.set(identity, row);
+  }
+  return chosen;
+}
+
+/** Returns the changes to write, and adds the other rows to `outcomes`. */
+async function planRound<Row extends MigrationRow>(pass: Pass, rows: readonly Row[], planner: Planner<Row>, outcomes: Map<Row, Outcome>) {
+  const [plans, entries] = await Promise.all([planner(rows), findRowEntries(pass.services, rows)]);
+  const changes = new Map<Row, Change>();
+  const current: Row[] = [];
+  for (const [row, plan] of plans) {
+    const isOutdated = !isFinal(row) && (versionOf(row) ?? Infinity) < (entries.get(row)?.version ?? 0);
+    if (!isChange(plan)) outcomes.set(row, plan);
+    else if (isOutdated) outcomes.set(row, refuse(pass, plan, outdated));
+    else if (!plan.isMissing && pass.mode === 'create') outcomes.set(row, refuse(pass, plan, needsUpdate));
+    else if (plan.refusal && !plan.writes?.length) outcomes.set(row, refuse(pass, plan, plan.refusal));
+    else changes.set(row, plan);
+    if (!isOutdated && (plan === 'unchanged' || changes.has(row))) current.push(row);
+  }
+  // This comes first, so that no interruption lets an older row override these. The same rows can still be repeated.
+  await recordRows(pass.services, current, entries);
+  return changes;
+}
+
+async function write<Row>({ services }: Pass, changes: ReadonlyMap<Row, Change>): Promise<Map<Row, Outcome | 'ignored' | 'skipped'>> {
+  const outcomes = new Map<Row, Outcome | 'ignored' | 'skipped'>();
+  if (changes.size === 0) return outcomes;
+  await recordPosts(
+    services,
+    [...changes.values()].flatMap(({ postEntry }) => postEntry ?? []),
+  );
+  const results = await sendWrites(
+    services,
+    [...changes.values()].flatMap(({ writes = [] }) => writes),
+  );
+  await forEachAtOnce([...changes], async ([row, change]) => {
+    const { run, writes = [], refusal, isMissing } = change;
+    const failure = writes
+      .map((each) => results.get(each)!)
+      .find((result): result is Exclude<WriteResult, 'recorded'> => result !== 'recorded');
+    const success = refusal ? explain(change, refusal) : isMissing ? 'created' : 'updated';
+    outcomes.set(row, run ? ((await run()) ?? 'ignored') : (failure ?? success));
+  });
+  await waitForLogTail(services);
+  return outcomes;
+}
+
+/** Without `update`, whatever was undone counts as migrated before, and every other difference is a conflict. */
+function refuse({ mode }: Pass, change: Change, refusal: Refusal): Outcome {
+  if (mode === 'update') return explain(change, refusal);
+  return change.isMissing ? 'unchanged' : explain(change, { ...(change.refusal ?? needsUpdate), code: 'conflict' });
+}
+
+function toFinding(plan: Plan): Outcome {
+  if (plan === 'unchanged') return plan;
+  if (!isChange(plan)) return { ...plan, code: 'missing' };
+  return { code: plan.isMissing ? 'missing' : 'different', message: plan.refusal ? explain(plan, plan.refusal).message : plan.difference };
+}
+
+const explain = ({ difference }: Change, { code, message }: Refusal): Refusal => ({ code, message: `${difference} ${message}` });
+
+const isChange = (plan: Plan): plan is Change => typeof plan === 'object' && 'difference' in plan;

@@ -1,0 +1,228 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { limits } from '../../../../src/config/limits.ts';
+import { gql } from '../../../support/graphql-client.ts';
+import { channel, day, deleted, member, migrationOf, post, user } from '../../../support/migration.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
+import { toJsonLines, useProduct } from '../../../support/product.ts';
+import { tempDir } from '../../../support/temp-dir.ts';
+
+const product = useProduct();
+const { send, codes, as, act, find, findChannel, userId, logLength } = migrationOf(product);
+const kept = 'changed-in-starling';
+
+/** One row of each type that can end, by the user `name`, after the rows that they need. */
+function relationsOf(name: string) {
+  const [other, foe] = [`${name} other`, `${name} foe`];
+  const base = [
+    user(name),
+    user(other, { locked: true }),
+    user(foe),
+    channel(name, 'APPROVAL'),
+    channel(other, 'OPEN'),
+    post(name, other, 1, { visibility: 'PUBLIC' }),
+  ];
+  const relations = [
+    { type: 'follow', follower: name, followee: other },
+    { type: 'block', blocker: name, blocked: foe },
+    member(name, name),
+    member(name, other),
+    { type: 'like', user: name, post: name },
+    { type: 'repost', user: name, post: name },
+    { type: 'record', user: name, post: name, collection: 'kudos', key: '{post}' },
+  ];
+  return { base, relations, all: (code: string) => relations.map(() => code) };
+}
+
+test('the command finds every type that the file lacks, but not what users added in Starling', async () => {
+  const [stays, goes] = [relationsOf('stays'), relationsOf('goes')].map(({ base, relations }) => [...base, ...relations]);
+  await send([...stays!, ...goes!]);
+  await act((await product.customer()).externalId, 'like', `id: "${(await find('stays', 'id')).id}"`);
+  const rows = join(await tempDir('rows'), 'rows.jsonl');
+  await writeFile(rows, toJsonLines(stays!));
+  const compare = () => product.system.runOperation({ job: 'migrate', arguments: { rows, compare: true } }, quietOperation);
+  const { rejected, countsByCode } = (await compare()) as { rejected: { message: string }[]; countsByCode: object };
+  expect(countsByCode).toEqual({ extra: goes!.length });
+  expect(
+    await codes(
+      rejected.map(({ message }) => deleted(JSON.parse(message.slice(message.indexOf('{'))))),
+      'update',
+    ),
+  ).toEqual([]);
+  expect(await compare()).toMatchObject({ unchanged: stays!.length, rejectedCount: 0 });
+});
+
+test('relations end and begin again, and an older row never overrides a newer one', async () => {
+  const { base, relations, all } = relationsOf('r');
+  const at = (number: number, isDeleted: boolean) => relations.map((row) => ({ ...row, updatedAt: day(number), deleted: isDeleted }));
+  await send([...base, ...at(1, false)]);
+  expect(await codes(at(2, true))).toEqual(all('conflict'));
+  expect(await codes(at(2, true), 'compare')).toEqual(all('different'));
+  expect(await send(at(2, true), 'update')).toMatchObject({ updated: relations.length, rejected: [] });
+  expect(await find('r', 'likeCount repostCount author { followerCount }')).toEqual({
+    likeCount: 0,
+    repostCount: 0,
+    author: { followerCount: 0 },
+  });
+  expect(await codes(at(1, false), 'update')).toEqual(all('outdated'));
+  expect(await send(at(1, false))).toMatchObject({ created: 0 });
+  expect(await codes(relations, 'compare')).toEqual(all('missing'));
+  expect(await codes([...at(4, false), ...at(3, true)], 'update')).toEqual(all('outdated'));
+  expect(await codes(relations, 'compare')).toEqual([]);
+});
+
+test('no row overrides what a user has undone, or has done again', async () => {
+  const { base, relations, all } = relationsOf('k');
+  await send([...base, ...relations]);
+  const [{ id }, other, foe] = [await find('k', 'id'), await userId('k other'), await userId('k foe')];
+  const clubs = [(await findChannel('k', 'id')).id, (await findChannel('k other', 'id')).id];
+  const actions = [
+    ['unfollow', 'follow', `handle: "${other}"`],
+    ['unblock', 'block', `handle: "${foe}"`],
+    ...clubs.map((club) => ['leaveChannel', 'joinChannel', `id: "${club}"`] as const),
+    ['unlike', 'like', `id: "${id}"`],
+    ['undoRepost', 'repost', `id: "${id}"`],
+    ['extDelete', 'extCreate', `collection: "kudos", key: "${id}"`],
+  ] as const;
+  for (const [undo, , input] of actions) await act('k', undo, input);
+  expect(await codes(relations, 'update')).toEqual(all(kept));
+  expect(await send(relations)).toMatchObject({ unchanged: relations.length });
+  for (const [, redo, input] of actions) await act('k', redo, input);
+  const before = await logLength();
+  // The follow and the first membership are now requests, which a row neither accepts nor ends.
+  expect(await codes([relations[0]!, relations[2]!], 'update')).toEqual([kept, kept]);
+  expect(
+    await codes(
+      relations.map((row) => deleted(row)),
+      'update',
+    ),
+  ).toEqual(all(kept).slice(2));
+  expect(await logLength()).toBe(before);
+});
+
+test('a follow returns after a block that rows began and ended', async () => {
+  const [follows, block] = [
+    [
+      ['b1', 'b2'],
+      ['b2', 'b1'],
+    ].map(([follower, followee]) => ({ type: 'follow', follower, followee })),
+    { type: 'block', blocker: 'b1', blocked: 'b2' },
+  ];
+  await send([user('b1'), user('b2'), ...follows]);
+  expect(await send([block, ...follows])).toMatchObject({ created: 1, unchanged: 2 });
+  expect(await send([deleted(block), ...follows], 'update')).toMatchObject({ created: 2, updated: 1 });
+  expect(await codes(follows, 'compare')).toEqual([]);
+});
+
+test.for(['OPEN', 'APPROVAL'])('roles in a channel of kind %s follow the rows, until a manager changes one', async (access) => {
+  await send([user('boss'), user('m'), channel(access, access), member('boss', access, { role: 'MANAGER' })]);
+  const { id } = await findChannel(access, 'id');
+  for (const role of ['MEMBER', 'MANAGER', 'BANNED', 'MANAGER', 'MEMBER', 'BANNED', 'MEMBER', 'MANAGER']) {
+    expect(await codes([member('m', access, { role })], 'update')).toEqual([]);
+    expect(await as('m', `{ channel(id: "${id}") { viewerRole } }`)).toEqual({ channel: { viewerRole: role } });
+  }
+  for (const role of ['MEMBER', 'BANNED']) {
+    await act('boss', 'setChannelRole', `id: "${id}", user: "${await userId('m')}", role: ${role}`);
+    expect(await codes([member('m', access, { role: 'MANAGER' })], 'update')).toEqual([kept]);
+  }
+  await act('boss', 'updateChannel', `id: "${id}", name: "Ours"`);
+  expect(await codes([channel(access, access, { description: 'New', posting: 'MANAGERS' })], 'update')).toEqual([kept]);
+  expect(await codes([deleted(channel(access, access))], 'update')).toEqual([kept]);
+  expect(await findChannel(access, 'name description posting')).toEqual({ name: 'Ours', description: 'New', posting: 'MANAGERS' });
+});
+
+test("an update is no edit, hides the earlier text, and leaves the author's edits alone", async () => {
+  const version = (number: number) =>
+    post('p', 'e', 1, { text: `v${number}`, topics: [`v:${number}`], mentions: number > 1 ? ['e2'] : [], updatedAt: day(number) });
+  await send([user('e'), user('e2'), version(1)]);
+  const last = limits.editsMax + 2;
+  for (let number = 2; number <= last; number++) expect(await send([version(number)], 'update')).toMatchObject({ updated: 1 });
+  expect(await codes([version(3)], 'update')).toEqual(['outdated']);
+  expect(await codes([{ ...version(last), text: 'Private', visibility: 'FOLLOWERS' }], 'update')).toEqual(['conflict']);
+  const { id, ...seen } = await find('p', 'id text topics editedAt edits { text }');
+  expect(seen).toEqual({ text: `v${last}`, topics: [`v:${last}`], editedAt: null, edits: [] });
+  expect(await as('e2', '{ unreadNotifications }')).toEqual({ unreadNotifications: 0 });
+
+  await act('e', 'editPost', `id: "${id}", text: "Mine"`);
+  for (const row of [version(99), deleted(version(99))]) expect(await codes([row], 'update')).toEqual([kept]);
+  expect(await find('p', 'edits { text }')).toEqual({ edits: [{ text: 'Mine' }, { text: `v${last}` }] });
+});
+
+test('a corrected post keeps its audience', async () => {
+  const rows = [post('in club', 'q', 1, { channel: 'q' }), post('for followers', 'q', 1)];
+  await send([user('q', { locked: true }), channel('q', 'INVITATION'), ...rows]);
+  expect(
+    await send(
+      rows.map((row) => ({ ...row, text: '#hushed' })),
+      'update',
+    ),
+  ).toMatchObject({ updated: 2 });
+  expect(await product.server.request('{ hashtagTimeline(tag: "hushed", includeChannels: true) { edges { cursor } } }')).toEqual({
+    hashtagTimeline: { edges: [] },
+  });
+});
+
+test('a profile is filled in after a login, except for the fields that the user has edited', async () => {
+  const { externalId: id } = await product.customer({ name: 'Login', data: { from: 'login' } });
+  const profile = async () => (await as(id, '{ viewer { name bio data createdAt } }')).viewer;
+  const fields = { name: 'Row', bio: 'Cook', data: { a: 1, b: 2 }, createdAt: day(1) };
+  await profile();
+  expect(await codes([user(id, fields)])).toEqual(['conflict']);
+  expect(await send([user(id, fields)], 'update')).toMatchObject({ updated: 1 });
+  expect(await profile()).toEqual(fields);
+  expect(await codes([user(id, { data: { b: 2, a: 1 } })], 'compare')).toEqual([]);
+
+  await act(id, 'updateProfile', 'name: "Row", bio: "Mine"');
+  const { rejected } = await send([user(id, { name: 'Later', bio: 'Later', data: null }), post('of editor', id, 1)], 'update');
+  expect(rejected).toEqual([{ line: 1, code: kept, message: expect.stringContaining('in Starling: bio.') }]);
+  expect(await profile()).toMatchObject({ name: 'Later', bio: 'Mine', data: null });
+  expect(await codes([deleted(user(id)), post('after deletion', id, 1)], 'update')).toEqual([kept, 'user-rejected']);
+});
+
+test('a comparison writes nothing, and a misspelled option is refused', async () => {
+  const { base, relations } = relationsOf('c');
+  const text = ['users', 'posts', 'rows']
+    .map((name) => `select md5(string_agg(t::text, '' order by key)) from starling.migrated_${name} t`)
+    .join(' union all ');
+  const snapshot = async () => [await logLength(), await product.system.node.readSide!.database.query({ text })];
+  const before = await snapshot();
+  const rows = [...base, ...relations];
+  expect(await codes([...rows, deleted(post('c gone', 'c', 1))], 'compare=true')).toEqual(rows.map(() => 'missing'));
+  for (const query of ['compre=true', 'compare=1', 'compare&update']) expect((await send(rows, query)).error.code).toBe('BAD_USER_INPUT');
+  expect(await product.server.migrate([user('c')], { compare: true })).toEqual({ created: 0, unchanged: 0, rejected: 1 });
+  expect(await snapshot()).toEqual(before);
+});
+
+const createPost =
+  'mutation ($id: ID!) { createPost(input: { text: "Both", externalId: $id }) { post { id externalId } userErrors { code } } }';
+
+test('rows recognize, change, answer and delete a post that the product wrote to both systems', async () => {
+  const [{ externalId: author, token }, other] = [await product.customer(), await product.customer()];
+  await expect(gql(product.url, createPost, { id: 'both' }, token)).rejects.toThrow('server key');
+  const created = await as(author, createPost, { id: 'both' });
+  expect(created.createPost.post.externalId).toBe('both');
+  expect(await as(author, createPost, { id: 'both' })).toEqual(created);
+  const taken = { code: 'post-id-taken' };
+  await expect(as(other.externalId, createPost, { id: 'both' })).rejects.toMatchObject(taken);
+  const row = post('both', author, 1, { text: 'Both' });
+  expect(await send([row, post('answer', author, 2, { inReplyTo: 'both' })])).toMatchObject({ created: 1, unchanged: 1 });
+  expect(await product.server.migrate([{ ...row, text: 'New' }], { update: true })).toEqual({
+    created: 0,
+    updated: 1,
+    unchanged: 0,
+    rejected: 0,
+  });
+  expect(await find('both', 'text replyCount editedAt')).toEqual({ text: 'New', replyCount: 1, editedAt: null });
+  expect(await send([deleted(row)], 'update')).toMatchObject({ updated: 1 });
+  await expect(as(author, createPost, { id: 'both' })).rejects.toMatchObject(taken);
+});
+
+test('concurrent requests and rows with one external id create one post', async () => {
+  const { externalId: author } = await product.customer();
+  const row = send([post('race', author, 1, { text: 'Both' })]);
+  const results = await Promise.all(Array.from({ length: 25 }, () => as(author, createPost, { id: 'race' })));
+  expect(await row).toMatchObject({ rejected: [] });
+  const found = await find('race', 'id author { postCount }');
+  expect([found.author.postCount, ...new Set(results.map((result) => result.createPost.post.id))]).toEqual([1, found.id]);
+});
