@@ -9,7 +9,7 @@ import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { entryRows } from '../../model/rows/entry-row.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { readPagesWithHistory, type HistoryRange } from '../timelines/history-pages.ts';
+import { readPagesWithHistory, type HistoryRange } from '../../content/posts/history-pages.ts';
 import { postsInChannel, postsInReadableChannels, publicPosts, type PostIndex } from './post-indexes.ts';
 
 /** The top results, best first. */

@@ -9,7 +9,7 @@ import { plainArray, textArray, type Queryable } from '../../../projections/post
 import { selectCommunityPosts } from '../../content/remote-community-posts/queries.ts';
 import { hasMedia } from '../../content/posts/tables.ts';
 import { postTagKeys } from '../../content/posts/tagged-sql.ts';
-import { readPagesWithHistory } from './history-pages.ts';
+import { readPagesWithHistory } from '../../content/posts/history-pages.ts';
 import { isShownInChannel } from './channel-rule.ts';
 import { publicEntriesSql, type PublicFilter } from './scope.ts';
 import { isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
