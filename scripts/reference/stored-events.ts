@@ -5,7 +5,7 @@ import { eventTypes } from '../../src/network/events.ts';
 import * as registered from '../../src/network/features.ts';
 import { deletedAccounts } from '../../src/network/feeds/search/account-cleanup.ts';
 import { searchProjection } from '../../src/network/feeds/search/projection.ts';
-import { channelWords, historyWords, postWords } from '../../src/network/feeds/search/tables.ts';
+import { wordTables } from '../../src/network/feeds/search/tables.ts';
 import type { RegisteredFeature } from '../../src/network/registry.ts';
 import { collectCounts } from '../../src/projections/tables/count-sql.ts';
 import type { Table } from '../../src/projections/tables/table.ts';
@@ -62,7 +62,7 @@ export function storedEventsPage(): string {
 
 /** A projection keeps only the SQL of its tables, so this checks that no declaration is missing. */
 function searchTables(): Table[] {
-  const tables = [postWords, historyWords, channelWords, deletedAccounts];
+  const tables = [...wordTables, deletedAccounts];
   assert.deepEqual(namesOf(tables), namesOf(searchProjection.tables), 'list every table of the search projection here');
   return tables.map((each) => ({ ...each, name: `search.${each.name}` }));
 }

@@ -16,7 +16,7 @@ export async function readPostTimes(log: Pick<EventLog, 'read'>, user: UserId): 
     for (const { events, time } of commits)
       for (const event of events)
         if (event.type === 'PostCreated')
-          found.push([event.postId, postTime(event.postId, createdAtOf(event.postId, event.history, time), event.details?.migratedId)]);
+          found.push([event.postId, postTime(event.postId, createdAtOf(event, time), event.details?.migratedId)]);
   return found;
 }
 

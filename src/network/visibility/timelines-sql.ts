@@ -7,9 +7,17 @@ import { hasCustomAudience } from '../model/values/audience.ts';
 /** The only way to list posts by their author, or all authors' posts by position. It leaves out channels and imported history. */
 export const isOnAuthorsTimeline = 'not history and not in_channel';
 
+/** The history that follows the regular posts on a profile. */
+export const isAuthorsHistory = 'history and not in_channel';
+
 export const isInAnyChannel = 'in_channel';
 
-export const isInChannel = (channel: string): string => `in_channel and channel_id = ${channel}`;
+export const isOnChannelsTimeline = 'in_channel and not history';
+
+export const isChannelsHistory = 'in_channel and history';
+
+/** It leaves out the channel's history, which must never count as new. */
+export const isInChannel = (channel: string): string => `${isOnChannelsTimeline} and channel_id = ${channel}`;
 
 /** The post is on no timeline, because its channel is suspended or deleted. */
 export const isInInactiveChannel = (post: string): string => `(${post}.in_channel and ${isInactive(`${post}.channel_id`)})`;

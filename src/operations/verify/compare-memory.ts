@@ -52,7 +52,7 @@ function rowsFor(viewers: readonly Viewer[]): TableSource {
   const ids = `'{${viewers.map(({ id }) => id).join()}}'::uuid[]`;
   const owners = `select unnest(${ids}) union select followee from ${schema}.follows where follower = any(${ids})`;
   const shown = `${owners}
-    union select author_id from ${schema}.posts where in_channel and channel_id in (${owners})
+    union select author_id from ${schema}.posts where in_channel and not history and channel_id in (${owners})
     union select author_id from ${schema}.reposts join ${schema}.posts on posts.id = post_id where user_id in (${owners})
     union (select author_id from ${schema}.posts where not unlisted and not history order by place desc limit ${entriesPerOwnerMax + 1})`;
   const conditions = {

@@ -13,6 +13,7 @@ const indexes = [
   { label: 'posts', table: 'post_words', ...postIndex },
   { label: 'imported posts', table: 'history_words', ...postIndex },
   { label: 'posts in channels', table: 'channel_words', ...postIndex },
+  { label: 'history in channels', table: 'channel_history_words', ...postIndex },
   {
     label: 'people',
     table: 'user_words',

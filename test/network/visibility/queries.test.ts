@@ -12,6 +12,7 @@ const exemptions = {
   'content/polls/reported-totals.ts': 'deletes the totals of posts that are gone',
   'content/posts/account-summary-queries.ts': 'the time of the last post that is not restricted',
   'content/posts/export.ts': 'the user’s own posts',
+  'content/posts/history-pages.ts': 'the rows of posts that a list has already selected',
   'content/posts/position-queries.ts': 'converts between ids, positions and times, and returns no content',
   'content/posts/tagged-sql.ts': 'its callers supply the viewer’s rules',
   'content/threads/export.ts': 'the URLs of replies that the user has hidden',

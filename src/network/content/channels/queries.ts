@@ -4,9 +4,9 @@ import type { UserId, LogId } from '../../../events/ids.ts';
 import { type ChannelRow, isChannel } from '../../model/values/channel.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { type Position, unpackPosition } from '../../../events/position.ts';
-import { type Rows, type PageRange, type Page, readPage, type List } from '../../../projections/pages.ts';
+import { type Rows, type PageRange, type Page, readPage } from '../../../projections/pages.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
-import { entryRows } from '../../model/rows/entry-row.ts';
+import { readPageWithHistory, type ListWithHistory } from '../posts/history-pages.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { isShownInvitation } from '../../visibility/invitations-sql.ts';
 
@@ -68,15 +68,17 @@ export function readChannels(
   return readPage(db, logId, { name: `channels ${list}`, schema: live, entries }, listedRows, range, [viewer]);
 }
 
-const ownPosts: List = {
+const ownPosts: ListWithHistory = {
   name: 'own-channel-posts',
   schema: live,
   entries: (condition) =>
     `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where author_id = $3 and in_channel and not history and ${condition}`,
+  history: ({ within, orderBy, limit }) =>
+    `select id as post_id from ${live}.posts where author_id = $3 and in_channel and history and ${within} order by ${orderBy} limit ${limit}`,
 };
 
 export function readOwnChannelPosts(db: Queryable, logId: LogId, author: UserId, range: PageRange): Promise<Page<PostRow>> {
-  return readPage(db, logId, ownPosts, entryRows, range, [author]);
+  return readPageWithHistory(db, logId, ownPosts, range, [author]);
 }
 
 export interface ChannelEntry {

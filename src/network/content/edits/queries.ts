@@ -1,6 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { doesFollow, isHidden } from '../../visibility/accounts-sql.ts';
+import { isChannelsHistory } from '../../visibility/timelines-sql.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 
@@ -19,7 +20,8 @@ export async function findViewersWithPostInHome(db: Queryable, post: PostId, vie
     name: 'homes-with',
     text: `select viewer.id from unnest($2::uuid[]) as viewer (id) join ${live}.posts on posts.id = $1
       where not ${isHidden('viewer.id', 'posts.author_id')} and exists (
-        select from (select coalesce(posts.channel_id, posts.author_id) as id union all select user_id from ${live}.reposts where post_id = $1) owner
+        select from (select coalesce(posts.channel_id, posts.author_id) as id where not (${isChannelsHistory})
+          union all select user_id from ${live}.reposts where post_id = $1) owner
         where owner.id = viewer.id or ${doesFollow('viewer.id', 'owner.id')})`,
     values: [post, plainArray(viewers)],
   });

@@ -1,11 +1,12 @@
 import type { LogId } from '../../../events/ids.ts';
 import { positionParameter, positionOrNull, type Position } from '../../../events/position.ts';
-import type { Page, PageRange } from '../../../projections/pages.ts';
+import { readPage, type List, type Page, type PageRange } from '../../../projections/pages.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import type { PostRow } from '../../model/rows/post-row.ts';
+import { entryRows } from '../../model/rows/entry-row.ts';
+import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
 
-// Profiles and search results have two sections: regular entries in log order, then imported history by the time it was written.
+// Profiles, channels, tags and searches have two sections: regular entries in log order, then imported history by the time it was written.
 // A cursor is a log position in both, because Mastodon clients paginate by the id of a post. `history_dates` tells which section it is in.
 
 export interface Sections {
@@ -25,6 +26,11 @@ export interface HistoryRange {
   readonly limit: string;
   /** `$1` and `$2`, so that a list's own parameters have the same numbers in both sections. */
   readonly values: readonly [string, number];
+}
+
+export interface ListWithHistory extends List {
+  /** Selects the `post_id` of a page of history, in any order. It must use all of the list's parameters, and can use its `with`. */
+  history(range: HistoryRange): string;
 }
 
 type SortKey = readonly [writtenAt: string, place: string];
@@ -49,6 +55,41 @@ export async function readPagesWithHistory(db: Queryable, logId: LogId, range: P
       ? { ...page, rows: rows.slice(0, range.count), hasNextPage: page.hasNextPage || excess > 0 }
       : { ...page, rows: rows.slice(excess), hasPreviousPage: page.hasPreviousPage || excess > 0, hasNextPage: Boolean(cursors.before) };
   });
+}
+
+/** Like `readPage`, for a single list of posts that continues with history. */
+export async function readPageWithHistory(
+  db: Queryable,
+  logId: LogId,
+  list: ListWithHistory,
+  range: PageRange,
+  values: readonly unknown[],
+): Promise<Page<PostRow>> {
+  const [page] = await readPagesWithHistory(db, logId, range, {
+    listCount: 1,
+    regular: async (part) => [await readPage(db, logId, list, entryRows, part, values)],
+    history: async (part) => [await readHistory(db, logId, list, part, values)],
+  });
+  return page!;
+}
+
+export async function readHistory(
+  db: Queryable,
+  logId: LogId,
+  list: Pick<ListWithHistory, 'name' | 'with' | 'history'>,
+  range: HistoryRange,
+  values: readonly unknown[],
+): Promise<PostRow[]> {
+  const found = await db.query<PostColumns>({
+    name: `${list.name} history ${range.variant}`,
+    text: `with ${list.with ?? ''} page as materialized (${list.history(range)})
+      select found.* from page, lateral (
+        select ${postColumns}, post.created_at, post.place from ${live}.posts post join ${live}.users on users.id = post.author_id
+        where post.id = page.post_id offset 0) found
+      order by ${range.orderBy}`,
+    values: [...range.values, ...values],
+  });
+  return found.map((columns) => postRow(logId, columns));
 }
 
 async function readRegular(sections: Sections, range: PageRange, cursors: HistoryCursors): Promise<readonly Page<PostRow>[]> {

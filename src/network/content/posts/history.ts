@@ -17,14 +17,17 @@ export function isPostHistory(history: unknown): history is PostHistory {
 }
 
 /** The creation time that read models store: the commit time, or the original date for imported history. */
-export function createdAtOf(postId: PostId, history: PostHistory | undefined, committedAt: number): number {
+export function createdAtOf({ postId, details, history }: PostOrigin, committedAt: number): number {
   if (history?.publishedAt !== undefined) return Math.min(history.publishedAt, committedAt);
-  return history && idTimestamp(postId) !== undatedPostTime ? Math.min(idTimestamp(postId), committedAt) : committedAt;
+  // A migrated post always has a date, even if it is the one that marks other ids as undated.
+  return history && (details?.migratedId !== undefined || idTimestamp(postId) !== undatedPostTime)
+    ? Math.min(idTimestamp(postId), committedAt)
+    : committedAt;
 }
 
 /** The time to show for a new post, as in `Post.createdAt`. */
 export function writtenAtOf({ postId, details, history }: PostOrigin, committedAt: number): number {
-  return details?.remote?.publishedAt ?? postTime(postId, createdAtOf(postId, history, committedAt), details?.migratedId);
+  return details?.remote?.publishedAt ?? postTime(postId, createdAtOf({ postId, details, history }, committedAt), details?.migratedId);
 }
 
 /** The time of the edit that produced this version elsewhere: before an import, or on another server. */

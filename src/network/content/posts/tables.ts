@@ -10,7 +10,7 @@ import { changedHandles } from '../edits/events.ts';
 import { isRemoteImage, uploadsAmong } from '../../model/values/image.ts';
 import { tagKeysOf } from '../../../text/tags.ts';
 import { publicTagsOf } from './parts.ts';
-import { isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
+import { isAuthorsHistory, isChannelsHistory, isOnAuthorsTimeline, isOnChannelsTimeline } from '../../visibility/timelines-sql.ts';
 
 /** An SQL condition on a row of `posts`. */
 export const hasMedia = `media <> '[]'`;
@@ -24,7 +24,7 @@ function toTagColumns({ text, details }: Pick<PostContent, 'text' | 'details'>) 
 
 /** For work on all posts of an author, whoever may read them. The index by author has this order, and so falls into these parts. */
 export const authorIndexOrder = 'in_channel, history, place';
-export const authorIndexParts = ['not in_channel and history', isOnAuthorsTimeline, 'in_channel and not history'] as const;
+export const authorIndexParts = [isAuthorsHistory, isOnAuthorsTimeline, isChannelsHistory, isOnChannelsTimeline] as const;
 
 /** The current version of every post that has not been deleted. */
 export const posts = readModelTable({
@@ -46,7 +46,7 @@ export const posts = readModelTable({
     unlisted: 'boolean not null',
     // The post is restricted: see `PostRow.restrictedTo`. Use `canViewPost` to check access.
     closed: 'boolean not null',
-    // Imported from a personal archive: see `PostHistory`.
+    // See `PostHistory`.
     history: 'boolean not null',
     parent_unavailable: 'boolean not null',
     // The next six columns contain JSON.
@@ -86,19 +86,23 @@ export const posts = readModelTable({
     posts_by_author: `(author_id, ${authorIndexOrder})`,
     regular_posts_by_place: `(place) where ${isOnAuthorsTimeline} and remote is null`,
     remote_posts_by_place: '(place) where remote is not null',
-    history_by_author: '(author_id, created_at, place) where history',
+    history_by_author: `(author_id, created_at, place) where ${isAuthorsHistory}`,
     // Lists a profile without skipping over its replies to other users.
     profile_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and (in_reply_to is null or parent_author_id = author_id)`,
-    posts_by_channel: '(channel_id, place) where in_channel',
-    threads_by_channel: '(channel_id, place) where in_channel and in_reply_to is null',
-    channel_posts_by_place: '(place) where in_channel',
-    open_channel_threads_by_place: '(place) where in_open_channel and in_reply_to is null',
+    posts_by_channel: `(channel_id, place) where ${isOnChannelsTimeline}`,
+    threads_by_channel: `(channel_id, place) where ${isOnChannelsTimeline} and in_reply_to is null`,
+    channel_posts_by_place: `(place) where ${isOnChannelsTimeline}`,
+    open_channel_threads_by_place: '(place) where in_open_channel and not history and in_reply_to is null',
+    history_by_channel: `(channel_id, created_at, place) where ${isChannelsHistory}`,
+    history_threads_by_channel: `(channel_id, created_at, place) where ${isChannelsHistory} and in_reply_to is null`,
+    channel_history_by_author: `(author_id, created_at, place) where ${isChannelsHistory}`,
     posts_by_external_id: `(${externalIdSql}) where ${externalIdSql} is not null`,
     // For filtered timelines. A post without media and hashtags enters none of these.
     tagged_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and tag_keys is not null`,
     media_posts_by_author: `(author_id, place) where ${isOnAuthorsTimeline} and ${hasMedia}`,
-    media_posts_by_channel: `(channel_id, place) where in_channel and ${hasMedia}`,
-    media_history_by_author: `(author_id, created_at, place) where history and ${hasMedia}`,
+    media_posts_by_channel: `(channel_id, place) where ${isOnChannelsTimeline} and ${hasMedia}`,
+    media_history_by_channel: `(channel_id, created_at, place) where ${isChannelsHistory} and ${hasMedia}`,
+    media_history_by_author: `(author_id, created_at, place) where ${isAuthorsHistory} and ${hasMedia}`,
     local_media_posts_by_place: `(place) where ${isOnAuthorsTimeline} and remote is null and ${hasMedia}`,
     remote_media_posts_by_place: `(place) where not history and remote is not null and ${hasMedia}`,
   },
@@ -106,7 +110,7 @@ export const posts = readModelTable({
     PostCreated: ({ postId, text, inReplyTo, details, history }, { user, time }) => ({
       id: postId,
       author_id: user,
-      created_at: createdAtOf(postId, history, time),
+      created_at: createdAtOf({ postId, details, history }, time),
       in_reply_to: inReplyTo?.postId ?? null,
       parent_author_id: inReplyTo?.authorId ?? null,
       text,
@@ -172,7 +176,7 @@ export const historyDates = readModelTable({
   name: 'history_dates',
   columns: { place: 'bigint not null', created_at: 'bigint not null' },
   key: ['place'],
-  addedBy: { PostCreated: ({ postId, history }, { time }) => (history ? { created_at: createdAtOf(postId, history, time) } : []) },
+  addedBy: { PostCreated: (post, { time }) => (post.history ? { created_at: createdAtOf(post, time) } : []) },
   appendedByReplay: true,
   onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });
@@ -255,7 +259,7 @@ function toHashtagRows(post: PostContent) {
   return publicTagsOf(post).map((tag) => ({ tag, post_id: postId, is_remote, has_media }));
 }
 
-/** The hashtags and topics of public posts. Unlisted and imported posts appear in no hashtag timeline. */
+/** The hashtags and topics of public posts, without history. Unlisted posts appear in no hashtag timeline. */
 export const hashtags = readModelTable({
   name: 'hashtags',
   columns: {

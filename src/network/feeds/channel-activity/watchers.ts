@@ -100,7 +100,7 @@ export class ChannelWatchers {
 
 /** A deletion does not say whether the post was in a channel. */
 function changedPostId({ event }: FeedEvent): PostId | undefined {
-  if (event.type === 'PostCreated' || event.type === 'PostEdited') return event.details?.channel && event.postId;
+  if ((event.type === 'PostCreated' && !event.history) || event.type === 'PostEdited') return event.details?.channel && event.postId;
   return event.type === 'PostDeleted' ? event.postId : undefined;
 }
 

@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import type { CleanUp, SchemaName } from '../../../projections/projection.ts';
 import { table } from '../../../projections/tables/table.ts';
-import { channelWords, historyWords, postTermsSql, postWords } from './tables.ts';
+import { postTermsSql, wordTables } from './tables.ts';
 import { authorWord } from './terms.ts';
 
 /** Steps are large, because a GIN index collects all of an author's rows for each one, and only searches wait for them. */
@@ -23,7 +23,7 @@ export const accountCleanup: CleanUp = {
   async step(db, schema) {
     const userId = await findDeletedAccount(db, schema);
     if (userId === undefined) return false;
-    for (const { name } of [postWords, historyWords, channelWords]) {
+    for (const { name } of wordTables) {
       const deleted = await db.query({
         text: `delete from ${schema}.${name} where ctid = any(array(
           select ctid from ${schema}.${name} where ${postTermsSql} @> $1::text[] limit ${rowsPerStep})) returning 1`,

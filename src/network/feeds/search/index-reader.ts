@@ -9,6 +9,7 @@ import { runAll, type Database, type Queryable } from '../../../projections/post
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { searchProjection, searchSchema } from './projection.ts';
+import { wordTables } from './tables.ts';
 
 // The search index does not affect readiness, so a gateway receives searches while it is incomplete, stalled or locked. They then fail
 // without delaying other requests.
@@ -28,7 +29,7 @@ const checkpointSql = (schema: string): string => `coalesce((select place from s
  */
 const lockIndex = [
   { text: `set local lock_timeout = ${limits.searchQueueTimeoutMs}` },
-  { text: `lock table ${searchSchema}.post_words, ${searchSchema}.history_words, ${searchSchema}.channel_words in access share mode` },
+  { text: `lock table ${wordTables.map(({ name }) => `${searchSchema}.${name}`).join(', ')} in access share mode` },
 ];
 
 const overloaded = (): Error => apiError('OVERLOADED', undefined, { retryAfterMs });

@@ -1,7 +1,7 @@
 import { live } from '../../model/sql/live-schema.ts';
 import { isLimited } from '../../visibility/accounts-sql.ts';
 import { isHiddenFromVisitor, passesHomeRules } from '../../visibility/sql.ts';
-import { isInAnyChannel, isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
+import { isInAnyChannel, isInChannel, isOnAuthorsTimeline, isOnChannelsTimeline } from '../../visibility/timelines-sql.ts';
 import { accessKeysOf } from '../timelines/access-keys.ts';
 import { isShownInChannel } from '../timelines/channel-rule.ts';
 import { searchSchema } from './projection.ts';
@@ -12,6 +12,10 @@ import { channelKeysSql } from './tables.ts';
 
 export interface PostIndex {
   readonly table: string;
+  /** Has the columns of `table`, and `created_at`. */
+  readonly historyTable: string;
+  /** A condition on a row of `historyTable`, which selects a part that has its own index by date. */
+  readonly historyPart?: string;
   /** Common table expressions for the other fragments, each followed by a comma. */
   readonly with?: string;
   /** Selects this many of the newest rows of `posts` within the bounds, or fewer. They include every indexed post among them. */
@@ -41,6 +45,7 @@ const newestOutsideChannels = [`${isOnAuthorsTimeline} and remote is null`, 'not
 
 export const publicPosts: PostIndex = {
   table: `${searchSchema}.post_words`,
+  historyTable: `${searchSchema}.history_words`,
   newest: (count) => `select * from (${newestOutsideChannels}) merged order by place desc limit ${count}`,
   // The first term identifies the author. `isSearchable` excludes the hidden accounts that were not preloaded.
   isCandidate: `words[1] not in (
@@ -55,9 +60,10 @@ const viewersKeys = '(select keys from viewers_keys)::uuid[]';
 
 export const postsInReadableChannels: PostIndex = {
   table: `${searchSchema}.channel_words`,
+  historyTable: `${searchSchema}.channel_history_words`,
   with: `viewers_keys as materialized (select ${accessKeysOf('$3::uuid')} as keys),`,
   newest: (count) =>
-    `select * from (${selectNewest(isInAnyChannel)} limit ${count}) newest where in_open_channel or channel_id = any(${viewersKeys}) order by place desc offset 0`,
+    `select * from (${selectNewest(isOnChannelsTimeline)} limit ${count}) newest where in_open_channel or channel_id = any(${viewersKeys}) order by place desc offset 0`,
   isCandidate: `${channelKeysSql} && ${viewersKeys}`,
   isSearchable: `${isInAnyChannel} and ${isShownInChannel('$3::uuid')}`,
 };
@@ -65,7 +71,9 @@ export const postsInReadableChannels: PostIndex = {
 /** For an outsider, this examines every match in the channel, so check access first. */
 export const postsInChannel = (channel: string): PostIndex => ({
   table: `${searchSchema}.channel_words`,
+  historyTable: `${searchSchema}.channel_history_words`,
+  historyPart: `channel_id = ${channel}`,
   newest: (count) => `${selectNewest(isInChannel(channel))} limit ${count}`,
   isCandidate: `${channelKeysSql} @> array[${channel}]`,
-  isSearchable: `${isInChannel(channel)} and ${isShownInChannel('$3::uuid')}`,
+  isSearchable: `posts.channel_id = ${channel} and ${isShownInChannel('$3::uuid')}`,
 });

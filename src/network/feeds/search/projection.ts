@@ -1,6 +1,6 @@
 import { createProjection } from '../../../projections/tables/create-projection.ts';
 import { accountCleanup, deletedAccounts } from './account-cleanup.ts';
-import { channelWords, historyWords, postWords } from './tables.ts';
+import { wordTables } from './tables.ts';
 
 /**
  * Increment this in any release that changes a table or its terms, and list the old schema under `formerSchemas`. Increment `tablesVersion`
@@ -20,6 +20,6 @@ export const searchProjection = createProjection({
   weight: 3,
   // Search has no subscribers, and a query that needs newer rows ends the pause.
   pauseMs: { min: 5, max: 25, withoutWaiters: 250 },
-  tables: [postWords, historyWords, channelWords, deletedAccounts],
+  tables: [...wordTables, deletedAccounts],
   cleanUp: accountCleanup,
 });

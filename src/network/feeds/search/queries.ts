@@ -1,15 +1,13 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { readPage, type List, type Page, type PageRange } from '../../../projections/pages.ts';
+import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import { positionOrNull, type Position } from '../../../events/position.ts';
 import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { searchSchema } from './projection.ts';
 import { spanBits, postSpansSql, postTermsSql } from './tables.ts';
 import { authorWord, prefixTerm } from './terms.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
-import { entryRows } from '../../model/rows/entry-row.ts';
-import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
+import type { PostRow } from '../../model/rows/post-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { readPagesWithHistory, type HistoryRange } from '../../content/posts/history-pages.ts';
+import { readPageWithHistory, type HistoryRange } from '../../content/posts/history-pages.ts';
 import { postsInChannel, postsInReadableChannels, publicPosts, type PostIndex } from './post-indexes.ts';
 
 /** The top results, best first. */
@@ -132,24 +130,19 @@ function matchingInLibrary(indexes: readonly PostIndex[], match: Match, variant:
   };
 }
 
-/** Like `matchingPosts`, for imported history. */
-function matchingHistory(matchCondition: string, { within, orderBy, limit }: HistoryRange): string {
-  const isShown = isShownBy([publicPosts]);
+/** Like `selectPage`, for history. */
+function selectHistoryPage(index: PostIndex, matchCondition: string, { within, orderBy, limit }: HistoryRange): string {
+  const { historyTable, historyPart = 'true', isCandidate } = index;
+  const isShown = isShownBy([index]);
   return `
-    with ${hiddenFrom('$3::uuid')},
-    newest as materialized (
-      select post_id from (select * from ${searchSchema}.history_words where ${within} order by ${orderBy} limit ${limit} * ${newestPerEntry}) found
+    with newest as materialized (
+      select post_id from (select * from ${historyTable} where ${historyPart} and ${within} order by ${orderBy} limit ${limit} * ${newestPerEntry}) found
       where ${matchCondition} and ${isShown} order by ${orderBy} limit ${limit}),
-    matches as materialized (select post_id, created_at, place, edit_count from ${searchSchema}.history_words where ${matchCondition} and ${publicPosts.isCandidate}),
-    page as materialized (
-      select * from newest where (select count(*) from newest) = ${limit}
-      union all (
-        select post_id from (select * from matches where ${within} order by ${orderBy} offset 0) found
-        where (select count(*) from newest) < ${limit} and ${isShown} limit ${limit}))
-    select found.* from page, lateral (
-      select ${postColumns}, post.created_at, post.place from ${live}.posts post join ${live}.users on users.id = post.author_id
-      where post.id = page.post_id offset 0) found
-    order by ${orderBy}`;
+    matches as materialized (select post_id, created_at, place, edit_count from ${historyTable} where ${matchCondition} and ${isCandidate})
+    select * from newest where (select count(*) from newest) = ${limit}
+    union all (
+      select post_id from (select * from matches where ${within} order by ${orderBy} offset 0) found
+      where (select count(*) from newest) < ${limit} and ${isShown} limit ${limit})`;
 }
 
 const hasWholeWords: Match = () => `${postTermsSql} @> $4::text[]`;
@@ -165,7 +158,7 @@ function hasPrefixes(first: number): Match {
 }
 
 /** Finds the posts that match all conditions of the search. */
-export async function searchPosts(
+export function searchPosts(
   db: Queryable,
   logId: LogId,
   viewer: UserId | null,
@@ -182,29 +175,15 @@ export async function searchPosts(
   const match: Match = (span) => `${hasWords(span)}${dates ? ` and ${postTermsSql} && $5::text[]` : ''}`;
   const variant = `${dates !== undefined} ${inLibrary} ${prefixes.length > 0}`;
   const toList = inLibrary ? matchingInLibrary : matchingPosts;
-  if (channelId !== undefined) {
-    // A channel has no imported history.
-    const inChannel = toList([postsInChannel(`$${values.length + 3}::uuid`)], match, `${variant} channel`);
-    return readPage(db, logId, inChannel, entryRows, range, [...values, channelId]);
-  }
-  const list = includesChannels
-    ? toList([publicPosts, postsInReadableChannels], match, `${variant} all`)
-    : toList([publicPosts], match, variant);
-  // Imported history is not divided into spans.
-  const matchCondition = match('0');
-  const [page] = await readPagesWithHistory(db, logId, range, {
-    listCount: 1,
-    regular: async (part) => [await readPage(db, logId, list, entryRows, part, values)],
-    async history(part) {
-      const found = await db.query<PostColumns>({
-        name: `found-history ${variant} ${part.variant}`,
-        text: matchingHistory(inLibrary ? `${matchCondition} and post_id in (${library})` : matchCondition, part),
-        values: [...part.values, ...values],
-      });
-      return [found.map((columns) => postRow(logId, columns))];
-    },
-  });
-  return page!;
+  // History is not divided into spans.
+  const matchesHistory = inLibrary ? `${match('0')} and post_id in (${library})` : match('0');
+  const read = (indexes: readonly PostIndex[], scope: string, ...more: string[]) => {
+    const history = (part: HistoryRange) =>
+      indexes.map((index) => `(${selectHistoryPage(index, matchesHistory, part)})`).join(' union all ');
+    return readPageWithHistory(db, logId, { ...toList(indexes, match, `${variant} ${scope}`), history }, range, [...values, ...more]);
+  };
+  if (channelId !== undefined) return read([postsInChannel(`$${values.length + 3}::uuid`)], 'channel', channelId);
+  return includesChannels ? read([publicPosts, postsInReadableChannels], 'all') : read([publicPosts], 'public');
 }
 
 /** Returns one row with the read model's position even if the search has no results. */

@@ -69,16 +69,14 @@ export const postWords = table({
 });
 
 /** Like `postWords`, for imported history. It is listed after all other results, ordered by its original date. */
-export const historyWords = table({
+const historyWords = table({
   name: 'history_words',
   columns: { post_id: 'uuid not null', place: 'bigint not null', created_at: 'bigint not null', ...termColumns },
   key: ['post_id'],
   indexes: { history_words_by_word: `using gin (${postTermsSql}) ${pendingListLimit}`, history_words_by_date: '(created_at, place)' },
   addedBy: {
     PostCreated: (post, eventContext) =>
-      isPublic(post.details) && post.history
-        ? { created_at: createdAtOf(post.postId, post.history, eventContext.time), ...toWordRow(post, eventContext) }
-        : [],
+      isPublic(post.details) && post.history ? { created_at: createdAtOf(post, eventContext.time), ...toWordRow(post, eventContext) } : [],
   },
   changedBy: wordChanges(isPublic),
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
@@ -89,7 +87,7 @@ export const historyWords = table({
 export const channelKeysSql = '(array[channel_id, access_key])';
 
 /** Like `postWords`, for posts in channels. A search that does not ask for channels never reads this table. */
-export const channelWords = table({
+const channelWords = table({
   name: 'channel_words',
   columns: { post_id: 'uuid not null', place: 'bigint not null', channel_id: 'uuid not null', access_key: 'uuid not null', ...termColumns },
   key: ['post_id'],
@@ -97,13 +95,46 @@ export const channelWords = table({
   addedBy: {
     PostCreated(post, eventContext) {
       const channel = post.details?.channel;
-      return channel ? { channel_id: channel.id, access_key: accessKeyOf(channel), ...toWordRow(post, eventContext) } : [];
+      return channel && !post.history ? { channel_id: channel.id, access_key: accessKeyOf(channel), ...toWordRow(post, eventContext) } : [];
     },
   },
   changedBy: wordChanges((details) => details?.channel !== undefined),
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
 });
+
+/** Like `historyWords`, for history in channels. */
+const channelHistoryWords = table({
+  name: 'channel_history_words',
+  columns: {
+    post_id: 'uuid not null',
+    place: 'bigint not null',
+    created_at: 'bigint not null',
+    channel_id: 'uuid not null',
+    access_key: 'uuid not null',
+    ...termColumns,
+  },
+  key: ['post_id'],
+  indexes: {
+    channel_history_words_by_word: `using gin (${postTermsSql}, ${channelKeysSql}) ${pendingListLimit}`,
+    channel_history_words_by_date: '(created_at, place)',
+    channel_history_words_by_channel: '(channel_id, created_at, place)',
+  },
+  addedBy: {
+    PostCreated(post, eventContext) {
+      const channel = post.details?.channel;
+      if (!channel || !post.history) return [];
+      const created_at = createdAtOf(post, eventContext.time);
+      return { created_at, channel_id: channel.id, access_key: accessKeyOf(channel), ...toWordRow(post, eventContext) };
+    },
+  },
+  changedBy: wordChanges((details) => details?.channel !== undefined),
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  appendedByReplay: true,
+});
+
+/** Every post that can be found is in one of these. */
+export const wordTables = [postWords, historyWords, channelWords, channelHistoryWords];
 
 /** An SQL expression for all the words by which a user is found. */
 export const allUserWordsSql = '(handle_words || address_words || name_words)';
@@ -193,9 +224,7 @@ function toWordRow(post: PostCreated, eventContext: EventContext) {
   const { postId, inReplyTo, details, history } = post;
   const isReply = Boolean(inReplyTo ?? history?.parentUnavailable);
   const properties = propertyTerms({ isReply, hasPoll: Boolean(details?.poll), hasQuote: Boolean(details?.quote) });
-  const fixed = [...dateTerms(postTime(postId, createdAtOf(postId, history, eventContext.time), details?.migratedId)), ...properties].join(
-    ' ',
-  );
+  const fixed = [...dateTerms(postTime(postId, createdAtOf(post, eventContext.time), details?.migratedId)), ...properties].join(' ');
   return { fixed_terms: fixed, poll_words: '', ...editableWords(post, 0, eventContext) };
 }
 

@@ -19,9 +19,9 @@ export const channelHashtags = readModelTable({
   columns: { tag: 'text collate "C" not null', post_id: 'uuid not null', place: 'bigint not null', access_key: 'uuid not null' },
   key: ['post_id', 'tag'],
   indexes: { channel_hashtags_by_tag: '(access_key, tag, place)' },
-  addedBy: { PostCreated: toRows, PostEdited: toRows },
+  addedBy: { PostCreated: (post) => (post.history ? [] : toRows(post)), PostEdited: toRows },
   // The hashtags of an edit get the position of the original post.
-  completedBy: 'select tag, post_id, posts.place, access_key from batch join schema.posts on posts.id = post_id',
+  completedBy: 'select tag, post_id, posts.place, access_key from batch join schema.posts on posts.id = post_id where not posts.history',
   completedAfterLoad: 'place in (select place from schema.post_edits)',
   removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,

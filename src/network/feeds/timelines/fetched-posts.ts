@@ -12,6 +12,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/rows/post-row.ts';
 import { doesFollow, isInactive, isMutedOrBlocked } from '../../visibility/accounts-sql.ts';
 import { isWithheld, passesHomeRules } from '../../visibility/sql.ts';
+import { isAuthorsHistory } from '../../visibility/timelines-sql.ts';
 import { homeCtes, isWantedInHome } from './home.ts';
 
 // Following a local user shows their earlier posts in the home timeline, where they would have been all along. The earlier posts of a remote user
@@ -120,7 +121,7 @@ async function readFetched(
       ), page as (
         select distinct fetched.* from owners owner cross join lateral (
           (select id, created_at, place from ${live}.posts
-            where author_id = owner.id and owner.id <> $1 and history and remote is not null and ${isWantedInHome('$1')} and ${within} ${nearest})
+            where author_id = owner.id and owner.id <> $1 and ${isAuthorsHistory} and remote is not null and ${isWantedInHome('$1')} and ${within} ${nearest})
           union all
           (select id, created_at, place from (${selectCommunityPosts('owner.id', within)}) posts
             where not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters_and_channels)

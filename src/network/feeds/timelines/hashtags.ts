@@ -3,6 +3,7 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { unpackPosition, type Position } from '../../../events/position.ts';
 import { boundsOf, readPage, type List, type Page, type PageRange } from '../../../projections/pages.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
+import { readHistory, readPagesWithHistory, type HistoryRange } from '../../content/posts/history-pages.ts';
 import { mergeTagUses, postTagKeys, selectTaggedEntries } from '../../content/posts/tagged-sql.ts';
 import { entryRows } from '../../model/rows/entry-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
@@ -10,6 +11,7 @@ import type { PostRow } from '../../model/rows/post-row.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { isListedFor } from '../../visibility/sql.ts';
 import { mergeTaggedInChannels, selectTaggedInChannels } from './channel-hashtags.ts';
+import { selectTaggedHistory } from './history-hashtags.ts';
 import type { TimelineScope } from './scope.ts';
 
 /** Hashtags are given by their keys. */
@@ -25,6 +27,8 @@ export interface HashtagFilter {
   readonly source?: readonly string[];
   /** Adds the posts in the channels that the viewer can read. Use it only with a single tag in `anyOf`, and no other filter. */
   readonly includesChannels?: boolean;
+  /** Continues with migrated history. It has the same restriction. */
+  readonly includesHistory?: boolean;
 }
 
 /** A part of a range that a page can search at a bounded cost. */
@@ -66,18 +70,32 @@ function withChannels({ name, entries, pageOfAnySize, ...list }: List): List {
   };
 }
 
+/** `$3` is the viewer, and `$4` the tag. */
+const taggedHistory = (includesChannels: boolean) => ({
+  name: `hashtag-timeline ${includesChannels}`,
+  with: `${hiddenFrom('$3::uuid')},`,
+  history: (range: HistoryRange) => selectTaggedHistory('$3::uuid', '$4::text', includesChannels, range),
+});
+
 /** With `allOf` or `noneOf`, limit the range to a `SearchWindow`. */
-export function readHashtagTimeline(
+export async function readHashtagTimeline(
   db: Queryable,
   logId: LogId,
   viewer: UserId | null,
   filter: HashtagFilter,
   range: PageRange,
 ): Promise<Page<PostRow>> {
-  const { anyOf, allOf = [], noneOf = [], source = anyOf, onlyMedia = false } = filter;
+  const { anyOf, allOf = [], noneOf = [], source = anyOf, onlyMedia = false, includesChannels = false } = filter;
   const values = [viewer, textArray(source), originsOf(filter), ...[anyOf, allOf, noneOf].map((tags) => textArray(tags))];
   const list = hashtagTimeline(source.length, onlyMedia);
-  return readPage(db, logId, filter.includesChannels ? withChannels(list) : list, entryRows, range, values);
+  const readRegular = (part: PageRange) => readPage(db, logId, includesChannels ? withChannels(list) : list, entryRows, part, values);
+  if (!filter.includesHistory) return readRegular(range);
+  const [page] = await readPagesWithHistory(db, logId, range, {
+    listCount: 1,
+    regular: async (part) => [await readRegular(part)],
+    history: async (part) => [await readHistory(db, logId, taggedHistory(includesChannels), part, [viewer, anyOf[0]])],
+  });
+  return page!;
 }
 
 /**

@@ -9,10 +9,10 @@ import { plainArray, textArray, type Queryable } from '../../../projections/post
 import { selectCommunityPosts } from '../../content/remote-community-posts/queries.ts';
 import { hasMedia } from '../../content/posts/tables.ts';
 import { postTagKeys } from '../../content/posts/tagged-sql.ts';
-import { readPagesWithHistory } from '../../content/posts/history-pages.ts';
+import { readPagesWithHistory, readPageWithHistory, type ListWithHistory } from '../../content/posts/history-pages.ts';
 import { isShownInChannel } from './channel-rule.ts';
 import { publicEntriesSql, type PublicFilter } from './scope.ts';
-import { isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
+import { isAuthorsHistory, isChannelsHistory, isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 // Each list selects entries of (place, post_id, reposted_by). `place` is the log position of the post, or of the repost, like or bookmark.
 
@@ -91,7 +91,7 @@ export function readUserTimelines(
         text: `
           select ${postColumns}, post.created_at, post.place, owner.id as owner_id
           from (select distinct unnest($3::uuid[]) as id) owner cross join lateral (
-            (select * from ${live}.posts where history and ${isOnProfile('$4::uuid', 'owner.id', filter)} and ${within} order by ${orderBy} limit ${limit})
+            (select * from ${live}.posts where ${isAuthorsHistory} and ${isOnProfile('$4::uuid', 'owner.id', filter)} and ${within} order by ${orderBy} limit ${limit})
             union all
             (select * from (${selectCommunityPosts('owner.id', within)}) posts
               where author_id <> owner.id and ${filter.reposts} and ${canViewPost('$4::uuid')} order by ${orderBy} limit ${limit})
@@ -109,7 +109,7 @@ export type ChannelTab = 'threads' | 'all' | 'media';
 
 const isOnTab: Readonly<Record<ChannelTab, string>> = { threads: 'in_reply_to is null', all: 'true', media: hasMedia };
 
-/** Selects the entries on the page of a channel. The statement needs `hiddenFrom(viewer)`. */
+/** Selects the entries on the page of a channel, without its history. The statement needs `hiddenFrom(viewer)`. */
 export function channelEntriesSql(viewer: UserSql, channel: string, tab: ChannelTab, condition: string): string {
   return `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
     where ${isInChannel(channel)} and ${isOnTab[tab]} and ${isShownInChannel(viewer)} and ${condition}`;
@@ -124,11 +124,14 @@ export function readChannelTimeline(
   tab: ChannelTab,
   range: PageRange,
 ): Promise<Page<PostRow>> {
-  const list: List = {
+  const list: ListWithHistory = {
     name: `channel-timeline ${tab}`,
     schema: live,
     with: `${hiddenFrom('$3::uuid')},`,
     entries: (condition) => channelEntriesSql('$3::uuid', '$4::uuid', tab, condition),
+    history: ({ within, orderBy, limit }) => `select id as post_id from ${live}.posts
+      where ${isChannelsHistory} and channel_id = $4::uuid and ${isOnTab[tab]} and ${isShownInChannel('$3::uuid')} and ${within}
+      order by ${orderBy} limit ${limit}`,
   };
-  return readPage(db, logId, list, entryRows, range, [viewer, channel]);
+  return readPageWithHistory(db, logId, list, range, [viewer, channel]);
 }

@@ -27,7 +27,9 @@ export function publicEntriesSql({ scope, onlyMedia, includesChannels }: PublicF
   const sources = [
     scope !== 'REMOTE' && `${isOnAuthorsTimeline} and remote is null and ${isListedFor(viewer)}`,
     scope !== 'LOCAL' && `not history and remote is not null and ${isListedFor(viewer)}`,
-    scope !== 'REMOTE' && includesChannels && `in_open_channel and in_reply_to is null and ${isShownOutsideChannel(viewer)}`,
+    scope !== 'REMOTE' &&
+      includesChannels &&
+      `in_open_channel and not history and in_reply_to is null and ${isShownOutsideChannel(viewer)}`,
   ]
     .filter((source) => typeof source === 'string')
     .map(

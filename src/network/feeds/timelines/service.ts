@@ -97,7 +97,8 @@ export async function getHashtagTimeline(
   input: PageInput & ChannelsInput & { readonly tag: string },
 ): Promise<Connection<PostRow>> {
   const { key, name } = requireTag(input.tag);
-  return getFilteredHashtagTimeline(context, `tag/${name}`, { anyOf: [key], includesChannels: input.includeChannels ?? false }, input);
+  const filter = { anyOf: [key], includesChannels: input.includeChannels ?? false, includesHistory: true };
+  return getFilteredHashtagTimeline(context, `tag/${name}`, filter, input);
 }
 
 export async function getFilteredHashtagTimeline(

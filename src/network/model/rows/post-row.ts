@@ -202,8 +202,8 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
 }
 
 /**
- * Marks a post as history: it was imported from a personal archive, and its id carries the time it was written. History appears in profiles, threads
- * and search. It is never new in a timeline and notifies nobody.
+ * Marks a post as history: it was imported from a personal archive or migrated late, and its id carries the time it was written. History
+ * appears in profiles, channels, threads and search, and under its tags if it was migrated. It is never new in a timeline and notifies nobody.
  */
 export interface PostHistory {
   /** The date of a remote post that was fetched instead of delivered, which is history too. Its id carries no time. */

@@ -8,6 +8,7 @@ import { bytesPerEntryMin, entriesPerOwnerMax } from './entry-lists.ts';
 import { findCheckpoint } from '../../../../projections/runner/checkpoints.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { mentionsColumn, noMentions, type MentionsColumn } from '../../../model/rows/resolved-post.ts';
+import { isAuthorsHistory, isChannelsHistory } from '../../../visibility/timelines-sql.ts';
 import type { FollowOption } from '../../../graph/follow-options/events.ts';
 
 /** Small enough that processing one fetch barely delays requests. */
@@ -40,14 +41,15 @@ export async function loadTimelineIndex(
   const checkpoint = await findCheckpoint(db, live);
   const index = new TimelineIndex(positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
   await loadRelations(db, index, rowsOf);
-  await loadHistoryAuthors(db, index, rowsOf);
+  await loadHistoryOwners(db, index, rowsOf);
   await loadEntries(db, log.id, index, index.memoryLimit(bytesMax, postsBytesMax), rowsOf);
   return index;
 }
 
-async function loadHistoryAuthors(db: Queryable, index: TimelineIndex, rowsOf: TableSource): Promise<void> {
+async function loadHistoryOwners(db: Queryable, index: TimelineIndex, rowsOf: TableSource): Promise<void> {
   const text = `select author_id as id, (max(created_at) filter (where remote is not null))::float8 as newest from ${rowsOf('posts')}
-      where history group by author_id
+      where ${isAuthorsHistory} group by author_id
+    union all select channel_id, null from ${rowsOf('posts')} where ${isChannelsHistory} group by channel_id
     union all select id, ${Number.MAX_SAFE_INTEGER} from ${live}.users where host is not null and remote_profile like '%"group":true%'`;
   for await (const rows of fetchBatches<{ id: UserId; newest: number | null }>(db, text))
     for (const { id, newest } of rows) index.addHistory(id, newest ?? undefined);

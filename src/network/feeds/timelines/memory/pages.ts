@@ -69,7 +69,7 @@ export function profilePage(
   const shows = (entry: Entry) => hasActiveOwner(index, entry) && isWanted(entry) && showsOnProfile(view, entry, authorState(index, entry));
   const page = mergePage(index.entries, Int32Array.of(index.relations.numberOf(user)), shows, range);
   const mayReachHistory =
-    index.authorsWithHistory.has(user) && (range.after !== undefined || range.before !== undefined || !page?.hasNextPage);
+    index.ownersWithHistory.has(user) && (range.after !== undefined || range.before !== undefined || !page?.hasNextPage);
   return mayReachHistory ? undefined : page;
 }
 

@@ -5,6 +5,7 @@ import type { PostRow } from '../../../model/rows/post-row.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
 import { rowAfterEdit, type PostEdited } from '../../../content/edits/events.ts';
 import type { LinkPreviewAttached } from '../../../content/link-previews/events.ts';
+import { ownerOf } from '../../../content/posts/details.ts';
 import { Entry, profileChanges } from '../entry.ts';
 import { EntryStore } from './entry-store.ts';
 import { FetchedDates } from './fetched-dates.ts';
@@ -25,8 +26,8 @@ export class TimelineIndex {
   readonly entries = new EntryLists(this.#store, (owner) => this.relations.isInactiveByNumber(owner));
   /** The newest public posts. There are few, so they do not count towards the memory limit. */
   readonly publicEntries = new EntryLists(this.#store);
-  /** Imported history is not kept in memory, so PostgreSQL serves the later pages of these users' profiles. */
-  readonly authorsWithHistory = new Set<UserId>();
+  /** Imported history is not kept in memory, so PostgreSQL serves the later pages of these profiles and channels. */
+  readonly ownersWithHistory = new Set<UserId>();
   readonly fetchedDates = new FetchedDates(this.relations);
   /** The generation of the tables that it was loaded from. A replay starts a new one. */
   readonly generation: string | undefined;
@@ -104,13 +105,13 @@ export class TimelineIndex {
       if (event.actor) this.#authors.change(this.relations.numberOf(user), { remote: event.actor.shown });
       if (event.actor?.shown.group) this.addHistory(user, Infinity);
     } else if (event.type === 'PostCreated' && event.history) {
-      this.addHistory(user, event.history.publishedAt);
+      this.addHistory(ownerOf(event.details, user), event.history.publishedAt);
     } else this.relations.apply(event, user);
   }
 
   /** `fetchedUpTo` is undefined for imported history. */
   addHistory(user: UserId, fetchedUpTo: number | undefined): void {
-    this.authorsWithHistory.add(user);
+    this.ownersWithHistory.add(user);
     if (fetchedUpTo !== undefined) this.fetchedDates.add(user, fetchedUpTo);
   }
 
