@@ -1,8 +1,11 @@
 import { describe, expect, test, vi } from 'vitest';
+import { userStreamOf } from '../../../src/events/ids.ts';
+import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { findRemoteObjects } from '../../../src/network/federation/stores/objects/queries.ts';
 import { remoteCacheMs } from '../../../src/network/federation/protocol/caches.ts';
 import { publicCollection } from '../../../src/network/federation/protocol/document.ts';
 import { live } from '../../../src/network/model/sql/live-schema.ts';
+import { directWrites } from '../../support/direct-writes.ts';
 import { homePosts, messageTexts, readPost, relatedHandles, repliesTo } from '../../support/federation/reads.ts';
 import { mentioning, type Json, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../support/federation/scripted-site.ts';
@@ -135,6 +138,20 @@ test('visitors do not see the posts that an author hides from the web, and membe
   await send(gil, 'Update', { ...gil.document, hidesToPublicFromUnauthedWeb: true });
   await vi.waitFor(async () => expect(JSON.stringify(await read())).not.toMatch(/Open|Unlisted/));
   expect(peer.received).toContainEqual(expect.objectContaining({ type: 'Announce', object: unlisted.note['id'] }));
+});
+
+test('neither a migrated repost nor its removal is sent', async () => {
+  const max = await followed('max');
+  const { id, note } = await publish(max, 'Long ago');
+  const { log } = system.node;
+  const { idOf } = directWrites(system.node);
+  const stream = userStreamOf(idOf(ada.handle));
+  const repost = { type: 'PostReposted', postId: id as PostId, authorId: idOf(max.handle), originalTime: 1 } as const;
+  await log.append(stream, await log.head(stream), { time: Date.now(), events: [repost] });
+  await system.settled();
+  expect(await ada.act('undoRepost', `id: "${id}"`)).toBeUndefined();
+  await system.settled();
+  expect(JSON.stringify(peer.received)).not.toContain(note['id']);
 });
 
 test('an Update with a Tombstone deletes a message', async () => {

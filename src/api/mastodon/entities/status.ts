@@ -143,7 +143,7 @@ export async function toMentions(users: readonly UserRow[], context: Context) {
 
 export async function toRepostStatus(row: PostRow, context: Context) {
   const { position, repostedBy } = row.entry!;
-  const [reblog, account, repostedAt] = await Promise.all([
+  const [reblog, account, repostTime] = await Promise.all([
     toPostStatus(row, context),
     when(context.loaders.shownUser(repostedBy!), (user) => user && toAccount(user, context)),
     getRepostTime(context, repostedBy!, position),
@@ -153,7 +153,7 @@ export async function toRepostStatus(row: PostRow, context: Context) {
   const own = {
     id,
     account,
-    created_at: formatTime(repostedAt ?? context.services.clock.now()),
+    created_at: formatTime(repostTime?.at ?? context.services.clock.now()),
     uri: `${localUri(row, context)}?repost=${id}`,
   };
   return account && { ...reblog, ...emptyContent, ...own, reblog, pinned: undefined };

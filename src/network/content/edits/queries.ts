@@ -21,7 +21,7 @@ export async function findViewersWithPostInHome(db: Queryable, post: PostId, vie
     text: `select viewer.id from unnest($2::uuid[]) as viewer (id) join ${live}.posts on posts.id = $1
       where not ${isHidden('viewer.id', 'posts.author_id')} and exists (
         select from (select coalesce(posts.channel_id, posts.author_id) as id where not (${isChannelsHistory})
-          union all select user_id from ${live}.reposts where post_id = $1) owner
+          union all select user_id from ${live}.reposts where post_id = $1 and in_timelines) owner
         where owner.id = viewer.id or ${doesFollow('viewer.id', 'owner.id')})`,
     values: [post, plainArray(viewers)],
   });

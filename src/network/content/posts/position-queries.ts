@@ -3,6 +3,7 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { positionParameter, unpackPosition, type Position } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostId } from '../../model/values/post-id.ts';
+import { repostCommittedAt } from '../reactions/tables.ts';
 
 const upperHalf = 'place >= (low + high) / 2 and place < high order by place limit 1';
 
@@ -17,7 +18,7 @@ const lastPlaceBefore = `
     select case when probe.at < $1 then probe.place else low end, case when probe.at < $1 then high else (low + high) / 2 end
     from bounds left join lateral (
       (select place, created_at as at from ${live}.posts where not history and ${upperHalf})
-      union all (select place, reacted_at from ${live}.reposts where ${upperHalf})
+      union all (select place, ${repostCommittedAt} from ${live}.reposts where ${upperHalf})
       order by place limit 1) probe on true
     where high - low > 1)
   select max(low) as place from bounds`;

@@ -9,6 +9,7 @@ import { plainArray, type Queryable } from '../../../projections/postgres/databa
 import { live } from '../../model/sql/live-schema.ts';
 import { sharedStatement } from '../../model/sql/shared-statement.ts';
 import type { ViewerReactions } from '../../model/rows/viewer-state.ts';
+import type { RepostTime } from '../../model/values/repost-time.ts';
 
 /** Returns one result per post, in the same order. */
 export function findViewerReactions(db: Queryable, user: UserId, posts: readonly PostId[]): Promise<ViewerReactions[]> {
@@ -67,12 +68,13 @@ export async function findRepostPosition(db: Queryable, logId: LogId, user: User
 }
 
 /** Returns one time per position, with null where there is no repost. */
-export async function findRepostTimes(db: Queryable, places: readonly string[]): Promise<(number | null)[]> {
-  const found = await db.query<{ at: number | null }>({
+export async function findRepostTimes(db: Queryable, places: readonly string[]): Promise<(RepostTime | null)[]> {
+  const found = await db.query<{ time: RepostTime | null }>({
     name: 'repost-times',
-    text: `select (select reacted_at::float8 from ${live}.reposts where place = wanted.place) as at
+    text: `select (select json_strip_nulls(json_build_object('at', reacted_at, 'migratedAt', migrated_at))
+        from ${live}.reposts where place = wanted.place) as time
       from unnest($1::bigint[]) with ordinality as wanted (place, number) order by number`,
     values: [plainArray(places)],
   });
-  return found.map(({ at }) => at);
+  return found.map(({ time }) => time);
 }

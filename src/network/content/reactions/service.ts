@@ -21,6 +21,7 @@ import { positionParameter, type Position } from '../../../events/position.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { listForbiddenInteractions } from '../interaction-policies/service.ts';
 import { checkReaction, failToShare } from '../posts/targets.ts';
+import type { RepostTime } from '../../model/values/repost-time.ts';
 
 export function likePost(context: Context, input: PostActionInput): Promise<PostResult> {
   return react(context, 'LikePost', input);
@@ -72,7 +73,7 @@ export async function getOwnRepostPosition(context: Context, post: PostRow): Pro
 }
 
 /** Returns null if the repost was undone, or has not reached the read model yet. */
-export function getRepostTime({ loaders, services }: Context, reposter: UserId, position: Position): MaybePromise<number | null> {
+export function getRepostTime({ loaders, services }: Context, reposter: UserId, position: Position): MaybePromise<RepostTime | null> {
   const cached = loaders.cache?.repostTime(reposter, position);
   if (cached !== undefined) return cached;
   return loaders

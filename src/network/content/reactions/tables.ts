@@ -28,14 +28,34 @@ export const likes = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-/** Each repost is a separate timeline entry. */
+/** An SQL expression on `reposts`. Unlike `reacted_at`, it rises with the position. */
+export const repostCommittedAt = 'coalesce(migrated_at, reacted_at)';
+
+/** Each repost is a separate timeline entry, unless it was migrated as history. */
 export const reposts = readModelTable({
   name: 'reposts',
-  columns,
+  columns: {
+    ...columns,
+    // The time of the commit, only for a migrated repost.
+    migrated_at: 'bigint',
+    in_timelines: 'boolean not null',
+  },
   key: ['user_id', 'post_id'],
   uniqueIndexes: { reposts_by_place: '(place)' },
-  indexes: { reposts_by_post: '(post_id, place)', reposts_by_user: '(user_id, place)' },
-  addedBy: { PostReposted: ({ postId }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: time }) },
+  indexes: {
+    reposts_by_post: '(post_id, place)',
+    reposts_by_user: '(user_id, place)',
+    timeline_reposts_by_user: '(user_id, place) where in_timelines',
+  },
+  addedBy: {
+    PostReposted: ({ postId, originalTime, history }, { user, time }) => ({
+      user_id: user,
+      post_id: postId,
+      reacted_at: originalTime ?? time,
+      migrated_at: originalTime === undefined ? null : time,
+      in_timelines: !history,
+    }),
+  },
   // Timelines assume that a restricted post is never reposted.
   unless: [isPostDeleted, 'exists (select from schema.posts where posts.id = new.post_id and closed)'],
   removedBy: {

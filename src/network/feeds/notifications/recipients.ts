@@ -95,9 +95,8 @@ export function namedRecipients(
     case 'UserFollowed':
       return ['follow', event.originalTime === undefined && !isChannelId(event.followeeId) ? [event.followeeId] : []];
     case 'PostLiked':
-      return ['reaction', event.originalTime === undefined ? [event.authorId] : []];
     case 'PostReposted':
-      return ['reaction', [event.authorId]];
+      return ['reaction', event.originalTime === undefined ? [event.authorId] : []];
     case 'RecordCreated':
       return ['record', event.notifies ? [event.notifies.userId] : []];
     case 'ChannelInvitationSent':

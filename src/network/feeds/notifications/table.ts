@@ -47,8 +47,10 @@ export const notifications = readModelTable({
         : [],
     PostLiked: ({ postId, authorId, originalTime }, { user, time }) =>
       authorId === user || originalTime !== undefined ? [] : { notified_at: time, undone: false, ...keyOf(authorId, 'LIKE', user, postId) },
-    PostReposted: ({ postId, authorId }, { user, time }) =>
-      authorId === user ? [] : { notified_at: time, undone: false, ...keyOf(authorId, 'REPOST', user, postId) },
+    PostReposted: ({ postId, authorId, originalTime }, { user, time }) =>
+      authorId === user || originalTime !== undefined
+        ? []
+        : { notified_at: time, undone: false, ...keyOf(authorId, 'REPOST', user, postId) },
     PostCreated: rowsIfPostHas(['parent', 'quote'], (event, { user, time }) => {
       if (isSilent(event)) return [];
       const { postId, inReplyTo, details } = event;

@@ -7,6 +7,7 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 import { postEdge, MemoizedEdge } from '../../model/rows/edges.ts';
 import type { ResolvedPost } from '../../model/rows/resolved-post.ts';
 import { tagKeysOf, withEveryoneTag } from '../../../text/tags.ts';
+import type { RepostTime } from '../../model/values/repost-time.ts';
 
 /** The fields of the user's row that the event changes. */
 export function profileChanges(event: Extract<DomainEvent, { type: 'ProfileChanged' }>): Partial<UserRow> {
@@ -18,10 +19,8 @@ export function withCounts(row: PostRow, { post, author }: PostAndAuthorCounts):
   return rowWithCounts(row, post, { ...row.author, ...author });
 }
 
-/** `at` is in milliseconds since the epoch. */
-export interface Repost {
+export interface Repost extends RepostTime {
   readonly by: UserId;
-  readonly at: number;
 }
 
 /** A post or repost in a timeline. Pages from memory and subscriptions share entries, so tags and edges are computed once for all viewers. */

@@ -6,6 +6,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import { selectCommunityPosts } from '../../content/remote-community-posts/queries.ts';
 import { lastPositionBefore } from '../../content/posts/service/positions.ts';
 import { getRepostTime } from '../../content/reactions/service.ts';
+import { repostCommittedAt } from '../../content/reactions/tables.ts';
 import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/rows/edges.ts';
 import { live } from '../../model/sql/live-schema.ts';
@@ -79,7 +80,9 @@ function merge(regular: readonly Edge[], times: readonly number[], fetched: read
 }
 
 async function timeOf(context: Context, { node: { entry, createdAt } }: Edge): Promise<number> {
-  return entry?.repostedBy ? ((await getRepostTime(context, entry.repostedBy, entry.position)) ?? context.services.clock.now()) : createdAt;
+  if (!entry?.repostedBy) return createdAt;
+  const time = await getRepostTime(context, entry.repostedBy, entry.position);
+  return time?.migratedAt ?? time?.at ?? context.services.clock.now();
 }
 
 /** Clients add or subtract 1 from an id. If a cursor's entry has been deleted, its neighbor outside the range counts, so that nothing is skipped. */
@@ -94,7 +97,7 @@ async function findBound({ services }: Context, range: PageRange, side: 'after' 
     text: `select (select created_at::float8 from ${live}.history_dates where place between $1::bigint - 1 and $1::bigint + 1
           order by abs(place - $1::bigint) limit 1) as fetched,
         (select at::float8 from ((select place, created_at as at from ${live}.posts where not history and ${nearest})
-          union all (select place, reacted_at from ${live}.reposts where ${nearest})) entries where ${nearest}) as regular`,
+          union all (select place, ${repostCommittedAt} from ${live}.reposts where ${nearest})) entries where ${nearest}) as regular`,
     values: [place],
   });
   const { fetched, regular } = found!;

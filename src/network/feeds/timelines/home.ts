@@ -66,7 +66,7 @@ export function ownerEntries(viewer: UserSql, condition: string, own = true): st
           and not ${isWithheld(viewer, 'posts.author_id')}) is true and ${condition})
       union all
       (select place, post_id, user_id from ${live}.reposts
-        where user_id = owner.id and not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters_and_channels)
+        where user_id = owner.id and in_timelines and not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters_and_channels)
           and exists (select from ${live}.posts where posts.id = post_id and ${repostShows}) and ${condition})
     ) newest`;
 }

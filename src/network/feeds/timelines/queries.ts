@@ -61,7 +61,7 @@ export function profileEntriesSql(viewer: UserSql, owner: UserSql, filter: Profi
   const own = `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
     where ${isOnAuthorsTimeline} and ${isOnProfile(viewer, owner, filter)} and ${condition}`;
   const reposted = `select place, post_id, user_id from ${live}.reposts
-    where user_id = ${owner} and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost(viewer)}) and ${condition}`;
+    where user_id = ${owner} and in_timelines and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost(viewer)}) and ${condition}`;
   const all = filter.reposts ? `(${own}) union all (${reposted})` : own;
   return `select * from (${all}) entries where not ${isBlocked(viewer, owner)} and ${condition}`;
 }

@@ -5,7 +5,7 @@ import { readModelTable } from '../../model/declarations/table.ts';
 /** An SQL expression on `entries`: the account in whose timeline the entry is. */
 export const timelineOwner = 'coalesce(channel_id, owner_id)';
 
-/** Every post and repost that has ever existed, except the reposts of deleted accounts. Rows contain no text. */
+/** Every post and repost that has ever existed, except the reposts of deleted accounts and those that are history. Rows contain no text. */
 export const entries = readModelTable({
   name: 'entries',
   columns: {
@@ -17,6 +17,7 @@ export const entries = readModelTable({
     place: 'bigint not null',
     // The log position of the event that removed the entry.
     ended: 'bigint',
+    is_migrated_repost: 'boolean',
   },
   // Finds a post's own entry, or one user's repost, without reading the other reposts.
   key: ['post_id', 'reposted', 'owner_id', 'place'],
@@ -32,8 +33,19 @@ export const entries = readModelTable({
       reposted: false,
       channel_id: details?.channel?.id ?? null,
       ended: null,
+      is_migrated_repost: null,
     }),
-    PostReposted: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: true, channel_id: null, ended: null }),
+    PostReposted: ({ postId, originalTime, history }, { user }) =>
+      history
+        ? []
+        : {
+            post_id: postId,
+            owner_id: user,
+            reposted: true,
+            channel_id: null,
+            ended: null,
+            is_migrated_repost: originalTime !== undefined,
+          },
   },
   removedBy: {
     PostDeleted: ({ postId }) => ({ post_id: postId }),

@@ -8,6 +8,7 @@ import type { ViewerReactions, Relation } from '../rows/viewer-state.ts';
 import type { ResolvedPost } from '../rows/resolved-post.ts';
 import type { AccountSummary, PostSummary } from '../rows/summaries.ts';
 import type { ChannelRow } from '../values/channel.ts';
+import type { RepostTime } from '../values/repost-time.ts';
 
 /**
  * The gateway's cache of what is displayed with a post: its counts, its author, the viewer's reactions, and the posts that it replies to or quotes.
@@ -36,8 +37,8 @@ export interface HydrationCache {
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined>;
   /** The mentioned users whom the viewer may see, in the order of the text. */
   mentionedUsers(viewer: UserId | null, id: PostId): MaybePromise<UserRow[]>;
-  /** In milliseconds since the epoch. Undefined if the caller has to query the database. */
-  repostTime(reposter: UserId, position: Position): number | undefined;
+  /** Undefined if the caller has to query the database. */
+  repostTime(reposter: UserId, position: Position): RepostTime | undefined;
   accountSummary(id: UserId): MaybePromise<AccountSummary>;
   /** Undefined if the caller has to query the database. */
   postSummary(viewer: UserId | null, post: PostRow): MaybePromise<PostSummary | undefined>;

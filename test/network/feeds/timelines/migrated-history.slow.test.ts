@@ -4,18 +4,21 @@ import type { DomainEvent } from '../../../../src/events/event-types.ts';
 import { userStreamOf, type UserId } from '../../../../src/events/ids.ts';
 import { importedPostId } from '../../../../src/import/authors.ts';
 import { inChannel } from '../../../../src/network/content/posts/details.ts';
+import { lastPositionBefore } from '../../../../src/network/content/posts/service/positions.ts';
 import { searchSchema } from '../../../../src/network/feeds/search/projection.ts';
 import { live as liveSchema } from '../../../../src/network/model/sql/live-schema.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { directWrites } from '../../../support/direct-writes.ts';
+import { getEvents } from '../../../support/event-feed.ts';
 import { importerFor } from '../../../support/imported-history.ts';
 import { password } from '../../../support/lived-in/people.ts';
 import { quietOperation, type Member } from '../../../support/moderated-site.ts';
+import { serverKey } from '../../../support/server-api.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { readZip } from '../../../support/zip.ts';
 import { homeOf, notificationsOf, textsOf, useClubSite } from '../../content/channels/club-site.ts';
 
-const { site, openClub } = useClubSite();
+const { site, openClub } = useClubSite({ serverKeys: serverKey });
 
 type Club = Awaited<ReturnType<typeof openClub>>;
 let club: Club;
@@ -156,6 +159,38 @@ test('a correction moves history to its new topic, where it keeps its date', asy
   expect(await list(ann, 'hashtagTimeline(tag: "dish:1" includeChannels: true)')).toEqual([]);
   expect(await list(ann, 'hashtagTimeline(tag: "dish:2" includeChannels: true)')).toEqual(['2019 stew', '2018 goulash']);
   expect(await list(ann, `search(type: POSTS text: "goulash" channel: "${id}")`)).toEqual(['2018 goulash']);
+});
+
+test('a migrated repost keeps its time and notifies nobody, and as history it only counts', async () => {
+  const { ann, ben } = await openClub('OPEN');
+  const [shown, counted] = [await migrate(ann, '2018 shown'), await migrate(ann, '2018 counted')];
+  const since = await now();
+  const watch = () =>
+    [`homeTimeline(since: "${since}")`, `userTimeline(handle: "${ben.handle}" since: "${since}")`].map((field) => listen(ben, field));
+  const live = watch();
+  await ben.post('Start');
+  for (const received of live) await expect.poll(received).toEqual(['Start']);
+  const date = '2019-01-01T00:00:00.000Z';
+  const repost = { type: 'PostReposted', originalTime: Date.parse(date) } as const;
+  await append(ben, { ...repost, ...counted, history: true });
+  await append(ben, { ...repost, ...shown });
+
+  for (const received of [...live, ...watch()]) await expect.poll(received).toEqual(['Start', '2018 shown']);
+  for (const texts of [await homeOf(ben), await list(ben, 'homeTimeline(last: 9)'), await profileOf(ben)])
+    expect(texts).toEqual(['2018 shown', 'Start']);
+  expect(await notificationsOf(ann)).toEqual([]);
+  const [status] = await ben.app.get('timelines/home');
+  expect([status, await ben.app.get(`statuses/${status.id}`)]).toMatchObject([{ created_at: date }, { created_at: date }]);
+  expect((await lastPositionBefore(Date.parse('2021'), site.system.services)).commit).toBe(0);
+  expect((await getEvents(site.system.urls[0], { types: 'repost.created' }))[0]).toMatchObject({ data: { originalTime: date } });
+
+  const read = async () =>
+    (await ben.ask(`{ post(id: "${counted.postId}") { repostCount viewerReposted repostedBy { edges { node { handle } } } } }`)).post;
+  expect(await read()).toEqual({ repostCount: 1, viewerReposted: true, repostedBy: { edges: [{ node: { handle: ben.handle } }] } });
+  await ben.act('undoRepost', `id: "${counted.postId}"`);
+  expect(await read()).toEqual({ repostCount: 0, viewerReposted: false, repostedBy: { edges: [] } });
+  // This one remains for the replay.
+  await append(club.ben, { ...repost, ...counted, history: true });
 });
 
 test('verify and a replay agree with the live tables', async () => {

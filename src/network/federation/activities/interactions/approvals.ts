@@ -29,7 +29,8 @@ export function heldUntilApproved<Job>(publisher: Publisher<Job>): Publisher<Job
 const mayBeRemote = (id: PostId): boolean => idTimestamp(id) === undatedPostTime;
 
 function findInteraction({ event, user: userId }: Logged): Interacted | undefined {
-  if (event.type === 'PostReposted' && mayBeRemote(event.postId)) return { interaction: 'repost', postId: event.postId, userId };
+  if (event.type === 'PostReposted' && event.originalTime === undefined && mayBeRemote(event.postId))
+    return { interaction: 'repost', postId: event.postId, userId };
   const mayBeReply =
     event.type === 'PostEdited' || (event.type === 'PostCreated' && event.inReplyTo && mayBeRemote(event.inReplyTo.postId));
   return mayBeReply && !event.details?.remote ? { interaction: 'reply', postId: event.postId, userId } : undefined;

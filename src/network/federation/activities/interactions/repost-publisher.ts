@@ -20,6 +20,7 @@ export const repostPublisher: Publisher<RepostJob> = {
   collect({ event, user }) {
     if (event.type !== 'PostReposted' && event.type !== 'RepostUndone') return undefined;
     const isUndo = event.type === 'RepostUndone';
+    if (!isUndo && event.originalTime !== undefined) return undefined;
     const { postId } = event;
     return {
       sender: user,
@@ -31,9 +32,10 @@ export const repostPublisher: Publisher<RepostJob> = {
     };
   },
   async write({ postId, isUndo }, { services, context, actor, place, time }) {
-    // An Undo must repeat the id of its Announce, so both derive it from the repost's position.
+    // An Undo must repeat the id of its Announce, so both derive it from the repost's position. A migrated repost had no Announce.
     const [entry] = await services.database.query<{ place: string; ended: string | null }>({
-      text: `select place, ended from ${live}.entries where post_id = $1 and reposted and owner_id = $2 and $3 in (place, ended)`,
+      text: `select place, ended from ${live}.entries
+        where post_id = $1 and reposted and not is_migrated_repost and owner_id = $2 and $3 in (place, ended)`,
       values: [postId, context.viewerId, place],
     });
     const object = await findObjectUri(services, postId);

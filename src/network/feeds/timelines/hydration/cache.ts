@@ -35,6 +35,7 @@ import { SummaryCache } from './summaries.ts';
 import { mentionedHandles } from '../../../content/posts/details.ts';
 import { type ChannelRow, isChannelId } from '../../../model/values/channel.ts';
 import { findChannels } from '../../../content/channels/queries.ts';
+import type { RepostTime } from '../../../model/values/repost-time.ts';
 
 const noCounts: CachedCounts = { replyCount: 0, repostCount: 0, likeCount: 0, quoteCount: 0 };
 const noReactions: ViewerReactions = { liked: false, reposted: false, bookmarked: false };
@@ -237,9 +238,9 @@ export class IndexedHydrationCache implements HydrationCache {
     });
   }
 
-  repostTime(reposter: UserId, position: Position): number | undefined {
+  repostTime(reposter: UserId, position: Position): RepostTime | undefined {
     const { entries, relations } = this.#index;
-    return entries.findAt(relations.numberOf(reposter), positionToNumber(position))?.repost?.at;
+    return entries.findAt(relations.numberOf(reposter), positionToNumber(position))?.repost ?? undefined;
   }
 
   accountSummary(id: UserId): MaybePromise<AccountSummary> {

@@ -1,8 +1,8 @@
 import type { RecordedCommit } from '../../../../events/event-log.ts';
-import { streamOwner, type LogId } from '../../../../events/ids.ts';
+import { streamOwner, type LogId, type UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { EventType } from '../../../../events/event-types.ts';
-import type { Entry, EntryRef } from '../entry.ts';
+import type { Entry, EntryRef, Repost } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 import { ownerOf } from '../../../content/posts/details.ts';
@@ -39,12 +39,16 @@ export function extractEvents(logId: LogId, commits: readonly RecordedCommit[], 
       const user = event.type === 'AnnouncementSaved' || event.type === 'AnnouncementRemoved' ? event.by : owner;
       if (user === undefined || !relevant.has(event.type)) continue;
       const position = { logId, commit, index };
-      const repost = event.type === 'PostReposted' ? { by: user, at: time } : null;
-      const isEntry = (event.type === 'PostCreated' && !event.history) || event.type === 'PostReposted';
+      const repost = event.type === 'PostReposted' ? toRepost(user, time, event.originalTime) : null;
+      const isEntry = (event.type === 'PostCreated' || event.type === 'PostReposted') && !event.history;
       const ownerId = event.type === 'PostCreated' ? ownerOf(event.details, user) : user;
       const posted = isEntry ? { postId: event.postId, ownerId, position, repost } : undefined;
       found.push({ event, user, position, time, posted, entry: undefined });
     }
   }
   return found;
+}
+
+function toRepost(by: UserId, committedAt: number, originalTime: number | undefined): Repost {
+  return originalTime === undefined ? { by, at: committedAt } : { by, at: originalTime, migratedAt: committedAt };
 }

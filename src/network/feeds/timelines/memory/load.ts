@@ -83,9 +83,10 @@ async function loadRelations(db: Queryable, { relations }: TimelineIndex, rowsOf
 
 /** Loads the newest entries that fit in `bytesMax`. One extra public post is loaded, so that its eviction records that older ones exist. */
 async function loadEntries(db: Queryable, logId: LogId, index: TimelineIndex, bytesMax: number, rowsOf: TableSource): Promise<void> {
-  type Columns = EntryColumns & MentionsColumn & { readonly reacted_at: string | null };
+  type Columns = EntryColumns & MentionsColumn & { readonly reacted_at: string | null; readonly migrated_at?: string | null };
   const toEntry = (found: Columns) => {
-    const repost = found.reposted_by === null ? null : { by: found.reposted_by, at: Number(found.reacted_at) };
+    const migrated = found.migrated_at ? { migratedAt: Number(found.migrated_at) } : undefined;
+    const repost = found.reposted_by === null ? null : { by: found.reposted_by, at: Number(found.reacted_at), ...migrated };
     return new Entry(entryRows.toRow(logId, found), repost, found.mentioned_ids ?? noMentions);
   };
   for await (const rows of fetchBatches<Columns>(db, selectNewestPublic(entriesPerOwnerMax + 1)))
@@ -106,9 +107,10 @@ async function loadEntries(db: Queryable, logId: LogId, index: TimelineIndex, by
 /** `offset 0` forces a plan that returns its first rows immediately. */
 const selectNewestEntries = (rowsOf: TableSource) => `
     select found.* from (
-      select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from ${rowsOf('posts')} where not history
-      union all select place, post_id, user_id, reacted_at from ${rowsOf('reposts')} order by place desc
-    ) newest, lateral (select entry.reacted_at, ${entryRows.columns}, ${mentionsColumn} from (select newest.*) ${entryRows.from} offset 0) found
+      select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at, null::bigint as migrated_at
+      from ${rowsOf('posts')} where not history
+      union all select place, post_id, user_id, reacted_at, migrated_at from ${rowsOf('reposts')} where in_timelines order by place desc
+    ) newest, lateral (select entry.reacted_at, entry.migrated_at, ${entryRows.columns}, ${mentionsColumn} from (select newest.*) ${entryRows.from} offset 0) found
     order by newest.place desc`;
 
 const selectNewestPublic = (count: number) => `
