@@ -21,6 +21,8 @@ export async function createArchive(site: Site): Promise<void> {
   for (const handle of ['archivist', 'scribe']) await site.signUp(handle);
   const channel = (site.ids['attic'] = await joinNewChannel(site, 'Attic'));
   for (let count = 0; count < 25; count += 1) await site.direct.post('scribe', { channel, text: 'The logbook #regatta', hasMedia: true });
+  const cellar = (site.ids['cellar'] = await joinNewChannel(site, 'Cellar'));
+  for (let count = 0; count < 25; count += 1) await site.direct.post('scribe', { channel: cellar, text: '#vintage' });
 }
 
 /** Buries those posts under others without images, and under the same words in `<closed>`, which the archivist cannot read. */
@@ -28,6 +30,7 @@ export async function growArchive(site: Site, step: Step): Promise<void> {
   const { ids, direct } = site;
   await step(() => direct.post('scribe', { channel: ids['attic']!, text: 'Small talk' }));
   await step(() => direct.post('scribe', { channel: ids['closed']!, text: 'The logbook #regatta' }));
+  await step((fan) => direct.post('archivist', { channel: ids['cellar']!, text: '#vintage', historyAt: 1, details: { migratedId: fan } }));
   await step(async (fan) => {
     if (Number(fan.slice('fan'.length)) % fansPerChannel !== 0) return;
     const channel = await joinNewChannel(site, `Shelf ${fan}`);
@@ -57,4 +60,8 @@ export const channelSearchProbes: readonly Probe[] = [
   fieldPages('Query.hashtagTimeline, in channels and public', 'member', tagged('birds')),
   fieldPages('Query.publicTimeline, with channels', 'reader', `publicTimeline(includeChannels: true, $page) ${edges}`),
   fieldPages('Channel.posts, media in channels', 'archivist', `channel(id: "<attic>") { posts(onlyMedia: true, $page) ${edges} }`, onePage),
+  fieldPages('Channel.posts, with history', 'archivist', `channel(id: "<cellar>") { posts($page) ${posts} }`),
+  fieldPages('Query.ownChannelPosts, with history', 'archivist', `ownChannelPosts($page) ${posts}`),
+  fieldPages('Query.hashtagTimeline, in channels with history', 'archivist', tagged('vintage')),
+  fieldPages('Query.search, in one channel with history', 'archivist', search('vintage', 'channel: "<cellar>"')),
 ].flat();
