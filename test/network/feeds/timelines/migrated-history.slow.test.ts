@@ -26,7 +26,9 @@ let club: Club;
 const page = '{ edges { cursor node { ... on Post { text } } } pageInfo { position hasNextPage hasPreviousPage } }';
 const ask = async (user: Member, field: string) => (await user.ask(`{ it: ${field} ${page} }`)).it;
 const list = async (user: Member, field: string) => textsOf(await ask(user, field));
-const profileOf = async (user: Member) => textsOf((await user.ask(`{ user(handle: "${user.handle}") { posts ${page} } }`)).user.posts);
+/** With `last`, the page comes from PostgreSQL even if the user has no history outside channels. */
+const profileOf = async (user: Member) =>
+  textsOf((await user.ask(`{ user(handle: "${user.handle}") { posts(last: 9) ${page} } }`)).user.posts);
 const now = async (): Promise<string> => (await ask(site.root, 'homeTimeline')).pageInfo.position;
 const idOf = ({ handle }: Member) => directWrites(site.system.node).idOf(handle);
 const soups = (...names: (string | number)[]) => names.map((name) => `${name} #soup`);
