@@ -276,6 +276,8 @@ interface EventData {
     readonly postId: string;
     /** The author of the post. */
     readonly authorId: string;
+    /** When it happened in your product. Present only if you migrated it. */
+    readonly originalTime?: string;
   };
   /** The user removed their repost, if there was one. */
   'repost.deleted': {
