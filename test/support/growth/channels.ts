@@ -2,7 +2,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import type { Site } from './site.ts';
 
 /** Runs `act` for each new fan. */
-type Step = (act: (fan: string) => Promise<unknown>) => Promise<void>;
+export type Step = (act: (fan: string) => Promise<unknown>) => Promise<void>;
 
 export const channelAccounts = [
   // Is in `<channel>` and `<forum>`, and is notified about both.

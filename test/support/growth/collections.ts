@@ -4,6 +4,7 @@ import { eventually } from '../wait-for.ts';
 import { createChannelMembers } from './channel-activity.ts';
 import { createArchive, growArchive } from './channel-search.ts';
 import { channelAccounts, createChannels, growChannels } from './channels.ts';
+import { growNotificationKinds } from './notification-kinds.ts';
 import type { Site } from './site.ts';
 import { growChannelCases } from './channel-cases.ts';
 
@@ -39,6 +40,8 @@ const accounts = [
   'replier',
   // Filters notifications from strangers, and is mentioned by every fan.
   'shy',
+  // Has a record, a follow and an edit from every fan in their notifications, and one follow request.
+  'celebrity',
   ...channelAccounts,
 ];
 
@@ -113,6 +116,8 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   await step((handle) => site.mutate('friend', 'addToList', { id: '<list>', handle }), someFans);
   await step((fan) => send('muter', { type: 'MuteUser', otherId: idOf(fan) }));
   await step((fan) => send('hermit', { type: 'BlockUser', otherId: idOf(fan) }));
+
+  await growNotificationKinds(site, step);
 
   const byStar = (postId: string | undefined) => ({ postId: postId!, authorId: idOf('star') });
   await step((fan) => post(fan, { inReplyTo: byStar(ids['post']) }));

@@ -9,6 +9,7 @@ import { readInbox } from '../../messaging/inbox/messages.ts';
 import type { PushMessage } from '../../model/ports/push-notifier.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import type { NotificationFilter } from '../notifications/filter.ts';
+import { channelKinds } from '../notifications/notification.ts';
 import { describeChannelNotification } from '../notifications/of-channels/message.ts';
 import { readNotifications } from '../notifications/queries.ts';
 import { buildPushMessage, truncateMessage, type Reads } from '../web-push/message.ts';
@@ -53,7 +54,7 @@ export async function findMissedPosts(ports: Ports, digest: Digest, t: Translate
 
 /** Like `findMissedPosts`, for invitations to channels, requests to join, their answers and removed posts. */
 export async function findMissedChannelNotifications(ports: Ports, digest: Digest, t: Translate): Promise<MissedItem[]> {
-  const rows = await readUnread(ports, digest, { kinds: [], includeChannels: true });
+  const rows = await readUnread(ports, digest, { kinds: channelKinds });
   const messages = rows.flatMap((row) => describeChannelNotification(row, t) ?? []).slice(0, limits.digestItemsMax + 1);
   return messages.map((message) => ({ title: truncateMessage(message).title, path: message.path }));
 }

@@ -2,24 +2,16 @@ import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, positionParameter, type Position } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { PostId } from '../../model/values/post-id.ts';
-import {
-  everyInclusion,
-  includedKinds,
-  notificationKinds,
-  type Inclusions,
-  type NotificationKind,
-  type NotificationList,
-} from './notification.ts';
+import { everyInclusion, selectedKinds, type KindSelection, type NotificationKind, type NotificationList } from './notification.ts';
 
 // The notification statements are large, and every connection keeps their plans. All lists and filters therefore share one statement, and
-// differ only in its parameters. Only `includeChannels` selects a second one.
+// differ only in its parameters. Only the kinds about channels need a second one.
 
-export interface NotificationFilter extends Inclusions {
+export interface NotificationFilter extends KindSelection {
   /** The default is `ALL`. */
   readonly list?: NotificationList;
   /** Adds the list `STRANGERS`. */
   readonly includesStrangers?: boolean;
-  readonly kinds?: readonly NotificationKind[];
   readonly actorId?: UserId | undefined;
   /** Only for likes and reposts. */
   readonly postId?: PostId | null;
@@ -62,9 +54,11 @@ export const filterParameters: FilterSql = {
   excluded: '$9::jsonb',
 };
 
+const allKinds = selectedKinds(everyInclusion);
+
 /** The whole list `ALL`, with every kind. */
 export const noFilter: FilterSql = {
-  kinds: `'${plainArray([...notificationKinds, ...includedKinds(everyInclusion)])}'::text[]`,
+  kinds: `'${plainArray(allKinds)}'::text[]`,
   includesOrdinary: 'true',
   includesStrangers: 'false',
   actor: 'null::uuid',
@@ -74,9 +68,9 @@ export const noFilter: FilterSql = {
 
 /** Edits, ended polls and new posts never count as coming from strangers, because the recipient chose the post or its author. */
 const kindsByList: Readonly<Record<NotificationList, readonly NotificationKind[]>> = {
-  ALL: notificationKinds,
+  ALL: allKinds,
   MENTIONS: ['MENTION', 'REPLY', 'CONVERSATION', 'QUOTE'],
-  STRANGERS: notificationKinds.filter((kind) => kind !== 'EDIT' && kind !== 'POLL' && kind !== 'POST'),
+  STRANGERS: allKinds.filter((kind) => kind !== 'EDIT' && kind !== 'POLL' && kind !== 'POST'),
 };
 
 /** Applies `clearedUpTo`, which is a bound instead of a parameter. */
@@ -88,17 +82,13 @@ export function withoutCleared<Range extends { readonly before?: Position }>(ran
 export function filterValues({
   list = 'ALL',
   includesStrangers,
-  kinds,
   actorId,
   postId,
   except = [],
-  ...inclusions
+  ...selection
 }: NotificationFilter): unknown[] {
   return [
-    plainArray([
-      ...kindsByList[list].filter((kind) => kinds?.includes(kind) ?? true),
-      ...(list === 'MENTIONS' ? [] : includedKinds(inclusions)),
-    ]),
+    plainArray(selectedKinds(selection).filter((kind) => kindsByList[list].includes(kind))),
     list !== 'STRANGERS',
     list === 'STRANGERS' || includesStrangers === true,
     actorId ?? null,

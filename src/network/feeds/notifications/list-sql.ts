@@ -55,8 +55,9 @@ export function notificationsSql(reader: ReaderSql, within: string, order: Order
   const { recipient, hides, filter, readsChannels } = reader;
   const nearest = `order by place ${order} limit ${limit}`;
   const isWanted = `(${filter.excluded} ? place::text) is not true and ${within}`;
-  const sources = selectSources(recipient, within, filter);
-  if (readsChannels) sources.push(`${selectChannelNotifications(recipient)} and 'CHANNEL_INVITATION' = any(${filter.kinds}) and ${within}`);
+  const scope = { recipient, filter, within, order };
+  const sources = selectSources(scope);
+  if (readsChannels) sources.push(selectChannelNotifications(scope));
   const requests = () => `union all select * from (${requestsFor(recipient, hides, isWanted, order, limit)}) requests
     where 'CHANNEL_REQUEST' = any(${filter.kinds}) and ${filter.includesOrdinary}`;
   // `is true` keeps the conditions in this order, and keeps them from becoming joins.

@@ -33,14 +33,22 @@ export interface Inclusions {
   readonly includeChannels?: boolean | null | undefined;
 }
 
-export const includedKinds = ({ includeRecords, includeChannels }: Inclusions): NotificationKind[] => [
-  ...(includeRecords ? (['RECORD'] as const) : []),
-  ...(includeChannels ? channelKinds : []),
-];
+export interface KindSelection extends Inclusions {
+  /** Exactly these kinds, whatever the inclusions say. A client that names a kind knows it. */
+  readonly kinds?: readonly NotificationKind[] | null | undefined;
+}
+
+/** The result has no duplicates. */
+export function selectedKinds({ kinds, includeRecords, includeChannels }: KindSelection): NotificationKind[] {
+  if (kinds) return [...new Set(kinds)];
+  return [...notificationKinds, ...(includeRecords ? (['RECORD'] as const) : []), ...(includeChannels ? channelKinds : [])];
+}
 
 export const everyInclusion = { includeRecords: true, includeChannels: true } satisfies Required<Inclusions>;
 
 export const isCommonKind = (kind: NotificationKind): kind is CommonKind => (notificationKinds as readonly string[]).includes(kind);
+
+export const isChannelKind = (kind: NotificationKind): kind is ChannelKind => (channelKinds as readonly string[]).includes(kind);
 
 export interface NotificationRow {
   readonly recipient: UserId;

@@ -31,7 +31,7 @@ export const postUpdates = readModelTable({
     notified_at: 'bigint not null',
   },
   key: ['post_id', 'recipient', 'cause'],
-  indexes: { post_news_by_place: '(recipient, place)', post_news_by_cause: '(cause, post_id, recipient)' },
+  indexes: { post_news_by_kind: '(recipient, kind, place)', post_news_by_cause: '(cause, post_id, recipient)' },
   addedBy: { PostEdited: (edit, about) => (edit.history ? [] : templateRow('EDIT')(edit, about)), PollEnded: templateRow('POLL') },
   // Remote users get no rows. Their votes can be replaced, so a replay would not find the votes that the rows came from.
   completedBy: `

@@ -6,7 +6,7 @@ import { plainArray, type Queryable } from '../../../projections/postgres/databa
 import { hiddenFrom, isHidden, type UserSql } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow, type UserColumns } from '../../model/rows/user-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import type { Inclusions, NotificationKind, NotificationRow } from './notification.ts';
+import { isChannelKind, selectedKinds, type KindSelection, type NotificationKind, type NotificationRow } from './notification.ts';
 import { notificationsSql, notificationList, type ReaderSql } from './list-sql.ts';
 import { filterValues, noFilter, withoutCleared, type NotificationFilter } from './filter.ts';
 import { filterCheckSql, needsFilterCheck, passesFilters, type FilterCheck } from './new-posts.ts';
@@ -69,7 +69,7 @@ function defineVariant(readsChannels: boolean) {
 }
 
 const [plain, withChannels] = [defineVariant(false), defineVariant(true)];
-const variantFor = ({ includeChannels }: Inclusions) => (includeChannels ? withChannels : plain);
+const variantFor = (selection: KindSelection) => (selectedKinds(selection).some(isChannelKind) ? withChannels : plain);
 
 export async function readNotifications(
   db: Queryable,
@@ -150,7 +150,7 @@ export async function countNotifications(
   recipient: UserId,
   read: ReadState,
   max: number,
-  selection: Pick<NotificationFilter, 'list' | keyof Inclusions> = {},
+  selection: Pick<NotificationFilter, 'list' | keyof KindSelection> = {},
 ): Promise<number> {
   const range: PageRange = { take: 'first', count: max, before: read.upTo };
   const filter = { ...selection, except: read.singles.map((position) => ({ position })) };

@@ -12,7 +12,14 @@ import type { NotificationItem } from '../timelines/subscriptions/items.ts';
 import { countNotifications, readNotifications } from './queries.ts';
 import type { NotificationFilter, ReactionGroup } from './filter.ts';
 import { findGroupBounds, findSkippingBound, summarizeGroups, type Bounds, type GroupSummary } from './group-queries.ts';
-import { everyInclusion, type Inclusions, type NotificationList, type NotificationRow } from './notification.ts';
+import {
+  everyInclusion,
+  selectedKinds,
+  type Inclusions,
+  type KindSelection,
+  type NotificationList,
+  type NotificationRow,
+} from './notification.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../../graph/relationships/service.ts';
 import type { ReadState } from './read-markers.ts';
 
@@ -21,15 +28,11 @@ const unreadMax = 100;
 
 const notificationIdPattern = /^(\d{18})-(.+)$/;
 
-interface ListSelection extends Inclusions {
+interface ListSelection extends KindSelection {
   readonly only?: NotificationList | null;
 }
 
-const toSelection = ({ only, includeRecords, includeChannels }: ListSelection) => ({
-  list: only ?? 'ALL',
-  includeRecords,
-  includeChannels,
-});
+const toSelection = ({ only, ...selection }: ListSelection) => ({ list: only ?? 'ALL', kinds: selectedKinds(selection) });
 
 export async function listNotifications(
   context: Context,
@@ -91,13 +94,9 @@ export async function countUnreadNotifications(context: Context, { atLeast, ...s
   return countNotifications(context.services.database, viewerId, await getReadState(context), unreadMax, toSelection(selection));
 }
 
-export function watchNotifications(context: Context, args: ResumeArguments & Inclusions): LiveStream<NotificationItem> {
+export function watchNotifications(context: Context, args: ResumeArguments & KindSelection): LiveStream<NotificationItem> {
   const { services } = context;
-  const { includeRecords, includeChannels } = args;
-  return services.liveFeed.notifications(viewerOf(context), resumePosition(args, 'notifications', services), {
-    includeRecords,
-    includeChannels,
-  });
+  return services.liveFeed.notifications(viewerOf(context), resumePosition(args, 'notifications', services), selectedKinds(args));
 }
 
 export function getReadState(context: Context): Promise<ReadState> {

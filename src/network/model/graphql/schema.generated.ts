@@ -3276,6 +3276,7 @@ export interface FieldArguments {
     readonly atLeast?: Position | null;
     readonly only?: NotificationFilter | null;
     readonly exceptGroups?: ReadonlyArray<string> | null;
+    readonly kinds?: ReadonlyArray<NotificationKind> | null;
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
   };
@@ -3389,6 +3390,7 @@ export interface FieldArguments {
   'Query.unreadNotifications': {
     readonly only?: NotificationFilter | null;
     readonly atLeast?: Position | null;
+    readonly kinds?: ReadonlyArray<NotificationKind> | null;
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
   };
@@ -3406,6 +3408,7 @@ export interface FieldArguments {
     readonly atLeast?: Position | null;
   };
   'ReadNotifications.unread': {
+    readonly kinds?: ReadonlyArray<NotificationKind> | null;
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
   };
@@ -3451,6 +3454,7 @@ export interface FieldArguments {
   'Subscription.notifications': {
     readonly after?: string | null;
     readonly since?: Position | null;
+    readonly kinds?: ReadonlyArray<NotificationKind> | null;
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
   };

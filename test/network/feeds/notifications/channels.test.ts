@@ -167,3 +167,15 @@ test('a server key invites without a sender, even after a refusal, and adds memb
   expect(await channelNotificationsOf(outsider)).toEqual([`CHANNEL_INVITATION ${outsider.handle}`]);
   expect([await roleOf(added), await channelNotificationsOf(added)]).toEqual(['MEMBER', []]);
 });
+
+test('a kind about channels can be selected by itself', async () => {
+  const { id, manager, outsider, setRole, act } = await openClub('INVITATION');
+  await setRole(outsider, 'INVITED');
+  await act(outsider, 'leaveChannel');
+  const kind = 'CHANNEL_INVITATION_DECLINED';
+  expect(
+    await manager.ask(
+      `{ unreadNotifications(kinds: [${kind}]) notifications(kinds: [${kind}]) { edges { node { kind channel { id } } } } }`,
+    ),
+  ).toEqual({ unreadNotifications: 1, notifications: { edges: [{ node: { kind, channel: { id } } }] } });
+});

@@ -5,6 +5,8 @@ import { wasSmallCommunity } from '../../../instance/small-community/table.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { doesFollow, isInactive, isLimited, type UserSql } from '../../../visibility/accounts-sql.ts';
+import { channelKinds } from '../notification.ts';
+import { selectWantedKinds, type SourceScope } from '../sources-sql.ts';
 
 /** What a notification about a channel adds to the usual fields. */
 export interface ChannelNotice {
@@ -18,11 +20,13 @@ export interface ChannelNotice {
 const selectInvitation = (channel: string, user: string): string =>
   `select from ${live}.channel_invitations open where (open.channel_id, open.user_id) = (${channel}, ${user}) and ${isValidInvitation('open')}`;
 
+const storedChannelKinds = channelKinds.filter((kind) => kind !== 'CHANNEL_REQUEST');
+
 /** A source like those in sources-sql.ts. */
-export const selectChannelNotifications = (recipient: UserSql): string => `
+export const selectChannelNotifications = (scope: SourceScope): string => `
   select place, kind, actor, null::uuid, notified_at, not ${isInactive('notice.channel_id')} and (kind <> 'CHANNEL_INVITATION' or exists (
     ${selectInvitation('notice.channel_id', 'notice.recipient')} and coalesce(open.invited_by, open.user_id) = notice.actor offset 0)), false
-  from ${live}.channel_notifications notice where recipient = ${recipient}`;
+  from (${selectWantedKinds('channel_notifications', storedChannelKinds, scope)}) notice`;
 
 /**
  * An SQL condition on the row `request`: it is the user's first, or the first since they were last a member. Asking again and again therefore
@@ -60,7 +64,8 @@ export function channelNoticeSql(recipient: UserSql): string {
   return `case when starts_with(page.kind, 'CHANNEL_') then (
     select json_build_object('id', channel_id, 'name', (select name from ${live}.channels where id = channel_id), 'isQuiet', ${isQuiet},
       'removal', case page.kind when 'CHANNEL_POST_REMOVED' then json_build_object('postId', about, 'reason', reason) end)
-    from (select channel_id, about, reason from ${live}.channel_notifications notice where (notice.recipient, notice.place) = (${recipient}, page.place)
+    from (select channel_id, about, reason from ${live}.channel_notifications notice
+        where (notice.recipient, notice.kind, notice.place) = (${recipient}, page.kind, page.place)
       union all select followee, null, null from ${live}.follow_requests where (follower, follow_requests.place) = (page.actor, page.place)
       limit 1) found) end`;
 }

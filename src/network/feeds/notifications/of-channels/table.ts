@@ -38,7 +38,7 @@ export const channelNotifications = readModelTable({
   },
   key: ['recipient', 'channel_id', 'kind', 'about'],
   indexes: {
-    channel_notifications_by_place: '(recipient, place)',
+    channel_notifications_by_kind: '(recipient, kind, place)',
     channel_notifications_by_channel: '(channel_id)',
     channel_notifications_by_actor: '(actor)',
   },

@@ -2,7 +2,7 @@ import type { PostId } from '../../../model/values/post-id.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { formatPosition, packPosition, unpackPosition, type Position } from '../../../../events/position.ts';
 import { formatCursor, type CursorKind } from '../../../../gateway/cursors.ts';
-import { includedKinds, isCommonKind, notificationEdge, type Inclusions, type NotificationRow } from '../../notifications/notification.ts';
+import { notificationEdge, type NotificationKind, type NotificationRow } from '../../notifications/notification.ts';
 import type { RemovedEntry } from './queries.ts';
 import { MemoizedEdge } from '../../../model/rows/edges.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
@@ -43,9 +43,9 @@ export class NotificationItem implements FeedItem {
   }
 
   /** Whether it is of a kind that the subscriber has not asked for. */
-  isExcludedBy(inclusions: Inclusions): boolean {
+  isExcludedBy(kinds: readonly NotificationKind[]): boolean {
     const kind = this.#row?.kind;
-    return kind !== undefined && !isCommonKind(kind) && !includedKinds(inclusions).includes(kind);
+    return kind !== undefined && !kinds.includes(kind);
   }
 
   /** Call this before the query, and pass the row to the returned function. Null means that there is no notification. */

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { observeDelay, type Metrics } from '../../../../platform/metrics.ts';
 import type { ListId } from '../../lists/events.ts';
-import type { Inclusions } from '../../notifications/notification.ts';
+import type { NotificationKind } from '../../notifications/notification.ts';
 import { CatchUps, type Recording } from './catch-up.ts';
 import type { LogCorrupt } from '../../../../events/event-log.ts';
 import { comparePositions, type Position } from '../../../../events/position.ts';
@@ -124,8 +124,8 @@ export class LiveFeed implements LiveUpdates {
     );
   }
 
-  notifications(viewerId: UserId, since: Position | undefined, inclusions: Inclusions = {}): LiveStream<NotificationItem> {
-    return this.#subscribe('notifications', { kind: 'notifications', viewerId, inclusions }, since, false);
+  notifications(viewerId: UserId, since: Position | undefined, kinds: readonly NotificationKind[]): LiveStream<NotificationItem> {
+    return this.#subscribe('notifications', { kind: 'notifications', viewerId, kinds }, since, false);
   }
 
   async watch(
@@ -185,7 +185,7 @@ export class LiveFeed implements LiveUpdates {
         return this.#items.load(items);
       },
       hides: (item) => {
-        if (timeline.kind === 'notifications') return item instanceof NotificationItem && item.isExcludedBy(timeline.inclusions ?? {});
+        if (timeline.kind === 'notifications') return item instanceof NotificationItem && item.isExcludedBy(timeline.kinds);
         if (!(item instanceof PostItem)) return false;
         const audience = this.#loadedLate.has(item) ? this.#audiences.find(timeline) : undefined;
         if (audience !== undefined && !shows(audience, item)) return true;

@@ -73,7 +73,7 @@ export async function readSnapshot(
       const { position, rows } = await readModel.notifications(
         timeline.viewerId,
         { take: 'last', count: limit + 1, before: after },
-        timeline.inclusions,
+        { kinds: timeline.kinds },
       );
       return { position, view: createView(viewerId, []), missed: rows.toReversed().map((row) => NotificationItem.of(row)) };
     }

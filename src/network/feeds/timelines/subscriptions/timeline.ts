@@ -5,7 +5,7 @@ import { PostItem } from './post-item.ts';
 import { showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } from '../rules.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
-import type { Inclusions } from '../../notifications/notification.ts';
+import type { NotificationKind } from '../../notifications/notification.ts';
 import { canReadChannel, isListedFor } from '../../../visibility/policy.ts';
 import { isInScope, type PublicFilter } from '../scope.ts';
 import type { Entry } from '../entry.ts';
@@ -20,7 +20,7 @@ export type Timeline =
   | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null; readonly changesOf?: PostChannel }
   /** The public posts with a hashtag or, without one, those in `scope`. */
   | PublicTimeline
-  | { readonly kind: 'notifications'; readonly viewerId: UserId; readonly inclusions?: Inclusions };
+  | { readonly kind: 'notifications'; readonly viewerId: UserId; readonly kinds: readonly NotificationKind[] };
 
 interface PublicTimeline extends Pick<PublicFilter, 'scope' | 'includesChannels'> {
   readonly kind: 'public';

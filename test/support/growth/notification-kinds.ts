@@ -1,0 +1,23 @@
+import { v7 as uuidV7 } from 'uuid';
+import type { Step } from './channels.ts';
+import type { Site } from './site.ts';
+
+/** The celebrity's records are buried by follows, and those by edits. */
+export async function growNotificationKinds(site: Site, step: Step): Promise<void> {
+  const { idOf, post, send } = site.direct;
+  const celebrity = idOf('celebrity');
+  if (site.size === 0) {
+    await site.mutate('celebrity', 'lockAccount', {});
+    await send(await site.signUp(), { type: 'FollowUser', followeeId: celebrity });
+  }
+  await step((fan) => send(fan, { type: 'CreateRecord', recordId: uuidV7(), collection: 'cheers', key: 'heart', notify: celebrity }));
+  await step(async (fan) => {
+    await send(fan, { type: 'FollowUser', followeeId: celebrity });
+    await send('celebrity', { type: 'AcceptFollower', followerId: idOf(fan) });
+  });
+  await step(async (fan) => {
+    const postId = await post(fan);
+    await send('celebrity', { type: 'Repost', postId, authorId: idOf(fan) });
+    await send(fan, { type: 'EditPost', postId, number: 1, text: 'Hello again', details: {}, formerHandles: [], asked: '' });
+  });
+}
