@@ -4,6 +4,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { recordGroupSql } from './group.ts';
 
 /**
  * The first time that a user's collection and key notified someone. The row outlives its record, and counts only while a record with that key
@@ -36,10 +37,11 @@ export interface NotifyingRecord {
 
 const currentRecord = `from ${live}.records where (records.user_id, records.subject, notified_id) = (sent.actor, sent.subject, sent.recipient) limit 1`;
 
-/** A source for sources-sql.ts. */
-export const selectRecords = (recipient: UserSql): string => `
-  select place, 'RECORD', actor, record.post_id, notified_at, record.id is not null, false
-  from ${live}.record_notifications sent left join lateral (select id, post_id ${currentRecord}) record on true where recipient = ${recipient}`;
+/** A source for sources-sql.ts. It applies the `excluded` groups itself, because the merged rows have no collection. */
+export const selectRecords = (recipient: UserSql, excluded: string): string => `
+  select place, 'RECORD', actor, record.post_id, notified_at, record.id is not null and (${excluded} ? ${recordGroupSql}) is not true, false
+  from ${live}.record_notifications sent left join lateral (select id, post_id, collection ${currentRecord}) record on true
+  where recipient = ${recipient}`;
 
 /** An SQL condition on the notification `event`: its record has no post, or one that the recipient can see. */
 export const showsRecordPost = (recipient: UserSql): string =>

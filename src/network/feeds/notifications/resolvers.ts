@@ -13,6 +13,7 @@ import {
   getReadState,
   markNotificationRead,
 } from './service.ts';
+import { groupOf } from './group.ts';
 import { isRead } from './read-markers.ts';
 import type { NotifyingRecord } from './of-records.ts';
 import { loadChannel } from '../../content/channels/service/access.ts';
@@ -58,7 +59,7 @@ export const resolvers = {
     post: ({ postId }, _, { loaders }) => (postId === null ? null : loaders.posts.load(postId)),
     channel: ({ channel }, _, context) => channel && loadChannel(context, channel.id),
     removal: ({ channel }) => channel?.removal && { reason: channel.removal.reason, postedAt: idTimestamp(channel.removal.postId) },
-    group: ({ kind, postId }) => (kind === 'LIKE' || kind === 'REPOST' ? `${kind}-${postId}` : null),
+    group: groupOf,
     async isNew({ position }, { since = null }, context) {
       const read = await getReadState(context);
       return !isRead({ ...read, upTo: resumePosition({ since }, 'notifications', context.services) ?? read.upTo }, position);

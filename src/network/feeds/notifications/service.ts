@@ -11,6 +11,7 @@ import type { Result } from '../../model/result.ts';
 import type { NotificationItem } from '../timelines/subscriptions/items.ts';
 import { countNotifications, readNotifications } from './queries.ts';
 import type { NotificationFilter, ReactionGroup } from './filter.ts';
+import { isGroup } from './group.ts';
 import { findGroupBounds, findSkippingBound, summarizeGroups, type Bounds, type GroupSummary } from './group-queries.ts';
 import {
   everyInclusion,
@@ -129,6 +130,6 @@ export async function markNotificationRead(context: Context, id: string): Promis
 }
 
 function checkGroups(groups: readonly string[]): readonly string[] {
-  if (groups.length <= limits.pageSizeMax && groups.every((group) => /^(?:LIKE|REPOST)-[\da-f-]{36}$/.test(group))) return groups;
+  if (groups.length <= limits.pageSizeMax && groups.every(isGroup)) return groups;
   throw badUserInput(`"exceptGroups" can have at most ${limits.pageSizeMax} values of Notification.group.`);
 }

@@ -39,7 +39,7 @@ export function selectSources(scope: SourceScope): string[] {
     `select * from (${selectStored(recipient, true)} and kind = any('{${storedKinds.join()}}') and actor = ${actor} offset 0) of_actor
       where ${actor} is not null`,
     `${selectMentions(recipient)} and ${wants('MENTION')}`,
-    `${selectRecords(recipient)} and ${wants('RECORD')}`,
+    `${selectRecords(recipient, filter.excluded)} and ${wants('RECORD')}`,
     `${selectRequests(recipient)} and ${wants('FOLLOW_REQUEST')}`,
     `${selectFirstRequests(recipient)} and ${wants('FOLLOW_REQUEST')} and not ${readsFollows} and ${actor} is null`,
   ];

@@ -3070,6 +3070,9 @@ export interface FieldArguments {
   'Mutation.vote': {
     readonly input: VoteInput;
   };
+  'Notification.group': {
+    readonly includeRecords: boolean | null;
+  };
   'Notification.isNew': {
     readonly since?: Position | null;
   };

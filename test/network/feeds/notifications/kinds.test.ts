@@ -105,3 +105,21 @@ test('first, repeated and renewed follow requests have the same places as in the
   expect(requests).toHaveLength(3);
   for (const kinds of ['FOLLOW_REQUEST', 'FOLLOW, FOLLOW_REQUEST']) expect(await list(author, `kinds: [${kinds}]`)).toEqual(requests);
 });
+
+test('on request, the records of one collection about one post form a group, which can be skipped', async () => {
+  const { author, react } = await createScene();
+  await react('star');
+  await react('clap', {}, await product.customer());
+  await react('other collection', { collection: 'awards' });
+  await react('other post', { postId: (await author.post('Bread')).id });
+  await react('no post', { postId: null });
+  const rows = await list(author, 'kinds: [RECORD]', 'plain: group group(includeRecords: true)');
+  expect(rows.filter(({ plain }) => plain !== null)).toEqual([]);
+  const groups = rows.map(({ group }) => group);
+  expect(groups.map((group) => group && groups.indexOf(group))).toEqual([null, 1, 2, 3, 3, 3]);
+
+  const except = (group: string) => list(author, `kinds: [RECORD, LIKE], exceptGroups: ["${group}"]`, 'kind record { key }');
+  const rest = await except(groups[3]);
+  expect(rest.map(({ kind, record }) => record?.key ?? kind)).toEqual(['no post', 'other post', 'other collection', 'LIKE']);
+  await expect(except(groups[3].replace('-reactions', ''))).rejects.toThrow('values of Notification.group');
+});
