@@ -124,8 +124,7 @@ export const graphqlProbes: readonly Probe[] = [
   field('Query.notifications, no removals among invitations', 'joiner', `notifications(kinds: [CHANNEL_POST_REMOVED]) ${channelNotices}`, {
     isZero: true,
   }),
-  field('Query.notifications, no follows among requests', 'private', `notifications(kinds: [FOLLOW]) ${notifications}`, {
-    isZero: true,
+  field('Query.notifications, a follow among requests', 'private', `notifications(kinds: [FOLLOW]) ${notifications}`, {
     exemption: 'A request is stored as a follow, so that accepting it changes no notification.',
   }),
   field('Query.unreadNotifications, records behind other kinds', 'celebrity', 'unreadNotifications(kinds: [RECORD])'),

@@ -8,7 +8,9 @@ export async function growNotificationKinds(site: Site, step: Step): Promise<voi
   const celebrity = idOf('celebrity');
   if (site.size === 0) {
     await site.mutate('celebrity', 'lockAccount', {});
-    await send(await site.signUp(), { type: 'FollowUser', followeeId: celebrity });
+    const asker = await site.signUp();
+    for (const followeeId of [celebrity, idOf('private')]) await send(asker, { type: 'FollowUser', followeeId });
+    await send('private', { type: 'AcceptFollower', followerId: idOf(asker) });
   }
   await step((fan) => send(fan, { type: 'CreateRecord', recordId: uuidV7(), collection: 'cheers', key: 'heart', notify: celebrity }));
   await step(async (fan) => {

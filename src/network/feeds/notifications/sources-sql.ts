@@ -86,12 +86,12 @@ const selectRequests = (recipient: UserSql): string =>
 
 /**
  * Edits and ended polls. There is one notification per post and kind, plus one for each rewording of a poll. An edit that mentions the
- * recipient counts as a mention instead.
+ * recipient counts as a mention instead. `is true` keeps PostgreSQL from looking for an earlier one in the index by kind.
  */
 const selectPostUpdates = (scope: SourceScope): string => `
   select place, kind, actor, post_id, notified_at, (select ${isMeantFor(scope.recipient)} from ${live}.posts where posts.id = news.post_id)
-    and not exists (select from ${live}.post_news first where (first.post_id, first.recipient, first.kind) = (news.post_id, news.recipient, news.kind)
-      and (first.place, first.cause) < (news.place, news.cause) and news.cause not like '#%' offset 0)
+    and not exists (select from ${live}.post_news first where (first.post_id, first.recipient) = (news.post_id, news.recipient)
+      and (first.kind = news.kind) is true and (first.place, first.cause) < (news.place, news.cause) and news.cause not like '#%' offset 0)
     and not exists (select from ${live}.mentions join ${live}.users using (handle)
       where (mentions.post_id, mentions.place, users.id) = (news.post_id, news.place, news.recipient) offset 0), false
   from (${selectWantedKinds('post_news', ['EDIT', 'POLL'], scope)}) news`;

@@ -65,7 +65,7 @@ export function channelNoticeSql(recipient: UserSql): string {
     select json_build_object('id', channel_id, 'name', (select name from ${live}.channels where id = channel_id), 'isQuiet', ${isQuiet},
       'removal', case page.kind when 'CHANNEL_POST_REMOVED' then json_build_object('postId', about, 'reason', reason) end)
     from (select channel_id, about, reason from ${live}.channel_notifications notice
-        where (notice.recipient, notice.kind, notice.place) = (${recipient}, page.kind, page.place)
+        where (notice.recipient, notice.kind, notice.place) = (${recipient}, page.kind, page.place) and notice.kind <> 'CHANNEL_REQUEST'
       union all select followee, null, null from ${live}.follow_requests where (follower, follow_requests.place) = (page.actor, page.place)
       limit 1) found) end`;
 }

@@ -38,7 +38,8 @@ export const channelNotifications = readModelTable({
   },
   key: ['recipient', 'channel_id', 'kind', 'about'],
   indexes: {
-    channel_notifications_by_kind: '(recipient, kind, place)',
+    // Every row meets the condition. It keeps deletions from preferring this index to the key, and reading all of a user's invitations.
+    channel_notifications_by_kind: `(recipient, kind, place) where kind <> 'CHANNEL_REQUEST'`,
     channel_notifications_by_channel: '(channel_id)',
     channel_notifications_by_actor: '(actor)',
   },
