@@ -3,8 +3,7 @@ import type { PostId } from '../../model/values/post-id.ts';
 import type { Position } from '../../../events/position.ts';
 import type { UserRow } from '../../model/rows/user-row.ts';
 import { Edge } from '../../../gateway/connections.ts';
-import type { NotifyingRecord } from './of-records.ts';
-import type { ChannelNotice } from './of-channels/sql.ts';
+import type { DataJson } from '../../model/values/data.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
 
 /** The kinds that are rows of the table `notifications`. */
@@ -60,6 +59,21 @@ export interface NotificationRow {
   readonly channel?: ChannelNotice;
   readonly createdAt: number;
   readonly position: Position;
+}
+
+export interface NotifyingRecord {
+  readonly collection: string;
+  readonly key: string;
+  readonly data: DataJson | null;
+}
+
+/** What a notification about a channel adds to the usual fields. */
+export interface ChannelNotice {
+  readonly id: UserId;
+  readonly name: string;
+  /** Like a message request, an invitation from a stranger is listed but alerts no device. */
+  readonly isQuiet: boolean;
+  readonly removal: { readonly postId: PostId; readonly reason: string | null } | null;
 }
 
 /** `STRANGERS` has notifications from users the recipient does not follow. With `strangersApart`, `ALL` and `MENTIONS` exclude those. */

@@ -1,5 +1,4 @@
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
-import type { DataJson } from '../../model/values/data.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 import { canViewPost } from '../../visibility/sql.ts';
@@ -28,12 +27,6 @@ export const recordNotifications = readModelTable({
   unless: wasDeleted('new.recipient'),
   onAccountDeletion: { deleteBy: ['actor', 'recipient'] },
 });
-
-export interface NotifyingRecord {
-  readonly collection: string;
-  readonly key: string;
-  readonly data: DataJson | null;
-}
 
 const currentRecord = `from ${live}.records where (records.user_id, records.subject, notified_id) = (sent.actor, sent.subject, sent.recipient) limit 1`;
 

@@ -6,13 +6,21 @@ import { plainArray, type Queryable } from '../../../projections/postgres/databa
 import { hiddenFrom, isHidden, type UserSql } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow, type UserColumns } from '../../model/rows/user-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { isChannelKind, selectedKinds, type KindSelection, type NotificationKind, type NotificationRow } from './notification.ts';
+import {
+  isChannelKind,
+  selectedKinds,
+  type KindSelection,
+  type NotificationKind,
+  type NotificationRow,
+  type NotifyingRecord,
+  type ChannelNotice,
+} from './notification.ts';
 import { notificationsSql, notificationList, type ReaderSql } from './list-sql.ts';
 import { filterValues, noFilter, withoutCleared, type NotificationFilter } from './filter.ts';
 import { filterCheckSql, needsFilterCheck, passesFilters, type FilterCheck } from './new-posts.ts';
 import { limits } from '../../../config/limits.ts';
-import { recordSql, type NotifyingRecord } from './of-records.ts';
-import { channelNoticeSql, type ChannelNotice } from './of-channels/sql.ts';
+import { recordSql } from './of-records.ts';
+import { channelNoticeSql } from './of-channels/sql.ts';
 import type { ReadState } from './read-markers.ts';
 
 /** Identifies a notification. An event notifies each user at most once. */

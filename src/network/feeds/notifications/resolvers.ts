@@ -3,7 +3,7 @@ import { parseCursor, resumePosition } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { notificationEdge, type NotificationRow, notificationId } from './notification.ts';
+import { notificationEdge, type NotificationRow, type NotifyingRecord, notificationId } from './notification.ts';
 import {
   countUnreadNotifications,
   getReadMarker,
@@ -15,7 +15,6 @@ import {
 } from './service.ts';
 import { groupOf } from './group.ts';
 import { isRead } from './read-markers.ts';
-import type { NotifyingRecord } from './of-records.ts';
 import { loadChannel } from '../../content/channels/service/access.ts';
 import { idTimestamp } from '../../model/values/post-id.ts';
 import { decodeData } from '../../model/values/data.ts';

@@ -1,21 +1,10 @@
-import type { UserId } from '../../../../events/ids.ts';
 import type { Order } from '../../../../projections/pages.ts';
 import { isValidInvitation } from '../../../visibility/invitations-sql.ts';
 import { wasSmallCommunity } from '../../../instance/small-community/table.ts';
 import { live } from '../../../model/sql/live-schema.ts';
-import type { PostId } from '../../../model/values/post-id.ts';
 import { doesFollow, isInactive, isLimited, type UserSql } from '../../../visibility/accounts-sql.ts';
 import { channelKinds } from '../notification.ts';
 import { selectWantedKinds, type SourceScope } from '../sources-sql.ts';
-
-/** What a notification about a channel adds to the usual fields. */
-export interface ChannelNotice {
-  readonly id: UserId;
-  readonly name: string;
-  /** Like a message request, an invitation from a stranger is listed but alerts no device. */
-  readonly isQuiet: boolean;
-  readonly removal: { readonly postId: PostId; readonly reason: string | null } | null;
-}
 
 const selectInvitation = (channel: string, user: string): string =>
   `select from ${live}.channel_invitations open where (open.channel_id, open.user_id) = (${channel}, ${user}) and ${isValidInvitation('open')}`;
