@@ -379,10 +379,10 @@ async function doEverything(system: WholeSystem, handle: (typeof handles)[number
   await execute('MigrateLike', { ...question.post, originalTime: 3 }, migrated);
   await execute('CreatePost', { postId: newId(), text: publicText, details: { migratedId: secret } });
   await execute('MigrateRepost', { ...question.post, originalTime: 4, history: true }, migrated);
-  await execute('MigrateProfile', { version: 0, profile: { bio: publicText } }, migrated);
+  await execute('MigrateProfile', { version: 0, profile: { bio: 'Migrated' } }, migrated);
   await execute('LinkDeletedReply', { postId: newId(), parentId: question.post.postId, isRestricted: false }, migrated);
   const corrected = { postId: newId(), text: publicText };
-  await execute('CreatePost', { ...corrected, details: { externalId: `${secret} 2` } });
+  await execute('CreatePost', { ...corrected, externalId: `${secret} 2` });
   await execute('CorrectPost', { ...corrected, number: 1, details: {}, formerHandles: [] });
   await execute('ImportPost', { postId: newId(), text: publicText, history: { parentUnavailable: true } });
   const messageIds = [newId(), newId()];

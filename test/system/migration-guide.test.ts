@@ -36,11 +36,11 @@ test.skipIf(!hasPsql)("the guide's steps take a product from its own tables to S
   const [cwd, data] = [await tempDir('guide'), await freshData('empty')];
   const starling = await startStarling({ dataDirectory: data, env: { STARLING_SERVER_KEYS: serverKey } });
   onTestFinished(async () => void (await starling.stop()));
-  const postgres = await startTestPostgres();
+  const postgres = await startTestPostgres({ own: true });
   onTestFinished(() => postgres.stop());
-  const { host, port = 5432, user, password = '', database } = (await postgres.createDatabase()).target;
+  const { host, user, database } = (await postgres.createDatabase()).target;
   const env = {
-    OLD_DATABASE: `host='${host}' port=${port} user='${user}' password='${password}' dbname='${database}'`,
+    OLD_DATABASE: `host='${host}' user='${user}' dbname='${database}'`,
     SINCE: '2020-01-01',
     STARLING_DATA: data,
   };

@@ -122,7 +122,7 @@ test('only threads, messages, moderation, roles in channels and decisions about 
   );
   const ownContent =
     /^(Post(Created|Edited|Deleted|Expired|Pinned|Unpinned|Scheduled)|ScheduledPost|Quote(Policy|Held)|PollEnded|LinkPreview|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
-  const affectsOthers = /^(User(Blocked|Unblocked)|Follower|Quote(Revoked|Approved)|ReplyDetached)/;
+  const affectsOthers = /^(User(Blocked|Unblocked)|Follower|Quote(Revoked|Approved)|ReplyDetached|DeletedReplyLinked)/;
   // These are in the stream of a deleted channel, beside the `Follower` events of its members.
   const channelRoles = /^Channel(Manager(Added|Removed)|Invitation(Sent|Answered)|RequestAnswered|LinkCreated)$/;
   const moderation = /^(Report|Moderation|Measures|Appeal|Note|Role|ResetLink|Admission|Channel(Moderated|PostRemoved))/;
@@ -131,7 +131,7 @@ test('only threads, messages, moderation, roles in channels and decisions about 
     .filter((type) => ![ownContent, affectsOthers, channelRoles, moderation].some((kept) => kept.test(type)));
   expect([...new Set(unexpected)]).toEqual([]);
   expect(
-    withIds.filter((event) => 'parentId' in event),
+    withIds.filter((event) => 'parentId' in event && event.type !== 'DeletedReplyLinked'),
     'an unpublished reply is part of no thread',
   ).toEqual([]);
 });

@@ -24,7 +24,7 @@ const create = (postId: PostId): DomainEvent => ({ type: 'PostCreated', postId, 
 
 describe('folding a batch of events into row changes', () => {
   it('reduces additions and removals of a row to their net effect', () => {
-    expect(changesOf(follows, follow).added).toEqual([{ follower: ann, followee: bob, place: 1, followed_at: 1_000 }]);
+    expect(changesOf(follows, follow).added).toEqual([{ migrated: null, follower: ann, followee: bob, place: 1, followed_at: 1_000 }]);
     expect(changesOf(follows, follow, unfollow)).toEqual({ added: [], removed: [{ follower: ann, followee: bob, place: 2 }], changed: [] });
     expect(changesOf(follows, follow, unfollow, follow)).toMatchObject({ added: [{ place: 3 }], removed: [{ place: 2 }] });
     expect(changesOf(follows, follow, follow).added).toMatchObject([{ place: 1 }]);

@@ -1,5 +1,13 @@
 import { isDataJson } from '../../model/values/data.ts';
-import { externalIdOf, hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails, inChannel } from './details.ts';
+import {
+  externalIdOf,
+  hasOtherContent,
+  isRequestedDetails,
+  type RequestedDetails,
+  isPublicOrUnlisted,
+  type PostDetails,
+  inChannel,
+} from './details.ts';
 import { isPostHistory } from './history.ts';
 import { idTimestamp, parsePostId, type PostId, undatedPostTime } from '../../model/values/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
@@ -70,16 +78,19 @@ export const postFields = {
   lengthMax: field.integer.optional(),
 };
 
-export type CreatePost = Typed<'CreatePost', typeof postFields>;
+const createFields = { ...postFields, externalId: field.nonEmptyText.optional() };
+
+export type CreatePost = Typed<'CreatePost', typeof createFields>;
 
 /** The sender proposes `postId`. A retry returns the id of the original post. */
 export const createPost = defineCommand('CreatePost', {
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
-  requiredFormat: ({ details }) => (details?.externalId === undefined ? undefined : 9),
-  fields: postFields,
-  fingerprint({ text, inReplyTo, details, channel, quotePolicy }) {
+  requiredFormat: ({ externalId }) => (externalId === undefined ? undefined : 9),
+  fields: createFields,
+  fingerprint({ text, inReplyTo, details, channel, quotePolicy, externalId }) {
     const baseFields: unknown[] = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
+    if (externalId) baseFields.push({ externalId });
     // The channel of a reply comes from a lookup.
     if (channel && !inReplyTo) baseFields.push(channel.id);
     // `to` and `mentions` come from lookups, and may differ in a retry.
@@ -96,12 +107,11 @@ export const createPost = defineCommand('CreatePost', {
       details.poll && pollFingerprintFields(details.poll),
       details.data,
       details.topics,
-      details.externalId,
     ].filter((each) => each !== undefined);
     return [...baseFields, contentWarning, sensitive, language, visibility, ...images, ...optionalFields];
   },
   // Another command may have the same external id under another `postId`.
-  conflictKey: ({ postId, details }) => (details?.externalId === undefined ? postId : undefined),
+  conflictKey: ({ postId, externalId }) => (externalId === undefined ? postId : undefined),
   decide: (command, state: PostingState) => decidePost(command, state),
   // If no event was recorded, the post already existed under the proposed id.
   replyFields: ({ postId }, recorded) => ({ postId: recorded.find((event) => event.type === 'PostCreated')?.postId ?? postId }),
@@ -134,12 +144,14 @@ function decidePost(
     refused,
     holdsQuote,
     lengthMax,
-  }: ValuesOf<typeof postFields>,
+    externalId,
+  }: ValuesOf<typeof createFields>,
   state: PostingState,
   history?: PostHistory,
 ): Decision<(typeof rejections)[number]> {
   if (isTargetUnavailable) return reject('post-not-found');
-  const withAudience = detailsWithAudience({ details: requestedDetails, channel, closed: closed ?? state.locked });
+  const withId: PostDetails | undefined = externalId ? { ...requestedDetails, externalId } : requestedDetails;
+  const withAudience = detailsWithAudience({ details: withId, channel, closed: closed ?? state.locked });
   const policy = quotePolicy ?? requestedDetails?.quotePolicy ?? state.defaultQuotePolicy;
   const details = isQuoteRestriction(policy) && isPublicOrUnlisted(withAudience) ? { ...withAudience, quotePolicy: policy } : withAudience;
   if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
@@ -189,8 +201,8 @@ const deletePost = defineCommand('DeletePost', {
   },
 });
 
-export function parseDetails(details: unknown): PostDetails | undefined {
-  if (!isPostDetails(details) || !isSupported(details)) return undefined;
+export function parseDetails(details: unknown): RequestedDetails | undefined {
+  if (!isRequestedDetails(details) || !isSupported(details)) return undefined;
   const { contentWarning = '', language = '', media, to = [], quote, poll, data } = details;
   // The gateway has shortened a remote post to the limits for remote content.
   if (details.remote) return details;

@@ -138,3 +138,9 @@ export function isPostDetails(details: unknown): details is PostDetails {
     Object.entries(details).every(([name, value]) => Object.hasOwn(detailChecks, name) && detailChecks[name as keyof PostDetails](value))
   );
 }
+
+/** The details that any command can ask for. Only `CreatePost` can give a post an `externalId`. */
+export type RequestedDetails = Omit<PostDetails, 'externalId'>;
+
+export const isRequestedDetails = (details: unknown): details is RequestedDetails =>
+  isPostDetails(details) && details.externalId === undefined;

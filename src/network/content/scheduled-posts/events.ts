@@ -1,7 +1,7 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
-import { isPostDetails, type PostDetails, hasChannelOrTopics } from '../posts/details.ts';
+import { isRequestedDetails, type PostDetails, hasChannelOrTopics } from '../posts/details.ts';
 import { eraseContent, isErasedPost } from '../posts/redaction.ts';
 import { parseScheduleId, type ScheduleId } from './schedule-id.ts';
 import { withAddedField } from '../../../events/added-field.ts';
@@ -38,7 +38,7 @@ const latestScheduled = defineEvent('PostScheduled', {
     text: field.text.personal(),
     parentId: field.id(parsePostId).optional().personal(),
     /** A poll's `endsAt` is calculated again when the post is published. */
-    details: field.matching(isPostDetails).optional().personal(),
+    details: field.matching(isRequestedDetails).optional().personal(),
     /** The post is published with the same credential. */
     withServerKey: field.flag,
   },

@@ -1,27 +1,10 @@
-import type { Pass } from './batch.ts';
+import type { Author, Authors, Pass } from './batch.ts';
 import { findEntriesById } from './ledger/rows.ts';
 import { findUserEntries, recordUsers, type UserFacts } from './ledger/users.ts';
 import { codeOf, type Outcome, type Refusal } from './outcome.ts';
-import { findKnownUsers, type KnownUser } from './queries.ts';
+import { findKnownUsers } from './queries.ts';
 import type { InvalidRows } from './rows/invalid-rows.ts';
 import type { UserRow } from './rows/types.ts';
-
-/** The users whom the rows of a batch refer to, by external id. */
-export interface Authors {
-  readonly users: ReadonlyMap<string, Author>;
-  /** Those without an account whose row says that they are deleted. */
-  readonly deletedUsers: ReadonlyMap<string, Pick<Author, 'isPrivate'>>;
-}
-
-export interface Author extends KnownUser {
-  /** The account is private here or in the product. A user who has made it public here has not published their earlier posts by that. */
-  readonly isPrivate: boolean;
-  readonly isPrivateInProduct: boolean;
-  /** `unknown` if the user has no row, and this batch has an invalid line that may be theirs. */
-  readonly row: 'rejected' | 'unknown' | undefined;
-  /** The user has deleted an account, and then got this one. */
-  readonly hasReturned: boolean;
-}
 
 /** These concern only the profile: the row has been understood. */
 const understood = new Set<Refusal['code'] | undefined>([undefined, 'conflict', 'changed-in-starling']);

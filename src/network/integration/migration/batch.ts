@@ -1,6 +1,5 @@
 import type { NetworkServices } from '../../model/context.ts';
-import type { Authors } from './authors.ts';
-import type { Channels } from './plans/channels.ts';
+import type { KnownChannel, KnownUser } from './queries.ts';
 
 /** What a migration needs, which both a gateway and `starling import` have. */
 export type MigrationServices = Pick<
@@ -32,6 +31,30 @@ export interface Pass extends MigrationOptions {
 
 /** The context of the rows that come after a batch's users and channels. */
 export interface Batch extends Pass, Authors, Channels {}
+
+/** The users whom the rows of a batch refer to, by external id. */
+export interface Authors {
+  readonly users: ReadonlyMap<string, Author>;
+  /** Those without an account whose row says that they are deleted. */
+  readonly deletedUsers: ReadonlyMap<string, Pick<Author, 'isPrivate'>>;
+}
+
+export interface Author extends KnownUser {
+  /** The account is private here or in the product. A user who has made it public here has not published their earlier posts by that. */
+  readonly isPrivate: boolean;
+  readonly isPrivateInProduct: boolean;
+  /** `unknown` if the user has no row, and this batch has an invalid line that may be theirs. */
+  readonly row: 'rejected' | 'unknown' | undefined;
+  /** The user has deleted an account, and then got this one. */
+  readonly hasReturned: boolean;
+}
+
+/** The channels that the rows of a batch name, by external id. */
+export interface Channels {
+  readonly channels: ReadonlyMap<string, KnownChannel>;
+  /** Those that do not exist, and whose row says that they are deleted. */
+  readonly deletedChannels: ReadonlySet<string>;
+}
 
 export const migrationSwitches = ['update', 'history', 'compare'] as const;
 

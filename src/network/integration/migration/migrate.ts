@@ -1,6 +1,6 @@
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { resolveAuthors, type Authors } from './authors.ts';
-import type { Batch, Pass } from './batch.ts';
+import { resolveAuthors } from './authors.ts';
+import type { Authors, Batch, Pass } from './batch.ts';
 import { named, summarize, type MigrationResult, type Outcome, type Refusal } from './outcome.ts';
 import { planChannels, resolveChannels } from './plans/channels.ts';
 import { planDeletedPosts } from './plans/deleted-posts.ts';

@@ -1,7 +1,7 @@
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { UserId } from '../../../../src/events/ids.ts';
 import { toWaves, type Write } from '../../../../src/network/integration/migration/waves.ts';
+import { fc } from '../../../support/fast-check.ts';
 
 const toWrite = (actor: number, list: number, time: number, after?: Write): Write => ({
   userId: String(actor) as UserId,
@@ -29,7 +29,6 @@ test('waves keep the order within each actor and each list, and separate a write
       });
       expect([sent.length, misplaced]).toEqual([writes.length, []]);
     }),
-    { seed: 1 },
   ));
 
 test('the posts of different authors share a wave, however distant their dates', () =>

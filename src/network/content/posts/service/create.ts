@@ -76,7 +76,7 @@ async function createExternalPost(context: Context, input: CreatePostInput, exte
     const prepared = await preparePost(context, input);
     if (!prepared.ok) return prepared;
     const postId = externalPostId(authorId, externalId, Math.floor(clock.now()));
-    const command = { ...prepared.command, postId, details: { ...prepared.command.details, externalId } };
+    const command = { ...prepared.command, postId, externalId };
     await externalPosts.announce(services, externalId, postId);
     const result = await publish(context, { ...prepared, command }, input);
     if (!result.ok) return result;

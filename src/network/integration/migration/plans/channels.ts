@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { externalChannelId } from '../../../model/values/channel.ts';
-import type { Pass } from '../batch.ts';
+import type { Channels, Pass } from '../batch.ts';
 import { findEntriesById, findRowEntries, recordHeldChannels } from '../ledger/rows.ts';
 import { codeOf, named, type Outcome } from '../outcome.ts';
 import { findKnownChannels, hasOwnPosts, type KnownChannel } from '../queries.ts';
@@ -8,13 +8,6 @@ import type { InvalidRows } from '../rows/invalid-rows.ts';
 import type { ChannelRow } from '../rows/types.ts';
 import { keptFields, readOwnChanges } from './own-changes.ts';
 import { differing, missing, remaining, type Plan, type Planner } from './plan.ts';
-
-/** The channels that the rows of a batch name, by external id. */
-export interface Channels {
-  readonly channels: ReadonlyMap<string, KnownChannel>;
-  /** Those that do not exist, and whose row says that they are deleted. */
-  readonly deletedChannels: ReadonlySet<string>;
-}
 
 export function planChannels(pass: Pass): Planner<ChannelRow> {
   const { services } = pass;

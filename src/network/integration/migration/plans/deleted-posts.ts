@@ -32,9 +32,9 @@ function planDeletion(batch: Batch, row: PostRow, posts: PostLookup): Plan {
   const { channel, inReplyTo } = row;
   const channelId = channel === undefined ? null : channelIdOf(batch, channel);
   if (channelId === undefined) return notFound('channel', channel!);
-  // A later row can add what an earlier one did not say.
+  // A later row can add what an earlier one did not say, but cannot widen the audience.
   const facts = {
-    isRestricted: wasRestricted(batch, row) ?? known?.isRestricted ?? null,
+    isRestricted: known?.isRestricted || (wasRestricted(batch, row) ?? known?.isRestricted ?? null),
     channelId: channelId ?? known?.channelId ?? null,
     parentKey: inReplyTo === undefined ? (known?.parentKey ?? null) : posts.keyOf(inReplyTo),
   };
