@@ -2,10 +2,11 @@ import { readPages, type List, type Page, type PageRange } from '../../../projec
 import { entryRows } from '../../model/rows/entry-row.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/values/post-id.ts';
+import type { PostChannel } from '../../model/values/channel.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
-import { passesFeedRules, isMeantFor, canViewPost } from '../../visibility/sql.ts';
+import { passesFeedRules, isMeantFor, canReadChannel, canViewPost } from '../../visibility/sql.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { threadOf } from './rules.ts';
@@ -72,6 +73,27 @@ export async function readAncestorIds(db: Queryable, post: PostId, count: number
 export async function findRestrictedReplies(db: Queryable, posts: readonly PostId[]): Promise<PostId[]> {
   const text = `select post_id as id from ${live}.thread_links where post_id = any($1::uuid[]) and closed`;
   return (await db.query<{ id: PostId }>({ name: 'closed-answers', text, values: [plainArray(posts)] })).map(({ id }) => id);
+}
+
+export interface ChannelReader {
+  readonly viewerId: UserId | null;
+  readonly channel: PostChannel;
+}
+
+/** Returns those of the readers who can no longer read their channel. */
+export async function findShutOut<Reader extends ChannelReader>(db: Queryable, readers: readonly Reader[]): Promise<Reader[]> {
+  if (readers.length === 0) return [];
+  const found = await db.query<{ number: number }>({
+    name: 'shut-out-readers',
+    text: `select number::int from unnest($1::uuid[], $2::uuid[], $3::boolean[]) with ordinality as reader (viewer, channel_id, in_open_channel, number)
+      where not ${canReadChannel('reader.viewer', 'reader')}`,
+    values: [
+      plainArray(readers.map(({ viewerId }) => viewerId)),
+      plainArray(readers.map(({ channel }) => channel.id)),
+      readers.map(({ channel }) => channel.open === true),
+    ],
+  });
+  return found.map(({ number }) => readers[number - 1]!);
 }
 
 /** Returns one thread id per post, in the same order. */

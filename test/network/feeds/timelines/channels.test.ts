@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { password } from '../../../support/lived-in/people.ts';
 import type { Member } from '../../../support/moderated-site.ts';
 import { textsOf, useClubSite } from '../../content/channels/club-site.ts';
 
@@ -67,32 +66,17 @@ test('the public timeline includes the threads of open channels if the client as
   }
 });
 
-test('a channel’s readers learn about deletions, live and when they resume, and a removed member does not', async () => {
-  const { id, manager, ann, ben, post, read, setRole, act } = await openClub('APPROVAL');
-  const [first, second] = [await post(ann, 'First'), await post(ann, 'Second')];
-  const { edges, pageInfo } = (await read(ben, 'posts { edges { cursor } pageInfo { position } }')).posts;
-  const watch = (user: Member, since = pageInfo.position) =>
-    user.listen<object>(`channelTimelineChanges(id: "${id}", since: "${since}") {
-      ... on PostAdded { edge { node { text } } } ... on PostRemoved { id cursor } ... on TimelineReset { reset: __typename } }`);
-  // A manager receives posts despite a block.
-  await ann.act('block', `handle: "${manager.handle}"`);
-  const [staying, leaving] = [watch(manager), watch(ben)];
-  const added = (text: string) => ({ edge: { node: { text } } });
-  await post(ann, 'Third');
-  for (const { entries } of [staying, leaving]) await expect.poll(() => entries).toEqual([added('Third')]);
-  await ann.act('deletePost', `id: "${first.id}"`);
-  const changes = [added('Third'), { id: first.id, cursor: edges[1].cursor }];
-  await expect.poll(() => leaving.entries).toEqual(changes);
+test('a thread in a channel sends its readers each new line, and a removed member nothing', async () => {
+  const { manager, ann, ben, post, setRole } = await openClub('APPROVAL');
+  const { id } = await post(ann, 'Question');
+  const [staying, leaving] = [manager, ben].map((user) => user.listen(`threadChanges(id: "${id}") { line { post { text } } }`).entries);
+  const [reload, line] = [{ line: null }, (text: string) => ({ line: { post: { text } } })];
+  await expect.poll(() => [staying, leaving]).toEqual([[reload], [reload]]);
   await setRole(ben, 'NONE');
-  await manager.act('removeChannelPost', `id: "${second.id}"`);
-  await setRole(ben, 'INVITED');
-  await act(ben, 'joinChannel');
-  await post(ann, 'Last');
-
-  await expect.poll(() => leaving.entries).toEqual([...changes, added('Last')]);
-  const all = [...changes, { id: second.id, cursor: edges[0].cursor }, added('Last')];
-  for (const { entries } of [staying, watch(manager)]) await expect.poll(() => entries).toEqual(all);
-
-  await ann.act('deleteAccount', `password: "${password}"`);
-  for (const { entries } of [staying, watch(manager)]) await expect.poll(() => entries.at(-1)).toEqual({ reset: 'TimelineReset' });
+  const reply = await ann.post('Secret', { inReplyTo: id });
+  await expect.poll(() => staying).toEqual([reload, line('Secret')]);
+  await ann.act('deletePost', `id: "${reply.id}"`);
+  await ann.post('Last', { inReplyTo: id });
+  await expect.poll(() => staying).toEqual([reload, line('Secret'), reload, line('Last')]);
+  expect(leaving).toEqual([reload, reload]);
 });

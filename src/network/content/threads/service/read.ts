@@ -111,7 +111,7 @@ export async function watchThread(context: Context, { id }: { readonly id: strin
   if (post === undefined) throw badUserInput(serverMessage('error.postNotFound'));
   const { threadId } = await getThread(context, post);
   const { threadWatchers, liveUpdates } = context.services;
-  return threadWatchers.watch(liveUpdates, context.viewerId, threadId);
+  return threadWatchers.watch(liveUpdates, context.viewerId, threadId, post.channel);
 }
 
 async function loadUsers({ loaders }: Context, ids: readonly UserId[]): Promise<UserRow[]> {
