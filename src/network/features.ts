@@ -70,6 +70,7 @@ export { evidenceFeature } from './moderation/evidence/feature.ts';
 export { recordFeature } from './moderation/record/feature.ts';
 export { reportsFeature } from './moderation/reports/feature.ts';
 
+export { postStatesFeature } from './feeds/post-states/feature.ts';
 export { channelActivityFeature } from './feeds/channel-activity/feature.ts';
 export { directoryFeature } from './feeds/directory/feature.ts';
 export { emailDigestsFeature } from './feeds/email-digests/feature.ts';

@@ -147,7 +147,7 @@ function valuesFor({ handle }: UserClient): Values {
     // A channel is an account, so its id is also tried in place of a user.
     ...each('handle :user_id :follower_id', ['ada', 'fellow', channelIds[0]!]),
     ...each('with :handle', ['ada']),
-    ...each('channel.id channelTimeline.id channelTimelineChanges.id search.channel channelCase.id channels/:id', channelIds),
+    ...each('channel.id channelTimeline.id search.channel channelCase.id channels/:id', channelIds),
     ...each('text tag :tag :name :hashtag', ['moth']),
     ...each('list.id listTimeline.id', [list]),
     ...each('lists/:id list/:id', [listNumber]),
@@ -223,6 +223,10 @@ test('no subscription delivers a secret to an outsider, live or on resume', asyn
   const apps = loggedIn().map(listenAsApp);
   const open = listen(since, (field) => !field.includes('since'));
   await drain(open, 'opening');
+  // `postStates` begins with the current posts, which `expelled` may still read.
+  for (const { reader, field, subscription } of open)
+    if (reader.handle === 'expelled' && field.startsWith('postStates'))
+      await eventually(() => (subscription.entries as unknown[]).shift(), field);
 
   await act(ada, 'setChannelRole', `id: "${channelIds[0]}", user: "expelled", role: BANNED`);
   await act(ada, 'setChannelRole', `id: "${channelIds[1]}", user: "expelled", role: NONE`);

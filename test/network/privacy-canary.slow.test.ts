@@ -115,7 +115,7 @@ function valuesFor({ handle }: UserClient): Values {
     ...each('* :part', ['none']),
     others: ['moth', ids.at(-1)!, numberOf(posts.at(-1)!)],
     'node.id': [...secretPosts.map(({ id }) => id), directMessage.id],
-    ...each('channel.id channelTimeline.id channelTimelineChanges.id', [openChannelId]),
+    ...each('channel.id channelTimeline.id', [openChannelId]),
     'threadChanges.id': [root.id],
     'message.id': [directMessage.id, directMessage.number],
     'conversation.id': [directMessage.conversation.id],
@@ -176,6 +176,10 @@ test('no subscription delivers a secret to an outsider, live or on resume', asyn
   const apps = readers.filter(({ token }) => token).map(listenAsApp);
   const open = listen({ since: [now] }, (field) => !field.includes('since'));
   await drain(open, 'opening');
+  // `postStates` begins with the current posts, which `former` may still read.
+  for (const { reader, field, subscription } of open)
+    if (reader.handle === 'former' && field.startsWith('postStates'))
+      await eventually(() => (subscription.entries as unknown[]).shift(), field);
 
   await readers[2]!.act('unfollow', 'handle: "ada"');
   await readers[3]!.act('follow', 'handle: "ada"');

@@ -222,6 +222,10 @@ export const apiLimits = {
   subscribeBytesMax: 16 * 1024,
   /** Tokens in a subscription document. The parsed document stays in memory, at about 260 bytes per token. */
   subscribeTokensMax: 250,
+  /** Time for which `postStates` collects changes after an event, so that many likes cause few events. */
+  postStatesIntervalMs: 1_000,
+  /** Events that a gateway sends each second for changes in `postStates`. Each needs queries, so further subscribers wait their turn. */
+  postStateEventsPerSecondMax: 500,
   /** Time for a new WebSocket to send `connection_init`. */
   connectionInitMs: 5_000,
   /** Time for a WebSocket to respond to a ping. */

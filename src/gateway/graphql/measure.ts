@@ -5,7 +5,6 @@ import {
   getNullableType,
   isInterfaceType,
   isListType,
-  isNonNullType,
   isObjectType,
   typeFromAST,
   type DocumentNode,
@@ -183,8 +182,7 @@ export function assumedSizeOf(field: GraphQLField<unknown, unknown>): number | u
 
 /** Whether the field returns one item, or null, for each of its `ids`. */
 function isBatchLookup({ args, type }: GraphQLField<unknown, unknown>): boolean {
-  const list = getNullableType(type);
-  return isListType(list) && !isNonNullType(list.ofType) && args.some(({ name }) => name === 'ids');
+  return isListType(getNullableType(type)) && args.some(({ name }) => name === 'ids');
 }
 
 function countIds(node: FieldNode, variables: Variables): number | undefined {

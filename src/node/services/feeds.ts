@@ -1,5 +1,6 @@
 import { noSiblings } from '../../gateway/siblings.ts';
 import { eventsAffecting } from '../../network/events.ts';
+import { PostStateWatchers } from '../../network/feeds/post-states/watchers.ts';
 import { ChannelWatchers } from '../../network/feeds/channel-activity/watchers.ts';
 import { createReadMarkers } from '../../network/feeds/notifications/read-markers.ts';
 import { ReadWatchers } from '../../network/feeds/notifications/read-watchers.ts';
@@ -16,7 +17,15 @@ type TimelineServices = Pick<JobServices, 'timelinePages' | 'hydration' | 'liveF
 type FeedsServices = TimelineServices &
   Pick<
     JobServices,
-    'readMarkers' | 'readWatchers' | 'channelWatchers' | 'webPush' | 'pushNotifier' | 'popular' | 'searchIndex' | 'suggested'
+    | 'readMarkers'
+    | 'readWatchers'
+    | 'channelWatchers'
+    | 'postStateWatchers'
+    | 'webPush'
+    | 'pushNotifier'
+    | 'popular'
+    | 'searchIndex'
+    | 'suggested'
   >;
 
 export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
@@ -28,6 +37,8 @@ export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
   stack.push('watchers of read notifications', () => readWatchers.close());
   const channelWatchers = new ChannelWatchers(ports);
   stack.push('watchers of channels', () => channelWatchers.close());
+  const postStateWatchers = new PostStateWatchers(ports);
+  stack.push('watchers of posts', () => postStateWatchers.close());
   const webPush = startWebPush(
     { ...ports, outbound, about, health, siteKey, readMarkers, numericIds },
     { internet: internetFor('push', config), privateOrigins: config.pushServices },
@@ -41,6 +52,7 @@ export function startFeeds(wiring: Wiring, earlier: Earlier): FeedsServices {
     readMarkers,
     readWatchers,
     channelWatchers,
+    postStateWatchers,
     webPush,
     pushNotifier: webPush,
     popular,
@@ -54,7 +66,8 @@ function startTimelineServices({ engine, ports, config, stack }: Wiring, { setti
   const bytesPerGateway = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
-    eventsAffecting,
+    // `postStates` reports a reaction that is taken back.
+    eventsAffecting: { ...eventsAffecting, subscriptions: new Set([...eventsAffecting.subscriptions, 'RecordDeleted']) },
     readModel: createTimelineReads(ports.database, ports.log.id),
     indexBytesMax: bytesPerGateway(config.timelineMemoryMb),
     postsBytesMax: bytesPerGateway(config.postsMemoryMb),

@@ -88,6 +88,16 @@ test('a subscription event includes the change that caused it', async () => {
   expect(event).toEqual({ extLength: 2 });
 });
 
+test('postStates reports a record that is created or deleted', async () => {
+  const { id } = await site.ada.post('Hello');
+  const { entries } = site.ada.listen<{ post: { extNote: string | null } }[]>(`postStates(ids: ["${id}"]) { post { extNote } }`);
+  const until = (note: string | null) => eventually(() => entries.at(-1)?.[0]!.post.extNote === note, `the note is ${note}`);
+  await until(null);
+  await withLaggingTables(() => addNote(id).then(() => until('Nice')));
+  await mutate(`extRemoveNote(postId: "${id}")`, site.ada.token, 'position');
+  await until(null);
+});
+
 test('while the tables are stuck, only fields that read them fail, and requests stop waiting', async () => {
   onTestFinished(await freezeTables());
   probe.resolve = () => 'no SQL';

@@ -210,6 +210,7 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'Post.viewerMutedWords',
     'Post.viewerReposted',
     'PostConnection.grouped',
+    'PostState.post',
     'Query.viewer',
     'Query.viewerRole',
     'ReadNotifications.ids',

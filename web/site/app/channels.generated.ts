@@ -15,15 +15,10 @@ export const channelTimelineQuery = (
   readonly atLeast?: string | null;
 }>;
 
-export type ChannelChangesSubscription = {
-  readonly change: {
-    readonly position: string;
-    readonly edge: { readonly cursor: string; readonly node: Post };
-  } | { readonly position: string } | { readonly position: string; readonly cursor: string; readonly id: string };
-};
-export const channelChangesSubscription = (
-  "subscription($id:ID!$since:Position){change:channelTimelineChanges(id:$id since:$since){...on PostAdded{position edge{cursor node{...Post}}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + postFragment + postContentFragment + userFragment + mediaFragment
-) as Operation<ChannelChangesSubscription, { readonly id: string; readonly since?: string | null }>;
+export type ChannelPostsSubscription = { readonly edge: { readonly cursor: string; readonly node: Post } };
+export const channelPostsSubscription = (
+  "subscription($id:ID!$after:String$since:Position){edge:channelTimeline(id:$id after:$after since:$since){cursor node{...Post}}}" + postFragment + postContentFragment + userFragment + mediaFragment
+) as Operation<ChannelPostsSubscription, { readonly id: string; readonly after?: string | null; readonly since?: string | null }>;
 
 export type OwnChannelPostsQuery = { readonly page: PostPage };
 export const ownChannelPostsQuery = (

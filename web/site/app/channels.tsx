@@ -12,10 +12,9 @@ import { PostRow } from '../content/posts/post.tsx';
 import { ChannelSearch } from '../feeds/search/channel-search.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { getTimeline } from '../feeds/timelines/timeline.ts';
-import { cachedPost, markDeleted } from '../model/posts.ts';
 import { route } from '../navigation/router.ts';
 import { useHistoryState } from '../navigation/use-history-state.ts';
-import { channelChangesSubscription, channelTimelineQuery, ownChannelPostsQuery } from './channels.generated.ts';
+import { channelPostsSubscription, channelTimelineQuery, ownChannelPostsQuery } from './channels.generated.ts';
 import './channels.css';
 
 /** The pages at and below `/channels`. */
@@ -61,14 +60,9 @@ function ChannelTimeline({ channel, reload, tab }: ChannelProps & { readonly tab
     () =>
       getTimeline(timelineName, {
         query: channelTimelineQuery,
-        live: channelChangesSubscription,
+        live: channelPostsSubscription,
         variables: { id, replies: tab === 'replies', onlyMedia: tab === 'media' },
         omits: ({ isReply, media }) => (tab === 'media' ? media.length === 0 : tab === 'posts' && isReply),
-        // The post may also be pinned, or in the results of a search.
-        onRemoved(postId) {
-          markDeleted(postId);
-          cachedPost(postId).value = null;
-        },
         // The viewer may have lost access.
         onError: () => void reload(),
       }),

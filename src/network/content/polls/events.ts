@@ -19,7 +19,7 @@ export const pollEvents = {
     version: 1,
     generation: 4,
     personal: ['choices'],
-    affects: [],
+    affects: ['subscriptions'],
     ifUndone: 'harmless',
     redaction: {
       rules: [{ fields: ['choices'], until: votesKey, repair: { noneBecause: 'votes are erased along with their post' } }],

@@ -8,8 +8,6 @@ import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
 import type { ChannelRow } from '../../model/values/channel.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
-import type { LiveStream } from '../../../gateway/live/live-stream.ts';
-import type { FeedItem } from '../../model/live/feed-item.ts';
 import type { CountsOption } from './service.ts';
 import type { PostStream } from './subscriptions/live-feed.ts';
 
@@ -38,21 +36,6 @@ export async function watchChannelTimeline(
   const { services, viewerId } = context;
   const { id } = await requireReadable(context, input.id);
   return services.liveFeed.userTimeline(viewerId, id, resumePosition(input, `user/${id}`, services), counts);
-}
-
-/**
- * Also delivers removals and resets. Those have no cursors, so clients resume from a position.
- * @throws BAD_USER_INPUT
- */
-export async function watchChannelTimelineChanges(
-  context: Context,
-  { since = null, ...input }: Pick<ResumeArguments, 'since'> & { readonly id: string },
-  { counts }: CountsOption = {},
-): Promise<LiveStream<FeedItem>> {
-  const { services, viewerId } = context;
-  const { id, access } = await requireReadable(context, input.id);
-  const channel = { id, ...(access === 'OPEN' && { open: true as const }) };
-  return services.liveFeed.channelTimelineChanges(viewerId, channel, resumePosition({ since }, `user/${id}`, services), counts);
 }
 
 async function requireReadable(context: Context, id: string): Promise<ChannelRow> {

@@ -3,7 +3,6 @@ import { readListCatchUp, readListTimeline } from '../lists/timeline.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import {
   findRemovedEntries,
-  readChannelChangesCatchUp,
   readHomeChangesCatchUp,
   readHomeCatchUp,
   readPublicCatchUp,
@@ -42,7 +41,6 @@ function bindQueries(database: Database, logId: LogId) {
     homeChangesCatchUp: readHomeChangesCatchUp.bind(null, database, logId),
     listCatchUp: readListCatchUp.bind(null, database, logId),
     userCatchUp: readUserCatchUp.bind(null, database, logId),
-    channelChangesCatchUp: readChannelChangesCatchUp.bind(null, database, logId),
     publicCatchUp: readPublicCatchUp.bind(null, database, logId),
     notifications: readNotifications.bind(null, database, logId),
     // Data that events do not contain.

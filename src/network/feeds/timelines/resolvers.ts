@@ -1,6 +1,6 @@
 import { selectsCounts } from '../../model/graphql/selects-counts.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { getChannelTimeline, watchChannelTimeline, watchChannelTimelineChanges } from './channel-service.ts';
+import { getChannelTimeline, watchChannelTimeline } from './channel-service.ts';
 import {
   getHashtagTimeline,
   getHomeTimeline,
@@ -37,7 +37,6 @@ export const resolvers = {
     homeTimelineChanges: (_, args, context, info) => watchHomeTimelineChanges(context, args, { counts: selectsCounts(info) }),
     userTimeline: (_, args, context, info) => watchUserTimeline(context, args, { counts: selectsCounts(info) }),
     channelTimeline: (_, args, context, info) => watchChannelTimeline(context, args, { counts: selectsCounts(info) }),
-    channelTimelineChanges: (_, args, context, info) => watchChannelTimelineChanges(context, args, { counts: selectsCounts(info) }),
     publicTimeline: (_, args, context, info) => watchPublicTimeline(context, args, { counts: selectsCounts(info) }),
     hashtagTimeline: (_, args, context, info) => watchHashtagTimeline(context, args, { counts: selectsCounts(info) }),
   },

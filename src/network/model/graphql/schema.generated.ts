@@ -1930,6 +1930,10 @@ export interface ObjectTypes {
     readonly id: string;
     readonly position: Position;
   };
+  PostState: {
+    readonly id: string;
+    readonly post?: Source<'Post'> | null;
+  };
   PostTrace: {
     readonly committedAt: number;
     readonly createdAt: number;
@@ -2285,7 +2289,6 @@ export interface ObjectTypes {
     readonly announcementChanges: Source<'AnnouncementChange'>;
     readonly channelActivity: Source<'ChannelActivityChange'>;
     readonly channelTimeline: Source<'PostEdge'>;
-    readonly channelTimelineChanges: TimelineChange;
     readonly events: Source<'FeedEvent'>;
     readonly hashtagTimeline: Source<'PostEdge'>;
     readonly homeTimeline: Source<'PostEdge'>;
@@ -2294,6 +2297,7 @@ export interface ObjectTypes {
     readonly messageChanges: Source<'MessageChange'>;
     readonly notifications: Source<'NotificationEdge'>;
     readonly postChanges: Source<'Post'>;
+    readonly postStates: ReadonlyArray<Source<'PostState'>>;
     readonly publicTimeline: Source<'PostEdge'>;
     readonly readNotifications: Source<'ReadNotifications'>;
     readonly standingChanges: Source<'StandingChange'>;
@@ -3427,10 +3431,6 @@ export interface FieldArguments {
     readonly after?: string | null;
     readonly since?: Position | null;
   };
-  'Subscription.channelTimelineChanges': {
-    readonly id: string;
-    readonly since?: Position | null;
-  };
   'Subscription.events': {
     readonly after?: string | null;
     readonly types?: ReadonlyArray<string> | null;
@@ -3463,6 +3463,9 @@ export interface FieldArguments {
   };
   'Subscription.postChanges': {
     readonly ids?: ReadonlyArray<string> | null;
+  };
+  'Subscription.postStates': {
+    readonly ids: ReadonlyArray<string>;
   };
   'Subscription.publicTimeline': {
     readonly scope: TimelineScope | null;

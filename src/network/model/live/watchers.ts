@@ -21,11 +21,12 @@ export interface Watchers {
 export interface LiveUpdates {
   /**
    * Opens a subscription that starts now. `join` registers the stream with `watchers`, and returns the function that unregisters it.
-   * `field` labels the subscription in metrics.
+   * `field` labels the subscription in metrics. `load` completes the items that were queued without their fields, just before they are sent.
    */
   watch(
     field: string,
     watchers: Watchers,
     join: (stream: LiveStream<FeedItem>, position: Position) => () => void,
+    load?: (items: readonly FeedItem[]) => Promise<void>,
   ): Promise<LiveStream<FeedItem>>;
 }

@@ -20,10 +20,8 @@ type GroupedPage = HomeQuery['page'];
 /** A timeline without reposts does not select `repostedBy`. */
 type LiveEdge = Omit<Edge, 'repostedBy'> & Partial<Edge>;
 
-type Change = Exclude<HomeChangesSubscription['change'], { edge: unknown }> | { readonly position: string; readonly edge: LiveEdge };
-
-/** A new entry, or a change to the home timeline or to a channel. */
-type TimelineEvent = { readonly edge: LiveEdge } | { readonly change: Change };
+/** A new entry, or a change to the home timeline. */
+type TimelineEvent = { readonly edge: LiveEdge } | HomeChangesSubscription;
 
 export type TimelineSource<Variables> = WithVariables<NoInfer<Variables>> & {
   readonly query: PageQuery<PostPage | GroupedPage, Variables>;
@@ -31,8 +29,6 @@ export type TimelineSource<Variables> = WithVariables<NoInfer<Variables>> & {
   readonly live?: Operation<TimelineEvent, NoInfer<Variables> & { readonly since?: string }>;
   /** Ignores some of the posts that the subscription sends. */
   readonly omits?: (post: Edge['node']) => boolean;
-  /** Called with the id of each post that the subscription removes. */
-  readonly onRemoved?: (id: string) => void;
   /** Called when the server ends the subscription. */
   readonly onError?: () => void;
 };
@@ -68,7 +64,7 @@ export function publicTimeline(): Timeline {
 }
 
 function createTimeline<Variables extends PageVariables>(source: TimelineSource<Variables>): Timeline {
-  const { query, live, variables, omits, onRemoved, onError } = source;
+  const { query, live, variables, omits, onError } = source;
   let isGrouped = false;
   const { pages, state, startPosition, more, reload } = createPagedBy(query, variables!, (page) => {
     isGrouped = 'grouped' in page;
@@ -113,14 +109,13 @@ function createTimeline<Variables extends PageVariables>(source: TimelineSource<
     arrived.value = [storeEntry(edge), ...arrived.peek()];
   }
 
-  function apply(change: Change): void {
+  function apply(change: HomeChangesSubscription['change']): void {
     if ('edge' in change) add(change.edge);
     else if ('cursor' in change) {
       const stays = ({ cursor }: Entry) => cursor !== change.cursor;
       arrived.value = arrived.peek().filter(stays);
       pages.value = pages.peek().map((page) => (page.every(stays) ? page : page.filter(stays)));
       const { id } = change;
-      onRemoved?.(id);
       // The post may still appear in another entry's group.
       if (shown.peek().has(id)) void refreshPost(id).then((isFound) => isFound || (cachedPost(id).value = null));
     } else {

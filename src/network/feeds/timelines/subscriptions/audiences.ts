@@ -13,17 +13,7 @@ import { SetsByKey } from '../../../../platform/collections/large-collections.ts
 import { NotificationItem, Removal } from './items.ts';
 import { otherUserOf, changesAccount, changesManagers } from '../../../model/live/account-events.ts';
 import { changesPreferences, type DeliveryEvent } from './delivery-event.ts';
-import {
-  receivesChanges,
-  shows,
-  stillShows,
-  isHome,
-  timelineKey,
-  type Timeline,
-  type FeedStream,
-  type AudienceView,
-  type Audience,
-} from './timeline.ts';
+import { shows, stillShows, isHome, timelineKey, type Timeline, type FeedStream, type AudienceView, type Audience } from './timeline.ts';
 import { isMutedOrBlocked } from '../../../visibility/accounts-policy.ts';
 import { ownerOf } from '../../../content/posts/details.ts';
 
@@ -77,7 +67,7 @@ export class Audiences {
         const tagged = deleted?.ownerId === ownerId ? this.#followingTagsOf(deleted) : [];
         const own = this.#byOwner.get(ownerId);
         for (const audience of tagged.length > 0 ? new Set([...own, ...tagged]) : own)
-          if (receivesChanges(audience) && !audience.view.muted.has(ownerId)) yield [item, audience];
+          if (audience.timeline.kind === 'changes' && !audience.view.muted.has(ownerId)) yield [item, audience];
       } else if (event.type === 'PostEdited') {
         // Adding or removing a mention of a muted or blocked user can hide or reveal the post. An unnecessary reset is harmless.
         const mentionedIds = changedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
@@ -86,7 +76,7 @@ export class Audiences {
             yield [item, audience];
       } else if (changesAccount(event)) {
         // Reposts can put any account into any timeline. These events are rare, so all timelines are reset.
-        for (const audience of [...this.#byTimeline.values()]) if (receivesChanges(audience)) yield [item, audience];
+        for (const audience of [...this.#byTimeline.values()]) if (audience.timeline.kind === 'changes') yield [item, audience];
       } else {
         for (const viewerId of viewers) for (const audience of this.#watching('changes', viewerId)) yield [item, audience];
       }

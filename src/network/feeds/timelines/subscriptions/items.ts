@@ -1,13 +1,13 @@
 import type { PostId } from '../../../model/values/post-id.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { formatPosition, packPosition, unpackPosition, type Position } from '../../../../events/position.ts';
-import { formatCursor, type CursorKind } from '../../../../gateway/cursors.ts';
+import { formatCursor } from '../../../../gateway/cursors.ts';
 import { notificationEdge, type NotificationKind, type NotificationRow } from '../../notifications/notification.ts';
 import type { RemovedEntry } from './queries.ts';
 import { MemoizedEdge } from '../../../model/rows/edges.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
 
-// The items other than posts: notifications, and changes to a home timeline or to the page of a channel.
+// The items other than posts: notifications, and changes to a home timeline.
 
 /** A candidate notification for one user. Loading it applies the same rules as the list of notifications. */
 export class NotificationItem implements FeedItem {
@@ -94,17 +94,9 @@ export class Removal implements FeedItem {
   }
 
   get homeTimelineChanges() {
-    return this.#toChange('home');
-  }
-
-  get channelTimelineChanges() {
-    return this.#toChange(`user/${this.entry.ownerId}`);
-  }
-
-  #toChange(kind: CursorKind) {
     const { postId, position, isSecret } = this.entry;
     if (isSecret) return new Reset(this.resumeSince).homeTimelineChanges;
-    return { __typename: 'PostRemoved', id: postId, cursor: formatCursor(kind, position, postId), position: this.resumeSince };
+    return { __typename: 'PostRemoved', id: postId, cursor: formatCursor('home', position, postId), position: this.resumeSince };
   }
 }
 
@@ -134,10 +126,6 @@ export class Reset implements FeedItem {
   constructor(position: Position) {
     this.position = position;
     this.homeTimelineChanges = { __typename: 'TimelineReset', position };
-  }
-
-  get channelTimelineChanges() {
-    return this.homeTimelineChanges;
   }
 }
 

@@ -22,7 +22,7 @@ import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 import { ItemLoader } from './item-loader.ts';
 import type { PublicFilter } from '../scope.ts';
-import { isChannelId, type PostChannel } from '../../../model/values/channel.ts';
+import { isChannelId } from '../../../model/values/channel.ts';
 
 // The subscriptions of one gateway. For each batch from the log, the feed:
 //
@@ -103,11 +103,6 @@ export class LiveFeed implements LiveUpdates {
     return this.#subscribe(isChannelId(ownerId) ? 'channelTimeline' : 'userTimeline', { kind: 'user', ownerId, viewerId }, since, counts);
   }
 
-  /** Like `userTimeline` for a channel, with removals and resets. */
-  channelTimelineChanges(viewerId: UserId | null, channel: PostChannel, since: Position | undefined, counts = true): LiveStream<FeedItem> {
-    return this.#subscribe('channelTimelineChanges', { kind: 'user', ownerId: channel.id, viewerId, changesOf: channel }, since, counts);
-  }
-
   /** The public posts with a hashtag or, without one, those in `scope`. */
   publicTimeline(
     viewerId: UserId | null,
@@ -132,6 +127,7 @@ export class LiveFeed implements LiveUpdates {
     field: string,
     watchers: Watchers,
     join: (stream: LiveStream<FeedItem>, position: Position) => () => void,
+    load?: (items: readonly FeedItem[]) => Promise<void>,
   ): Promise<LiveStream<FeedItem>> {
     await this.started;
     // Events from before the feed started are never delivered, so queries must already reflect them.
@@ -139,6 +135,7 @@ export class LiveFeed implements LiveUpdates {
     if (this.#corruption !== undefined) throw this.#corruption;
     const { subscribers } = this.#ports.metrics;
     const stream = new LiveStream<FeedItem>({
+      ...(load && { load }),
       onEnd: () => {
         this.#streams.delete(stream);
         leave();

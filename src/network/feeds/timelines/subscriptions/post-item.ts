@@ -67,10 +67,6 @@ export class PostItem implements FeedItem {
     return this.entry?.profileEdge;
   }
 
-  get channelTimelineChanges() {
-    return this.entry && { __typename: 'PostAdded', edge: this.entry.profileEdge, position: this.position };
-  }
-
   get publicTimeline() {
     return this.entry?.publicEdge;
   }

@@ -111,15 +111,6 @@ const channelTimeline: CatchUpQuery = {
   more: `, (select channel_id from ${live}.channel_managers where (channel_id, user_id) = ($4, $1)) as managed_channel`,
 };
 
-const channelChanges: CatchUpQuery = {
-  ...channelTimeline,
-  name: 'channel-changes-hand-over',
-  more: `${channelTimeline.more},
-    (select string_agg(concat_ws(' ', post_id, channel_id, place, ended, false), ',') from (
-      select * from ${live}.entries where ${timelineOwner} = $4::uuid and ended > $2 order by ended limit $3) entries) as gone,
-    exists (select from ${live}.account_changes where place > $2) as reset`,
-};
-
 const publicTimeline = (filter: PublicFilter): CatchUpQuery => ({
   name: `public-hand-over ${filter.scope}${filter.includesChannels ? ' channels' : ''}`,
   with: hiddenFrom('$1::uuid'),
@@ -144,29 +135,14 @@ export async function readHomeCatchUp(
   return (await readCatchUp(db, logId, home, [viewer, placeOrNull(after), limit + 1])).catchUp;
 }
 
-export function readHomeChangesCatchUp(
+export async function readHomeChangesCatchUp(
   db: Queryable,
   logId: LogId,
   viewer: UserId,
   after: Position,
   limit: number,
 ): Promise<ChangesCatchUp> {
-  return readChanges(db, logId, homeChanges, [viewer, positionParameter(after), limit + 1]);
-}
-
-export function readChannelChangesCatchUp(
-  db: Queryable,
-  logId: LogId,
-  viewer: UserId | null,
-  channel: UserId,
-  after: Position,
-  limit: number,
-): Promise<ChangesCatchUp> {
-  return readChanges(db, logId, channelChanges, [viewer, positionParameter(after), limit + 1, channel]);
-}
-
-async function readChanges(db: Queryable, logId: LogId, query: CatchUpQuery, values: readonly unknown[]): Promise<ChangesCatchUp> {
-  const { catchUp, more } = await readCatchUp<ChangesColumns>(db, logId, query, values);
+  const { catchUp, more } = await readCatchUp<ChangesColumns>(db, logId, homeChanges, [viewer, positionParameter(after), limit + 1]);
   const gone = (more?.gone?.split(',') ?? []).map((text): RemovedEntry => {
     const [post_id, owner_id, place, ended, isSecret] = text.split(' ') as [PostId, UserId, string, string, 't' | 'f'];
     return toRemovedEntry(logId, { post_id, owner_id, place, ended, is_secret: isSecret === 't' });

@@ -5,7 +5,7 @@ import type { CatchUp, ChangesCatchUp } from './queries.ts';
 import type { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { NotificationItem, Reset, toRemovals } from './items.ts';
-import { receivesChanges, type AudienceView, type Timeline } from './timeline.ts';
+import type { AudienceView, Timeline } from './timeline.ts';
 import type { TimelineReads } from '../reads.ts';
 import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
 
@@ -60,13 +60,8 @@ export async function readSnapshot(
       const snapshot = toSnapshot(found, found.members);
       return { ...snapshot, view: { ...snapshot.view, replyPolicy: found.replyPolicy } };
     }
-    case 'user': {
-      const { ownerId, changesOf } = timeline;
-      if (changesOf === undefined) return toSnapshot(await readModel.userCatchUp(viewerId, ownerId, after, limit), [ownerId]);
-      const snapshot = toChanges(await readModel.channelChangesCatchUp(viewerId, ownerId, after, limit), [ownerId]);
-      // The viewer may have lost access since the subscription was checked.
-      return receivesChanges({ timeline, view: snapshot.view }) ? snapshot : { ...snapshot, missed: [] };
-    }
+    case 'user':
+      return toSnapshot(await readModel.userCatchUp(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);
     case 'public':
       return toSnapshot(await readModel.publicCatchUp(viewerId, timeline.tag, after, limit, timeline), []);
     case 'notifications': {

@@ -6,18 +6,17 @@ import { showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } fr
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
 import type { NotificationKind } from '../../notifications/notification.ts';
-import { canReadChannel, isListedFor } from '../../../visibility/policy.ts';
+import { isListedFor } from '../../../visibility/policy.ts';
 import { isInScope, type PublicFilter } from '../scope.ts';
 import type { Entry } from '../entry.ts';
-import type { PostChannel } from '../../../model/values/channel.ts';
 
 /** The timeline that a subscription watches. `viewerId` is null for an anonymous viewer. */
 export type Timeline =
   /** `changes` also receives removals and resets. */
   | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId }
   | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
-  /** The profile of one user, or the page of a channel, as a viewer sees it. With `changesOf`, a channel's page also receives removals and resets. */
-  | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null; readonly changesOf?: PostChannel }
+  /** The profile of one user, or the page of a channel, as a viewer sees it. */
+  | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
   /** The public posts with a hashtag or, without one, those in `scope`. */
   | PublicTimeline
   | { readonly kind: 'notifications'; readonly viewerId: UserId; readonly kinds: readonly NotificationKind[] };
@@ -66,12 +65,6 @@ function belongsIn({ tag, scope, includesChannels }: PublicTimeline, entry: Entr
   return isInScope(entry.row, scope) && (channel === undefined || (channel.open === true && inReplyTo === null));
 }
 
-/** Whether the timeline receives removals and resets. Someone who has lost access to a channel must not learn the ids of its posts. */
-export function receivesChanges({ timeline, view }: Pick<Audience, 'timeline' | 'view'>): boolean {
-  if (timeline.kind !== 'user') return timeline.kind === 'changes';
-  return timeline.changesOf !== undefined && canReadChannel(view, timeline.changesOf);
-}
-
 /** Whether a queued item is still visible after the viewer's relationships changed. */
 export function stillShows(audience: Pick<Audience, 'timeline' | 'view'>, item: FeedItem): boolean {
   if (!(item instanceof PostItem)) return true;
@@ -87,7 +80,7 @@ export function timelineKey(timeline: Timeline): string {
   const { kind, viewerId } = timeline;
   const subject =
     kind === 'user'
-      ? `${timeline.ownerId}${timeline.changesOf ? ' changes' : ''}`
+      ? timeline.ownerId
       : kind === 'public'
         ? `${timeline.scope} ${timeline.tag ?? ''}${timeline.includesChannels ? ' channels' : ''}`
         : kind === 'list'
