@@ -13,6 +13,7 @@ import { createSharedSocket, type OpenWebSocket } from './socket.ts';
 import { runSubscription } from './subscribe.ts';
 import type { Client, ClientOptions, CreateClient, EventsOptions, ServerClientOptions, NotificationsOptions } from './types.ts';
 import { upload } from './upload.ts';
+import { watchPosts } from './watch-posts.ts';
 
 /** Returns `createClient` for a platform's WebSocket implementation. */
 export function createClientFactory(openWebSocket: OpenWebSocket): CreateClient {
@@ -65,6 +66,7 @@ function assemble(context: ClientContext, closing: AbortController, openWebSocke
       const operation = { query: printDocument(document), variables };
       return iterate((subscriber) => runSubscription(context, socket, operation, subscriber), options ?? {}, context.closed);
     },
+    watchPosts: (document, variables, options) => watchPosts(context, socket, { query: printDocument(document), variables }, options ?? {}),
     upload: (image, options) => upload(context, image, options),
     get position() {
       return context.position.current;

@@ -13,6 +13,7 @@ export type {
   EventsOptions,
   FeedOptions,
   NotificationsOptions,
+  PostWatch,
   RequestOptions,
   ServerClient,
   ServerClientOptions,
@@ -21,6 +22,7 @@ export type {
   TypedDocument,
   UploadedImage,
   UploadOptions,
+  WatchOptions,
 } from './types.ts';
 
 export const createClient: CreateClient = createClientFactory((url, protocol) => new WebSocket(url, protocol));

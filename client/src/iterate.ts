@@ -18,7 +18,7 @@ export function iterate<Data>(
   const queue: (Data | typeof reset)[] = [];
   let hasEnded = false;
   let wakeReader: (() => void) | undefined;
-  let onDrained: (() => void) | undefined;
+  const paused: (() => void)[] = [];
   let onStarted: () => void;
   const started = new Promise<void>((resolve) => (onStarted = resolve));
 
@@ -32,7 +32,7 @@ export function iterate<Data>(
     signal: stopped.signal,
     onNext(data) {
       enqueue(data);
-      if (queue.length >= bufferedEventsMax) return new Promise((resolve) => (onDrained = resolve));
+      if (queue.length >= bufferedEventsMax) return new Promise((resolve) => paused.push(resolve));
     },
     onReset: options.onReset && (() => enqueue(reset)),
     onConnectionChange(isConnected) {
@@ -56,7 +56,7 @@ export function iterate<Data>(
     try {
       while (!stopped.signal.aborted) {
         const item = queue.shift();
-        if (queue.length === 0) onDrained?.();
+        if (queue.length === 0) for (const resume of paused.splice(0)) resume();
         if (item === reset) await options.onReset!();
         else if (item !== undefined) yield item;
         else if (hasEnded) return void (await ended);

@@ -21,6 +21,13 @@ export const pingIntervalMs = 10_000;
 /** A subscription pauses when it has this many unread events. */
 export const bufferedEventsMax = 1_000;
 
+/** The server's limit for one `postStates` subscription. */
+export const idsPerSubscription = 100;
+/** A socket can have 50 subscriptions, and these posts need up to half of them while they are regrouped. */
+export const watchedPostsMax = 1_000;
+/** Watched posts are regrouped when they use more than this many subscriptions beyond the minimum. */
+export const spareSubscriptionsMax = 5;
+
 /** How long a request for the event feed waits for an event. Many proxies close a silent connection after 30 seconds. */
 export const feedWaitSeconds = 20;
 

@@ -68,6 +68,14 @@ export interface Subscription<Data> extends AsyncIterableIterator<Data> {
   readonly ready: Promise<void>;
 }
 
+export type WatchOptions = Omit<SubscribeOptions, 'onReset' | 'onConnectionChange'>;
+
+/** The events of `watchPosts`. Leaving a `for await` loop unsubscribes. */
+export interface PostWatch<Data> extends AsyncIterableIterator<Data> {
+  /** Replaces the watched posts, of which there can be 1,000. You may still receive events for earlier ones. */
+  setIds(ids: readonly string[]): void;
+}
+
 export interface UploadOptions extends Omit<RequestOptions, 'operationName' | 'onPartialData'> {
   /** Alt text. */
   readonly description?: string | undefined;
@@ -133,6 +141,12 @@ export interface Client {
     document: TypedDocument<Data, Variables>,
     ...rest: Arguments<NoInfer<Variables>, SubscribeOptions>
   ): Subscription<Data>;
+  /** Keeps a changing list of posts current. The document must subscribe to `postStates(ids: $ids)`. */
+  watchPosts<Data = Untyped, Variables = Record<string, unknown>>(
+    document: TypedDocument<Data, Variables>,
+    variables: NoInfer<Variables> & { readonly ids: readonly string[] },
+    options?: WatchOptions,
+  ): PostWatch<Data>;
   /** Uploads an image, a video or an audio file, and waits until it is ready. Use its `id` in a post, a direct message or a profile. */
   upload(image: Blob, options?: UploadOptions): Promise<UploadedImage>;
   /** The log position that queries reflect. It is undefined before the first write. */

@@ -135,3 +135,35 @@ test('fails for an invalid document, a wrong token or an unreachable server', as
   proxy.acceptsSockets = false;
   await expect(openClient({ url: proxy.url, retries: 1 }).subscribe(home).next()).rejects.toMatchObject({ code: 'NETWORK_ERROR' });
 });
+
+test('watches a growing list of posts, and learns what happened while it was offline', async () => {
+  const { client, proxy, system } = await setUp();
+  const [first, second] = [await post(client, 'one'), await post(client, 'two')];
+  const watch = client.watchPosts('subscription ($ids: [ID!]!) { postStates(ids: $ids) { id post { text } } }', { ids: [first] });
+  const next = async () => (await watch.next()).value.postStates;
+  expect(await next()).toEqual([{ id: first, post: { text: 'one' } }]);
+  watch.setIds([first, second]);
+  expect(await next()).toEqual([{ id: second, post: { text: 'two' } }]);
+  watch.setIds([second]);
+  proxy.target = system.urls[1];
+  await proxy.withoutSockets(() => client.request(`mutation { deletePost(input: { id: "${second}" }) { position } }`));
+  expect(await next()).toEqual([{ id: second, post: null }]);
+
+  // This takes more steps than a socket can have subscriptions.
+  const ids: string[] = [];
+  const received = new Set<string>();
+  while (ids.length < 1_000) {
+    ids.push(...Array.from({ length: 10 }, (_, index) => String(ids.length + index)));
+    watch.setIds(ids);
+    while (!ids.every((id) => received.has(id))) for (const { id } of await next()) received.add(id);
+  }
+  expect(() => watch.setIds([...ids, first])).toThrow('at most 1000');
+  client.close();
+  expect((await watch.next()).done).toBe(true);
+});
+
+test('watching posts fails with the error of its document', async () => {
+  const { client } = await setUp();
+  const watch = client.watchPosts('subscription ($ids: [ID!]!) { postStates(ids: $ids) { nonsense } }', { ids: ['1'] });
+  await expect(watch.next()).rejects.toThrow('nonsense');
+});
