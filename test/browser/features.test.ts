@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import { openWindows } from '../support/windows.ts';
+import { postStates } from './features/post-states.ts';
 import { channelActivity } from './features/channel-activity.ts';
 import { channelCases } from './features/channel-cases.ts';
 import { channels } from './features/channels.ts';
@@ -34,6 +35,7 @@ const suites = {
   'a private channel on phones': channels,
   'unread posts and mentions in channels': channelActivity,
   'search and media in a channel': channelSearch,
+  'posts that change on an open page': postStates,
   'a reported channel on phones': channelCases,
   'mutes and notification filters': mutes,
   'filters on the site': filters,

@@ -65,6 +65,9 @@ export const latestReply = signal<Post | null>(null);
 /** The ids of the posts in the open thread. */
 export const postsInView = signal<readonly string[]>([]);
 
+/** The ids of the posts that each open subscription keeps up to date. */
+export const watchedBatches = new Set<readonly string[]>();
+
 const counted = new Set<string>();
 
 export function recordReply(reply: Post): void {
@@ -72,7 +75,8 @@ export function recordReply(reply: Post): void {
   counted.add(reply.id);
   const { id } = reply.inReplyTo!;
   const parent = cachedPost(id).peek();
-  // The count that another server has stated may include the reply already.
-  if (parent && !(parent.remote && reply.remote)) updatePost(id, { replyCount: parent.replyCount + 1 });
+  const isWatched = [...watchedBatches].some((ids) => ids.includes(id));
+  // The count that a subscription or another server has stated may include the reply already.
+  if (parent && !isWatched && !(parent.remote && reply.remote)) updatePost(id, { replyCount: parent.replyCount + 1 });
   latestReply.value = reply;
 }

@@ -1,5 +1,5 @@
 import { batch, signal, type Signal } from '@preact/signals';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { execute, type ApiError } from '../../../base/api.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate, type CommandInput, type Mutation } from '../../model/mutate.ts';
@@ -7,7 +7,7 @@ import { cachedPosts, storePost } from '../../model/posts.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { route } from '../../navigation/router.ts';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
-import { isMember, pinnedIds } from './membership.ts';
+import { accessChanges, isMember, pinnedIds } from './membership.ts';
 import { channelQuery, type Channel, type ChannelResult } from './operations.generated.ts';
 import { refreshPendingChannels } from './pending.tsx';
 
@@ -27,7 +27,7 @@ export interface ChannelProps extends ChannelActions {
   readonly channel: Channel;
 }
 
-/** No subscription reports a change of the viewer's role, or a new request to join. */
+/** No subscription reports that the viewer has become a manager, or a new request to join. */
 const pollMs = 30_000;
 
 export const showError = ({ message }: ApiError): void => showToast(message);
@@ -47,12 +47,14 @@ export function useChannel(
       cached.value = channel?.status === 'DELETED' ? null : channel;
       storeChannel(id, channel);
     });
+  const latestRequest = useRef(0);
   const reload = async () => {
     const before = cached.peek();
+    const request = (latestRequest.current += 1);
     try {
       const { channel } = await execute(channelQuery, { id });
       // A mutation may have returned a newer state in the meantime.
-      if (cached.peek() === before) show(channel);
+      if (cached.peek() === before && request === latestRequest.current) show(channel);
     } catch (cause) {
       setError(cause as ApiError);
     }
@@ -76,7 +78,7 @@ export function useChannel(
       clearInterval(timer);
       document.removeEventListener('visibilitychange', reloadIfVisible);
     };
-  }, [route.value.key]);
+  }, [route.value.key, accessChanges.value]);
   return { channel: cached.value, error, reload, change };
 }
 

@@ -1,27 +1,30 @@
+import { batch } from '@preact/signals';
+import { batchIds } from '../../../../client/src/id-batches.ts';
+import { watchedPostsMax } from '../../../../client/src/limits.ts';
 import { subscribe } from '../../../base/live.ts';
 import { mutate, type Mutation, type CommandInput } from '../../model/mutate.ts';
-import { cachedPost } from '../../model/posts.ts';
+import { cachedPost, updatePost, watchedBatches } from '../../model/posts.ts';
+import { cachedUser } from '../../model/users.ts';
 import type { PostContent } from '../../model/fragments.generated.ts';
-import { postChangesSubscription } from './operations.generated.ts';
+import { isReacting } from '../reactions/react.ts';
+import { postStatesSubscription, type PostStatesSubscription } from './operations.generated.ts';
 
-const idsPerSubscription = 100;
-const subscriptionsMax = 10;
+const setIds = batchIds((ids) => {
+  watchedBatches.add(ids);
+  const unsubscribe = subscribe({
+    query: postStatesSubscription,
+    variables: () => ({ ids }),
+    onNext: ({ states }) => batch(() => states.forEach(applyState)),
+  });
+  return () => {
+    watchedBatches.delete(ids);
+    unsubscribe();
+  };
+});
 
-let watched: readonly string[] = [];
-let unsubscribers: (() => void)[] = [];
-
-/** Replaces the set of posts that are kept up to date. The server first sends recent changes, so resubscribing misses nothing. */
+/** Replaces the set of posts that are kept up to date. The server first sends their current state, so nothing is missed. */
 export function setWatchedPosts(ids: readonly string[]): void {
-  const before = unsubscribers;
-  watched = ids.slice(-idsPerSubscription * subscriptionsMax);
-  unsubscribers = [];
-  for (let at = 0; at < watched.length; at += idsPerSubscription) {
-    const batch = watched.slice(at, at + idsPerSubscription);
-    unsubscribers.push(
-      subscribe({ query: postChangesSubscription, variables: () => ({ ids: batch }), onNext: ({ post }) => applyChange(post) }),
-    );
-  }
-  for (const unsubscribe of before) unsubscribe();
+  setIds(ids.slice(-watchedPostsMax));
 }
 
 /** @throws {ApiError} */
@@ -30,15 +33,38 @@ export async function changePost<Input extends CommandInput>(
   input: NoInfer<Input>,
 ): Promise<void> {
   const { post } = await mutate(mutation, input);
-  if (post) applyChange(post);
+  if (!post) return;
+  updatePost(post.id, post);
+  updateQuotesOf(post.id, post);
 }
 
-/** Updates the post and the posts that quote it. */
-function applyChange(content: PostContent): void {
-  for (const cached of [content.id, ...watched].map(cachedPost)) {
-    const post = cached.peek();
-    if (post?.id === content.id) cached.value = { ...post, ...content };
-    else if (post?.quote?.post?.id === content.id)
-      cached.value = { ...post, quote: { ...post.quote, post: { ...post.quote.post, ...content } } };
+function applyState({ id, post }: PostStatesSubscription['states'][number]): void {
+  updateQuotesOf(id, post);
+  const known = cachedPost(id).peek();
+  if (!known) return;
+  if (!post) {
+    // The viewer's own block already hides the post, and unblocking shows it again.
+    if (!cachedUser(known.author.handle).peek()?.viewerBlocks) cachedPost(id).value = null;
+    return;
+  }
+  const { likeCount, viewerLikes, repostCount, viewerReposted, media } = known;
+  const next = {
+    ...known,
+    ...post,
+    ...(isReacting('like', id) && { likeCount, viewerLikes }),
+    ...(isReacting('repost', id) && { repostCount, viewerReposted }),
+    // A URL with a new signature would restart a video.
+    ...(withoutSignatures(media) === withoutSignatures(post.media) && { media }),
+  };
+  if (JSON.stringify(next) !== JSON.stringify(known)) cachedPost(id).value = next;
+}
+
+const withoutSignatures = (media: PostContent['media']): string =>
+  JSON.stringify(media, (key, value: unknown) => (/url$/i.test(key) && typeof value === 'string' ? value.split('?')[0] : value));
+
+function updateQuotesOf(id: string, content: PostContent | null): void {
+  for (const quotingId of [...watchedBatches].flat()) {
+    const quote = cachedPost(quotingId).peek()?.quote;
+    if (quote?.post?.id === id) updatePost(quotingId, { quote: { ...quote, post: content && { ...quote.post, ...content } } });
   }
 }

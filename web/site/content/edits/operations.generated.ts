@@ -62,10 +62,21 @@ export const postVersionsQuery = (
   "query($id:ID!){post(id:$id){edits{text contentWarning language createdAt removedMediaCount pollOptions media{previewUrl description}}}}"
 ) as Operation<PostVersionsQuery, { readonly id: string }>;
 
-export type PostChangesSubscription = { readonly post: PostContent };
-export const postChangesSubscription = (
-  "subscription($ids:[ID!]){post:postChanges(ids:$ids){...PostContent}}" + postContentFragment + mediaFragment
-) as Operation<PostChangesSubscription, { readonly ids?: ReadonlyArray<string> | null }>;
+export type PostStatesSubscription = {
+  readonly states: ReadonlyArray<{
+    readonly id: string;
+    readonly post: PostContent & {
+      readonly replyCount: number;
+      readonly repostCount: number;
+      readonly likeCount: number;
+      readonly viewerLikes: boolean;
+      readonly viewerReposted: boolean;
+    } | null;
+  }>;
+};
+export const postStatesSubscription = (
+  "subscription($ids:[ID!]!){states:postStates(ids:$ids){id post{...PostContent replyCount repostCount likeCount viewerLikes viewerReposted}}}" + postContentFragment + mediaFragment
+) as Operation<PostStatesSubscription, { readonly ids: ReadonlyArray<string> }>;
 
 export type EditPostMutation = {
   readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };

@@ -9,13 +9,16 @@ let isScheduled = false;
 
 /** Keeps a post and the post it quotes up to date while it is rendered. */
 export function useChanges({ id, quote }: Post): void {
-  const quotedId = quote?.post?.id;
+  useWatchedPosts(quote?.post ? [id, quote.post.id] : [id]);
+}
+
+export function useWatchedPosts(ids: readonly string[]): void {
   useEffect(() => {
-    const ids = quotedId ? [id, quotedId] : [id];
+    if (ids.length === 0) return undefined;
     rendered.add(ids);
     scheduleWatch();
     return () => (rendered.delete(ids), scheduleWatch());
-  }, [id, quotedId]);
+  }, [ids.join()]);
 }
 
 function scheduleWatch(): void {

@@ -24,6 +24,9 @@ export type Reaction = keyof typeof reactions;
 /** The latest request for each post and reaction. Requests are chained so that they arrive in the order of the clicks. */
 const inFlight = new Map<string, Promise<void>>();
 
+/** Whether the server has yet to confirm a reaction that is already shown. */
+export const isReacting = (reaction: Reaction, id: string): boolean => inFlight.has(`${reaction} ${id}`);
+
 /** Toggles a reaction optimistically, and rolls it back if the request fails. */
 export function react(reaction: Reaction, id: string): void {
   const { on, off, flag, count } = reactions[reaction];
@@ -46,6 +49,7 @@ export function react(reaction: Reaction, id: string): void {
       flip(!isOn);
       showToast((error as ApiError).message);
     }
+    if (inFlight.get(key) === sending) inFlight.delete(key);
   });
   inFlight.set(key, sending);
 }

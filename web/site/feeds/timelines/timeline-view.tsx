@@ -6,11 +6,15 @@ import { cachedPost } from '../../model/posts.ts';
 import { readingOffset, type Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
+import { useWatchedPosts } from '../../content/edits/use-changes.ts';
 import { PostRow } from '../../content/posts/post.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 
 /** The margin above the newest post after scrolling, in pixels. */
 const spaceAbove = 120;
+
+/** How many of the posts behind the button are watched for deletions. The others are checked when they are shown. */
+const watchedWaitingMax = 20;
 
 interface TimelineViewProps {
   readonly label: string;
@@ -58,6 +62,7 @@ function useSubscription(timeline: Timeline): void {
 /** Holds new posts behind a button, so that the page does not shift. The viewer's own posts appear immediately. */
 function NewPosts({ timeline }: { readonly timeline: Timeline }) {
   const waiting = timeline.waiting.value;
+  useWatchedPosts(waiting.slice(-watchedWaitingMax).map(({ postId }) => postId));
   const authors = [...new Set(waiting.map(({ postId, repostedBy }) => (repostedBy ?? cachedPost(postId).value?.author)?.handle ?? ''))];
   const isOwn = waiting.length > 0 && authors[0] === viewer.value?.handle && scrollY < readingOffset;
   useEffect(() => {

@@ -3,6 +3,7 @@ import { execute, token, type ApiError } from '../../../../base/api.ts';
 import { subscribe } from '../../../../base/live.ts';
 import type { PagedState } from '../../../model/pagination.ts';
 import { hasChannels, unreadChannels } from '../../../model/unread.ts';
+import { accessChanges } from '../membership.ts';
 import { channelActivitySubscription, joinedChannelsQuery, type JoinedChannel, type JoinedChannelsQuery } from './operations.generated.ts';
 
 // Keeps the viewer's channels and their unread counts up to date on every page.
@@ -61,6 +62,7 @@ async function load(): Promise<void> {
 }
 
 function apply(changed: JoinedChannel | null): void {
+  if (changed === null) accessChanges.value += 1;
   const list = channels.peek();
   if (!changed?.viewerActivity || !list) return void reloadJoined();
   show([changed, ...list.filter(({ id }) => id !== changed.id)]);
