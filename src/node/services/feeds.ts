@@ -66,8 +66,7 @@ function startTimelineServices({ engine, ports, config, stack }: Wiring, { setti
   const bytesPerGateway = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
-    // `postStates` reports a reaction that is taken back.
-    eventsAffecting: { ...eventsAffecting, subscriptions: new Set([...eventsAffecting.subscriptions, 'RecordDeleted']) },
+    eventsAffecting,
     readModel: createTimelineReads(ports.database, ports.log.id),
     indexBytesMax: bytesPerGateway(config.timelineMemoryMb),
     postsBytesMax: bytesPerGateway(config.postsMemoryMb),

@@ -44,7 +44,7 @@ export const recordEvents = {
   RecordDeleted: defineEvent('RecordDeleted', {
     generation: 5,
     fields: { recordId: field.id(parseRecordId), collection: field.nonEmptyText, key: field.text.personal() },
-    affects: [],
+    affects: ['subscriptions'],
     ifUndone: { warn: 'record deletion' },
     redaction: { ends: contentKey, rules: [{ fields: ['key'], until: contentKey, endsItself: true }], placeholder: true },
   }),
