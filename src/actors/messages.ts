@@ -80,7 +80,8 @@ export function refusalMessage(refusal: Refusal): Message {
 export function readCommandMessage(message: Message, decider: Decider): NonEmpty<CommandEnvelope> | Refusal {
   const { type, format, body } = message;
   if (type !== 'Command') return 'unknown-type';
-  if (format > newestFormat(decider.formats)) return 'newer-format';
+  // Finding the newest format reads every command's, and nearly all messages have the oldest.
+  if (format > oldestSupported.messages && format > newestFormat(decider.formats)) return 'newer-format';
   const parsedBody = parseMessageBody(body);
   if (!parsedBody) return 'malformed';
   const { commands } = parsedBody;

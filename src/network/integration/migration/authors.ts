@@ -43,7 +43,10 @@ export async function resolveAuthors(
     const { wasDeleted = false, isRejected = null, isPrivate } = entries.get(id) ?? {};
     const row = isRejected ? 'rejected' : isRejected === null && invalid?.hasUnknownUser ? 'unknown' : undefined;
     const isPrivateInProduct = isPrivate === true;
-    users.set(id, { ...user, isPrivate: user.locked || isPrivateInProduct, isPrivateInProduct, row, hasReturned: wasDeleted });
+    users.set(
+      id,
+      Object.assign(user, { isPrivate: user.locked || isPrivateInProduct, isPrivateInProduct, row, hasReturned: wasDeleted } as const),
+    );
   }
   const absent = await findEntriesById(
     services,

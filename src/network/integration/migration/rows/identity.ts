@@ -25,10 +25,13 @@ export const isFinal = (row: MigrationRow): boolean => row.deleted === true && '
 
 /** The ids that a row refers to. */
 export function referencesOf(row: MigrationRow): Readonly<Record<'user' | 'channel' | 'post', readonly string[]>> {
-  const valuesOf = (...names: string[]) => names.flatMap((name) => (Reflect.get(row, name) as string | string[] | undefined) ?? []);
-  return {
-    user: valuesOf('author', 'mentions', 'user', 'follower', 'followee', 'blocker', 'blocked'),
-    channel: valuesOf('channel'),
-    post: valuesOf('inReplyTo', 'post'),
-  };
+  const listOf = (id: string | undefined) => (id === undefined ? [] : [id]);
+  const none = { user: [], channel: [], post: [] };
+  if (row.type === 'user' || row.type === 'channel') return none;
+  if (row.type === 'post')
+    return { user: [...listOf(row.author), ...row.mentions], channel: listOf(row.channel), post: listOf(row.inReplyTo) };
+  if (row.type === 'follow') return { ...none, user: [row.follower, row.followee] };
+  if (row.type === 'block') return { ...none, user: [row.blocker, row.blocked] };
+  if (row.type === 'membership') return { ...none, user: [row.user], channel: [row.channel] };
+  return { ...none, user: [row.user], post: listOf(row.post) };
 }

@@ -11,8 +11,18 @@ import { channelAccesses, channelPostings } from '../../../model/values/channel.
 import { encodeData } from '../../../model/values/data-input.ts';
 import type { Rejected } from '../outcome.ts';
 import { readBoolean, readChoice, readDate, readId, readOptionalId, readText, required, toId, type Fields } from './fields.ts';
-import { memberRoles, postIdMark, rowTypes } from './types.ts';
-import type { ChannelRow, Common, MigrationRow, PostRow, RecordRow, RowType, UserRow } from './types.ts';
+import {
+  memberRoles,
+  postIdMark,
+  rowTypes,
+  type ChannelRow,
+  type Common,
+  type MigrationRow,
+  type PostRow,
+  type RecordRow,
+  type RowType,
+  type UserRow,
+} from './types.ts';
 
 const commonFields = ['createdAt', 'updatedAt', 'deleted'];
 
