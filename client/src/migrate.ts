@@ -90,7 +90,7 @@ export async function migrate(context: ClientContext, rows: Rows, options: Migra
 /** The server must learn that such a row was rejected, to hold back its posts in later migrations too. It rejects the unknown field. */
 function standInFor(entry: Entry): Entry[] {
   if (!decidesAudience(entry.row)) return [];
-  const line = `${JSON.stringify({ type: entry.row.type, id: String(entry.row.id), tooLarge: true })}\n`;
+  const line = `${JSON.stringify({ type: entry.row.type, id: String(entry.row.id), updatedAt: entry.row.updatedAt, tooLarge: true })}\n`;
   // A character takes up to three bytes.
   return 3 * line.length > migrationBytesMax ? [] : [{ ...entry, line, isStandIn: true }];
 }

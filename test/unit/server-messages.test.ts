@@ -23,7 +23,7 @@ test('an error carries its English message, its id and its parameters', () => {
 
 test('every user error that the website can receive has a message id', () => {
   const developerOnly =
-    /^external-id|^post-id-taken$|^already-linked$|track|source|record|^post-rejected$|command-id|-self$|^not-the-author$|^cannot-pin-others$/;
+    /^external-id|^post-(id-taken|held)$|^already-linked$|track|source|record|^post-rejected$|command-id|-self$|^not-the-author$|^cannot-pin-others$/;
   const codes = Object.keys(userErrorMessages) as UserErrorCode[];
   expect(codes.filter((code) => !developerOnly.test(code) && !describeUserError({ code }).messageId)).toEqual([]);
 });

@@ -10,6 +10,8 @@ export interface ExternalPosts {
     services: NetworkServices,
     externalId: string,
   ): Promise<{ readonly postId: PostId; readonly authorId: UserId | null; readonly isDeleted?: boolean } | undefined>;
+  /** Whether a rejected row of the author or the channel may have made it private, so that the post could reach the wrong readers. */
+  isHeld(services: NetworkServices, authorId: UserId, channelId: UserId | undefined): Promise<boolean>;
   /** Call this before the post is written. It has no effect unless the post follows. */
   announce(services: NetworkServices, externalId: string, postId: PostId): Promise<void>;
 }

@@ -50,7 +50,8 @@ export interface ChannelPosts {
 
 /** Other users' threads that the viewer has not read, after the packed position `after`. Omits channels that are not the viewer's. */
 export function findUnreadPosts(db: Queryable, viewer: UserId, channels: readonly UserId[], after = 0): Promise<ChannelPosts[]> {
-  const unread = selectNewest(false, 'greatest(joined.read_up_to, $4::bigint)', 'author_id <> $1');
+  // Members have seen the migrated posts in the product, and must get no email about them.
+  const unread = selectNewest(false, 'greatest(joined.read_up_to, $4::bigint)', 'author_id <> $1 and migrated_id is null');
   return db.query<ChannelPosts>({
     name: 'unread-channel-posts',
     text: `with ${hiddenFrom('$1::uuid')} select id, array(${unread}) as "postIds" from ${joined}`,

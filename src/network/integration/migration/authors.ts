@@ -1,5 +1,5 @@
 import type { Author, Authors, Pass } from './batch.ts';
-import { findEntriesById } from './ledger/rows.ts';
+import { findEntriesById, findOutdatedRows } from './ledger/rows.ts';
 import { findUserEntries, recordUsers, type UserFacts } from './ledger/users.ts';
 import { codeOf, type Outcome, type Refusal } from './outcome.ts';
 import { findKnownUsers } from './queries.ts';
@@ -16,7 +16,7 @@ export async function resolveAuthors(
   outcomes: ReadonlyMap<UserRow, Outcome>,
   invalid: InvalidRows | undefined,
 ): Promise<Authors> {
-  const ids = [...new Set([...referenced, ...[...outcomes.keys()].map(({ id }) => id), ...(invalid?.users ?? [])])];
+  const ids = [...new Set([...referenced, ...[...outcomes.keys()].map(({ id }) => id), ...(invalid?.user.keys() ?? [])])];
   const [known, before] = await Promise.all([findKnownUsers(services.database, ids), findUserEntries(services, ids)]);
   const facts = new Map<string, UserFacts>();
   const add = (id: string, isRejected?: boolean, isPrivate?: boolean) => {
@@ -29,8 +29,9 @@ export async function resolveAuthors(
     });
   };
   for (const id of known.keys()) if (!before.get(id)?.hasAccount) add(id);
-  for (const id of invalid?.users ?? []) add(id, true);
-  for (const [{ id, locked, deleted }, outcome] of outcomes) {
+  for (const id of invalid?.user.keys() ?? []) add(id, true);
+  const outdated = await findOutdatedRows(services, [...outcomes.keys()]);
+  for (const [{ id, locked, deleted }, outcome] of [...outcomes].filter(([row]) => !outdated.has(row))) {
     // If an account outlives the row that deletes it, that user's posts must not be published.
     if (deleted) add(id, !(known.has(id) && before.get(id)?.wasDeleted), locked);
     else if (codeOf(outcome) !== 'outdated') add(id, !understood.has(codeOf(outcome)), locked);

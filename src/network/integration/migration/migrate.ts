@@ -1,6 +1,7 @@
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { resolveAuthors } from './authors.ts';
 import type { Authors, Batch, Pass } from './batch.ts';
+import { recordInvalidRows } from './ledger/rows.ts';
 import { named, summarize, type MigrationResult, type Outcome, type Refusal } from './outcome.ts';
 import { planChannels, resolveChannels } from './plans/channels.ts';
 import { planDeletedPosts } from './plans/deleted-posts.ts';
@@ -32,6 +33,7 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
   }
 
   await waitForLogTail(pass.services);
+  if (invalid && pass.mode !== 'compare') await recordInvalidRows(pass.services, invalid);
   const references = rows.map((row) => referencesOf(row));
   const ofUsers = await apply(pending('user'), planUsers(pass));
   const authors = await resolveAuthors(
@@ -44,7 +46,7 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
   const channels = await resolveChannels(
     pass,
     references.flatMap(({ channel }) => channel),
-    ofChannels,
+    [...ofChannels.keys()],
     invalid,
   );
   const batch: Batch = { ...pass, ...authors, ...channels };

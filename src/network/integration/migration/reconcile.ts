@@ -1,10 +1,10 @@
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Pass } from './batch.ts';
 import { recordPosts } from './ledger/posts.ts';
-import { findRowEntries, recordRows } from './ledger/rows.ts';
+import { findOutdatedRows, findRowEntries, isOutdated, recordRows } from './ledger/rows.ts';
 import { changedInStarling, type Outcome, type Refusal } from './outcome.ts';
 import type { Change, Plan, Planner } from './plans/plan.ts';
-import { identityOf, isFinal, versionOf } from './rows/identity.ts';
+import { identityOf, isFinal, isPastPeriod, versionOf } from './rows/identity.ts';
 import type { MigrationRow } from './rows/types.ts';
 import { forEachAtOnce, sendWrites, type WriteResult } from './send.ts';
 
@@ -13,7 +13,10 @@ import { forEachAtOnce, sendWrites, type WriteResult } from './send.ts';
 // A plan can be out of date when its command arrives, so the actor has the last word, and ignores a command that would repeat or override
 // something. The row is then planned again. If the actor ignores it a second time, no concurrent request was the cause, but a user's change.
 
-const outdated: Refusal = { code: 'outdated', message: 'Starling has received a newer row for it, and ignores this one.' };
+const outdated: Refusal = {
+  code: 'outdated',
+  message: 'Starling has received a newer row for it, and ignores this one. To apply it anyway, give it a later "updatedAt".',
+};
 const needsUpdate: Refusal = { code: 'conflict', message: 'Starling keeps what it has, unless you ask for an update.' };
 
 /** Makes Starling agree with the rows, as far as the mode allows. Returns once the read model shows the result. */
@@ -25,7 +28,10 @@ export async function reconcile<Row extends MigrationRow>(
   const outcomes = new Map<Row, Outcome>();
   if (all.length === 0) return outcomes;
   const rows = all.toSorted((a, b) => (a.createdAt ?? 0) - (b.createdAt ?? 0));
-  if (pass.mode === 'compare') return new Map([...(await planner(rows))].map(([row, plan]) => [row, toFinding(plan)]));
+  if (pass.mode === 'compare') {
+    const superseded = await findOutdatedRows(pass.services, rows.filter(isPastPeriod));
+    return new Map([...(await planner(rows))].map(([row, plan]) => [row, superseded.has(row) ? 'unchanged' : toFinding(plan)]));
+  }
 
   const chosen = chooseRows(pass, all);
   const isChosen = new Set(chosen.values());
@@ -43,17 +49,17 @@ export async function reconcile<Row extends MigrationRow>(
   const others = rows.filter((row) => !isChosen.has(row));
   for (const [row, plan] of others.length > 0 ? await planner(others) : []) {
     const ofChosen = outcomes.get(chosen.get(identityOf(row))!)!;
-    outcomes.set(row, isChange(plan) ? (plan.isMissing && typeof ofChosen === 'object' ? ofChosen : refuse(pass, plan, outdated)) : plan);
+    outcomes.set(row, isChange(plan) ? (plan.isMissing && typeof ofChosen === 'object' ? ofChosen : ignore(pass, row, plan)) : plan);
   }
   return outcomes;
 }
 
-/** Of several rows about one thing, only one is written: in an update the newest, and otherwise the first of those that reveal least. */
+/** Of several rows about one thing, only one is written: the newest or, of those with an id and without `update`, the first that reveals least. */
 function chooseRows<Row extends MigrationRow>({ mode }: Pass, rows: readonly Row[]): Map<string, Row> {
   function rankOf(row: MigrationRow): number {
     if (isFinal(row)) return Infinity;
-    if (mode === 'update') return versionOf(row) ?? Number.MAX_VALUE;
-    return Number(row.deleted === true || ('locked' in row && row.locked === true) || ('access' in row && row.access !== 'OPEN'));
+    if (mode === 'update' || !('id' in row)) return versionOf(row) ?? Number.MAX_VALUE;
+    return Number(('locked' in row && row.locked === true) || ('access' in row && row.access !== 'OPEN'));
   }
   const chosen = new Map<string, Row>();
   for (const row of mode === 'update' ? rows.toReversed() : rows) {
@@ -69,13 +75,13 @@ async function planRound<Row extends MigrationRow>(pass: Pass, rows: readonly Ro
   const changes = new Map<Row, Change>();
   const current: Row[] = [];
   for (const [row, plan] of plans) {
-    const isOutdated = !isFinal(row) && (versionOf(row) ?? Infinity) < (entries.get(row)?.version ?? 0);
+    const isOld = isOutdated(row, entries.get(row)!);
     if (!isChange(plan)) outcomes.set(row, plan);
-    else if (isOutdated) outcomes.set(row, refuse(pass, plan, outdated));
+    else if (isOld) outcomes.set(row, ignore(pass, row, plan));
     else if (!plan.isMissing && pass.mode === 'create') outcomes.set(row, refuse(pass, plan, needsUpdate));
     else if (plan.refusal && !plan.writes?.length) outcomes.set(row, refuse(pass, plan, plan.refusal));
     else changes.set(row, plan);
-    if (!isOutdated && (plan === 'unchanged' || changes.has(row))) current.push(row);
+    if (!isOld && (plan === 'unchanged' || isChange(plan) || row.updatedAt !== undefined)) current.push(row);
   }
   // This comes first, so that no interruption lets an older row override these. The same rows can still be repeated.
   await recordRows(pass.services, current, entries);
@@ -110,6 +116,9 @@ function refuse({ mode }: Pass, change: Change, refusal: Refusal): Outcome {
   if (mode === 'update') return explain(change, refusal);
   return change.isMissing ? 'unchanged' : explain(change, { ...(change.refusal ?? needsUpdate), code: 'conflict' });
 }
+
+const ignore = (pass: Pass, row: MigrationRow, change: Change): Outcome =>
+  isPastPeriod(row) && !isFinal(row) ? 'unchanged' : refuse(pass, change, outdated);
 
 function toFinding(plan: Plan): Outcome {
   if (plan === 'unchanged') return plan;

@@ -21,8 +21,12 @@ export async function migrateLines(context: Context, text: string, options: Migr
   const lines = text.replace(/^\uFEFF/, '').split('\n');
   if (lines.filter((line) => line.trim() !== '').length > limits.migrationRowsMax)
     throw badUserInput(`A request can have at most ${limits.migrationRowsMax} rows. Send the others in further requests.`);
-  const { rows, invalid } = parseLines(lines, 1, context.services.clock.now());
-  const invalidRows = findInvalidRows(invalid.map(({ line }) => lines[line - 1]!));
+  const now = context.services.clock.now();
+  const { rows, invalid } = parseLines(lines, 1, now);
+  const invalidRows = findInvalidRows(
+    invalid.map(({ line }) => lines[line - 1]!),
+    now,
+  );
   const result = await migrateRows({ services: context.services, ...options }, rows, invalidRows);
   return { ...result, rejected: [...invalid, ...result.rejected].toSorted((a, b) => a.line - b.line) };
 }

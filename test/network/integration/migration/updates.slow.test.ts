@@ -194,6 +194,63 @@ test('a comparison writes nothing, and a misspelled option is refused', async ()
   expect(await snapshot()).toEqual(before);
 });
 
+test.for([
+  ['hidden', {}, { visibility: 'FOLLOWERS' }],
+  ['moved', { channel: 'n open' }, { channel: 'n shut' }],
+] as const)('nothing new inherits the audience of a post that the product has %s since', async ([id, before, after]) => {
+  const version = (number: number, audience: object) => post(id, 'n', 1, { ...audience, updatedAt: day(number) });
+  const reply = post(`${id} 1`, 'n', 2, { inReplyTo: id });
+  await send([user('n'), channel('n open', 'OPEN'), channel('n shut', 'APPROVAL'), version(1, before), reply]);
+  const below = [{ ...reply, text: 'Secret' }, post(`${id} 2`, 'n', 3, { inReplyTo: reply.id })];
+  const held = below.map(() => 'audience-unclear');
+  expect(await codes([version(2, after), ...below], 'update')).toEqual(['conflict', ...held]);
+  expect(await codes([version(1, before), ...below], 'update')).toEqual(held);
+  expect(await codes([version(3, before), ...below], 'update')).toEqual([]);
+  expect(await codes([deleted(version(4, after)), post(`${id} 3`, 'n', 4, { inReplyTo: id })], 'update')).toEqual(held.slice(1));
+});
+
+test('an old row neither reopens a channel for posts nor undoes a deletion without a time', async () => {
+  const old = [channel('o', 'OPEN', { updatedAt: day(1) }), member('o', 'o', { updatedAt: day(1) })];
+  await send([user('o'), ...old]);
+  expect(await codes([channel('o', 'INVITATION', { updatedAt: day(2) }), deleted(member('o', 'o'))], 'update')).toEqual(['conflict']);
+  expect(await codes([...old, post('o', 'o', 3, { channel: 'o' })], 'update')).toEqual(['outdated', 'channel-rejected']);
+});
+
+test('a member can have a row for each period, and cannot escape a ban by joining again', async () => {
+  const rows = [
+    user('j'),
+    channel('j', 'OPEN'),
+    deleted(member('j', 'j', { createdAt: day(1), updatedAt: day(2) })),
+    member('j', 'j', { createdAt: day(2) }),
+  ];
+  for (const query of ['', 'compare', 'update']) expect(await codes(rows.toReversed(), query)).toEqual([]);
+  for (const mutation of ['leaveChannel', 'joinChannel']) await act('j', mutation, `id: "${(await findChannel('j', 'id')).id}"`);
+  expect(await send([member('j', 'j', { role: 'BANNED' })], 'update')).toMatchObject({ updated: 1 });
+});
+
+test('an older row does not release the posts that an invalid one holds back', async () => {
+  const old = user('st', { updatedAt: day(1) });
+  await send([old]);
+  await send([user('st', { locked: 1, updatedAt: day(2) })], 'update');
+  expect(await codes([old, post('st', 'st', 3)], 'update')).toEqual(['user-rejected']);
+});
+
+test("a row approves a user's first request to follow", async () => {
+  await send([user('asked', { locked: true }), user('asks')]);
+  await act('asks', 'follow', `handle: "${await userId('asked')}"`);
+  expect(await send([{ type: 'follow', follower: 'asks', followee: 'asked' }])).toMatchObject({ created: 1 });
+  expect(await as('asked', '{ viewer { followerCount } }')).toEqual({ viewer: { followerCount: 1 } });
+});
+
+test('private posts wait while someone follows their author without an approval', async () => {
+  const [{ id, externalId: followee }, friend, stranger] = [await product.customer(), await product.customer(), await product.customer()];
+  for (const { externalId } of [friend, stranger]) await act(externalId, 'follow', `handle: "${id}"`);
+  const rows = [user(followee, { locked: true }), { type: 'follow', follower: friend.externalId, followee }, post('diary', followee, 1)];
+  expect((await send(rows)).rejected).toMatchObject([{ code: 'audience-unclear', message: expect.stringContaining(stranger.externalId) }]);
+  await act(followee, 'removeFollower', `handle: "${stranger.id}"`);
+  expect(await send(rows)).toMatchObject({ created: 1, rejected: [] });
+});
+
 const createPost =
   'mutation ($id: ID!) { createPost(input: { text: "Both", externalId: $id }) { post { id externalId } userErrors { code } } }';
 
@@ -216,6 +273,16 @@ test('rows recognize, change, answer and delete a post that the product wrote to
   expect(await find('both', 'text replyCount editedAt')).toEqual({ text: 'New', replyCount: 1, editedAt: null });
   expect(await send([deleted(row)], 'update')).toMatchObject({ updated: 1 });
   await expect(as(author, createPost, { id: 'both' })).rejects.toMatchObject(taken);
+});
+
+test('a post for both systems is held back like a row', async () => {
+  await send([user('h1'), user('h2'), channel('h', 'OPEN'), member('h1', 'h')]);
+  await send([channel('h', 'INVITATION'), user('h2', { locked: 1 })], 'update');
+  for (const [author, input] of [
+    ['h1', `channel: "${(await findChannel('h', 'id')).id}"`],
+    ['h2', ''],
+  ] as const)
+    await expect(act(author, 'createPost', `text: "Secret", externalId: "held", ${input}`)).rejects.toMatchObject({ code: 'post-held' });
 });
 
 test('concurrent requests and rows with one external id create one post', async () => {

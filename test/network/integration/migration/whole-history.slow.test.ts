@@ -44,6 +44,9 @@ test.for(['OPEN', 'APPROVAL', 'INVITATION'])(
     await expect(
       as(cook, 'mutation ($input: JSON!) { extCreate(input: $input) { userErrors { code } } }', { input }),
     ).rejects.toMatchObject({ code: 'record-exists' });
+    expect(
+      valuesOf((await as(owner, '{ channels(list: JOINED) { edges { node { viewerActivity { unreadCount } } } } }')).channels),
+    ).toEqual([{ unreadCount: 0 }]);
     expect([await readFeed(), await notificationsOf(owner)]).toEqual([[], []]);
 
     const before = await logLength();

@@ -75,6 +75,7 @@ async function createExternalPost(context: Context, input: CreatePostInput, exte
   if (found === undefined) {
     const prepared = await preparePost(context, input);
     if (!prepared.ok) return prepared;
+    if (await externalPosts.isHeld(services, authorId, prepared.command.channel?.id)) return fail('post-held', 'externalId');
     const postId = externalPostId(authorId, externalId, Math.floor(clock.now()));
     const command = { ...prepared.command, postId, externalId };
     await externalPosts.announce(services, externalId, postId);

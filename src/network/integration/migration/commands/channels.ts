@@ -32,10 +32,12 @@ const migrateRole = defineCommand('MigrateRole', {
   // The managers share a limit.
   conflictKey: ({ userId, role }) => (role === 'MANAGER' ? undefined : userId),
   decide(command, state: MigrationState & ChannelState & BlocksState) {
-    const subject = subjectOf('role', command.userId);
-    const isBarred = state.blocked?.has(command.userId) && command.role !== 'NONE';
-    if (isBarred || state.settled?.has(subject)) return accept();
-    return asMigrated(setChannelRole.decide({ ...command, type: 'SetChannelRole', absent: [] }, state), subject);
+    const { userId, role } = command;
+    const [ofRole, ofBan, isBanned] = [subjectOf('role', userId), subjectOf('block', userId), state.blocked?.has(userId)];
+    // Only a lifted ban overrides a ban. A member could otherwise escape it by leaving and joining again.
+    if ((isBanned && role !== 'NONE') || state.settled?.has(role === 'BANNED' ? ofBan : ofRole)) return accept();
+    const decision = asMigrated(setChannelRole.decide({ ...command, type: 'SetChannelRole', absent: [] }, state), ofRole);
+    return isBanned ? asMigrated(decision, ofBan) : decision;
   },
 });
 

@@ -54,7 +54,10 @@ export const migrationHandlers: EventHandlers<MigrationState> = {
   PostUnliked: (state, { postId }) => settle(state, 'like', postId),
   PostReposted: (state, { postId, originalTime }) => begin(state, 'repost', postId, originalTime),
   RepostUndone: (state, { postId }) => settle(state, 'repost', postId),
-  UserUnblocked: (state, { blockedId }) => settle(state, isChannelId(state.userId) ? 'role' : 'block', blockedId),
+  UserUnblocked(state, { blockedId }) {
+    settle(state, 'block', blockedId);
+    settleRole(state, blockedId);
+  },
   FollowerRemoved: (state, { followerId }) => settleRole(state, followerId),
   ChannelManagerAdded: (state, { userId }) => settleRole(state, userId),
   ChannelManagerRemoved: (state, { userId }) => settleRole(state, userId),

@@ -23,6 +23,8 @@ export interface RecordedPost extends Required<PostEntry> {
   readonly isDeleted: boolean;
   /** The placeholder has its place below its parent. */
   readonly isLinked: boolean;
+  /** The product has given the post a narrower audience than it has here. */
+  readonly isNarrowed: boolean;
 }
 
 /** Returns the entries by key, with those of the placeholders' ancestors. An entry whose post was never written is left out. */
@@ -35,7 +37,8 @@ export async function findRecordedPosts({ database }: LedgerServices, keys: read
         union select found.* from recorded, ${selectEntry('recorded.parent_key')})
       select key, post_id as "postId", is_restricted as "isRestricted", is_placeholder is true as "isPlaceholder", parent_key as "parentKey",
         coalesce(entry.channel_id, recorded.channel_id) as "channelId", owner_id as "authorId", is_deleted is not false as "isDeleted",
-        is_placeholder is true and exists (select from ${live}.thread_links link where link.post_id = recorded.post_id offset 0) as "isLinked"
+        is_placeholder is true and exists (select from ${live}.thread_links link where link.post_id = recorded.post_id offset 0) as "isLinked",
+        is_narrowed is true as "isNarrowed"
       from recorded left join lateral (select owner_id, channel_id, ended is not null or ${isDeleted('entries.owner_id')} as is_deleted
         from ${live}.entries where entries.post_id = recorded.post_id and not reposted limit 1) entry on true
       where is_placeholder or owner_id is not null`,

@@ -1,12 +1,13 @@
 import { plainArray } from '../../../../projections/postgres/database.ts';
-import { identityOf, versionOf } from '../rows/identity.ts';
-import type { MigrationRow } from '../rows/types.ts';
+import { identityOf, isFinal, versionOf } from '../rows/identity.ts';
+import type { InvalidRows } from '../rows/invalid-rows.ts';
+import type { Common, MigrationRow } from '../rows/types.ts';
 import { keyOf, type LedgerServices } from './keys.ts';
 
 /** What is known of the rows about one thing. */
 export interface RowEntry {
   readonly key: string;
-  /** The time of the newest row in milliseconds since the epoch, or 0 if it had none. Null if no row has been accepted. */
+  /** The `versionOf` the newest row, or 0 if it had none. Null if no row has been recorded. */
   readonly version: number | null;
   readonly isDeleted: boolean;
   /** Set for a channel that must get no posts, because its row was rejected. */
@@ -42,16 +43,28 @@ export async function findEntriesById(
   return new Map([...entries].map(([{ id }, entry]) => [id, entry]));
 }
 
+export function isOutdated(row: MigrationRow, { version, isDeleted }: RowEntry): boolean {
+  if (version === null || isFinal(row)) return false;
+  // A deletion may have had no time of its own, so only a later row undoes it.
+  const isRevival = isDeleted && !row.deleted && !('id' in row);
+  return (versionOf(row) ?? Infinity) < version + Number(isRevival);
+}
+
+export async function findOutdatedRows<Row extends MigrationRow>(services: LedgerServices, rows: readonly Row[]): Promise<Set<Row>> {
+  const entries = await findRowEntries(services, rows);
+  return new Set(rows.filter((row) => isOutdated(row, entries.get(row)!)));
+}
+
 /** The rows must be about different things, and `entries` must have them. */
-export async function recordRows(
+export async function recordRows<Row extends Omit<Common, 'line'>>(
   { database }: LedgerServices,
-  rows: readonly MigrationRow[],
-  entries: ReadonlyMap<MigrationRow, RowEntry>,
+  rows: readonly Row[],
+  entries: ReadonlyMap<Row, RowEntry>,
 ): Promise<void> {
   const changed = rows.flatMap((row) => {
-    // The date of something with an id says nothing about its version, and a product may correct it.
-    const next = { version: ('id' in row ? row.updatedAt : versionOf(row)) ?? 0, isDeleted: row.deleted === true };
     const { key, version, isDeleted } = entries.get(row)!;
+    // The date of something with an id says nothing about its version, and a product may correct it.
+    const next = { version: ('id' in row ? row.updatedAt : versionOf(row)) ?? 0, isDeleted: row.deleted ?? (isDeleted && 'id' in row) };
     return version === null || next.version > version || next.isDeleted !== isDeleted ? { key, ...next } : [];
   });
   if (changed.length === 0) return;
@@ -61,6 +74,14 @@ export async function recordRows(
       on conflict (key) do update set version = greatest(entry.version, excluded.version), is_deleted = excluded.is_deleted`,
     values: (['key', 'version', 'isDeleted'] as const).map((name) => plainArray(changed.map((entry) => entry[name]))),
   });
+}
+
+/** Keeps an older row from standing in for an invalid one, which would release the posts that are held back. */
+export async function recordInvalidRows(services: LedgerServices, invalid: InvalidRows): Promise<void> {
+  const rows = (['user', 'channel'] as const).flatMap((type) =>
+    [...invalid[type]].map(([id, updatedAt]) => ({ type, id, updatedAt, createdAt: undefined })),
+  );
+  await recordRows(services, rows, await findRowEntries(services, rows));
 }
 
 /** `isHeld` is by the channel's external id. */

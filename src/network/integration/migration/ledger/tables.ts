@@ -23,7 +23,7 @@ create table if not exists starling.migrated_posts (
 export const rowVersions: StateTableSql = {
   name: 'versions of migrated rows, and placeholders',
   schema: 'starling',
-  // `RowEntry` and `PostEntry` describe the columns.
+  // `RowEntry` and `RecordedPost` describe the columns.
   sql: `
 create table if not exists starling.migrated_rows (
   key text collate "C" primary key,
@@ -33,8 +33,10 @@ create table if not exists starling.migrated_rows (
 alter table starling.migrated_posts
   add column if not exists is_restricted boolean,
   add column if not exists is_placeholder boolean,
+  add column if not exists is_narrowed boolean,
   add column if not exists channel_id uuid,
-  add column if not exists parent_key text collate "C";`,
+  add column if not exists parent_key text collate "C";
+create index if not exists narrowed_posts on starling.migrated_posts (post_id) where is_narrowed;`,
 };
 
 const policies = {

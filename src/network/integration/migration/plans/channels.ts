@@ -1,8 +1,8 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { externalChannelId } from '../../../model/values/channel.ts';
 import type { Channels, Pass } from '../batch.ts';
-import { findEntriesById, findRowEntries, recordHeldChannels } from '../ledger/rows.ts';
-import { codeOf, named, type Outcome } from '../outcome.ts';
+import { findEntriesById, findOutdatedRows, findRowEntries, recordHeldChannels } from '../ledger/rows.ts';
+import { named } from '../outcome.ts';
 import { findKnownChannels, hasOwnPosts, type KnownChannel } from '../queries.ts';
 import type { InvalidRows } from '../rows/invalid-rows.ts';
 import type { ChannelRow } from '../rows/types.ts';
@@ -33,13 +33,13 @@ export function planChannels(pass: Pass): Planner<ChannelRow> {
 export async function resolveChannels(
   { services, mode }: Pass,
   referenced: readonly string[],
-  outcomes: ReadonlyMap<ChannelRow, Outcome>,
+  rows: readonly ChannelRow[],
   invalid: InvalidRows | undefined,
 ): Promise<Channels> {
-  const channels = await findKnownChannels(services.database, [...referenced, ...[...outcomes.keys()].map(({ id }) => id)]);
-  const isHeld = new Map([...(invalid?.channels ?? [])].map((id) => [id, true]));
-  for (const [{ id, deleted, access }, outcome] of outcomes) {
-    if (codeOf(outcome) === 'outdated') continue;
+  const channels = await findKnownChannels(services.database, [...referenced, ...rows.map(({ id }) => id)]);
+  const isHeld = new Map([...(invalid?.channel.keys() ?? [])].map((id) => [id, true]));
+  const outdated = await findOutdatedRows(services, rows);
+  for (const { id, deleted, access } of rows.filter((row) => !outdated.has(row))) {
     isHeld.set(id, isHeld.get(id) === true || deleted === true || (access !== 'OPEN' && channels.get(id)?.access === 'OPEN'));
   }
   if (mode !== 'compare') await recordHeldChannels(services, isHeld);

@@ -5,6 +5,7 @@ import type { PostEntry } from '../ledger/posts.ts';
 import { changedInStarling, named, notFound } from '../outcome.ts';
 import type { PostRow } from '../rows/types.ts';
 import { channelIdOf } from './channels.ts';
+import { recordNarrowedPosts } from './narrowed-posts.ts';
 import { differing, missing, remaining, type Plan, type Planner } from './plan.ts';
 import { lookUpPosts, targetOf, type PostLookup } from './post-lookup.ts';
 
@@ -15,6 +16,7 @@ export function planDeletedPosts(batch: Batch): Planner<PostRow> {
       batch,
       rows.flatMap(({ id, inReplyTo }) => [id, inReplyTo ?? id]),
     );
+    await recordNarrowedPosts(batch, rows, posts);
     return rows.map((row) => [row, planDeletion(batch, row, posts)]);
   };
 }

@@ -15,6 +15,7 @@ export interface FollowState {
   /** In a channel, this is a ban. */
   readonly isBlocked: boolean;
   readonly isManager: boolean;
+  readonly wasAccepted: boolean;
   /** Who has removed the follower, or ended the follow with a block. */
   readonly endedBy: Origin | undefined;
 }
@@ -27,7 +28,8 @@ const selectOrigin = (table: string): string =>
 const selectState = `select one as follower, other as followee, ${selectOrigin('follows')} as follow, ${selectOrigin('follow_requests')} as request,
   exists (select from ${live}.blocks where (blocker, blocked) = (one, other) offset 0) as blocks,
   exists (select from ${live}.blocks where (blocker, blocked) = (other, one) offset 0) as "isBlocked",
-  exists (select from ${live}.channel_managers where (user_id, channel_id) = (one, other) offset 0) as "isManager"`;
+  exists (select from ${live}.channel_managers where (user_id, channel_id) = (one, other) offset 0) as "isManager",
+  exists (select from ${live}.acceptances where (follower, followee) = (one, other) offset 0) as "wasAccepted"`;
 
 /** `pairOf` returns the follower and the followee. A row is left out if either is undefined. */
 export async function findFollowStates<Row>(

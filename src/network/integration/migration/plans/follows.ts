@@ -22,7 +22,7 @@ export function planBlocks(batch: Batch): Planner<BlockRow> {
 }
 
 /** A private account accepts the follow in a second step. If that is interrupted, repeating the row completes it. */
-function planFollow(batch: Batch, row: FollowRow, { follow, request, blocks, isBlocked, endedBy }: FollowState): Plan {
+function planFollow(batch: Batch, row: FollowRow, { follow, request, blocks, isBlocked, wasAccepted, endedBy }: FollowState): Plan {
   const [{ userId }, { userId: followeeId, locked }] = [batch.users.get(row.follower)!, batch.users.get(row.followee)!];
   const [actor, followee] = [named('user', row.follower), named('user', row.followee)];
   const what = `follow of ${followee} by ${actor}`;
@@ -32,7 +32,8 @@ function planFollow(batch: Batch, row: FollowRow, { follow, request, blocks, isB
       ? remaining(what, { writes: [{ userId, actor, command: { ...command, ends: true } }] })
       : 'unchanged';
   if (follow || blocks || isBlocked) return 'unchanged';
-  if (request === 'user' || endedBy === 'user') return missing(what, { refusal: changedInStarling });
+  // The row stands for one approval, so a former follower who asks again needs a new one.
+  if ((request === 'user' && wasAccepted) || endedBy === 'user') return missing(what, { refusal: changedInStarling });
   const order = { list: followeeId, time: row.createdAt ?? 0 };
   const writes: Write[] = request ? [] : [{ userId, actor, order, command: { ...command, ...(endedBy && { again: true }) } }];
   if (locked || request)

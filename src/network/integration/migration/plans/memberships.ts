@@ -46,7 +46,8 @@ function planMembership(batch: Batch, row: MembershipRow, { follow, request, isB
     if (!request) writes.push({ userId, actor: user, command, after: writes.at(-1), order: { list: channelId, time: row.createdAt ?? 0 } });
     if (access !== 'OPEN') setRole(wanted, true);
   }
-  const steps = (follow ? follow === 'user' && row.deleted : endedBy === 'user') ? { refusal: changedInStarling } : { writes };
+  const isOverride = wanted === 'NONE' ? follow === 'user' : wanted !== 'BANNED' && !follow && endedBy === 'user';
+  const steps = isOverride ? { refusal: changedInStarling } : { writes };
   if (row.deleted) return remaining(what, steps);
   return current === 'NONE' ? missing(what, steps) : differing(what, ['role'], steps);
 }

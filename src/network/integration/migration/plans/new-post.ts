@@ -2,45 +2,21 @@ import type { UserId } from '../../../../events/ids.ts';
 import { extractEntities } from '../../../../text/entities.ts';
 import type { PostDetails } from '../../../content/posts/details.ts';
 import { externalPostId } from '../../../content/posts/external-ids.ts';
-import type { PostChannel } from '../../../model/values/channel.ts';
 import type { Author, Batch } from '../batch.ts';
-import { findEntriesById } from '../ledger/rows.ts';
 import { named, notFound, type Refusal } from '../outcome.ts';
-import { findChannelsById } from '../queries.ts';
 import type { PostRow } from '../rows/types.ts';
 import type { Write } from '../waves.ts';
 import { channelIdOf } from './channels.ts';
 import { placeholderFor } from './deleted-posts.ts';
 import { missing, type Plan } from './plan.ts';
 import { keysAbove, type PostLookup, type Target } from './post-lookup.ts';
-
-/** The channels that a batch's posts are in, except the deleted ones. */
-export type PostChannels = ReadonlyMap<UserId, { readonly reference: PostChannel; readonly refusal: Refusal | undefined }>;
+import { checkAuthorsRow, checkReaders, type Readers } from './readers.ts';
 
 /** The author of every placeholder. No account has this id. */
 const nobody = '00000000-0000-5000-8000-000000000000' as UserId;
 
-export async function findPostChannels({ services, channels }: Batch, { targets }: PostLookup): Promise<PostChannels> {
-  const found = await findChannelsById(
-    services.database,
-    [...channels.values(), ...targets.values()].flatMap(({ channelId }) => channelId ?? []),
-  );
-  const entries = await findEntriesById(
-    services,
-    'channel',
-    found.flatMap(({ externalId }) => externalId ?? []),
-  );
-  return new Map(
-    found.map(({ id, isOpen, externalId }) => {
-      const message = `The row of the ${named('channel', externalId ?? id)} was rejected, so its posts could reach the wrong readers. Send a row for it that Starling accepts, and then this row again.`;
-      const refusal = externalId !== null && entries.get(externalId)!.isHeld ? ({ code: 'channel-rejected', message } as const) : undefined;
-      return [id, { reference: { id, ...(isOpen && { open: true as const }) }, refusal }];
-    }),
-  );
-}
-
 /** Adds the post to `posts.targets`. Its author need not be a member of its channel any more. */
-export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, channels: PostChannels): Plan {
+export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, readers: Readers): Plan {
   const author = batch.users.get(row.author!);
   if (author === undefined) return notFound('user', row.author!);
   const keys = row.inReplyTo === undefined ? [] : keysAbove(posts, posts.keyOf(row.inReplyTo));
@@ -49,14 +25,15 @@ export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, chann
   if ('code' in audience) return audience;
 
   const { channelId, isRestricted } = audience;
-  const [key, what, channel] = [posts.keyOf(row.id), named('post', row.id), channelId && channels.get(channelId)];
+  const [key, what, channel] = [posts.keyOf(row.id), named('post', row.id), channelId && readers.channels.get(channelId)];
   if (channel === undefined) {
     // The channel is deleted. The placeholder tells that to the post's replies and likes.
     const postEntry = { ...placeholderFor(key), ...audience };
     posts.targets.set(key, { ...postEntry, authorId: null, isDeleted: true });
     return batch.mode === 'compare' ? 'unchanged' : missing(what, { postEntry });
   }
-  if (channel?.refusal) return channel.refusal;
+  const refusal = checkReaders(readers, row, audience, above.at(-1)?.postId);
+  if (refusal) return refusal;
   if (channel?.reference.open && row.visibility === 'FOLLOWERS')
     return unclear('Everyone can read an open channel, so a post in it cannot be for FOLLOWERS.');
 
@@ -82,14 +59,6 @@ export function mentionsOf({ users }: Batch, { text, mentions: ids }: PostRow): 
   const mentions = ids.flatMap((user) => users.get(user)?.handle ?? []);
   // A name in the text is one of the product's. The user who has it as a handle here must not gain access to the post.
   return mentions.length > 0 || extractEntities(text).handles.length > 0 ? { mentions } : {};
-}
-
-/** Even a followers-only post is held back, because anyone could follow an account that should be private. */
-export function checkAuthorsRow({ author }: PostRow, { row }: Author): Refusal | undefined {
-  if (row === undefined) return undefined;
-  const cause = row === 'rejected' ? 'was rejected' : 'may be among the invalid lines';
-  const message = `The row of the ${named('user', author!)} ${cause}, so it is unknown whether their account is private. Send a valid row for them, and then this row again.`;
-  return { code: 'user-rejected', message };
 }
 
 function checkAncestors({ inReplyTo }: PostRow, above: readonly Target[]): Refusal | undefined {

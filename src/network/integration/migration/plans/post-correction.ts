@@ -5,18 +5,21 @@ import type { Batch } from '../batch.ts';
 import { changedInStarling, named, type Refusal } from '../outcome.ts';
 import type { KnownPost } from '../queries.ts';
 import type { PostRow } from '../rows/types.ts';
-import { checkAuthorsRow, mentionsOf, type PostChannels } from './new-post.ts';
+import { mentionsOf } from './new-post.ts';
 import { differing, isSameData, namesOf, type Plan } from './plan.ts';
 import { targetOf, type PostLookup } from './post-lookup.ts';
+import { checkAuthorsRow, checkReaders, type Readers } from './readers.ts';
 
 /** If the audience differs, the new text may not be meant for the post's readers, so nothing is corrected. */
-export function planCorrection(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, channels: PostChannels): Plan {
+export function planCorrection(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, readers: Readers): Plan {
   const [fixed, content] = [compareFixedFields(batch, row, post, posts), compareContent(batch, row, post)];
   const [what, fields] = [named('post', row.id), [...fixed, ...content]];
   if (fields.length === 0) return 'unchanged';
   if (fixed.length > 0) return differing(what, fields, { refusal: cannotChange(fixed) });
-  const channel = post.channelId === null ? undefined : channels.get(post.channelId)!;
-  const refusal = post.isEdited ? changedInStarling : (checkAuthorsRow(row, batch.users.get(row.author!)!) ?? channel?.refusal);
+  const channel = post.channelId === null ? undefined : readers.channels.get(post.channelId)!;
+  const refusal = post.isEdited
+    ? changedInStarling
+    : (checkAuthorsRow(row, batch.users.get(row.author!)!) ?? checkReaders(readers, row, post, post.parentId));
   if (refusal) return differing(what, fields, { refusal });
 
   const formerHandles = post.listedMentions ?? mentionedHandles(post);

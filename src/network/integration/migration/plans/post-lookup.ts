@@ -21,6 +21,8 @@ export interface PostLookup {
   readonly existing: ReadonlyMap<string, KnownPost>;
   /** By key, because the ledger names the parent of a placeholder only in that way. A planner adds what it is about to write. */
   readonly targets: Map<string, Target>;
+  /** The keys of those that the ledger marks as narrowed. */
+  readonly narrowed: ReadonlySet<string>;
   readonly keyOf: (externalId: string) => string;
 }
 
@@ -43,7 +45,8 @@ export async function lookUpPosts(
       services,
       unrecorded.map(([key, { postId, isRestricted }]) => ({ key, postId, isRestricted })),
     );
-  return { existing, targets: new Map<string, Target>([...recorded, ...current]), keyOf: (id) => keys.get(id)! };
+  const narrowed = new Set([...recorded].flatMap(([key, { isNarrowed }]) => (isNarrowed ? key : [])));
+  return { existing, narrowed, targets: new Map<string, Target>([...recorded, ...current]), keyOf: (id) => keys.get(id)! };
 }
 
 export const targetOf = (posts: PostLookup, externalId: string): Target | undefined => posts.targets.get(posts.keyOf(externalId));

@@ -1,11 +1,14 @@
 import type { Batch } from '../batch.ts';
 import { named } from '../outcome.ts';
 import type { PostRow, RepostRow } from '../rows/types.ts';
-import { findPostChannels, planNewPost } from './new-post.ts';
+import { findBelowNarrowed, recordNarrowedPosts } from './narrowed-posts.ts';
+import { planNewPost } from './new-post.ts';
 import { missing, type Plan, type Planner } from './plan.ts';
 import { planCorrection } from './post-correction.ts';
 import { keysAbove, lookUpPosts, targetOf, type PostLookup } from './post-lookup.ts';
 import { findReactions, planReaction } from './reactions.ts';
+import { findPostChannels } from './readers.ts';
+import { checkFollowers } from './unapproved-followers.ts';
 
 type Row = PostRow | RepostRow;
 
@@ -21,7 +24,17 @@ export function planPosts(batch: Batch): Planner<Row> {
       batch,
       rows.flatMap((row) => (row.type === 'post' ? [row.id, row.inReplyTo ?? row.id] : row.post)),
     );
-    const channels = await findPostChannels(batch, posts);
+    const postRows = rows.filter((row) => row.type === 'post');
+    await recordNarrowedPosts(batch, postRows, posts);
+    const [channels, belowNarrowed, unapproved] = await Promise.all([
+      findPostChannels(batch, posts),
+      findBelowNarrowed(batch, posts),
+      checkFollowers(
+        batch,
+        postRows.map(({ author }) => author!),
+      ),
+    ]);
+    const readers = { channels, belowNarrowed, unapproved };
     const reposts = await findReactions(
       batch,
       'reposts',
@@ -33,9 +46,9 @@ export function planPosts(batch: Batch): Planner<Row> {
       const [post, known] = [posts.existing.get(row.id), targetOf(posts, row.id)];
       // The posts of a deleted channel went with it.
       if (known?.channelId && !channels.has(known.channelId)) return 'unchanged';
-      if (post) return planCorrection(batch, row, post, posts, channels);
+      if (post) return planCorrection(batch, row, post, posts, readers);
       if (known?.isDeleted && batch.users.has(row.author!)) return missing(named('post', row.id), { refusal: deleted });
-      return planNewPost(batch, row, posts, channels);
+      return planNewPost(batch, row, posts, readers);
     }
     return parentsFirst(rows, posts).map((row) => [row, plan(row)]);
   };

@@ -1,4 +1,4 @@
-import { postIdMark, type MigrationRow, type RowType } from './types.ts';
+import { postIdMark, type Common, type MigrationRow, type RowType } from './types.ts';
 
 const identifyingFields: Readonly<Record<RowType, readonly string[]>> = {
   user: ['id'],
@@ -17,11 +17,21 @@ export function identityOf(row: { readonly type: RowType; readonly id?: string; 
   return JSON.stringify(row, ['type', ...identifyingFields[row.type], ...(row.key?.includes(postIdMark) ? ['post'] : [])]);
 }
 
-/** The time as of which a row is true, if it says so. */
-export const versionOf = ({ updatedAt, createdAt }: MigrationRow): number | undefined => updatedAt ?? createdAt;
+/** Orders the rows about one thing by the time as of which they are true. Undefined for a row without a time. The ledger stores it. */
+export function versionOf(row: Omit<Common, 'line'>): number | undefined {
+  const time = row.updatedAt ?? row.createdAt;
+  if (time === undefined || 'id' in row) return time;
+  // Within one instant, an earlier period changes and ends, and then a new one begins and ends.
+  const isNewPeriod = (row.createdAt ?? time) >= time;
+  return 4 * time + (isNewPeriod ? 2 : 0) + (row.deleted ? 1 : 0);
+}
 
 /** A user, a channel or a post never returns. Anything else can end and begin again. */
 export const isFinal = (row: MigrationRow): boolean => row.deleted === true && 'id' in row;
+
+/** The row says from when until when something such as a membership lasted, which stays true if it has begun again since. */
+export const isPastPeriod = ({ deleted, createdAt, updatedAt }: MigrationRow): boolean =>
+  deleted === true && createdAt !== undefined && updatedAt !== undefined;
 
 /** The ids that a row refers to. */
 export function referencesOf(row: MigrationRow): Readonly<Record<'user' | 'channel' | 'post', readonly string[]>> {
