@@ -5,7 +5,7 @@ import type { Latency } from '../src/operations/load/distribution.ts';
 import type { Figures } from '../src/operations/load/measurements.ts';
 import { settlesWithin, systemClock as clock } from '../src/platform/clock.ts';
 import { Semaphore } from '../src/platform/semaphore.ts';
-import { limitCpu } from './cpu-limit.ts';
+import { cpuLimitOf, limitCpu, limitedRoles, serversUnderTest } from './cpu-limit.ts';
 import { measureCpu, type CpuSecond } from './cpu-meter.ts';
 import { injectFault, placeFaults, type InjectedFault } from './faults.ts';
 import type { LabProcess } from './lab-process.ts';
@@ -66,7 +66,7 @@ export async function drive(options: LabOptions, scenario: LabScenario, ports: D
   log(`signing up ${options.clients} users`);
   const clients = await unlessStopped(signal, startClients(hosts, { options, scenario, ports }));
   const before = await readStages(network, servers);
-  if (options.cpu !== undefined) limitServers(options.cpu, ports);
+  limitServers(options, ports);
 
   log(`running the load for ${options.seconds} s`);
   const [startMs, from, finished] = [performance.now(), new Date(), new AbortController()];
@@ -114,6 +114,7 @@ interface ClientOptions {
 /** Resolves when every user has finished the scenario's setup phase. */
 async function startClients(hosts: readonly LabHost[], { options, scenario, ports }: ClientOptions): Promise<LabProcess[]> {
   const { network, servers, folder } = ports;
+  const warmUpActions = (options.warmUp ?? 0) * serversUnderTest(options);
   const starting = new Semaphore(concurrentStarts);
   const allSignedUp = new AbortController();
   const progress = reportSignUps(options.clients, ports, allSignedUp.signal);
@@ -127,8 +128,8 @@ async function startClients(hosts: readonly LabHost[], { options, scenario, port
           rate: options.rate,
           duration: options.seconds,
           ...(options.ramp !== undefined && { ramp: options.ramp }),
-          ...(options.warmUp !== undefined && { 'warm-up': options.warmUp * options.gateways }),
-          ...(options.inFlight !== undefined && { 'in-flight': options.inFlight * options.gateways }),
+          'warm-up': warmUpActions,
+          ...(options.inFlight !== undefined && { 'in-flight': options.inFlight * serversUnderTest(options) }),
           seed: options.seed,
           part: `${index + 1}/${hosts.length}`,
           out: resultOf(host, folder),
@@ -145,8 +146,8 @@ async function startClients(hosts: readonly LabHost[], { options, scenario, port
   );
   allSignedUp.abort();
   await progress;
-  if (options.warmUp) ports.log(`warming up with ${options.warmUp} actions per gateway`);
-  const warmUpMs = (options.warmUp ?? 0) * options.gateways * warmUpActionMsMax;
+  if (warmUpActions > 0) ports.log(`warming up with ${warmUpActions} actions`);
+  const warmUpMs = warmUpActions * warmUpActionMsMax;
   // All accounts exist now, so users can follow each other.
   for (const client of clients) client.writeLine('go on');
   await Promise.all(clients.map((client) => client.waitForOutput(/Everybody is there/, signUpMs + warmUpMs)));
@@ -170,10 +171,14 @@ export function signedUp(outputs: readonly string[]): number {
   return last.reduce((sum, count) => sum + Number(count.replaceAll(',', '')), 0);
 }
 
-function limitServers(percent: number, { network, folder, log }: DrivePorts): void {
-  const servers = network.processes.filter(({ host, outcome }) => ['gateway', 'actors'].includes(host.role) && outcome === undefined);
-  for (const { pid, host } of servers) limitCpu(pid!, { name: `${folder.split('-').at(-1)}-${host.name}`, percent });
-  log(`limiting each gateway and actor node to ${percent}% of a core`);
+function limitServers(options: LabOptions, { network, folder, log }: DrivePorts): void {
+  for (const role of limitedRoles) {
+    const percent = cpuLimitOf(options, role);
+    if (percent === undefined) continue;
+    const servers = network.processes.filter(({ host, outcome }) => host.role === role && outcome === undefined);
+    for (const { pid, host } of servers) limitCpu(pid!, { name: `${folder.split('-').at(-1)}-${host.name}`, percent });
+    log(`limiting each ${role === 'gateway' ? 'gateway' : 'actor node'} to ${percent}% of a core`);
+  }
 }
 
 function groupByLink<HostResult extends { readonly host: LabHost }>(

@@ -8,7 +8,7 @@ import { systemClock } from '../src/platform/clock.ts';
 import { UsageError } from '../src/config/usage-error.ts';
 import { compareRuns } from './compare.ts';
 import { measureOthers } from './cpu-meter.ts';
-import { canLimitCpu } from './cpu-limit.ts';
+import { canLimitCpu, cpuLimitOf, limitedRoles } from './cpu-limit.ts';
 import { LabUsageError, readOptions, usage, type LabOptions } from './options.ts';
 import { folderOfRun, inOwnProcess, listenForStop } from './own-process.ts';
 import { makePages } from './pages/make-pages.ts';
@@ -39,8 +39,10 @@ async function main(argv: readonly string[]): Promise<number> {
     return argv.includes('--help') ? 0 : 2;
   }
   if (folderOfRun !== undefined) return run(options, folderOfRun);
-  if (options.cpu !== undefined && !canLimitCpu())
-    throw new LabUsageError('--cpu requires root and the cgroup CPU controller, and one of them is missing here: run without --cpu');
+  if (limitedRoles.some((role) => cpuLimitOf(options, role) !== undefined) && !canLimitCpu())
+    throw new LabUsageError(
+      'a CPU limit requires root and the cgroup CPU controller, and one of them is missing here: run without --cpu, --gateway-cpu and --actor-cpu',
+    );
   if (options.network === 'mininet') checkMachine(options);
   // Validate everything now, so that an error does not surface after setup or in the last of ten runs.
   if (/[./]/.test(options.scenario)) await loadScenario(options.scenario, {}, options.clients);

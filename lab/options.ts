@@ -12,9 +12,9 @@ export interface LabOptions {
   readonly seconds: number;
   /** The ramp-up time, in seconds. */
   readonly ramp: number | undefined;
-  /** The actions for each gateway before the measurement, during which `cpu` does not apply. */
+  /** The actions for each of the `serversUnderTest` before the measurement, during which no CPU limit applies. */
   readonly warmUp: number | undefined;
-  /** The most unfinished actions for each gateway. */
+  /** The most unfinished actions for each of the `serversUnderTest`. */
   readonly inFlight: number | undefined;
   readonly seed: number;
   readonly gateways: number;
@@ -26,6 +26,9 @@ export interface LabOptions {
   readonly clientMbit: number | undefined;
   /** Percent of a core for each gateway and actor node. */
   readonly cpu: number | undefined;
+  /** These override `cpu` for one role. */
+  readonly gatewayCpu: number | undefined;
+  readonly actorCpu: number | undefined;
   readonly out: string;
 }
 
@@ -53,6 +56,8 @@ const options = {
   loss: { type: 'string' },
   'client-mbit': { type: 'string' },
   cpu: { type: 'string' },
+  'gateway-cpu': { type: 'string' },
+  'actor-cpu': { type: 'string' },
   out: { type: 'string', default: 'lab-results' },
   help: { type: 'boolean' },
 } as const;
@@ -75,12 +80,14 @@ ${Object.entries(labScenarios)
   --rate NUMBER        total actions per second (default one per user)
   --duration SECONDS   default 40
   --ramp SECONDS       time to reach the full rate (default a fifth of the duration)
-  --warm-up NUMBER     actions per gateway to run before the measurement, without the limit of --cpu (default 0)
+  --warm-up NUMBER     actions per gateway to run before the measurement, without CPU limits (default 0)
   --in-flight NUMBER   skip new actions while this many per gateway are unfinished; with a high --rate, this measures capacity
   --seed NUMBER        the same seed gives the same users, actions and faults (default 1)
   --nodes NUMBER       number of gateways and of actor nodes (default 2); or set --gateways and --actors
   --nats NUMBER        NATS servers (default 1)
   --cpu PERCENT        limit each gateway and actor node to this share of a core during the load
+  --gateway-cpu, --actor-cpu PERCENT   the same limit for one role; it overrides --cpu
+                       if only the actor nodes are limited, --warm-up and --in-flight count per actor node
   --delay, --jitter MS, --loss PERCENT, --client-mbit NUMBER   shape the client links; with two-sites, the first three shape the link between the sites
   --network none       run on loopback, without Mininet, root or link faults
   --out FOLDER         default lab-results
@@ -105,6 +112,7 @@ export function readOptions(argv: readonly string[]): LabOptions | undefined {
     return value;
   };
   const optionalNumber = (name: keyof typeof values, max: number) => (values[name] === undefined ? undefined : number(name, 0, max));
+  const cpuPercent = (name: keyof typeof values) => (values[name] === undefined ? undefined : number(name, 5, 100));
   const [delay, jitter] = [optionalNumber('delay', 10_000), optionalNumber('jitter', 10_000)];
   const meanDelay = delay ?? delays[topology];
   // A scenario may set its own delay for each link.
@@ -131,7 +139,9 @@ export function readOptions(argv: readonly string[]): LabOptions | undefined {
     jitter,
     loss: optionalNumber('loss', 100),
     clientMbit: values['client-mbit'] === undefined ? undefined : number('client-mbit', 0.01, 10_000),
-    cpu: values.cpu === undefined ? undefined : number('cpu', 5, 100),
+    cpu: cpuPercent('cpu'),
+    gatewayCpu: cpuPercent('gateway-cpu'),
+    actorCpu: cpuPercent('actor-cpu'),
     out: values.out,
   };
 }

@@ -1,3 +1,4 @@
+import { cpuLimitOf, type LimitedRole } from './cpu-limit.ts';
 import { meanCpu, parts } from './cpu-meter.ts';
 import type { LabResult } from './run.ts';
 import { coresOf } from './verdict.ts';
@@ -12,7 +13,7 @@ export interface Saturation {
   readonly isSaturated: boolean;
   /** Names what limited the run, or says that nothing did. */
   readonly reason: string;
-  /** The mean CPU use of each role's servers, as a percentage of their limit. */
+  /** The mean CPU use of each role's servers, as a percentage of their limit, or of a core if they have none. */
   readonly gatewayPercent: number;
   readonly actorPercent: number;
 }
@@ -21,10 +22,10 @@ export interface Saturation {
 export function judgeSaturation(result: Pick<LabResult, 'about' | 'cpu'>): Saturation {
   const { about, cpu } = result;
   const used = meanCpu(cpu.slice(0, about.seconds));
-  const limit = (about.cpu ?? 100) / 100;
+  const limit = (role: LimitedRole) => (cpuLimitOf(about, role) ?? 100) / 100;
   const share = (name: string, cores: number, usedCores = used[name] ?? 0) => ({ name, percent: Math.round((100 * usedCores) / cores) });
-  const gateways = share(parts.gateway, about.gateways * limit);
-  const actors = share(parts.actors, about.actors * limit);
+  const gateways = share(parts.gateway, about.gateways * limit('gateway'));
+  const actors = share(parts.actors, about.actors * limit('actors'));
   const total = Object.values(used).reduce((sum, cores) => sum + cores, 0);
   const busiest = gateways.percent >= actors.percent ? gateways : actors;
   const other = [

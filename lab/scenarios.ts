@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import type { HostRole, Shape } from './network.ts';
 
 export type FaultKind = 'silent cut' | 'one-way cut' | 'link down' | 'loss of 20 %' | 'kill -9' | 'machine vanishes' | 'node joins';
@@ -31,6 +32,11 @@ export const labScenarios: Readonly<Record<string, LabScenario>> = {
     faults: [],
   },
   mix: mixWith('a typical mix of reads and writes'),
+  posts: {
+    says: 'users without followers only post, so every request reaches an actor node',
+    load: fileURLToPath(new URL('posts-load.ts', import.meta.url)),
+    faults: [],
+  },
   celebrity: { says: 'all users follow one user and receive new posts by subscription', load: 'celebrity', faults: [] },
   reconnect: { says: 'subscribers repeatedly lose their connections and resume', load: 'reconnect', faults: [] },
   lines: {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { cpuLimitOf, serversUnderTest } from '../../lab/cpu-limit.ts';
 import type { CpuSecond } from '../../lab/cpu-meter.ts';
 import { placeFaults } from '../../lab/faults.ts';
 import type { LabHost } from '../../lab/network.ts';
@@ -54,6 +55,17 @@ describe('the scale-out page', () => {
     expect(page.summary(results)).toContain('1 of 2 runs was not saturated');
     expect(writeLabPage('scale-out', { page, changes: '', results }).text).toContain(`| No: ${reason} |`);
   });
+});
+
+test.each([
+  ['--seed 1', undefined, undefined, 2],
+  ['--cpu 10', 10, 10, 2],
+  ['--cpu 10 --actor-cpu 5', 10, 5, 2],
+  ['--gateway-cpu 20', 20, undefined, 2],
+  ['--actor-cpu 5', undefined, 5, 4],
+])('%s limits gateways to %s and actor nodes to %s, and sizes the load for %s servers', (flags, ...expected) => {
+  const options = readOptions(`posts --gateways 2 --actors 4 ${flags}`.split(' '))!;
+  expect([cpuLimitOf(options, 'gateway'), cpuLimitOf(options, 'actors'), serversUnderTest(options)]).toEqual(expected);
 });
 
 test('faults are scheduled in sequence, with time to recover after each', () => {
