@@ -5,6 +5,7 @@ import type { Figures } from '../src/operations/load/measurements.ts';
 import { mergeLatencies } from './merge-results.ts';
 import { LabUsageError } from './options.ts';
 import type { LabResult } from './run.ts';
+import { medianOf } from './spread.ts';
 import { isClean, verdictOf } from './verdict.ts';
 
 /** Fewer samples are too noisy to compare. */
@@ -120,9 +121,4 @@ function summaryOf(values: readonly number[]): Summary | undefined {
   const spread = 1.4826 * medianOf(values.map((value) => Math.abs(value - median)));
   const error = 1.2533 * spread * Math.sqrt((1 + autocorrelation) / (1 - autocorrelation) / count);
   return { count, median, error: Math.max(error, (bucketShare * median) / 2) };
-}
-
-function medianOf(values: readonly number[]): number {
-  const sorted = values.toSorted((one, other) => one - other);
-  return (sorted[Math.floor((sorted.length - 1) / 2)]! + sorted[Math.ceil((sorted.length - 1) / 2)]!) / 2;
 }

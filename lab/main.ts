@@ -14,7 +14,7 @@ import { folderOfRun, inOwnProcess, listenForStop } from './own-process.ts';
 import { makePages } from './pages/make-pages.ts';
 import { markdownOf, pageOf } from './report.ts';
 import { runLab } from './run.ts';
-import { runSweep, variantsOf } from './sweep.ts';
+import { planRuns, runSweep, variantsOf } from './sweep.ts';
 import { exitCodes, judge, verdictOf } from './verdict.ts';
 
 /**
@@ -46,8 +46,7 @@ async function main(argv: readonly string[]): Promise<number> {
   if (options.network === 'mininet') checkMachine(options);
   // Validate everything now, so that an error does not surface after setup or in the last of ten runs.
   if (/[./]/.test(options.scenario)) await loadScenario(options.scenario, {}, options.clients);
-  const variants = variantsOf(argv);
-  for (const variant of variants) readOptions(variant.argv);
+  const variants = planRuns(argv);
   const start = (given: readonly string[]) => inOwnProcess(given, options.network);
   return variants.length === 1 ? start(argv) : runSweep(variants, { ...options, run: start });
 }

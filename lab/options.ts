@@ -29,6 +29,8 @@ export interface LabOptions {
   /** These override `cpu` for one role. */
   readonly gatewayCpu: number | undefined;
   readonly actorCpu: number | undefined;
+  /** How many times each variant runs. */
+  readonly repeat: number;
   readonly out: string;
 }
 
@@ -58,6 +60,7 @@ const options = {
   cpu: { type: 'string' },
   'gateway-cpu': { type: 'string' },
   'actor-cpu': { type: 'string' },
+  repeat: { type: 'string', default: '1' },
   out: { type: 'string', default: 'lab-results' },
   help: { type: 'boolean' },
 } as const;
@@ -90,6 +93,7 @@ ${Object.entries(labScenarios)
                        if only the actor nodes are limited, --warm-up and --in-flight count per actor node
   --delay, --jitter MS, --loss PERCENT, --client-mbit NUMBER   shape the client links; with two-sites, the first three shape the link between the sites
   --network none       run on loopback, without Mininet, root or link faults
+  --repeat NUMBER      run every combination this many times in alternating order, and report the median and range (default 1)
   --out FOLDER         default lab-results
 
 Pass a list, such as --loss 0,1,5, to run once for each value and get a table of the results.`;
@@ -120,6 +124,8 @@ export function readOptions(argv: readonly string[]): LabOptions | undefined {
     throw new LabUsageError(`--jitter ${jitter} needs a --delay of at least ${jitter}, because the delay cannot become negative`);
   const clients = number('clients', 1, 100_000);
   const seconds = number('duration', 5, 3_600);
+  const repeat = number('repeat', 1, 100);
+  if (!Number.isInteger(repeat)) throw new LabUsageError(`--repeat: "${values.repeat}" is not a whole number`);
   return {
     scenario,
     network,
@@ -142,6 +148,7 @@ export function readOptions(argv: readonly string[]): LabOptions | undefined {
     cpu: cpuPercent('cpu'),
     gatewayCpu: cpuPercent('gateway-cpu'),
     actorCpu: cpuPercent('actor-cpu'),
+    repeat,
     out: values.out,
   };
 }

@@ -5,7 +5,7 @@ import type { LabPage } from './page.ts';
 
 export const celebrity: LabPage = {
   title: 'Fan-out to 1,000 subscribers',
-  command: 'celebrity --clients 1001 --hosts 100 --rate 1000 --duration 30',
+  commands: ['celebrity --clients 1001 --hosts 100 --rate 1000 --duration 30'],
   setting: 'One user posts about once per second. A thousand followers on 100 hosts receive the posts through subscriptions.',
   summary([
     {

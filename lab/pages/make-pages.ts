@@ -2,7 +2,8 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { meanCpu, otherPrograms } from '../cpu-meter.ts';
 import { LabUsageError } from '../options.ts';
-import { runVariants, variantsOf, type RunLab } from '../sweep.ts';
+import type { LabResult } from '../run.ts';
+import { planRuns, readLatestResult, runVariants, type RunLab } from '../sweep.ts';
 import { exitCodes, worseExitCode } from '../verdict.ts';
 import { celebrity } from './celebrity.ts';
 import { lines } from './lines.ts';
@@ -19,6 +20,8 @@ const oldRuns = '--old-runs';
 
 /** The CPU limit for other programs, in cores. Readers expect published figures to come from an idle machine. */
 const othersMax = 0.2;
+/** If this many attempts at one run are disturbed, the machine is unlikely to become idle. */
+const attemptsMax = 3;
 
 export interface PagePorts {
   readonly out: string;
@@ -50,14 +53,14 @@ export async function makePages(argv: readonly string[], { out, docs, run, taken
       );
     };
     if (!argv.includes(oldRuns)) assertIdle(await takenByOthers());
-    const command = [page.command, ...changes].join(' ');
-    console.error(`\n${page.title}: npm run lab -- ${command}`);
-    const variants = variantsOf(command.split(' '));
+    const commands = page.commands.map((command) => [command, ...changes].join(' '));
+    for (const command of commands) console.error(`\n${page.title}: npm run lab -- ${command}`);
+    const variants = planRuns(...commands.map((command) => command.split(' ')));
     const code = await runVariants(variants, {
       folder: join(out, 'pages', name),
-      run: argv.includes(oldRuns) ? undefined : run,
+      run: argv.includes(oldRuns) ? undefined : repeatIfDisturbed(run),
       async onResult(results) {
-        assertIdle(Math.max(...results.map(({ result: { cpu, about } }) => meanCpu(cpu.slice(0, about.seconds))[otherPrograms] ?? 0)));
+        assertIdle(Math.max(...results.map(({ result }) => othersDuring(result))));
         // A page based on incomplete runs would be misleading.
         if (results.length < variants.length || results.some(({ result }) => result.stoppedEarly)) return;
         const { text, chart, table } = writeLabPage(name, { page, changes: changes.join(' '), results: results as PageResults });
@@ -71,4 +74,18 @@ export async function makePages(argv: readonly string[], { out, docs, run, taken
     if (worst === exitCodes['stopped early']) break;
   }
   return worst;
+}
+
+const othersDuring = ({ cpu, about }: LabResult) => meanCpu(cpu.slice(0, about.seconds))[otherPrograms] ?? 0;
+
+/** Keeps a brief disturbance from wasting all runs of a page. A failed run is never repeated, because that would hide the failure. */
+function repeatIfDisturbed(run: RunLab): RunLab {
+  return async (argv) => {
+    for (let attempt = 1; ; attempt++) {
+      const code = await run(argv);
+      const result = await readLatestResult(argv[argv.lastIndexOf('--out') + 1]!);
+      if (code !== exitCodes.held || result === undefined || othersDuring(result) <= othersMax || attempt === attemptsMax) return code;
+      console.error('Repeating this run, because other programs kept the machine busy.');
+    }
+  };
 }

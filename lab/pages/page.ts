@@ -1,7 +1,7 @@
 import Papa from 'papaparse';
 import { meanCpu, otherPrograms } from '../cpu-meter.ts';
 import type { LabResult } from '../run.ts';
-import type { VariantResult } from '../sweep.ts';
+import type { VariantResult } from '../repeats.ts';
 import { judge } from '../verdict.ts';
 import { cores, ms, thousands } from './figures.ts';
 
@@ -10,9 +10,9 @@ export type PageResults = readonly [VariantResult, ...VariantResult[]];
 /** A page in docs/lab. Its figures come from the runs. The fixed text must be true whatever the figures are. */
 export interface LabPage {
   readonly title: string;
-  /** The arguments after `npm run lab --`. */
-  readonly command: string;
-  /** The setup, in a sentence or two. */
+  /** The arguments after `npm run lab --`, for each command. All need the same `--repeat`, and their variants need different names. */
+  readonly commands: readonly string[];
+  /** The setup. */
   readonly setting: string;
   /** The headline result, in a sentence or two. */
   summary(results: PageResults): string;
@@ -31,7 +31,7 @@ export interface PageTable {
   readonly rows: readonly (readonly (string | number)[])[];
 }
 
-/** Renders a page as Markdown, an SVG chart and a CSV table. `changes` contains options that override the page's command. */
+/** Renders a page as Markdown, an SVG chart and a CSV table. `changes` contains options that override the page's commands. */
 export function writeLabPage(
   name: string,
   { page, changes, results }: { page: LabPage; changes: string; results: PageResults },
@@ -47,7 +47,7 @@ export function writeLabPage(
     // A smaller machine needs smaller runs, and their figures must be labeled as such.
     ...(changes === '' ? [] : [`**These figures were measured with different options: \`${changes}\`.**`, '']),
     '```sh',
-    `npm run lab -- ${page.command}`,
+    ...page.commands.map((command) => `npm run lab -- ${command}`),
     '```',
     '',
     `![${page.altText}](${name}.svg)`,

@@ -25,7 +25,7 @@ const outcomes: Readonly<Record<Verdict, string>> = {
 
 export const partitions: LabPage = {
   title: 'Network partitions',
-  command: 'partitions --clients 60 --rate 40 --ramp 0 --duration 100',
+  commands: ['partitions --clients 60 --rate 40 --ramp 0 --duration 100'],
   setting:
     'While 60 users are active, an actor node, a gateway, a group of clients and a NATS server are disconnected in turn, for ten seconds each.',
   summary([{ result }]) {

@@ -1,122 +1,129 @@
 import { counted } from '../../src/text/counted.ts';
 import { drawBars } from '../bars.ts';
+import { cpuLimitOf, limitedRoles, type LimitedRole } from '../cpu-limit.ts';
 import { meanCpu, parts } from '../cpu-meter.ts';
 import { mergeLatencies } from '../merge-results.ts';
+import { groupRepeats, type RepeatedRuns } from '../repeats.ts';
 import { operationsOf } from '../run-charts.ts';
-import { judgeSaturation, saturatedPercent } from '../saturation.ts';
+import type { LabResult } from '../run.ts';
+import { judgeSaturation } from '../saturation.ts';
+import { formatSpread, medianOf, spreadOf } from '../spread.ts';
 import { countErrors, ms, thousands } from './figures.ts';
 import type { LabPage, PageResults } from './page.ts';
 
+const shared = '--repeat 3 --network none --clients 120 --ramp 0 --duration 15';
+const limitedGateways = `--cpu 10 --hosts 4 --rate 1000 --in-flight 16 --warm-up 2000 ${shared}`;
+
 export const scaleOut: LabPage = {
   title: 'Scaling out',
-  command:
-    'mix --gateways 1,4 --actors 1,4 --cpu 10 --network none --clients 120 --hosts 4 --rate 1500 --in-flight 16 --warm-up 8000 --ramp 0 --duration 20',
-  setting:
-    'One or four gateways and one or four actor nodes serve 120 users over loopback. The users are spread evenly over the gateways. After a warm-up of 8,000 actions per gateway at full speed, each of these servers is limited to a tenth of a core, and the users keep 16 actions in flight per gateway. The projection node, NATS and PostgreSQL have no limit. A run is saturated if the gateways or the actor nodes use at least 90% of their limit, while the machine and every other part use at most 80% of their cores.',
+  commands: [
+    `mix --gateways 1,4 --actors 1 ${limitedGateways}`,
+    `mix --gateways 4 --actors 4 ${limitedGateways}`,
+    `posts --gateways 1 --actors 1,2,4 --actor-cpu 5 --hosts 1 --rate 1000 --in-flight 16 --warm-up 3000 ${shared}`,
+  ],
+  setting: [
+    'Two experiments show what you gain from each kind of node. In both, 120 users connect over loopback, and CPU limits simulate small machines after a warm-up at full speed. The projection node, NATS and PostgreSQL have no limit.',
+    'In the first (`mix`), the gateways are the bottleneck: the users mostly read, and each gateway and actor node gets a tenth of a core. In the second (`posts`), the actor nodes are the bottleneck: the users only post, each actor node gets a twentieth of a core, and the gateway has no limit. The warm-up and the actions in flight count per gateway in the first experiment, and per actor node in the second.',
+    'Each configuration [runs three times](README.md#repeat-runs). The figures are medians, with the range in parentheses. CPU use is a share of the limit, or of one core for the gateway that has none. A run is saturated if the gateways or the actor nodes use at least 90% of their limit, while the machine and every other part use at most 80% of their cores.',
+  ].join('\n\n'),
   summary(results) {
-    const all = figuresOf(results);
-    const [smallest, largest] = [all[0]!, all.at(-1)!];
-    const unsaturated = all.filter(({ saturation }) => !saturation.isSaturated).length;
+    const all = configurationsOf(results);
+    const unsaturated = results.filter(({ result }) => !judgeSaturation(result).isSaturated).length;
     const saturation =
       unsaturated === 0
         ? 'Every run was saturated.'
-        : `${unsaturated} of ${all.length} runs ${unsaturated === 1 ? 'was' : 'were'} not saturated, so these figures do not show the servers' capacity.`;
-    const ratio = `${largest.name} served ${(largest.rate / smallest.rate).toFixed(1)} times as many responses as ${smallest.name}.`;
-    return [ratio, ...fasterRunOf(all), ...gainOf(all, 'gateways', 'gateway'), ...gainOf(all, 'actors', 'actor node'), saturation].join(
-      ' ',
-    );
+        : `${unsaturated} of ${results.length} runs ${unsaturated === 1 ? 'was' : 'were'} not saturated, and may understate the servers' capacity.`;
+    return [...limitedRoles.flatMap((role) => findingsOf(all.filter(({ bottleneck }) => bottleneck === role))), saturation].join(' ');
   },
-  altText: 'Throughput with one and four servers of each role',
+  altText: 'Median and range of the throughput of each configuration',
   chart: (results) =>
     drawBars({
       title: 'Responses',
-      unit: 'per second',
-      names: ['responses'],
-      groups: figuresOf(results).map(({ name, rate }) => ({ name, values: [rate] })),
+      unit: 'per second, median and range',
+      names: limitedRoles.map((role) => `limited by ${parts[role]}`),
+      groups: configurationsOf(results).map(({ name, bottleneck, rate }) => ({
+        name,
+        values: limitedRoles.map((role) => (role === bottleneck ? rate : undefined)),
+      })),
     }),
   overview: (results) => ({
-    head: ['Servers', 'Responses per second', 'CPU of the gateways', 'CPU of the actor nodes', 'Saturated'],
-    rows: figuresOf(results).map(({ name, rate, saturation: { gatewayPercent, actorPercent, isSaturated, reason } }) => [
-      name,
-      thousands(rate),
-      `${gatewayPercent}%`,
-      `${actorPercent}%`,
-      isSaturated ? 'Yes' : `No: ${reason}`,
-    ]),
+    head: ['Bottleneck', 'Servers', 'Responses per second', 'CPU of the gateways', 'CPU of the actor nodes', 'Saturated'],
+    rows: configurationsOf(results).map(({ bottleneck, name, rate, runs }) => {
+      const judged = runs.map(judgeSaturation);
+      const reasons = judged.filter(({ isSaturated }) => !isSaturated).map(({ reason }) => reason);
+      return [
+        bottleneck === 'gateway' ? 'Gateways' : 'Actor nodes',
+        name,
+        formatSpread(rate, thousands),
+        `${Math.round(medianOf(judged.map(({ gatewayPercent }) => gatewayPercent)))}%`,
+        `${Math.round(medianOf(judged.map(({ actorPercent }) => actorPercent)))}%`,
+        reasons.length === 0 ? 'Yes' : `Not in ${counted(reasons.length, 'run')}: ${[...new Set(reasons)].join(', ')}`,
+      ];
+    }),
   }),
   table: (results) => ({
     head: [
-      'gateways',
-      'actor nodes',
-      'responses per second',
-      'p50',
-      'p99',
-      'errors',
-      'saturated',
+      ...['gateways', 'actor nodes', 'responses per second', 'p50', 'p99', 'errors', 'saturated'],
       ...Object.values(parts).map((part) => `cores: ${part}`),
+      ...['bottleneck', 'round', 'median of all rounds', 'min', 'max'],
     ],
-    rows: figuresOf(results).map(({ gateways, actors, rate, latency, errors, saturation, cpu }) => [
-      gateways,
-      actors,
-      thousands(rate),
-      ms(latency.p50),
-      ms(latency.p99),
-      errors,
-      `${saturation.isSaturated ? 'yes' : 'no'} (${saturation.reason})`,
-      ...Object.values(parts).map((part) => (cpu[part] ?? 0).toFixed(2)),
-    ]),
+    rows: configurationsOf(results).flatMap(({ bottleneck, rate, runs }) =>
+      runs.map((run, round) => [...cellsOf(run), parts[bottleneck], round + 1, ...[rate.median, rate.min, rate.max].map(thousands)]),
+    ),
   }),
   lessons: [
     'An extra gateway takes its share of the requests. Every gateway also follows the whole log and fills its own caches, and that part of the work is not shared.',
     'An extra actor node takes its share of the writes, which adds throughput only if the actor nodes are saturated. Otherwise it adds availability: when a node fails, fewer users wait.',
-    'The runs take place one after another, so any change in the speed of the machine affects their ratios. On a shared machine, that can be a third or more.',
+    'Compare the rows of one experiment, and do not extrapolate them to a whole core. Heartbeats, garbage collection and the JIT compiler, which is still at work after the warm-up, all count against these small limits. They also make single runs vary, as does the speed of a shared machine.',
   ],
 };
 
-type RunFigures = ReturnType<typeof figuresOf>[number];
+type Configuration = ReturnType<typeof configurationOf>;
 
-function figuresOf(results: PageResults) {
-  return results.map(({ result }) => {
-    const { about, load, cpu } = result;
-    const { gateways, actors } = about;
-    const latency = mergeLatencies(Object.values(load.whole.operations));
-    // The last actions finish after the load, when the servers are no longer saturated.
-    const seconds = operationsOf(result).slice(0, about.seconds);
-    return {
-      name: `${counted(gateways, 'gateway')} and ${counted(actors, 'actor node')}`,
-      gateways,
-      actors,
-      rate: seconds.reduce((sum, { count }) => sum + count, 0) / seconds.length,
-      latency,
-      errors: countErrors(load.whole),
-      saturation: judgeSaturation(result),
-      cpu: meanCpu(cpu.slice(0, about.seconds)),
-    };
-  });
+const configurationsOf = (results: PageResults) => groupRepeats(results).map(configurationOf);
+
+function configurationOf({ runs }: RepeatedRuns) {
+  const { about } = runs[0]!;
+  const bottleneck: LimitedRole = cpuLimitOf(about, 'gateway') === undefined ? 'actors' : 'gateway';
+  const servers = { gateway: counted(about.gateways, 'gateway'), actors: counted(about.actors, 'actor node') };
+  return { name: `${servers.gateway} and ${servers.actors}`, bottleneck, servers, rate: spreadOf(runs.map(rateOf)), runs };
 }
 
-/** The ratio alone would suggest that the most servers were the fastest. */
-function fasterRunOf(all: readonly RunFigures[]): string[] {
-  const largest = all.at(-1)!;
-  const fastest = all.reduce((best, run) => (run.rate > best.rate ? run : best), largest);
-  if (fastest === largest) return [];
+function rateOf(result: LabResult): number {
+  // The last actions finish after the load, when the servers are no longer saturated.
+  const seconds = operationsOf(result).slice(0, result.about.seconds);
+  return seconds.reduce((sum, { count }) => sum + count, 0) / seconds.length;
+}
+
+function cellsOf(result: LabResult): (string | number)[] {
+  const { about, load, cpu } = result;
+  const { p50, p99 } = mergeLatencies(Object.values(load.whole.operations));
+  const { isSaturated, reason } = judgeSaturation(result);
+  const used = meanCpu(cpu.slice(0, about.seconds));
   return [
-    `However, ${fastest.name} were faster, with ${thousands(fastest.rate)} responses per second against ${thousands(largest.rate)}.`,
-    "These runs cannot show whether the extra servers or a change in the machine's speed caused that, so the gains are rough.",
+    ...[about.gateways, about.actors, thousands(rateOf(result)), ms(p50), ms(p99), countErrors(load.whole)],
+    `${isSaturated ? 'yes' : 'no'} (${reason})`,
+    ...Object.values(parts).map((part) => (used[part] ?? 0).toFixed(2)),
   ];
 }
 
-/** Averages over every size of the other role, because a single pair of runs also shows changes in the machine's speed. */
-function gainOf(all: readonly RunFigures[], role: 'gateways' | 'actors', server: string): string[] {
-  const [fewest, most] = [all[0]![role], all.at(-1)![role]];
-  if (fewest === most) return [];
-  const runsWith = (servers: number) => all.filter((run) => run[role] === servers);
-  const busiest = Math.max(
-    ...runsWith(fewest).map(({ saturation }) => saturation[role === 'gateways' ? 'gatewayPercent' : 'actorPercent']),
-  );
-  if (busiest < saturatedPercent)
-    return [`Extra ${server}s were not needed: ${counted(fewest, server)} used at most ${busiest}% of the CPU limit.`];
-  const meanRate = (servers: number) => runsWith(servers).reduce((sum, { rate }) => sum + rate, 0) / runsWith(servers).length;
-  const gain = Math.round((meanRate(most) - meanRate(fewest)) / (most - fewest));
-  return [`Each extra ${server} ${gain < 0 ? 'cost' : 'added'} ${thousands(Math.abs(gain))} responses per second.`];
+/** Says what more servers of the limiting role achieved in one experiment, and then what more servers of the other role added. */
+function findingsOf(experiment: readonly Configuration[]): string[] {
+  const [smallest, largest] = [experiment[0], experiment.at(-1)];
+  if (smallest === undefined || largest === undefined) return [];
+  const role = smallest.bottleneck;
+  const otherRole = role === 'gateway' ? 'actors' : 'gateway';
+  const scaled = experiment.findLast(({ servers }) => servers[otherRole] === smallest.servers[otherRole])!;
+  return [
+    ...(scaled === smallest ? [] : [`When the ${parts[role]} were the bottleneck, ${comparisonOf(scaled, smallest, role)}.`]),
+    ...(scaled === largest ? [] : [`Behind ${scaled.servers[role]}, ${comparisonOf(largest, scaled, otherRole)}.`]),
+  ];
+}
+
+function comparisonOf(more: Configuration, fewer: Configuration, role: LimitedRole): string {
+  const ratio = (more.rate.median / fewer.rate.median).toFixed(1);
+  const comparison = `${more.servers[role]} served ${ratio} times as many responses as ${fewer.servers[role]}`;
+  if (more.runs.length === 1) return `${comparison}, in a single run`;
+  const rangesOverlap = more.rate.min <= fewer.rate.max && fewer.rate.min <= more.rate.max;
+  return rangesOverlap ? `${comparison}, which is within the variation between runs` : comparison;
 }

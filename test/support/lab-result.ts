@@ -39,7 +39,7 @@ export function labResult(run: Run = {}): LabResult {
       seed: 1,
     },
     ...{ gateways: 2, actors: 2, nats: 1, delay: undefined, jitter: undefined, loss: undefined, clientMbit: undefined, cpu: undefined },
-    ...{ gatewayCpu: undefined, actorCpu: undefined },
+    ...{ gatewayCpu: undefined, actorCpu: undefined, repeat: 1 },
     ...{
       out: 'lab-results',
       says: 'what people do',

@@ -11,7 +11,8 @@ import type { LabResult } from '../../lab/run.ts';
 import { pageOf } from '../../lab/report.ts';
 import { chartsOfRun } from '../../lab/run-charts.ts';
 import { stageBars } from '../../lab/stage-chart.ts';
-import { runSweep, variantsOf, type RunLab } from '../../lab/sweep.ts';
+import { sweepReportOf } from '../../lab/sweep-report.ts';
+import { planRuns, runSweep, variantsOf, type RunLab } from '../../lab/sweep.ts';
 import { judge, verdictOf } from '../../lab/verdict.ts';
 import { labResult } from '../support/lab-result.ts';
 import { tempDir } from '../support/temp-dir.ts';
@@ -53,6 +54,36 @@ test('an interrupted run ends the sweep, and the table contains the results so f
   expect(started).toHaveLength(2);
   const table = await readFile(join(out, (await readdir(out))[0]!, 'README.md'), 'utf8');
   expect(table).toMatch(/seed 1 .* held \|\n.*seed 2 .* STOPPED EARLY \|\n/);
+});
+
+describe('repeated runs', () => {
+  test('alternate their order', () => {
+    expect(
+      planRuns(['mix', '--actors', '1,2,4', '--repeat', '3'])
+        .map(({ argv }) => argv[2])
+        .join(''),
+    ).toBe('124421124');
+    expect([planRuns(['mix']).length, planRuns(['mix', '--repeat', '2']).length]).toEqual([1, 2]);
+  });
+
+  test('cover all commands in each round, and are not repeated again when a page passes them to the lab', () => {
+    const runs = planRuns(['mix', '--repeat', '2'], ['posts', '--repeat', '2']).flatMap(({ argv }) => planRuns(argv));
+    expect(runs.map(({ argv }) => argv[0])).toEqual(['mix', 'posts', 'posts', 'mix']);
+  });
+
+  test.each(['0', '1.5', '2,3'])('refuse --repeat %s', (value) => expect(() => planRuns(['mix', '--repeat', value])).toThrow('--repeat'));
+
+  test('are reported with their median, their range and any broken invariant', () => {
+    const run = (name: string, length: number, isSound = true) => ({
+      name,
+      result: labResult({ latencies: [{ home: Array.from({ length }, () => 10) }], isSound }),
+    });
+    const report = sweepReportOf([run('one', 100), run('two', 7), run('two', 7), run('one', 9, false), run('one', 20)]);
+    expect(report['README.md']).toMatch(/\| one \| 20 \(9 to 100\) .* BROKEN \|\n\| two \| 7 \|.* held \|/);
+    expect(report['results.csv']).toMatch(/\none,3,20,9,100,.*,BROKEN\ntwo,2,7,7,7,/);
+    expect(report['throughput.svg']).toContain('>20 (9 to 100)<');
+    expect(report['throughput.svg']!.match(/<path/g)).toHaveLength(1);
+  });
 });
 
 test("counts sign-ups from the clients' output", () => {
@@ -137,13 +168,15 @@ describe('compare', () => {
 });
 
 describe('a lab page', () => {
-  const generate = async (others: { now: number; meanwhile: number }) => {
+  const generate = async (others: { now: number; meanwhile: number; later?: number }, exitCode = 0) => {
+    let attempts = 0;
     const out = await tempDir('lab-pages');
     const run: RunLab = async (argv) => {
-      const result = labResult({ others: others.meanwhile, latencies: [{ home: [10], post: [20] }] });
+      const taken = attempts++ === 0 ? others.meanwhile : (others.later ?? others.meanwhile);
+      const result = labResult({ others: taken, latencies: [{ home: [10], post: [20] }] });
       await mkdir(join(argv.at(-1)!, 'run'), { recursive: true });
       await writeFile(join(argv.at(-1)!, 'run', 'result.json'), JSON.stringify(result));
-      return 0;
+      return exitCode;
     };
     const pending = makePages(['original'], { out, docs: join(out, 'docs'), run, takenByOthers: async () => others.now });
     const code = await pending.catch((error: unknown) => String(error));
@@ -152,6 +185,12 @@ describe('a lab page', () => {
 
   test('can be generated individually by name', async () =>
     expect(await generate({ now: 0.1, meanwhile: 0.1 })).toEqual({ code: 0, written: ['original.csv', 'original.md', 'original.svg'] }));
+
+  test('repeats a disturbed run, unless it failed', async () => {
+    const others = { now: 0, meanwhile: 0.8, later: 0 };
+    expect((await generate(others)).written).toContain('original.md');
+    expect((await generate(others, 1)).written).toEqual([]);
+  });
 
   test.each([
     ['now', { now: 0.8, meanwhile: 0 }],

@@ -11,12 +11,14 @@ import { variantsOf } from '../../lab/sweep.ts';
 import { labResult } from '../support/lab-result.ts';
 import { readPage } from '../support/page-links.ts';
 
-describe.each(Object.entries(labPages))('the lab page %s', (name, { title, command, setting, lessons }) => {
+describe.each(Object.entries(labPages))('the lab page %s', (name, { title, commands, setting, lessons }) => {
   test('matches its definition and shows a valid command', () => {
     expect(readPage(`docs/lab/${name}.md`)).toContain(`# ${title}\n`);
-    expect(readPage(`docs/lab/${name}.md`)).toContain(`npm run lab -- ${command}`);
+    for (const command of commands) expect(readPage(`docs/lab/${name}.md`)).toContain(`npm run lab -- ${command}`);
     for (const text of [setting, ...lessons]) expect(readPage(`docs/lab/${name}.md`)).toContain(text);
-    for (const { argv } of variantsOf(command.split(' '))) expect(readOptions(argv)).toBeDefined();
+    const variants = commands.flatMap((command) => variantsOf(command.split(' ')));
+    expect(new Set(variants.map((variant) => variant.name)).size).toBe(variants.length);
+    for (const { argv } of variants) expect(readOptions(argv)).toBeDefined();
   });
 
   test('is listed in the index', () => expect(readPage('docs/lab/README.md')).toContain(`| [${title}](${name}.md) |`));
@@ -27,23 +29,31 @@ describe('the scale-out page', () => {
   const run = (gateways: number, actors: number, responses: number, cpu: CpuSecond = {}) => {
     const latencies = [{ home: Array.from({ length: responses }, () => 10) }];
     const result = labResult({ latencies, about: { gateways, actors, cpu: 10, hosts: 1 } });
-    return { name: '', result: { ...result, cpu: [{ gateways: gateways / 10, ...cpu }] } };
+    return { name: `gateways ${gateways}, actors ${actors}`, result: { ...result, cpu: [{ gateways: gateways / 10, ...cpu }] } };
   };
 
-  test('states the ratio, and what an extra server of each role adds', () =>
-    expect(page.summary([run(1, 1, 100), run(1, 4, 100), run(4, 1, 280, { 'actor nodes': 0.1 }), run(4, 4, 340)])).toBe(
-      '4 gateways and 4 actor nodes served 3.4 times as many responses as 1 gateway and 1 actor node. Each extra gateway added 70 responses per second. Each extra actor node added 10 responses per second. Every run was saturated.',
-    ));
+  const actorRun = (actors: number, responses: number) => {
+    const { result } = run(1, actors, responses, { 'actor nodes': actors / 20 });
+    return { name: `actors ${actors}`, result: { ...result, about: { ...result.about, cpu: undefined, actorCpu: 5 } } };
+  };
 
-  test('says so if a run with fewer servers was the fastest', () =>
-    expect(page.summary([run(1, 1, 40), run(4, 1, 169), run(4, 4, 111)])).toContain(
-      'However, 4 gateways and 1 actor node were faster, with 169 responses per second against 111.',
-    ));
+  test('states the ratios of the medians in its table', () => {
+    const actorRuns = [actorRun(1, 50), actorRun(4, 150), actorRun(4, 170), actorRun(1, 50)];
+    const results = [run(1, 1, 90), run(4, 1, 300), run(4, 1, 400), run(1, 1, 110), ...actorRuns] as const;
+    const { text } = writeLabPage('scale-out', { page, changes: '', results });
+    expect(text).toContain(
+      '**When the gateways were the bottleneck, 4 gateways served 3.5 times as many responses as 1 gateway. When the actor nodes were the bottleneck, 4 actor nodes served 3.2 times as many responses as 1 actor node. Every run was saturated.**',
+    );
+    expect(text).toContain('| Actor nodes | 1 gateway and 4 actor nodes | 160 (150 to 170) | 10% | 100% | Yes |');
+  });
 
-  test('does not attribute a difference to servers that were not saturated', () =>
-    expect(page.summary([run(4, 1, 400, { 'actor nodes': 0.05 }), run(4, 4, 300)])).toContain(
-      'Extra actor nodes were not needed: 1 actor node used at most 50% of the CPU limit.',
-    ));
+  test.each([
+    [', in a single run.', []],
+    [', which is within the variation between runs.', [run(4, 4, 190), run(4, 1, 180)]],
+    ['.', [run(4, 4, 150), run(4, 1, 180)]],
+  ])('ends a comparison with "%s" according to the ranges', (ending, more) =>
+    expect(page.summary([run(4, 1, 200), run(4, 4, 100), ...more])).toContain(`as many responses as 1 actor node${ending}`),
+  );
 
   test.each([
     ['gateways at only 50% CPU', { gateways: 0.2 }],
@@ -53,7 +63,7 @@ describe('the scale-out page', () => {
   ])('does not call a run saturated with %s', (reason, cpu) => {
     const results = [run(1, 1, 100), run(4, 4, 340, cpu)] as const;
     expect(page.summary(results)).toContain('1 of 2 runs was not saturated');
-    expect(writeLabPage('scale-out', { page, changes: '', results }).text).toContain(`| No: ${reason} |`);
+    expect(writeLabPage('scale-out', { page, changes: '', results }).text).toContain(`| Not in 1 run: ${reason} |`);
   });
 });
 
