@@ -1,4 +1,4 @@
-import { siteHomeQuery } from './site-home.generated.ts';
+import { siteHomeQuery } from './site-operations.generated.ts';
 
 // The GraphQL requests of a typical client. Starling and the baselines receive the same ones.
 

@@ -16,6 +16,8 @@ export interface LoadPlan {
   readonly path?: string;
   /** A response without this substring counts as a failure. */
   readonly expect: string;
+  /** The response to request number `i` also fails unless it ends with `endings[i % endings.length]`. */
+  readonly endings?: readonly string[];
   /** Repeats a request until its response contains `expect`. Closed loop only. */
   readonly pollUntilExpected?: boolean;
   /** The load stops after `forMs` or `requestsMax`, whichever comes first. */
@@ -167,6 +169,7 @@ class LoadRun {
     this.#sent++;
     this.#outstanding++;
     connection.intendedAt = intendedAt;
+    connection.ending = this.#plan.endings?.[index % this.#plan.endings.length] ?? '';
     connection.send(this.#heads[index % this.#heads.length]! + this.#tails[index % this.#tails.length]!);
   }
 
@@ -176,6 +179,8 @@ class LoadRun {
     if (this.#plan.pollUntilExpected && status === 200 && (found < 0 || found >= to) && now < this.#endsAt) return connection.sendAgain();
     this.#outstanding--;
     if (status !== 200 || found < 0 || found >= to) this.#onFailure(status, body.toString('utf8', from, Math.min(to, from + 400)));
+    else if (body.toString('latin1', to - connection.ending.length, to) !== connection.ending)
+      this.#onFailure(status, `…${body.toString('utf8', Math.max(from, to - 400), to)}`);
     else if (this.#plan.ratePerSecond !== undefined) {
       this.#succeeded++;
       this.#histogram.recordValue(Math.max(1, Math.round((now - connection.intendedAt) * 1_000)));
@@ -210,6 +215,7 @@ type OnResponse = (status: number, body: Buffer, from: number, to: number) => vo
 /** A keep-alive connection with at most one request in flight. */
 class Connection {
   intendedAt = 0;
+  ending = '';
   readonly #socket: Socket;
   readonly #onResponse: OnResponse;
   #pending: Buffer | undefined;

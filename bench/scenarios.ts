@@ -23,6 +23,7 @@ import { measureReturning } from './scenarios/returning.ts';
 import { measureScaling } from './scenarios/scaling.ts';
 import { measureSearch } from './scenarios/search.ts';
 import { measureSocial } from './scenarios/social.ts';
+import { measureTraffic } from './scenarios/traffic.ts';
 import type { Testbed } from './testbed.ts';
 import { measureAgainstCheckout, measureTracing } from './scenarios/overhead.ts';
 import { measureSmallSite } from './scenarios/small-site.ts';
@@ -35,6 +36,7 @@ type Results = AsyncIterable<Result> | Promise<readonly Result[]>;
 
 // In run order: scenarios that add posts come after those that need the original data.
 const scenarios = {
+  traffic: measureTraffic,
   import: measureImport,
   replay: measureReplay,
   restore: measureRestore,

@@ -13,6 +13,17 @@ export interface PeerSizes {
   readonly readers: number;
 }
 
+export interface TrafficSizes {
+  readonly history: SocialSizes;
+  readonly schedule: Schedule;
+  readonly lowRateSchedule: Schedule;
+  /** Ends a round early on a fast machine, which would otherwise use up the users with cold caches. */
+  readonly requestsPerRoundMax: number;
+  /** How many pages, how many writes and how many mixed requests are compared with the peers' responses. */
+  readonly checkedRequests: number;
+  readonly primingWrites: number;
+}
+
 /** The workload sizes. `quickSizes` is only a smoke test. */
 export interface Sizes {
   readonly schedule: Schedule;
@@ -36,6 +47,7 @@ export interface Sizes {
   readonly smallSite: { readonly years: number; readonly visitors: number };
   readonly federation: { readonly hosts: number; readonly followers: number };
   readonly peers: PeerSizes;
+  readonly traffic: TrafficSizes;
   readonly photo: { readonly width: number; readonly height: number };
   readonly social: SocialSizes;
   /** The generated follow graph for the memory scenario. */
@@ -78,6 +90,14 @@ export const fullSizes: Sizes = {
   smallSite: { years: 1, visitors: 50 },
   federation: { hosts: 1_000, followers: 10_000 },
   peers: { few: 50, many: 5_000, readers: 5 },
+  traffic: {
+    history: { likes: 50_000, reposts: 5_000, replies: 5_000 },
+    schedule: { warmUpRoundMs: 2_000, warmUpRoundsMax: 15, roundMs: 3_000, rounds: 5 },
+    lowRateSchedule: { warmUpRoundMs: 2_000, warmUpRoundsMax: 15, roundMs: 6_000, rounds: 4 },
+    requestsPerRoundMax: 5_000,
+    checkedRequests: 300,
+    primingWrites: 3_000,
+  },
   photo: { width: 4_000, height: 3_000 },
   social: { likes: 50_000, reposts: 10_000, replies: 5_000 },
   index: { users: 1_000_000, followsPerUser: 50 },
@@ -117,6 +137,14 @@ export const quickSizes: Sizes = {
   smallSite: { years: 0.01, visitors: 8 },
   federation: { hosts: 20, followers: 100 },
   peers: { few: 5, many: 200, readers: 2 },
+  traffic: {
+    history: { likes: 500, reposts: 100, replies: 100 },
+    schedule: quickSchedule,
+    lowRateSchedule: quickSchedule,
+    requestsPerRoundMax: 200,
+    checkedRequests: 60,
+    primingWrites: 20,
+  },
   photo: { width: 800, height: 600 },
   social: { likes: 500, reposts: 100, replies: 50 },
   index: { users: 2_000, followsPerUser: 50 },

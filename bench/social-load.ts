@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { live } from '../src/network/model/sql/live-schema.ts';
 import type { CommandRequest } from '../src/actors/command-attempt.ts';
 import type { Command } from '../src/actors/decider.ts';
@@ -5,6 +6,7 @@ import type { NonEmpty } from '../src/events/event-log.ts';
 import type { CommandId, UserId } from '../src/events/ids.ts';
 import type { PostId } from '../src/network/model/values/post-id.ts';
 import type { Node } from '../src/node/node.ts';
+import { groupBy } from '../src/platform/group-by.ts';
 import { seededRandom } from '../src/platform/random.ts';
 import { built } from './built.ts';
 
@@ -13,6 +15,8 @@ export interface SocialSizes {
   readonly reposts: number;
   readonly replies: number;
 }
+
+export type UserCommand = readonly [UserId, Command];
 
 const concurrency = 32;
 const batchSize = 32;
@@ -26,25 +30,28 @@ export async function addReactions(node: Node, { likes, reposts, replies }: Soci
   const posts = await database.query<{ id: PostId; author: UserId }>({
     text: `select id, author_id as author from ${live}.posts order by place`,
   });
-  const byUser = new Map<UserId, CommandRequest[]>();
+  const commands: UserCommand[] = [];
   const add = (count: number, commandOf: (target: { postId: PostId; authorId: UserId }) => Command) => {
     for (let index = 0; index < count; index += 1) {
       const user = users[Math.floor(random.float() * users.length)]!.id;
       const post = posts[Math.floor(random.float() ** 2 * posts.length)]!;
-      const requests = byUser.get(user) ?? [];
-      byUser.set(user, requests);
-      const command = commandOf({ postId: post.id, authorId: post.author });
-      requests.push({ commandId: `social:${command.type}:${index}` as CommandId, clientChose: false, command });
+      commands.push([user, commandOf({ postId: post.id, authorId: post.author })]);
     }
   };
   add(likes, (target) => ({ type: 'LikePost', ...target }));
   add(reposts, (target) => ({ type: 'Repost', ...target }));
   add(replies, (inReplyTo) => ({ type: 'CreatePost', postId: newPostId(node.clock, node.random), text: 'Quite so.', inReplyTo }));
+  await sendCommands(node, commands);
+  return posts.slice(0, 1_000).map(({ id }) => id);
+}
 
-  const waiting = [...byUser];
+/** Keeps the order only among the commands of one user. */
+export async function sendCommands(node: Node, commands: readonly UserCommand[]): Promise<void> {
+  const waiting = [...groupBy(commands, ([user]) => user)];
   const sendSome = async () => {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-      const [user, all] = next;
+      const [user, own] = next;
+      const all = own.map(([, command]): CommandRequest => ({ commandId: randomUUID() as CommandId, clientChose: false, command }));
       for (let from = 0; from < all.length; from += batchSize) {
         const results = await node.commands.sendAll(user, all.slice(from, from + batchSize) as unknown as NonEmpty<CommandRequest>);
         const failed = results.find(({ outcome }) => outcome !== 'accepted');
@@ -53,5 +60,4 @@ export async function addReactions(node: Node, { likes, reposts, replies }: Soci
     }
   };
   await Promise.all(Array.from({ length: concurrency }, sendSome));
-  return posts.slice(0, 1_000).map(({ id }) => id);
 }

@@ -22,6 +22,8 @@ import { projections } from '../src/network/tables.ts';
 import { isInactive } from '../src/network/visibility/accounts-sql.ts';
 import { isRevoked } from '../src/network/identity/accounts/ended-sessions.ts';
 import { addChannels } from './channel-load.ts';
+import { addHistory } from './traffic/history.ts';
+import type { SiteData } from './traffic/site-data.ts';
 
 // The system under test: the equivalent of `starling start`, plus the baseline gateway.
 
@@ -196,6 +198,8 @@ const handlers = {
   addChannels: (input: Parameters<typeof addChannels>[1]) => addChannels(running().node, input),
 
   addReactions: (sizes: SocialSizes) => addReactions(running().node, sizes),
+
+  addHistory: (sizes: SocialSizes): Promise<SiteData> => addHistory(running().node, sizes, () => handlers.caughtUp()),
 
   /** Gives the constant gateway a page of average length, so that both gateways serialize the same amount. Returns that length. */
   async prepareConstantPage(): Promise<number> {

@@ -3,9 +3,10 @@ import type { Testbed } from '../testbed.ts';
 import type { HttpServer } from './server.ts';
 import type { Side, Work } from './sides.ts';
 
-export type Requests = Pick<LoadPlan, 'tokens' | 'bodies' | 'expect' | 'path'> & Partial<Pick<LoadPlan, 'port' | 'connections'>>;
+export type Requests = Pick<LoadPlan, 'tokens' | 'bodies' | 'expect' | 'path'> &
+  Partial<Pick<LoadPlan, 'port' | 'connections' | 'ratePerSecond'>>;
 
-/** A closed-loop load that cycles through the users. By default, priming sends one request for each of them. */
+/** A load that cycles through the users. By default, priming sends one request for each of them. */
 export function httpSide(testbed: Testbed, server: HttpServer, requests: Requests, primeRequests = requests.tokens.length): Side {
   const plan = { port: server.port, connections: testbed.sizes.connections, ...requests };
   let from = 0;
@@ -18,7 +19,7 @@ export function httpSide(testbed: Testbed, server: HttpServer, requests: Request
   return {
     server,
     async prime() {
-      await send({ forMs: testbed.sizes.primeMsMax, requestsMax: primeRequests });
+      if (primeRequests > 0) await send({ forMs: testbed.sizes.primeMsMax, requestsMax: primeRequests });
     },
     run: (forMs) => send({ forMs }),
   };

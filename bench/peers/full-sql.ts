@@ -1,3 +1,4 @@
+import type { Pool } from 'pg';
 import { v7 as newId } from 'uuid';
 import { extractEntities } from '../../src/text/entities.ts';
 import type { Peer } from './peer.ts';
@@ -29,7 +30,7 @@ const insertPost = `
   insert into outbox (type, payload) select 'PostCreated', to_jsonb(post) from post returning id`;
 
 /** Plain SQL with the features of a Starling post: search, hashtags, mentions, the author's count, an idempotency key and an outbox. */
-export async function startFullSql(directory: string): Promise<Peer> {
+export async function startFullSql(directory: string): Promise<Peer & { readonly pool: Pool }> {
   const plain = await startPlainSql(directory);
   const { pool } = plain;
   await pool.query(features);
@@ -69,7 +70,7 @@ export async function startFullSql(directory: string): Promise<Peer> {
 }
 
 /** Uses Starling's parser, so that both find the same entities at the same cost. */
-function entitiesOf(text: string): { tags: readonly string[]; handles: readonly string[] } {
+export function entitiesOf(text: string): { tags: readonly string[]; handles: readonly string[] } {
   const { hashtags, handles } = extractEntities(text);
   return { tags: hashtags.map(({ key }) => key), handles };
 }

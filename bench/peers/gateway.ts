@@ -1,5 +1,5 @@
 import { fastify, type FastifyRequest } from 'fastify';
-import mercurius from 'mercurius';
+import mercurius, { type IResolvers } from 'mercurius';
 import { limits } from '../../src/config/limits.ts';
 import type { Peer, Post } from './peer.ts';
 
@@ -20,8 +20,32 @@ interface Viewer {
   readonly viewer: string;
 }
 
-/** Serves the benchmark's GraphQL operations with Fastify, using Starling's settings, and Mercurius with JIT-compiled documents. */
-export async function servePeer(peer: Peer): Promise<{ readonly port: number; close(): Promise<void> }> {
+export interface PeerGateway {
+  readonly port: number;
+  close(): Promise<void>;
+}
+
+/** Takes a resolver's context, and returns the user's id. */
+export const viewerIn = (context: unknown): string => (context as Viewer).viewer;
+
+/** Serves posts, and home timelines without counts. */
+export function servePeer(peer: Peer): Promise<PeerGateway> {
+  return serveGraphql(peer, schema, {
+    Query: {
+      homeTimeline: async (_: unknown, { first }: { first: number }, context: unknown) =>
+        connectionOf(await peer.homeTimeline(viewerIn(context), first + 1), first),
+    },
+    Mutation: {
+      async createPost(_: unknown, { input }: { input: { text: string; commandId?: string } }, context: unknown) {
+        const id = await peer.createPost(viewerIn(context), input.text, input.commandId);
+        return { commandId: id, position: id, userErrors: [] };
+      },
+    },
+  });
+}
+
+/** Uses Fastify with Starling's settings, and Mercurius with JIT-compiled documents. */
+export async function serveGraphql(peer: Pick<Peer, 'findSession'>, typeDefs: string, resolvers: IResolvers): Promise<PeerGateway> {
   // Caches valid sessions, as Starling does.
   const sessions = new Map<string, string>();
   const viewerOf = async ({ headers }: FastifyRequest): Promise<Viewer> => {
@@ -39,23 +63,7 @@ export async function servePeer(peer: Peer): Promise<{ readonly port: number; cl
     forceCloseConnections: true,
     http: { headersTimeout: limits.headersTimeoutMs },
   });
-  await app.register(mercurius, {
-    schema,
-    jit: 1,
-    context: viewerOf,
-    resolvers: {
-      Query: {
-        homeTimeline: async (_: unknown, { first }: { first: number }, context: unknown) =>
-          connectionOf(await peer.homeTimeline((context as Viewer).viewer, first + 1), first),
-      },
-      Mutation: {
-        async createPost(_: unknown, { input }: { input: { text: string; commandId?: string } }, context: unknown) {
-          const id = await peer.createPost((context as Viewer).viewer, input.text, input.commandId);
-          return { commandId: id, position: id, userErrors: [] };
-        },
-      },
-    },
-  });
+  await app.register(mercurius, { schema: typeDefs, jit: 1, context: viewerOf, resolvers });
   const url = new URL(await app.listen({ host: '127.0.0.1', port: 0 }));
   return { port: Number(url.port), close: () => app.close() };
 }

@@ -1,15 +1,21 @@
+import { readSchemaText } from '../../src/api/graphql/schema-text.ts';
 import { serveCalls } from '../calls.ts';
+import type { SiteData } from '../traffic/site-data.ts';
 import type { UserSession } from '../testbed.ts';
 import type { DatabaseAddress } from '../system-process.ts';
 import { startFullSql } from './full-sql.ts';
-import { servePeer } from './gateway.ts';
-import { readNetwork, type Peer } from './peer.ts';
+import { serveGraphql, servePeer, type PeerGateway } from './gateway.ts';
+import { readNetwork, type Network, type Peer } from './peer.ts';
 import { startPlainSql } from './plain-sql.ts';
 import { startRedisFanOut } from './redis-fan-out.ts';
+import { startSiteRedis } from './site/redis.ts';
+import { siteResolvers } from './site/resolvers.ts';
+import { startSiteSql } from './site/sql.ts';
 
 // Runs one peer with its gateway and database in a separate process, like the system under test.
 
 const peers = { 'plain-sql': startPlainSql, 'full-sql': startFullSql, redis: startRedisFanOut };
+const sitePeers = { 'site-sql': startSiteSql, 'site-redis': startSiteRedis };
 export type PeerName = keyof typeof peers;
 
 interface StartOptions {
@@ -20,21 +26,34 @@ interface StartOptions {
   readonly sessions: readonly UserSession[];
 }
 
-let peer: Peer | undefined;
-let gateway: { close(): Promise<void> } | undefined;
+interface SiteOptions {
+  readonly name: keyof typeof sitePeers;
+  readonly directory: string;
+  readonly data: SiteData & Network;
+}
 
+let running: Pick<Peer, 'close'> | undefined;
+let gateway: PeerGateway | undefined;
+
+/** Each returns the gateway's port. */
 const handlers = {
-  async start({ name, directory, database, sessions }: StartOptions): Promise<{ port: number }> {
-    peer = await peers[name](directory);
+  async start({ name, directory, database, sessions }: StartOptions): Promise<number> {
+    const peer = (running = await peers[name](directory));
     await peer.load(await readNetwork(database, sessions));
-    const served = await servePeer(peer);
-    gateway = served;
-    return { port: served.port };
+    gateway = await servePeer(peer);
+    return gateway.port;
+  },
+
+  async startSite({ name, directory, data }: SiteOptions): Promise<number> {
+    const peer = (running = await sitePeers[name](directory));
+    await peer.load(data);
+    gateway = await serveGraphql(peer, readSchemaText(), siteResolvers(peer));
+    return gateway.port;
   },
 };
 export type PeerCalls = typeof handlers;
 
 serveCalls(handlers, async () => {
   await gateway?.close();
-  await peer?.close();
+  await running?.close();
 });

@@ -4,7 +4,7 @@ import type { Network, Peer, Post } from './peer.ts';
 import { startRedisServer } from './redis-server.ts';
 
 /** The maximum length of a home timeline. */
-const homeMax = 800;
+export const homeMax = 800;
 const loadBatchSize = 500;
 
 const keys = {
@@ -79,7 +79,7 @@ export async function startRedisFanOut(directory: string): Promise<Peer> {
   };
 }
 
-async function inBatches<Item>(items: readonly Item[], write: (item: Item) => readonly Promise<unknown>[]): Promise<void> {
+export async function inBatches<Item>(items: readonly Item[], write: (item: Item) => readonly Promise<unknown>[]): Promise<void> {
   for (let from = 0; from < items.length; from += loadBatchSize)
     await Promise.all(items.slice(from, from + loadBatchSize).flatMap((item) => write(item)));
 }

@@ -13,23 +13,37 @@ export async function startPeers(
   sessions: readonly UserSession[],
 ): Promise<{ sql: HttpServer; fullSql: HttpServer; redis: HttpServer; stop(): Promise<void> }> {
   const database = await (await testbed.loaded()).call('findDatabase', undefined);
-  const children: Child<PeerCalls>[] = [];
-  const stop = async () => {
-    await Promise.all(children.map((child) => child.stop()));
-  };
-  const start = async (name: PeerName): Promise<HttpServer> => {
-    testbed.progress(`peers: ${name} with the same data`);
-    const directory = join(testbed.folder, name);
-    await mkdir(directory, { recursive: true });
-    const child: Child<PeerCalls> = startChild(new URL('peer-process.ts', import.meta.url), { nodeOptions });
-    children.push(child);
-    const { port } = await child.call('start', { name, directory, database, sessions });
-    return { port, cpuSeconds: () => cpuSecondsOf(child.pid) };
-  };
+  const peers = new PeerGroup(testbed);
+  const start = (name: PeerName) => peers.start(name, (child, directory) => child.call('start', { name, directory, database, sessions }));
+  const stop = () => peers.stop();
   try {
     return { redis: await start('redis'), sql: await start('plain-sql'), fullSql: await start('full-sql'), stop };
   } catch (cause) {
     await stop();
     throw cause;
+  }
+}
+
+/** The peer processes of one scenario. */
+export class PeerGroup {
+  readonly #testbed: Testbed;
+  readonly #children: Child<PeerCalls>[] = [];
+
+  constructor(testbed: Testbed) {
+    this.#testbed = testbed;
+  }
+
+  /** `serve` loads the data, and returns the port. */
+  async start(name: string, serve: (child: Child<PeerCalls>, directory: string) => Promise<number>): Promise<HttpServer> {
+    this.#testbed.progress(`peers: ${name} with the same data`);
+    const directory = join(this.#testbed.folder, name);
+    await mkdir(directory, { recursive: true });
+    const child: Child<PeerCalls> = startChild(new URL('peer-process.ts', import.meta.url), { nodeOptions });
+    this.#children.push(child);
+    return { port: await serve(child, directory), cpuSeconds: () => cpuSecondsOf(child.pid) };
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#children.map((child) => child.stop()));
   }
 }

@@ -2,7 +2,7 @@ import { atLeast, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
 import { comparisonResult } from '../measure/results.ts';
 import { measureSides } from '../measure/sides.ts';
-import { siteHomeQuery } from '../site-home.generated.ts';
+import { siteHomeQuery } from '../site-operations.generated.ts';
 import type { Testbed } from '../testbed.ts';
 
 const site = { bodies: [JSON.stringify({ query: siteHomeQuery, variables: { first: 20 } })], expect: '{"data":{"page":{"edges":[' };

@@ -4,7 +4,6 @@ import { httpSide } from '../measure/http-side.ts';
 import { comparisonResult } from '../measure/results.ts';
 import { measureSides, rateOf } from '../measure/sides.ts';
 import type { Testbed } from '../testbed.ts';
-import { measureSiteHome } from './home.ts';
 
 /** Measures how likes, reposts and replies slow down the home timeline, and compares their throughput with that of posts. */
 export async function* measureSocial(testbed: Testbed): AsyncGenerator<Result> {
@@ -42,11 +41,6 @@ export async function* measureSocial(testbed: Testbed): AsyncGenerator<Result> {
     ),
     measured: spreadOf(after.ratios.map((ratio) => ratio / median(before.ratios))),
   };
-  yield measureSiteHome(
-    testbed,
-    { scenario: 'social', title: 'CPU per website home page, with concurrent writes' },
-    ids.map((id, at) => (at % 5 === 0 ? createPost(testbed.texts[at % testbed.texts.length]!) : like(id))),
-  );
 
   testbed.progress('likes, posts and reposts');
   const mutations = (bodies: readonly string[]) => httpSide(testbed, system, { tokens, bodies, expect: expected.mutation });

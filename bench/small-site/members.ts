@@ -1,5 +1,5 @@
 import { generatedHandle, generatedPassword } from '../generated-network.ts';
-import { siteHomeQuery } from '../site-home.generated.ts';
+import { siteHomeQuery } from '../site-operations.generated.ts';
 
 interface Status {
   readonly id: string;

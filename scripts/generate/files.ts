@@ -8,6 +8,8 @@ import { settingTypes } from './setting-types.ts';
 
 const root = new URL('../../', import.meta.url);
 
+const benchmarked = ['HomeQuery', 'ThreadQuery', 'NotificationsQuery', 'LikeMutation', 'FollowMutation', 'CreatePostMutation'];
+
 /** The generated source files, by their path from the root of the repository. */
 export async function generatedFiles(): Promise<Record<string, string>> {
   const schema = buildASTSchema(readExecutableSchema());
@@ -17,9 +19,9 @@ export async function generatedFiles(): Promise<Record<string, string>> {
     'bin/settings.generated.d.ts': settingTypes(),
     ...operationModules(schema, definitions),
     'client/src/events.ts': eventTypesModule(),
-    'bench/site-home.generated.ts': [
-      "// Generated from the site's Home query by `npm run generate`. Do not edit.\n",
-      `export const siteHomeQuery = ${JSON.stringify(documentOf(definitions.get('HomeQuery')!, definitions))};\n`,
+    'bench/site-operations.generated.ts': [
+      "// Generated from the site's operations by `npm run generate`. Do not edit.\n",
+      ...benchmarked.map((name) => `export const site${name} = ${JSON.stringify(documentOf(definitions.get(name)!, definitions))};\n`),
     ].join(''),
   };
 }

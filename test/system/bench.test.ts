@@ -5,8 +5,8 @@ import { isInMemory } from '../../bench/disk/reads.ts';
 import { canLimitMemory } from '../../lab/memory-limit.ts';
 import { bench, expectFigures } from '../support/bench-process.ts';
 
-const peers = spawnSync('redis-server', ['--version']).status === 0 ? ['peers'] : [];
-if (peers.length === 0) console.warn('Skipping the peers benchmark: it needs redis-server.');
+const peers = spawnSync('redis-server', ['--version']).status === 0 ? ['peers', 'traffic'] : [];
+if (peers.length === 0) console.warn('Skipping the peers and traffic benchmarks: they need redis-server.');
 
 test.for(
   [
@@ -29,5 +29,5 @@ test('the disk scenario runs at a small scale', { tags: 'costly' }, async ({ ski
 
 test('rejects an unknown scenario and lists the valid names', async () => {
   const failed = await bench('hoem').catch((cause: unknown) => cause as { code: number; stderr: string });
-  expect(failed).toMatchObject({ code: 2, stderr: expect.stringContaining('choose from import, replay, restore') });
+  expect(failed).toMatchObject({ code: 2, stderr: expect.stringContaining('choose from traffic, import, replay') });
 });

@@ -1,0 +1,61 @@
+import { ancestorsOf, numberOf, type NotificationRow, type PostRow } from './site-peer.ts';
+
+// Turns rows into the objects of Starling's schema. A field that the peers have no feature for is a constant, or absent and therefore null.
+
+const none: readonly never[] = [];
+
+const urlOf = (handle: string, number: string) => `http://localhost/@${handle}/${number}`;
+
+export function userView(id: string, handle: string, name: string, viewerFollows: boolean): object {
+  return { id, handle, name, viewerFollows, locked: false, viewerRequested: false, viewerBlocks: false, viewerMutes: false };
+}
+
+export function postView(row: PostRow, parentText: string | null = null): object {
+  return {
+    id: row.id,
+    url: urlOf(row.handle, numberOf(row.path)),
+    text: row.text,
+    createdAt: row.created_at.toISOString(),
+    isReply: row.parent_id !== null,
+    replyCount: row.reply_count,
+    repostCount: row.repost_count,
+    likeCount: row.like_count,
+    viewerLikes: row.liked,
+    viewerReposted: row.reposted,
+    author: userView(row.author_id, row.handle, row.name, row.followed),
+    inReplyTo: row.parent_id && {
+      id: row.parent_id,
+      url: urlOf(row.parent_handle!, ancestorsOf(row.path)[0]!),
+      author: { handle: row.parent_handle, name: row.parent_name },
+      text: parentText,
+      sensitive: false,
+      viewerFilters: none,
+      media: none,
+    },
+    visibility: 'PUBLIC',
+    quotePolicy: 'EVERYBODY',
+    sensitive: false,
+    viewerBookmarked: false,
+    viewerForbiddenInteractions: none,
+    viewerFilters: none,
+    media: none,
+  };
+}
+
+export function lineView(row: PostRow, viewer: string, starter: string): { readonly post: object } & Record<string, unknown> {
+  const viewerMayHide = row.author_id !== viewer && row.author_id !== starter && (viewer === starter || viewer === row.parent_author_id);
+  return { id: row.id, parentId: row.parent_id, post: postView(row), viewerMayHide, deleted: false, hidden: false, viewerMayUnhide: false };
+}
+
+export function notificationView(row: NotificationRow, viewer: string): object {
+  return {
+    id: `${row.entry}-${viewer}`,
+    kind: row.kind,
+    group: row.kind === 'LIKE' || row.kind === 'REPOST' ? `${row.kind}-${row.id}` : null,
+    createdAt: row.notified_at.toISOString(),
+    isNew: row.is_new,
+    actor: userView(row.actor_id, row.actor_handle, row.actor_name, row.actor_followed),
+    post: row.id === null ? null : postView(row, row.parent_text),
+    isNewMember: false,
+  };
+}

@@ -1,0 +1,51 @@
+import { PeerGroup } from '../peers/start.ts';
+import type { HttpServer } from '../measure/server.ts';
+import type { System, Testbed } from '../testbed.ts';
+import { Audience } from './audience.ts';
+import { Requests } from './requests.ts';
+import { SiteClient } from './site-client.ts';
+import type { SiteData } from './site-data.ts';
+
+/** Starling and its peers, with the same data and sessions. */
+export interface Sites extends Readonly<Record<'starling' | 'sql' | 'redis', SiteClient>> {
+  readonly system: System;
+  readonly data: SiteData;
+  readonly audience: Audience;
+  /** The source of the requests that all sides receive before a measurement. */
+  readonly preparation: Requests;
+  /** The regulars' session tokens. */
+  readonly tokens: readonly string[];
+  stop(): Promise<void>;
+}
+
+/** Uses a system of its own, because other scenarios change the data of the shared one and warm its caches. */
+export async function startSites(testbed: Testbed): Promise<Sites> {
+  const { input, sizes } = testbed;
+  const peers = new PeerGroup(testbed);
+  let system = await testbed.startSystem('traffic');
+  const stop = async () => void (await Promise.all([peers.stop(), system.stop()]));
+  try {
+    await system.call('importFiles', { ...input, inFlight: sizes.commandsInFlight });
+    testbed.progress('traffic: adding replies, reposts and likes');
+    const data = await system.call('addHistory', sizes.traffic.history);
+    const tokens = new Map((await system.call('openSessions', {})).map(({ handle, token }) => [handle, token]));
+    // The import leaves every user's actor in memory.
+    system = await system.restart();
+    const sessions = data.users.map(({ id, handle }) => ({ user: id, token: tokens.get(handle)! }));
+    const [sql, redis] = await Promise.all(
+      (['site-sql', 'site-redis'] as const).map((name) =>
+        peers.start(name, (child, directory) => child.call('startSite', { name, directory, data: { ...data, sessions } })),
+      ),
+    );
+    await system.settle();
+
+    const audience = new Audience(data);
+    const clientOf = (server: HttpServer) => new SiteClient(testbed, server, new Requests(data, audience, 3), tokens);
+    const clients = { starling: clientOf(system), sql: clientOf(sql!), redis: clientOf(redis!) };
+    const preparation = new Requests(data, audience, 4);
+    return { ...clients, preparation, system, data, audience, tokens: audience.regulars.map(({ handle }) => tokens.get(handle)!), stop };
+  } catch (cause) {
+    await stop();
+    throw cause;
+  }
+}
