@@ -24,7 +24,7 @@ import { scaledToMemory } from '../../platform/machine-memory.ts';
 export const compiledAfter = 2;
 
 /** Larger documents are not compiled, because plans stay in memory. A fragment's fields count once per spread. */
-const compiledFieldsMax = 200;
+export const compiledFieldsMax = 600;
 
 /** The same limit on variable errors per request as in graphql-js. */
 const variableErrorsMax = 50;
