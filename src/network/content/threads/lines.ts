@@ -6,19 +6,9 @@ import type { PostId } from '../../model/values/post-id.ts';
 import { isInAudience } from '../../visibility/sql.ts';
 import { isHiddenReply, canHide, canTakePart, starterOf } from './rules.ts';
 import { createPostLoader } from '../../model/loaders/post-loader.ts';
+import type { ThreadLine } from '../../model/rows/thread-line.ts';
 
-/** One row of a thread view, from the viewer's perspective. A deleted or unknown post also has a line, which serves as a placeholder. */
-export interface ThreadLine {
-  readonly id: PostId;
-  readonly parentId: PostId | null;
-  readonly deleted: boolean;
-  /** The post's author is muted, blocked or inactive, or the viewer is not in its audience. */
-  readonly unwanted: boolean;
-  readonly hidden: boolean;
-  readonly viewerMayHide: boolean;
-  readonly viewerMayUnhide: boolean;
-}
-
+/** `ThreadCache.line` mirrors this statement. */
 export const loadLine = createPostLoader<ThreadLine>(
   'thread-lines',
   `select wanted.id, (select parent_id from ${live}.thread_links where post_id = wanted.id and not detached) as "parentId", posts.id is null as deleted,

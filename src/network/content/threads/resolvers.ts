@@ -19,7 +19,7 @@ import {
   watchThread,
 } from './service/read.ts';
 import { leaveThread, rejoinThread, setReplyRule } from './service/settings.ts';
-import type { ThreadLine } from './lines.ts';
+import type { ThreadLine } from '../../model/rows/thread-line.ts';
 import type { ThreadChange } from './watchers.ts';
 
 declare module '../../model/graphql/sources.ts' {

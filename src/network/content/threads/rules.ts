@@ -39,6 +39,14 @@ export const isHiddenReply = (post: string): string =>
   `coalesce((select bool_or(mark.hides) from ${live}.hidden_answers mark where mark.post_id = ${post}), 
     ${violatesReplyRule(post)} is true or ${replyAwaitsApproval(post)})`;
 
+/** A much cheaper condition that holds whenever `isHiddenReply` does. For an existing reply, only `AnswerHidden` can make it true. */
+export const mayBeHiddenReply = (post: string): string => `(
+  exists (select from ${live}.hidden_answers mark where mark.post_id = ${post} and mark.hides offset 0)
+  or exists (select from ${live}.thread_links link where link.post_id = ${post} and (
+    exists (select from ${live}.answer_rules earlier where earlier.thread_id = link.thread_id and earlier.place < link.place offset 0)
+    or exists (select from ${live}.interaction_rules permit
+      where (permit.post_id, permit.interaction) = (link.parent_id, 'reply') and permit.place < link.place offset 0)) offset 0))`;
+
 /** A condition on a row of `posts`. Only members can reply in a channel or control its threads, even if it is open. */
 export const canTakePart = (user: UserSql): string =>
   `(posts.channel_id is null or (${canReadChannel(user, 'posts')} and ${doesFollow(user, 'posts.channel_id')}))`;

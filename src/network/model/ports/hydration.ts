@@ -3,6 +3,7 @@ import type { Position } from '../../../events/position.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { PostId } from '../values/post-id.ts';
 import type { PostRow } from '../rows/post-row.ts';
+import type { ThreadLine } from '../rows/thread-line.ts';
 import type { UserRow } from '../rows/user-row.ts';
 import type { ViewerReactions, Relation } from '../rows/viewer-state.ts';
 import type { ResolvedPost } from '../rows/resolved-post.ts';
@@ -15,12 +16,15 @@ import type { RepostTime } from '../values/repost-time.ts';
  * Methods return synchronously on a hit. Use it only for display: the checks before a command read the database.
  */
 export interface HydrationCache {
+  readonly threads: CachedThreads;
   /** Null if the account does not exist or is inactive. */
   user(id: UserId): MaybePromise<UserRow | null>;
   /** Does not check visibility. */
   channel(id: UserId): MaybePromise<ChannelRow | null>;
   /** Null if the post does not exist or the viewer may not see it. */
   post(viewer: UserId | null, id: PostId): MaybePromise<PostRow | null>;
+  /** The post that a user wrote at a position. Does not check visibility. Undefined if the caller has to query the database. */
+  postIdAt(author: UserId, position: Position): MaybePromise<PostId | undefined>;
   /** The post with its current counts and author. Null if it was deleted. */
   withCounts(row: PostRow): MaybePromise<PostRow | null>;
   /** Does not check visibility. */
@@ -42,6 +46,15 @@ export interface HydrationCache {
   accountSummary(id: UserId): MaybePromise<AccountSummary>;
   /** Undefined if the caller has to query the database. */
   postSummary(viewer: UserId | null, post: PostRow): MaybePromise<PostSummary | undefined>;
+}
+
+/** Each method returns undefined if the caller has to query the database. */
+export interface CachedThreads {
+  /** Ends with the parent. */
+  ancestorIds(id: PostId, count: number): MaybePromise<PostId[] | undefined>;
+  /** Depth first, with older replies before newer ones. */
+  descendantIds(viewer: UserId | null, id: PostId, count: number): MaybePromise<PostId[] | undefined>;
+  line(viewer: UserId | null, id: PostId): MaybePromise<ThreadLine | undefined>;
 }
 
 /** The row's counts and its author's profile may be stale. */

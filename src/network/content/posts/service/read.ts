@@ -2,6 +2,7 @@ import DataLoader from 'dataloader';
 import { limits } from '../../../../config/limits.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
+import { parseUserInput } from '../../../model/lookups.ts';
 import { parsePostId, type PostId } from '../../../model/values/post-id.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
@@ -53,9 +54,14 @@ export async function getPostByUrl(context: Context, { url, atLeast }: { readonl
   const { services, loaders } = context;
   const { publicUrl } = context.clientInfo;
   const path = url.startsWith(`${publicUrl}/`) ? url.slice(publicUrl.length) : url;
-  const { handle, position } = parsePostPath(path, services.numericIds) ?? {};
-  const postId = position && (await findPostIdAt(services.database, position));
-  const post = postId ? await loaders.posts.load(postId) : null;
+  const parsed = parsePostPath(path, services.numericIds);
+  if (parsed === undefined) return null;
+  const { handle, position } = parsed;
+  await services.hydration.attachCache(loaders);
+  const author = parseUserInput(handle, services);
+  const cachedId = author && (await loaders.cache?.postIdAt(author, position));
+  const postId = cachedId ?? (await findPostIdAt(services.database, position));
+  const post = postId ? await loaders.shownPost(postId) : null;
   return post?.author.handle === handle ? post : null;
 }
 

@@ -3,7 +3,7 @@ import { toConnection, pageRange, type Connection, type PageArguments } from '..
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
-import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
+import { all, when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Context } from '../../../model/context.ts';
 import { postEdge } from '../../../model/rows/edges.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
@@ -16,7 +16,8 @@ import { loadAddressees, findOtherParticipants } from '../addressees.ts';
 import { readDescendantIds } from '../descendants.ts';
 import { loadParticipation } from '../participation.ts';
 import { readAncestors, readAncestorIds, readReplies, readDescendants } from '../queries.ts';
-import { loadLine, type ThreadLine } from '../lines.ts';
+import { loadLine } from '../lines.ts';
+import type { ThreadLine } from '../../../model/rows/thread-line.ts';
 import { loadThreadState, type ThreadState } from '../state.ts';
 
 /** The most ancestors or descendants that one call returns. */
@@ -56,8 +57,10 @@ export async function listDescendants(
 }
 
 export async function listAncestorLines(context: Context, { id, inReplyTo }: PostRow): Promise<ThreadLine[]> {
-  const ids = inReplyTo === null ? [] : await readAncestorIds(context.services.database, id, linesMax);
-  return Promise.all(ids.map((each) => loadLine(each, context)));
+  if (inReplyTo === null) return [];
+  const { loaders, services } = context;
+  const ids = (await loaders.cache?.threads.ancestorIds(id, linesMax)) ?? (await readAncestorIds(services.database, id, linesMax));
+  return all(ids.map((each) => showLine(context, each)));
 }
 
 export async function listDescendantLines(
@@ -70,18 +73,23 @@ export async function listDescendantLines(
   if (remote) await context.services.fediverse?.backfillThread(context, post);
   const cursor = typeof after === 'string' ? parsePostId(after) : null;
   const range = { viewer: context.viewerId, post: id, count: first };
-  const ids = cursor === undefined ? undefined : await readDescendantIds(context.services.database, range, cursor);
+  const cached = cursor === null ? await context.loaders.cache?.threads.descendantIds(context.viewerId, id, first) : undefined;
+  const ids = cursor === undefined ? undefined : (cached ?? (await readDescendantIds(context.services.database, range, cursor)));
   if (ids === undefined) throw apiError('CURSOR_INVALID', '"after" must be the id of a reply below this post.');
-  return Promise.all(ids.map((each) => loadLine(each, context)));
+  return all(ids.map((each) => showLine(context, each)));
 }
 
-export function getLine(context: Context, postId: PostId): Promise<ThreadLine> {
-  return loadLine(postId, context);
+export async function getLine(context: Context, postId: PostId): Promise<ThreadLine> {
+  return showLine(context, postId);
+}
+
+function showLine(context: Context, postId: PostId): MaybePromise<ThreadLine> {
+  return when(context.loaders.cache?.threads.line(context.viewerId, postId), (cached) => cached ?? loadLine(postId, context));
 }
 
 /** Returns null if the line is a placeholder. */
 export function getLinePost({ loaders }: Context, { id, deleted, unwanted }: ThreadLine): MaybePromise<PostRow | null> {
-  return deleted || unwanted ? null : loaders.posts.load(id);
+  return deleted || unwanted ? null : loaders.shownPost(id);
 }
 
 export function getThread(context: Context, { id }: PostRow): Promise<ThreadState> {

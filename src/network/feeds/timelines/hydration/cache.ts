@@ -31,6 +31,7 @@ import { isBlocked, isHidden } from '../../../visibility/accounts-policy.ts';
 import { canViewPost, isMeantFor, passesFeedRules } from '../../../visibility/policy.ts';
 import type { AccountSummary, PostSummary } from '../../../model/rows/summaries.ts';
 import { ListCache } from '../../lists/cache.ts';
+import { ThreadCache } from './threads.ts';
 import { SummaryCache } from './summaries.ts';
 import { mentionedHandles } from '../../../content/posts/details.ts';
 import { type ChannelRow, isChannelId } from '../../../model/values/channel.ts';
@@ -47,6 +48,7 @@ const noReactions: ViewerReactions = { liked: false, reposted: false, bookmarked
 export class IndexedHydrationCache implements HydrationCache {
   readonly deletions: AccountDeletions;
   readonly lists: ListCache;
+  readonly threads: ThreadCache;
   readonly #summaries: SummaryCache;
   readonly #index: TimelineIndex;
   readonly #counts: RowCache<PostId, CachedCounts>;
@@ -58,6 +60,7 @@ export class IndexedHydrationCache implements HydrationCache {
   constructor(database: Queryable, logId: LogId, index: TimelineIndex, clock: Clock) {
     this.deletions = new AccountDeletions(() => isDeletionInProgress(database), clock);
     this.lists = new ListCache(database, index.relations, this.deletions);
+    this.threads = new ThreadCache(database, index, this.deletions, (viewer, id) => this.#findPost(viewer, id));
     this.#summaries = new SummaryCache(database, this.deletions);
     this.#index = index;
     this.#counts = new RowCache((ids) => readCounts(database, ids), this.deletions);
@@ -73,6 +76,7 @@ export class IndexedHydrationCache implements HydrationCache {
    */
   apply(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
     this.lists.apply(event, user);
+    this.threads.apply(event);
     this.#summaries.apply(event, user);
     if (isChannelId(user)) this.#channels.invalidate(user);
     // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- a new event is safe without a case
@@ -195,9 +199,24 @@ export class IndexedHydrationCache implements HydrationCache {
 
   post(viewerId: UserId | null, id: PostId): MaybePromise<PostRow | null> {
     const { relations } = this.#index;
-    return when(this.postToCheck(viewerId, id), (post) =>
+    return when(this.#findPost(viewerId, id), (post) =>
       post && canViewPost(relations.viewer(viewerId), post, relations.stateOf(post.row.author.id)) ? this.withCounts(post.row) : null,
     );
+  }
+
+  /** A post that someone opens has usually just been on a timeline, so it needs no query. */
+  #findPost(viewerId: UserId | null, id: PostId): MaybePromise<ResolvedPost | null> {
+    const entry = this.#index.entries.find(id);
+    return entry?.repost === null ? entry : this.postToCheck(viewerId, id);
+  }
+
+  postIdAt(author: UserId, position: Position): MaybePromise<PostId | undefined> {
+    const { entries, relations } = this.#index;
+    // The index would keep a number for a user who does not exist.
+    return when(this.user(author), (user) => {
+      const entry = user && entries.findAt(relations.numberOf(author), positionToNumber(position));
+      return entry?.repost === null ? entry.postId : undefined;
+    });
   }
 
   /** Mirrors `ancestorsSql`. */

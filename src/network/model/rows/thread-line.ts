@@ -1,0 +1,13 @@
+import type { PostId } from '../values/post-id.ts';
+
+/** One row of a thread view, from the viewer's perspective. A deleted or unknown post also has a line, which serves as a placeholder. */
+export interface ThreadLine {
+  readonly id: PostId;
+  readonly parentId: PostId | null;
+  readonly deleted: boolean;
+  /** The post's author is muted, blocked or inactive, or the viewer is not in its audience. */
+  readonly unwanted: boolean;
+  readonly hidden: boolean;
+  readonly viewerMayHide: boolean;
+  readonly viewerMayUnhide: boolean;
+}
