@@ -2,6 +2,7 @@ import { viewerOf } from '../../../gateway/context.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import { getPost } from '../posts/service/read.ts';
 import {
   bookmarkPost,
   hasReacted,
@@ -25,11 +26,7 @@ declare module '../../model/graphql/sources.ts' {
 }
 
 const payload = {
-  async post({ postId, position }, _, context) {
-    if (postId === undefined) return null;
-    await waitForAtLeast(context, ['network'], position);
-    return context.loaders.posts.load(postId);
-  },
+  post: ({ postId, position }, _, context) => (postId ? getPost(context, { id: postId, atLeast: position }) : null),
   async viewer({ postId, position }, _, context) {
     if (postId === undefined) return null;
     await waitForAtLeast(context, ['network'], position);

@@ -55,7 +55,7 @@ export const resolvers = {
 
   Notification: {
     id: (notification, _, { services }) => notificationId(services.numericIds, notification),
-    post: ({ postId }, _, { loaders }) => (postId === null ? null : loaders.posts.load(postId)),
+    post: ({ postId }, _, { loaders }) => (postId === null ? null : loaders.shownPost(postId)),
     channel: ({ channel }, _, context) => channel && loadChannel(context, channel.id),
     removal: ({ channel }) => channel?.removal && { reason: channel.removal.reason, postedAt: idTimestamp(channel.removal.postId) },
     group: groupOf,

@@ -44,7 +44,9 @@ export async function listNotifications(
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
   const except = checkGroups(exceptGroups ?? []).map((group) => ({ group }));
-  return readNotifications(database, logId, viewerId, range, { ...toSelection(selection), except });
+  const page = await readNotifications(database, logId, viewerId, range, { ...toSelection(selection), except });
+  if (page.rows.length > 0) await context.services.hydration.attachCache(context.loaders);
+  return page;
 }
 
 export function filterNotifications(context: Context, range: PageRange, filter: NotificationFilter): Promise<Page<NotificationRow>> {
