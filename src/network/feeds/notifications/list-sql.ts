@@ -49,7 +49,7 @@ export const notificationList = (readsChannels: boolean) =>
 
 /**
  * Selects (place, kind, actor, post_id, notified_at). `within` is a condition on `place`. The sources are merged before they are filtered, so
- * that the plan contains each rule only once.
+ * that the plan contains each rule only once. If you add a source or a rule, short-list-sql.ts must notice when it applies.
  */
 export function notificationsSql(reader: ReaderSql, within: string, order: Order, limit: string): string {
   const { recipient, hides, filter, readsChannels } = reader;
@@ -86,11 +86,14 @@ export function isFromWantedActor({ recipient, hides, filter }: ReaderSql): stri
     else ${filter.includesStrangers} end`;
 }
 
+/** An SQL condition on the notification `event`: a post that addresses the recipient must also be meant for them. */
+export const passesAudience = (recipient: UserSql): string => `(event.kind not in ('REPLY', 'CONVERSATION', 'QUOTE', 'MENTION')
+  or (select ${isInAudience(recipient, 'notified')} from ${live}.posts notified where notified.id = event.post_id) is not false)`;
+
 const passesRulesOfKind = (recipient: UserSql): string => `case event.kind
   when 'RECORD' then ${showsRecordPost(recipient)} and (event.post_id is null or not ${hadLeftThread(recipient, 'event.post_id', 'event.place')})
   when 'FOLLOW_REQUEST' then event.is_renewal = exists (select from ${live}.follow_requests request
     where (request.follower, request.followee) = (event.actor, ${recipient}) and ${isRenewedRequest} offset 0)
-  else event.post_id is null or (event.kind not in ('REPLY', 'CONVERSATION', 'QUOTE', 'MENTION')
-      or (select ${isInAudience(recipient, 'notified')} from ${live}.posts notified where notified.id = event.post_id) is not false)
+  else event.post_id is null or ${passesAudience(recipient)}
     and (event.kind in ('LIKE', 'REPOST') or not ${hasMutedWord(recipient, 'event.post_id')})
     and (event.kind in ('EDIT', 'POLL') or not ${isNotificationSuppressed(recipient, 'event.kind', 'event.post_id', 'event.place')}) end`;

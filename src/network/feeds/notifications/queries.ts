@@ -16,6 +16,7 @@ import {
   type ChannelNotice,
 } from './notification.ts';
 import { notificationsSql, notificationList, type ReaderSql } from './list-sql.ts';
+import { shortNotificationList } from './short-list-sql.ts';
 import { filterValues, noFilter, withoutCleared, type NotificationFilter } from './filter.ts';
 import { filterCheckSql, needsFilterCheck, passesFilters, type FilterCheck } from './new-posts.ts';
 import { limits } from '../../../config/limits.ts';
@@ -44,8 +45,10 @@ interface Columns extends UserColumns {
   readonly filter_check: FilterCheck | null;
 }
 
-const columnsOf = (recipient: UserSql, readsChannels: boolean): string => `
-  page.place, page.kind, ${recipient} as recipient, page.post_id as notified_post, page.notified_at, ${userColumns},
+const commonColumnsOf = (recipient: UserSql): string =>
+  `page.place, page.kind, ${recipient} as recipient, page.post_id as notified_post, page.notified_at, ${userColumns}`;
+
+const columnsOf = (recipient: UserSql, readsChannels: boolean): string => `${commonColumnsOf(recipient)},
   ${recordSql(recipient)} as record, ${readsChannels ? `${channelNoticeSql(recipient)} as channel,` : ''} ${filterCheckSql(recipient)} as filter_check`;
 
 const rows: Omit<Rows<Columns, NotificationRow>, 'columns'> = {
@@ -79,6 +82,22 @@ function defineVariant(readsChannels: boolean) {
 const [plain, withChannels] = [defineVariant(false), defineVariant(true)];
 const variantFor = (selection: KindSelection) => (selectedKinds(selection).some(isChannelKind) ? withChannels : plain);
 
+const shortRows: Rows<Columns & { readonly is_certain: boolean }, NotificationRow | undefined> = {
+  ...rows,
+  // The row after the page counts too, because it decides whether there is a next page.
+  columns: `${commonColumnsOf('$3::uuid')}, not exists (select from page where kind is null) as is_certain`,
+  toRow: (logId, found) => (found.is_certain ? rows.toRow(logId, found) : undefined),
+};
+
+/** Returns undefined if the page needs the full statement. */
+async function readCommonPage(db: Queryable, logId: LogId, recipient: UserId, range: PageRange, filter: NotificationFilter) {
+  // Only the full statement has the index lookups for one actor.
+  if (range.take !== 'first' || range.count === 0 || filter.actorId) return undefined;
+  const values = [recipient, ...filterValues(filter)];
+  const page = await readPage(db, logId, shortNotificationList, shortRows, withoutCleared(range, filter), values);
+  return page.rows.every((row) => row !== undefined) ? { ...page, rows: page.rows } : undefined;
+}
+
 export async function readNotifications(
   db: Queryable,
   logId: LogId,
@@ -89,7 +108,7 @@ export async function readNotifications(
   const { list, checkedRows } = variantFor(filter);
   const read = (part: PageRange) =>
     readPage(db, logId, list, checkedRows, withoutCleared(part, filter), [recipient, ...filterValues(filter)]);
-  const page = await fillPage(read, range);
+  const page = (await readCommonPage(db, logId, recipient, range, filter)) ?? (await fillPage(read, range));
   const { take, after, before, isOneWay } = range;
   // Looking behind the cursor in the same statement would double the size of its plan.
   if (take === 'first' && after && !isOneWay)

@@ -54,7 +54,7 @@ export function selectWantedKinds(table: string, kinds: readonly NotificationKin
   return mergeByPlace(kinds.map(ofKind), order);
 }
 
-const hasRequests = (recipient: UserSql, moreThan = 0): string =>
+export const hasRequests = (recipient: UserSql, moreThan = 0): string =>
   `exists (select from ${live}.follow_requests where followee = ${recipient} offset ${moreThan})`;
 
 export function selectStored(recipient: UserSql, mayBeFollow: boolean): string {
@@ -67,7 +67,7 @@ export function selectStored(recipient: UserSql, mayBeFollow: boolean): string {
 }
 
 /** Nobody is notified of their own mention. A reply or quote that also mentions the recipient counts only as that. */
-const selectMentions = (recipient: UserSql): string => `
+export const selectMentions = (recipient: UserSql): string => `
   select place, 'MENTION', author_id, post_id, coalesce((select edited_at from ${live}.post_edits where post_edits.place = mentions.place), created_at),
     author_id <> ${recipient} and parent_author_id is distinct from ${recipient} and not ${wasNotifiedAt(recipient, 'mentions.place')}, false
   from ${live}.mentions cross join lateral (select author_id, parent_author_id, created_at from ${live}.posts where id = post_id offset 0) post

@@ -51,14 +51,20 @@ const hasKeywordIn = (pattern: string): string => `exists (select from ${filterK
  * statement.
  */
 export function hasMutedWord(viewer: UserSql, post: `${string}.${string}`): string {
-  const muted = `select from ${live}.muted_words where muted_words.user_id = ${viewer}`;
+  const [muted, hiding] = [selectMutedWords(viewer), selectHidingFilters(viewer)];
   const pattern = 'concat(post_patterns.pattern, poll_patterns.pattern)';
-  const hiding = `select from ${notificationFilters(viewer)} and filters.action = 'hide'`;
-  return `((exists (${muted}) or exists (${hiding})) and coalesce((
+  return `(${hasHidingPatterns(viewer)} and coalesce((
     select exists (${muted} and strpos(${pattern}, muted_words.pattern) > 0) or exists (${hiding} and ${hasKeywordIn(pattern)})
     from ${live}.post_patterns left join ${live}.poll_patterns using (post_id) where post_patterns.post_id = ${post}
       and (select author_id from ${live}.posts filtered where filtered.id = post_patterns.post_id) <> ${viewer}), false))`;
 }
+
+const selectMutedWords = (viewer: UserSql): string => `select from ${live}.muted_words where muted_words.user_id = ${viewer}`;
+const selectHidingFilters = (viewer: UserSql): string => `select from ${notificationFilters(viewer)} and filters.action = 'hide'`;
+
+/** An SQL condition: `hasMutedWord` can be true for this viewer. */
+export const hasHidingPatterns = (viewer: UserSql): string =>
+  `(exists (${selectMutedWords(viewer)}) or exists (${selectHidingFilters(viewer)}))`;
 
 /** Selects the patterns that `hasMutedWord` looks for. */
 export const selectHidingPatterns = (viewer: UserSql): string => `
