@@ -10,21 +10,13 @@ import type { QuoteState } from '../../../content/quotes/queries.ts';
 import { rowWithCounts, type PostCounts, type PostRow } from '../../../model/rows/post-row.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
 import { toNewPostRow } from '../../../content/posts/new-row.ts';
-import {
-  isDeletionInProgress,
-  readCounts,
-  readPosts,
-  readRecentReactions,
-  readUsers,
-  type CachedCounts,
-  type CachedUser,
-  type RecentReactions,
-} from './queries.ts';
+import { isDeletionInProgress, readCounts, readPosts, readUsers, type CachedCounts, type CachedUser } from './queries.ts';
 import type { CachedPost, HydrationCache } from '../../../model/ports/hydration.ts';
 import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import { all, when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { AccountDeletions } from './deletions.ts';
+import { bytesOfReactions, hasReaction, reactionsTo, readRecentReactions, withLike, type RecentReactions } from './reactions.ts';
 import { RowCache } from './row-cache.ts';
 import { noMentions, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { isBlocked, isHidden } from '../../../visibility/accounts-policy.ts';
@@ -38,11 +30,12 @@ import { type ChannelRow, isChannelId } from '../../../model/values/channel.ts';
 import { findChannels } from '../../../content/channels/queries.ts';
 import type { RepostTime } from '../../../model/values/repost-time.ts';
 
-const noCounts: CachedCounts = { replyCount: 0, repostCount: 0, likeCount: 0, quoteCount: 0 };
+const noCounts = { quoteCount: 0, replyCount: 0, repostCount: 0, likeCount: 0 };
+const bytesOfCounts = 100;
 const noReactions: ViewerReactions = { liked: false, reposted: false, bookmarked: false };
 
 /**
- * Each row is read from PostgreSQL once, and dropped when an event changes it. No row is specific to a pair of viewer and post, so even a page that a
+ * Each row is read from PostgreSQL once, and updated or dropped when an event changes it. No row is specific to a pair of viewer and post, so even a page that a
  * viewer has never seen usually needs no query. Visibility is checked per request, with the relationships in the timeline index.
  */
 export class IndexedHydrationCache implements HydrationCache {
@@ -63,11 +56,21 @@ export class IndexedHydrationCache implements HydrationCache {
     this.threads = new ThreadCache(database, index, this.deletions, (viewer, id) => this.#findPost(viewer, id));
     this.#summaries = new SummaryCache(database, this.deletions);
     this.#index = index;
-    this.#counts = new RowCache((ids) => readCounts(database, ids), this.deletions);
+    this.#counts = new RowCache(
+      (ids) => readCounts(database, ids),
+      this.deletions,
+      undefined,
+      () => bytesOfCounts,
+    );
     this.#posts = new RowCache((ids) => readPosts(database, logId, ids), this.deletions);
     this.#users = new RowCache((ids) => readUsers(database, ids), this.deletions);
     this.#channels = new RowCache((ids) => findChannels(database, ids), this.deletions);
-    this.#reactions = new RowCache((ids) => readRecentReactions(database, ids), this.deletions);
+    this.#reactions = new RowCache(
+      (ids) => readRecentReactions(database, ids),
+      this.deletions,
+      undefined,
+      (row) => bytesOfReactions(row!),
+    );
   }
 
   /**
@@ -109,6 +112,8 @@ export class IndexedHydrationCache implements HydrationCache {
         return true;
       case 'PostLiked':
       case 'PostUnliked':
+        this.#applyLike(user, event.postId, event.type === 'PostLiked', positionToNumber(position));
+        return true;
       case 'PostReposted':
       case 'RepostUndone':
       case 'PostBookmarked':
@@ -153,6 +158,18 @@ export class IndexedHydrationCache implements HydrationCache {
     if (row.quotedId) this.#counts.invalidate(row.quotedId);
   }
 
+  /** Likes are most of all writes, and concern the posts that most pages show. */
+  #applyLike(user: UserId, id: PostId, isLiked: boolean, place: number): void {
+    const [counts, recent] = [this.#counts.peek(id), this.#reactions.peek(user)];
+    const updated = counts && recent && counts.upTo < place && recent.upTo < place && withLike(recent, id, isLiked);
+    if (updated) this.#reactions.replace(user, updated);
+    else this.#reactions.invalidate(user);
+    // The log also records repeated likes, which do not count.
+    const wasLiked = updated ? hasReaction(recent.liked, id, counts.place) : undefined;
+    if (!counts || wasLiked === undefined) this.#counts.invalidate(id);
+    else this.#counts.replace(id, { ...counts, likeCount: counts.likeCount + Number(isLiked) - Number(wasLiked) });
+  }
+
   /** Pages will soon show the new post. If its author is cached, they need no query for it. */
   #applyNewPost(post: PostCreated, user: UserId, position: Position, time: number): void {
     const { postId, details } = post;
@@ -165,7 +182,7 @@ export class IndexedHydrationCache implements HydrationCache {
     }
     if (!details?.channel)
       this.#users.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
-    this.#counts.prime(postId, noCounts);
+    this.#counts.prime(postId, { place, upTo: place, ...noCounts });
     // Only the read model can resolve mentions and quotes.
     if (details?.quote || mentionedHandles(post).length > 0) return this.#posts.invalidate(postId);
     const row = toNewPostRow(post, author.row, position, time);
@@ -269,7 +286,7 @@ export class IndexedHydrationCache implements HydrationCache {
   postSummary(viewerId: UserId | null, post: PostRow): MaybePromise<PostSummary | undefined> {
     const rows = all([this.#counts.get(post.id), viewerId && this.#reactions.get(viewerId), viewerId && this.#summaries.viewer(viewerId)]);
     return when(rows, ([counts, recent, viewer]) => {
-      const reactions = recent ? reactionsTo(post, recent) : noReactions;
+      const reactions = recent ? reactionsTo(recent, post.id, positionToNumber(post.position)) : noReactions;
       // The cache does not know which thread a post belongs to.
       if (reactions === undefined || viewer?.hasLeftThreads) return undefined;
       return { pinned: viewer?.pins.includes(post.id) ?? false, muted: false, quotes: counts?.quoteCount ?? 0, ...reactions };
@@ -277,7 +294,7 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   reaction(viewer: UserId, post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined> {
-    return when(this.#reactions.get(viewer), (recent) => hasReaction(recent![name], post));
+    return when(this.#reactions.get(viewer), (recent) => hasReaction(recent![name], post.id, positionToNumber(post.position)));
   }
 
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined> {
@@ -311,16 +328,4 @@ export class IndexedHydrationCache implements HydrationCache {
 
 function mergeCounts(row: PostRow, counts: PostCounts | null, author: CachedUser | null): PostRow | null {
   return counts && author && rowWithCounts(row, counts, author.row);
-}
-
-/** Undefined if the post is older than the cached reactions. */
-function hasReaction({ posts, since }: RecentReactions['liked'], { id, position }: PostRow): boolean | undefined {
-  return posts.includes(id) || (positionToNumber(position) >= since ? false : undefined);
-}
-
-function reactionsTo(post: PostRow, recent: RecentReactions): ViewerReactions | undefined {
-  const liked = hasReaction(recent.liked, post);
-  const reposted = hasReaction(recent.reposted, post);
-  const bookmarked = hasReaction(recent.bookmarked, post);
-  return liked === undefined || reposted === undefined || bookmarked === undefined ? undefined : { liked, reposted, bookmarked };
 }

@@ -2,7 +2,6 @@ import type { LogId, UserId } from '../../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
-import type { ViewerReactions } from '../../../model/rows/viewer-state.ts';
 import {
   postColumns,
   postCountColumns,
@@ -18,18 +17,29 @@ import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } 
 
 // For each column that is read here, `IndexedHydrationCache.apply` must handle the events that change it.
 
-export interface CachedCounts extends PostCounts {
+/** A row can be newer than the cache's other contents, so an event may only update a row that was read before it. */
+export interface AsOf {
+  /** The row was read when the read model had reached this log position. */
+  readonly upTo: number;
+}
+
+export const checkpointColumn = `(select place::float8 from starling.checkpoints where projection = '${live}') as "upTo"`;
+
+export interface CachedCounts extends PostCounts, AsOf {
   /** Includes quotes that the viewer may not see. */
   readonly quoteCount: number;
+  /** The post's position. */
+  readonly place: number;
 }
 
 export async function readCounts(db: Queryable, ids: readonly PostId[]): Promise<Map<PostId, CachedCounts>> {
-  const found = await db.query<PostCountColumns & { id: PostId; quote_count: number }>({
+  const found = await db.query<PostCountColumns & Omit<CachedCounts, keyof PostCounts> & { id: PostId }>({
     name: 'known-counts',
-    text: `select id, quote_count::int, ${postCountColumns} from ${live}.posts post where id = any($1::uuid[])`,
+    text: `select id, place::float8, ${checkpointColumn}, quote_count::int as "quoteCount", ${postCountColumns}
+      from ${live}.posts post where id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });
-  return new Map(found.map((columns) => [columns.id, { quoteCount: columns.quote_count, ...postCounts(columns) }]));
+  return new Map(found.map((row) => [row.id, { place: row.place, upTo: row.upTo, quoteCount: row.quoteCount, ...postCounts(row) }]));
 }
 
 export async function readPosts(db: Queryable, logId: LogId, ids: readonly PostId[]): Promise<Map<PostId, CachedPost>> {
@@ -49,53 +59,27 @@ export async function readPosts(db: Queryable, logId: LogId, ids: readonly PostI
   );
 }
 
-export interface CachedUser {
+export interface CachedUser extends AsOf {
   readonly row: UserRow;
   readonly locked: boolean;
   readonly hasFollowRequests: boolean;
-  /** The row reflects all events up to this log position. */
-  readonly upTo: number;
 }
 
 export async function readUsers(db: Queryable, ids: readonly UserId[]): Promise<Map<UserId, CachedUser>> {
-  const found = await db.query<UserColumns & { locked: boolean; asked: boolean; read_at: string }>({
+  const found = await db.query<UserColumns & AsOf & { locked: boolean; asked: boolean }>({
     name: 'known-people',
     text: `select ${userColumns}, exists (select from ${live}.locks where user_id = users.id and ended is null offset 0) as locked,
         exists (select from ${live}.follow_requests where followee = users.id offset 0) as asked,
-        (select place from starling.checkpoints where projection = '${live}') as read_at
+        ${checkpointColumn}
       from ${live}.users where id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });
   return new Map(
     found.map((columns) => {
-      const { locked, asked: hasFollowRequests, read_at } = columns;
-      return [columns.user_id, { row: userRow(columns), locked, hasFollowRequests, upTo: Number(read_at) }];
+      const { locked, asked: hasFollowRequests, upTo } = columns;
+      return [columns.user_id, { row: userRow(columns), locked, hasFollowRequests, upTo }];
     }),
   );
-}
-
-/** How many reactions of each kind are cached per viewer. */
-export const recentReactionsMax = 50;
-
-/**
- * `posts` contains the ids in one string. A reaction is newer than its post, so the list is complete for posts from the position `since`
- * onward.
- */
-export type RecentReactions = Readonly<Record<keyof ViewerReactions, { readonly posts: string; readonly since: number }>>;
-
-const newest = (table: string) => `(
-  select json_build_object('posts', coalesce(string_agg(post_id::text, ' '), ''),
-    'since', case when count(*) = ${recentReactionsMax} then min(place) else 0 end)
-  from (select post_id, place from ${live}.${table} where user_id = viewer.id order by place desc limit ${recentReactionsMax}) newest)`;
-
-export async function readRecentReactions(db: Queryable, ids: readonly UserId[]): Promise<Map<UserId, RecentReactions>> {
-  const found = await db.query<RecentReactions & { id: UserId }>({
-    name: 'known-marks',
-    text: `select id, ${newest('likes')} as liked, ${newest('reposts')} as reposted, ${newest('bookmarks')} as bookmarked
-      from unnest($1::uuid[]) as viewer (id)`,
-    values: [plainArray(ids)],
-  });
-  return new Map(found.map(({ id, ...reactions }) => [id, reactions]));
 }
 
 export interface ViewerSummary {
