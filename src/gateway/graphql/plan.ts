@@ -22,7 +22,6 @@ import {
   type OperationDefinitionNode,
   type SelectionSetNode,
 } from 'graphql';
-import { dependsOnViewer } from '../websocket/document-traits.ts';
 import { originalResolverOf } from './safe-resolver.ts';
 
 // A plan is the request-independent part of an operation: its fields in response order, with fragments inlined and duplicate fields merged.
@@ -40,8 +39,8 @@ interface Source {
 /** The fields selected on one object. */
 export interface Selection {
   readonly fields: readonly Field[];
-  /** The number of cacheable fields. */
-  readonly cacheSlots: number;
+  /** Selections with the same layout share their templates. Only a `Node` has one, because a template is stored under the object's id. */
+  readonly layout: string | undefined;
 }
 
 export interface Field {
@@ -52,8 +51,6 @@ export interface Field {
   /** `start` followed by `null` or `false`, if the field's type allows that value. */
   readonly ifNull: string | undefined;
   readonly ifFalse: string | undefined;
-  /** The index among the selection's cacheable fields, or -1 if the field is not cacheable. */
-  readonly cacheSlot: number;
   readonly shape: Shape;
   /** Undefined if the field is a plain property. */
   readonly resolve: GraphQLFieldResolver<unknown, unknown> | undefined;
@@ -82,7 +79,6 @@ export function planOperation(schema: GraphQLSchema, document: DocumentNode, ope
 const metaFields = [SchemaMetaFieldDef, TypeMetaFieldDef, TypeNameMetaFieldDef];
 
 function planSelection(source: Source, parentType: GraphQLObjectType, sets: readonly SelectionSetNode[]): Selection {
-  let cacheSlots = 0;
   const fields = [...collectFields(source, parentType, sets)].map(([key, nodes], index): Field => {
     const name = nodes[0]!.name.value;
     const definition = parentType.getFields()[name] ?? metaFields.find((field) => field.name === name)!;
@@ -94,7 +90,6 @@ function planSelection(source: Source, parentType: GraphQLObjectType, sets: read
       start: serialize(''),
       ifNull: isNonNullType(definition.type) ? undefined : serialize('null'),
       ifFalse: getNullableType(definition.type) === GraphQLBoolean ? serialize('false') : undefined,
-      cacheSlot: isCacheable(parentType, definition) ? cacheSlots++ : -1,
       shape: planShape(source, definition.type, subselections),
       resolve,
       wantsInfo: resolve !== undefined && (resolve.length === 0 || resolve.length > 3),
@@ -103,14 +98,9 @@ function planSelection(source: Source, parentType: GraphQLObjectType, sets: read
       nodes,
     };
   });
-  return { fields, cacheSlots };
-}
-
-/** Only a `Node`'s viewer-independent strings and dates are cached. Numbers and booleans are faster to serialize than to look up. */
-function isCacheable(parentType: GraphQLObjectType, field: GraphQLField<unknown, unknown>): boolean {
-  const type = getNullableType(field.type);
-  const isText = isLeafType(type) && !['Boolean', 'Int', 'Long', 'Float', 'JSON'].includes(type.name);
-  return isText && !dependsOnViewer(field) && parentType.getInterfaces().some(({ name }) => name === 'Node');
+  const isNode = parentType.getInterfaces().some(({ name }) => name === 'Node');
+  const layout = isNode ? [parentType.name, ...fields.map(({ key, definition }) => `${key}:${definition.name}`)].join() : undefined;
+  return { fields, layout };
 }
 
 function planShape(source: Source, declared: GraphQLOutputType, sets: readonly SelectionSetNode[]): Shape {

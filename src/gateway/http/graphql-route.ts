@@ -10,7 +10,7 @@ import { parseRequest, readQueryString, type GraphqlRequest } from '../graphql/r
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import { describeRequestError, NotAcceptable } from './request-errors.ts';
 import { readText } from './bodies.ts';
-import { toBuffer, toJson, type Json } from '../graphql/compiled-operations.ts';
+import { toBuffer, toJson, type Json } from '../graphql/json.ts';
 import { acceptedType, contentType } from './media-types.ts';
 import { serializeResult, createOperationExecutor, type OperationResult } from './execute-operation.ts';
 import { traceOperations } from './trace-operations.ts';

@@ -1,6 +1,6 @@
 import { graphql, type GraphQLScalarType } from 'graphql';
 import { expect, test, vi } from 'vitest';
-import { toBuffer } from '../../../src/gateway/graphql/compiled-operations.ts';
+import { toBuffer } from '../../../src/gateway/graphql/json.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { compile } from './compile.ts';
 
