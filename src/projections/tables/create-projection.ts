@@ -5,7 +5,7 @@ import { packEventPosition } from '../../events/position.ts';
 import type { Loader, Projection, SchemaName } from '../projection.ts';
 import { completeSql, createAppend } from './append-rows.ts';
 import { countAllSql, collectCounts } from './count-sql.ts';
-import { writeRows } from './table-sql.ts';
+import { writeRows, type StatementText } from './table-sql.ts';
 import { toTableSql, type RowChanges, type Table } from './table.ts';
 import type { EventType } from '../../events/event-types.ts';
 import { createRowFold, type RowFold } from './row-fold.ts';
@@ -35,13 +35,14 @@ export function createProjection({
 }): Projection {
   const counts = collectCounts(tables);
   const tablesByEvent = indexByEventType(tables);
+  const texts = new Map<string, StatementText>();
   return {
     ...options,
     tables: tables.map((table) => ({ ...toTableSql(table), indexedAfterLoad: table.appendedByReplay ?? false })),
     write: async (db, schema, commits) => {
       const fold = createFold(tables, tablesByEvent);
       for (const commit of commits) fold.add(commit);
-      const statements = fold.take((table, changes) => writeRows(schema, table, changes, counts));
+      const statements = fold.take((table, changes) => writeRows(schema, table, changes, counts, texts));
       for (const hook of afterBatch)
         if (commits.some(({ events }) => events.some(({ type }) => hook.after.includes(type))))
           statements.push(...hook.statements(schema, commits));

@@ -3,6 +3,13 @@ import type { SchemaName } from '../projection.ts';
 import type { Row, RowChanges, Table } from './table.ts';
 import { countingSql, type Count } from './count-sql.ts';
 
+type Columns = readonly string[];
+
+export interface StatementText {
+  readonly name: string;
+  readonly text: string;
+}
+
 /** Rows that have the same columns, and can therefore share a statement. */
 export interface RowSet {
   readonly columns: readonly string[];
@@ -11,22 +18,35 @@ export interface RowSet {
 
 /**
  * Returns the statements that apply a batch of changes. `counts` lists the counters of all tables. It is undefined during a replay, which
- * counts at the end.
+ * counts at the end. `texts` caches the SQL, which takes longer to build than the rows of a small batch.
  */
-export function writeRows(schema: SchemaName, table: Table, changes: RowChanges, counts?: readonly Count[]): Write[] {
+export function writeRows(
+  schema: SchemaName,
+  table: Table,
+  changes: RowChanges,
+  counts?: readonly Count[],
+  texts?: Map<string, StatementText>,
+): Write[] {
   // A connection may run both variants, so their prepared statements need different names.
   const [add, remove] = counts === undefined ? ['load', 'unload'] : ['add', 'remove'];
-  const own = (counts ?? []).filter((count) => count.table === table.name);
+  const counted = (sql: string, sign: '+' | '-') => countingSql(sql, counts?.filter((count) => count.table === table.name) ?? [], sign);
+  const removal = (columns: Columns) =>
+    counted(removeSql(table, columns, `${unnestSql(table, columns)} as gone (${columns.join(', ')})`), '-');
+  const insert = (columns: Columns) =>
+    counted(`${addSql(table, columns, counts ?? [])} on conflict (${table.key.join(', ')}) ${conflictActionSql(table)}`, '+');
+  const toStatement = (verb: string, sqlOf: (columns: Columns) => string) => (set: RowSet) => {
+    const key = `${schema} ${verb} ${table.name} ${set.columns.join()}`;
+    let known = texts?.get(key);
+    if (known === undefined) {
+      known = describeStatement(schema, table, verb, sqlOf(set.columns), set.columns);
+      texts?.set(key, known);
+    }
+    return { name: known.name, text: known.text, values: parametersOf(table, set) };
+  };
   return [
-    ...rowSets(changes.removed).map((set) => {
-      const sql = removeSql(table, set.columns, `${unnestSql(table, set.columns)} as gone (${set.columns.join(', ')})`);
-      return createStatement(schema, table, remove, countingSql(sql, own, '-'), set);
-    }),
-    ...addedSet(table, changes.added).map((set) => {
-      const sql = `${addSql(table, set.columns, counts ?? [])} on conflict (${table.key.join(', ')}) ${conflictActionSql(table)}`;
-      return createStatement(schema, table, add, countingSql(sql, own, '+'), set);
-    }),
-    ...rowSets(withoutUpserted(table, changes)).map((set) => createStatement(schema, table, 'change', changeSql(table, set.columns), set)),
+    ...rowSets(changes.removed).map(toStatement(remove, removal)),
+    ...addedSet(table, changes.added).map(toStatement(add, insert)),
+    ...rowSets(withoutUpserted(table, changes)).map(toStatement('change', (columns) => changeSql(table, columns))),
   ];
 }
 
@@ -63,15 +83,19 @@ export function rowSets(rows: readonly Row[]): RowSet[] {
   return [...sets.values()];
 }
 
-export function createStatement(schema: SchemaName, table: Table, verb: string, sql: string, { columns, rows }: RowSet): Write {
-  return {
-    name: `${schema} ${verb} ${table.name} ${columnSignature(table, columns)}`,
-    text: inSchema(sql, schema),
-    values: columns.map((column) => {
-      const values = rows.map((row) => row[column]!);
-      return table.columns[column]!.startsWith('text') ? textArray(values as (string | null)[]) : plainArray(values);
-    }),
-  };
+export function createStatement(schema: SchemaName, table: Table, verb: string, sql: string, set: RowSet): Write {
+  return { ...describeStatement(schema, table, verb, sql, set.columns), values: parametersOf(table, set) };
+}
+
+function describeStatement(schema: SchemaName, table: Table, verb: string, sql: string, columns: Columns): StatementText {
+  return { name: `${schema} ${verb} ${table.name} ${columnSignature(table, columns)}`, text: inSchema(sql, schema) };
+}
+
+function parametersOf(table: Table, { columns, rows }: RowSet): string[] {
+  return columns.map((column) => {
+    const values = rows.map((row) => row[column]!);
+    return table.columns[column]!.startsWith('text') ? textArray(values as (string | null)[]) : plainArray(values);
+  });
 }
 
 /** Abbreviates each column to one character, because PostgreSQL truncates names to 63 bytes. */
