@@ -45,13 +45,18 @@ export function announceWaiters(caughtUp: CaughtUp, { transport, space, clock }:
   return Object.setPrototypeOf(overrides, caughtUp) as CaughtUp;
 }
 
-/** Tracks whether anyone is waiting for a projection, in this process or in another. */
+/** Tracks whether anyone is waiting for a projection, in this process or in another. `onWaiter` gets the projection's name. */
 export async function watchWaiters(
-  caughtUp: Pick<CaughtUp, 'hasWaiters'>,
+  caughtUp: Pick<CaughtUp, 'hasWaiters' | 'onWaiter'>,
   { transport, space, clock }: Ports,
+  onWaiter: (projection: unknown) => void,
 ): Promise<{ readonly hasWaiters: CaughtUp['hasWaiters']; readonly stop: Stop }> {
   const announcedAt = new Map<unknown, number>();
-  const stop = await transport.subscribe(waitersSubject(space), ({ body }) => announcedAt.set(body, clock.monotonicMs()));
+  caughtUp.onWaiter(onWaiter);
+  const stop = await transport.subscribe(waitersSubject(space), ({ body }) => {
+    announcedAt.set(body, clock.monotonicMs());
+    onWaiter(body);
+  });
   return {
     hasWaiters: (name) => caughtUp.hasWaiters(name) || clock.monotonicMs() - (announcedAt.get(name) ?? -Infinity) < announcementTtlMs,
     stop,

@@ -167,7 +167,8 @@ async function startProjections(
     responseTimeoutMs: batchTimeoutMs,
   });
   stack.push('database of the projections', () => own.close());
-  const { hasWaiters, stop } = await watchWaiters(ports.caughtUp, ports);
+  const byName = new Map<unknown, RunningProjection>();
+  const { hasWaiters, stop } = await watchWaiters(ports.caughtUp, ports, (name) => byName.get(name)?.shortenPause());
   stack.push('waiters for projections', stop);
   const tracing = ports.tracer && new BatchTracing(ports.tracer);
   if (tracing) stack.push('traced commits', await subscribeTracedCommits(ports, (traced) => tracing.addCommit(traced)));
@@ -175,6 +176,7 @@ async function startProjections(
     projections.map(async (projection) => {
       const started = await startProjection({ ...ports, projection, log, database: own, tracing, hasWaiters });
       stack.push(`projection ${projection.name}`, () => started.stop());
+      byName.set(projection.name, started);
       return started;
     }),
   );

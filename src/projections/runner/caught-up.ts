@@ -22,6 +22,8 @@ export interface CaughtUp {
   waitFor(projections: readonly ProjectionName[], position: Position, timeoutMs: number, isLowPriority?: boolean): Promise<boolean>;
   /** Returns whether a caller in this process is waiting for the projection without `isLowPriority`. */
   hasWaiters(projection: ProjectionName): boolean;
+  /** Calls `listener` whenever such a caller starts to wait. */
+  onWaiter(listener: (projection: ProjectionName) => void): void;
   /** Called by a projection in this process when its checkpoint changes. */
   advanced(projection: ProjectionName, position: Position): void;
   /** Returns whether the projection runs in this process, in which case a query cannot return a newer position than the cached one. */
@@ -63,6 +65,7 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
   const notifying = new Set<ProjectionName>();
   const local = new Set<ProjectionName>();
   const waiters = new Set<Waiter>();
+  const waiterListeners: ((projection: ProjectionName) => void)[] = [];
   const closing = new AbortController();
   let polling = false;
   // When a projection last advanced, or polling began.
@@ -150,10 +153,12 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
       if (closing.signal.aborted) return Promise.resolve(false);
       return new Promise((resolve) => {
         waiters.add({ projections, position, deadline: clock.monotonicMs() + timeoutMs, isLowPriority, resolve });
+        if (!isLowPriority) for (const listener of waiterListeners) for (const projection of projections) listener(projection);
         if (!polling) void poll();
       });
     },
     hasWaiters: (projection) => [...waiters].some(({ isLowPriority, projections }) => !isLowPriority && projections.includes(projection)),
+    onWaiter: (listener) => void waiterListeners.push(listener),
     advanced: (projection, position) => {
       local.add(projection);
       record(projection, position);

@@ -22,18 +22,46 @@ export function pauseMsAfter({ pauseMs = defaultPauseMs }: Pick<Projection, 'pau
   return pauseMs.withoutWaiters ?? Math.min(pauseMsMaxWithoutWaiters, Math.max(pauseMs.min, eventCount));
 }
 
-/**
- * Sleeps in steps of the minimum pause, so the total is rounded up to whole steps. `ms` is reevaluated after each step, because a request
- * may have started waiting for the projection.
- */
-export async function pause(
-  { pauseMs = defaultPauseMs }: Pick<Projection, 'pauseMs'>,
-  clock: Clock,
-  ms: () => number,
-  signal: AbortSignal,
-) {
-  for (let pausedMs = 0; pausedMs < ms() && !signal.aborted; pausedMs += pauseMs.min) await clock.sleep(pauseMs.min, signal);
+/** The pause after a batch. It takes one timer, because waking up repeatedly would cost a quiet site more than its batches do. */
+export class BatchPause {
+  readonly #clock: Clock;
+  #reconsider: (() => void) | undefined;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /** Resolves when `ms()` has passed since the call, or when `signal` aborts. */
+  wait(ms: () => number, signal: AbortSignal): Promise<void> {
+    const startedAt = this.#clock.monotonicMs();
+    return new Promise((resolve) => {
+      if (signal.aborted) return resolve();
+      let plannedMs = ms();
+      const end = () => {
+        cancel();
+        signal.removeEventListener('abort', end);
+        this.#reconsider = undefined;
+        resolve();
+      };
+      let cancel = this.#clock.after(plannedMs, end);
+      signal.addEventListener('abort', end);
+      this.#reconsider = () => {
+        if (ms() >= plannedMs) return;
+        plannedMs = ms();
+        cancel();
+        cancel = this.#clock.after(Math.max(0, startedAt + plannedMs - this.#clock.monotonicMs()), end);
+      };
+    });
+  }
+
+  /** Evaluates `ms` again, because a request has started to wait for the projection. */
+  shorten(): void {
+    this.#reconsider?.();
+  }
 }
+
+/** How often a pause between the steps of a cleanup looks for new events. */
+export const cleanupPollMs = defaultPauseMs.min;
 
 /** The bounds of the exponential backoff while the database or the log is unavailable. */
 const retryMsMin = 50;

@@ -9,6 +9,7 @@ import type { Throttle } from '../../platform/throttle.ts';
 import type { CaughtUp } from './caught-up.ts';
 import type { Checkpoint } from './checkpoints.ts';
 import type { Lease } from './lease.ts';
+import { BatchPause } from './pauses.ts';
 import { measureLag, readProjectionStatus, type ProjectionStatus } from './statuses.ts';
 import { InitialLoad } from '../initial-load/initial-load.ts';
 import { eventCount } from './apply.ts';
@@ -53,6 +54,7 @@ export interface Runner extends ProjectionOptions {
   resyncing: AbortController;
   /** Aborted to end the pause between two attempts to acquire the lease. */
   waking: AbortController;
+  readonly pause: BatchPause;
   /** The error that stopped the projection, or null while it is running. */
   stoppedBy: string | null;
   /** The number of consecutive failures to reach the database or the log. */
@@ -74,6 +76,7 @@ export function createRunner(options: ProjectionOptions): Runner {
     position: null,
     resyncing: new AbortController(),
     waking: new AbortController(),
+    pause: new BatchPause(options.clock),
     stoppedBy: null,
     failures: 0,
     waitsFor: null,

@@ -15,7 +15,7 @@ import {
   type Runner,
 } from './runner-state.ts';
 import { openCommitSource } from './commit-source.ts';
-import { pause, pauseMsAfter, retryMsAfter } from './pauses.ts';
+import { cleanupPollMs, pauseMsAfter, retryMsAfter } from './pauses.ts';
 import { claim, reclaim, ensureLive, FenceLost, findCheckpoint, ProjectionOutdated } from './checkpoints.ts';
 import { acquireLease, leaseRenewMs, type Lease } from './lease.ts';
 import type { ProjectionStatus } from './statuses.ts';
@@ -46,6 +46,8 @@ export interface RunningProjection {
   resync(): void;
   /** Makes a standby runner try to acquire the lease now. */
   wake(): void;
+  /** Call this when a request starts to wait for the projection. */
+  shortenPause(): void;
   /** Stops the runner after the current batch. */
   stop(): Promise<void>;
 }
@@ -68,6 +70,7 @@ export async function startProjection(options: ProjectionOptions): Promise<Runni
     status: () => readStatus(runner),
     resync: () => runner.resyncing.abort(),
     wake: () => runner.waking.abort(),
+    shortenPause: () => runner.pause.shorten(),
     stop: async () => {
       runner.shutdown.abort();
       runner.waking.abort();
@@ -175,8 +178,7 @@ async function follow(runner: Runner): Promise<State> {
       // Cleanup runs at most one step per batch. While no events are waiting, it continues at the throttled rate. New events cut the pause
       // short.
       if (!isClean && source.waiting() === 0 && !interrupted.aborted) {
-        const pauseMs = nextCleanupAt - clock.monotonicMs();
-        await pause(projection, clock, () => (source.waiting() === 0 ? pauseMs : 0), interrupted);
+        if (nextCleanupAt > clock.monotonicMs()) await clock.sleep(cleanupPollMs, interrupted);
         continue;
       }
       const commits = await source.take(eventsPerBatchMax);
@@ -186,7 +188,7 @@ async function follow(runner: Runner): Promise<State> {
       const events = await apply(runner, writer, commits);
       await analyzeGrownTables(events);
       if (source.waiting() < eventsPerBatchMax)
-        await pause(projection, clock, () => pauseMsAfter(projection, events, hasWaiters(projection.name)), interrupted);
+        await runner.pause.wait(() => pauseMsAfter(projection, events, hasWaiters(projection.name)), interrupted);
     }
   } finally {
     source.close();

@@ -212,6 +212,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
         settle();
       }),
     hasWaiters: () => false,
+    onWaiter: () => {},
     advanced: () => undefined,
     runsHere: () => false,
     leaseReleased: () => undefined,
