@@ -6,7 +6,7 @@ import { LRUCache } from 'lru-cache';
 import { MediaError } from './image.ts';
 import { toStoreError } from './store/file-store.ts';
 import type { MediaKey, MediaStore, OpenedFile, StoredFile } from './store/media-store.ts';
-import { scaledToMemory } from '../platform/machine-memory.ts';
+import { scaledCacheSize } from '../platform/machine-memory.ts';
 
 /** Small files such as previews and avatars are cached in memory, because a few of them get most requests. */
 const cacheBytesMax = 16 * 2 ** 20;
@@ -25,7 +25,7 @@ type CachedFile = Omit<StoredFile, 'read'> & { readonly content: Buffer };
  */
 export function createFileServer(store: () => MediaStore) {
   const cache = new LRUCache<MediaKey, CachedFile>({
-    maxSize: scaledToMemory(cacheBytesMax),
+    maxSize: scaledCacheSize(cacheBytesMax),
     sizeCalculation: ({ bytes }) => bytes + 1_024,
   });
 

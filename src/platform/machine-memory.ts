@@ -11,7 +11,7 @@ export interface MachineMemory {
   readonly heap: number;
 }
 
-/** Caches and buffers have their full size on a machine with this much memory. */
+/** Caches and buffers have their standard size on a machine with this much memory. */
 const fullSizeBytes = 2e9;
 /** What Node and PostgreSQL need whatever the size of their caches. */
 const fixedBytes = 256e6;
@@ -27,8 +27,26 @@ export function memoryScale(machine?: MachineMemory): number {
   return Math.max(scaleMin, Math.min(1, (availableMemory(machine) - fixedBytes) / (fullSizeBytes - fixedBytes)));
 }
 
-/** Scales the full size of a cache or a buffer to this machine. */
+/** Shrinks the size of a buffer or a pool on a small machine. */
 export const scaledToMemory = (size: number): number => Math.ceil(size * memoryScale());
+
+/** A gateway's caches at their standard size take at most a third of this heap limit. */
+const heapPerCacheScale = 640e6;
+/** Larger caches would lengthen the pauses of the garbage collector. */
+const cacheScaleMax = 6;
+
+/**
+ * The factor by which a gateway's caches shrink or grow. They have their standard size with 2 GB for each gateway, and a node runs up to one
+ * gateway for every two cores.
+ */
+export function cacheScale(machine: MachineMemory = readMachineMemory(), cores = availableParallelism()): number {
+  const perGateway = availableMemory(machine) / Math.ceil(cores / 2);
+  const growth = Math.min(perGateway / fullSizeBytes, machine.heap / heapPerCacheScale, cacheScaleMax);
+  return memoryScale(machine) * Math.max(1, growth);
+}
+
+/** Scales the standard size of one of a gateway's caches to this machine. */
+export const scaledCacheSize = (size: number): number => Math.ceil(size * cacheScale());
 
 /**
  * The default timeline memory for all of a node's gateways combined. It is an eighth of the machine's memory, which leaves room for

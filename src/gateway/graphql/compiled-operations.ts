@@ -1,6 +1,6 @@
 import { getVariableValues, visit, type GraphQLSchema, type OperationDefinitionNode } from 'graphql';
 import { LRUCache } from 'lru-cache';
-import { scaledToMemory } from '../../platform/machine-memory.ts';
+import { scaledCacheSize } from '../../platform/machine-memory.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
 import { cachedDocumentsMax, prepareDocument } from './documents.ts';
 import { Execution, type SerializedResult } from './execution.ts';
@@ -28,7 +28,7 @@ export class CompiledOperations {
   readonly #templates: TemplateCache;
   readonly #entries = new LRUCache<OperationDefinitionNode, { requests: number; plan?: Plan | undefined }>({ max: cachedDocumentsMax });
 
-  constructor(schema: GraphQLSchema, bytesMax = scaledToMemory(templatesBytesMax)) {
+  constructor(schema: GraphQLSchema, bytesMax = scaledCacheSize(templatesBytesMax)) {
     this.#schema = schema;
     this.#templates = new TemplateCache(bytesMax);
   }

@@ -1,4 +1,5 @@
 import { LRUCache } from 'lru-cache';
+import { scaledCacheSize } from '../../platform/machine-memory.ts';
 import type { FoundSession } from './session-table.ts';
 import type { UserId } from '../../events/ids.ts';
 
@@ -13,7 +14,7 @@ interface Lookup {
 /** Caches valid sessions, so that most requests need no database query. */
 export class SessionCache {
   readonly #find: (sessionId: string) => Promise<FoundSession | null>;
-  readonly #sessions = new LRUCache<string, FoundSession>({ max: cachedSessionsMax });
+  readonly #sessions = new LRUCache<string, FoundSession>({ maxSize: scaledCacheSize(cachedSessionsMax), sizeCalculation: () => 1 });
   readonly #lookups = new Map<string, Lookup>();
 
   /** `find` reads a session from the database. */

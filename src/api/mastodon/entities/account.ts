@@ -19,7 +19,7 @@ import { addressOfHandle } from '../../../text/addresses.ts';
 import { shownUserCounts } from '../../../network/federation/stores/remote-content/counts.ts';
 import { seedOf } from '../../../media/plumage.ts';
 import { toEmojis } from './emoji.ts';
-import { scaledToMemory } from '../../../platform/machine-memory.ts';
+import { scaledCacheSize } from '../../../platform/machine-memory.ts';
 
 export type Account = ReturnType<typeof serialize>;
 
@@ -41,7 +41,7 @@ const bytesPerAccount = 1_500;
 
 /** An entry is reused only for the same row objects. The hydration cache replaces those when they change, so it cannot be stale. */
 const cache = new LRUCache<UserId, CachedAccount>({
-  maxSize: scaledToMemory(bytesMax),
+  maxSize: scaledCacheSize(bytesMax),
   sizeCalculation: ({ user, root, account }) =>
     bytesPerAccount +
     7 * root.length +

@@ -3,7 +3,7 @@ import type { Context } from '../../../network/model/context.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import { toTagLink } from './tag.ts';
 import { textToHtml } from '../../../network/model/html/text-html.ts';
-import { scaledToMemory } from '../../../platform/machine-memory.ts';
+import { scaledCacheSize } from '../../../platform/machine-memory.ts';
 
 /** What a status derives from its text. */
 export interface RenderedText {
@@ -19,7 +19,7 @@ const bytesPerObject = 150;
 
 /** The key is the text itself, so edits and deletions need no invalidation. */
 const cache = new LRUCache<string, RenderedText>({
-  maxSize: scaledToMemory(bytesMax),
+  maxSize: scaledCacheSize(bytesMax),
   sizeCalculation: ({ root, html, tags }, text) =>
     tags.reduce((sum, { url }) => sum + bytesPerObject + url.length, bytesPerObject + root.length + 2 * (html.length + text.length)),
 });

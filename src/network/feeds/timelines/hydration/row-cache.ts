@@ -2,9 +2,9 @@ import { SharedLoader } from '../../../../gateway/shared-loader.ts';
 import { LRUCache } from 'lru-cache';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { AccountDeletions } from './deletions.ts';
-import { scaledToMemory } from '../../../../platform/machine-memory.ts';
+import { scaledCacheSize } from '../../../../platform/machine-memory.ts';
 
-/** The default size limit for each kind of row in the hydration cache. */
+/** The standard size limit for each kind of row in the hydration cache. */
 const kindBytesMax = 12 * 1024 ** 2;
 
 /** A row's estimated overhead, in addition to its contents. */
@@ -23,7 +23,7 @@ export class RowCache<Id extends string, Row extends object> {
     bytesMax = kindBytesMax,
     bytesOf = (row: Row | null): number => 2 * JSON.stringify(row).length,
   ) {
-    this.#cache = new LRUCache({ maxSize: scaledToMemory(bytesMax), sizeCalculation: ({ row }) => bytesPerRow + bytesOf(row) });
+    this.#cache = new LRUCache({ maxSize: scaledCacheSize(bytesMax), sizeCalculation: ({ row }) => bytesPerRow + bytesOf(row) });
     this.#loader = new SharedLoader((ids) => read(ids).then((found) => ids.map((id) => found.get(id) ?? null)));
     this.#rounds = rounds;
   }

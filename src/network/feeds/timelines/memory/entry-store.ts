@@ -5,12 +5,13 @@ import { Entry } from '../entry.ts';
 import { NumberArray, none } from '../../../../platform/collections/number-array.ts';
 import { Records } from '../../../../platform/collections/records.ts';
 import { noMentions } from '../../../model/rows/resolved-post.ts';
+import { scaledCacheSize } from '../../../../platform/machine-memory.ts';
 
 /**
- * The most entries and authors that are cached as objects, about 25 MB. At the limit the whole cache is cleared, and entries that are still
- * in use are soon unpacked again. Mutable so that tests can lower it.
+ * The most entries and authors that are cached as objects, about 25 MB at the standard size. At the limit the whole cache is cleared,
+ * and entries that are still in use are soon unpacked again. Mutable so that tests can lower it.
  */
-export const unpackedCache = { sizeMax: 30_000 };
+export const unpackedCache = { sizeMax: scaledCacheSize(30_000) };
 
 /** Stores entries as packed records, addressed by record number. Only new and recently read entries are also cached as objects. */
 export class EntryStore {
