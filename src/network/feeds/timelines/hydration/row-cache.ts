@@ -1,5 +1,5 @@
 import { SharedLoader } from '../../../../gateway/shared-loader.ts';
-import { LRUCache } from 'lru-cache';
+import { SecondChanceCache } from '../../../../platform/collections/second-chance-cache.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { AccountDeletions } from './deletions.ts';
 import { scaledCacheSize } from '../../../../platform/machine-memory.ts';
@@ -10,9 +10,10 @@ const kindBytesMax = 12 * 1024 ** 2;
 /** A row's estimated overhead, in addition to its contents. */
 const bytesPerRow = 200;
 
-/** A read-through LRU cache. All misses in one turn of the event loop share a query. A missing row is cached as null. */
+/** A read-through cache. All misses in one turn of the event loop share a query. A missing row is cached as null. */
 export class RowCache<Id extends string, Row extends object> {
-  readonly #cache: LRUCache<Id, { readonly row: Row | null; readonly round: number }>;
+  readonly #cache: SecondChanceCache<Id, { readonly row: Row | null; readonly round: number }>;
+  readonly #bytesOf: (row: Row | null) => number;
   readonly #inFlight = new Map<Id, Promise<Row | null>>();
   readonly #loader: SharedLoader<Id, Row | null>;
   readonly #rounds: Pick<AccountDeletions, 'round' | 'tryReload'>;
@@ -23,7 +24,8 @@ export class RowCache<Id extends string, Row extends object> {
     bytesMax = kindBytesMax,
     bytesOf = (row: Row | null): number => 2 * JSON.stringify(row).length,
   ) {
-    this.#cache = new LRUCache({ maxSize: scaledCacheSize(bytesMax), sizeCalculation: ({ row }) => bytesPerRow + bytesOf(row) });
+    this.#cache = new SecondChanceCache(scaledCacheSize(bytesMax));
+    this.#bytesOf = bytesOf;
     this.#loader = new SharedLoader((ids) => read(ids).then((found) => ids.map((id) => found.get(id) ?? null)));
     this.#rounds = rounds;
   }
@@ -38,19 +40,19 @@ export class RowCache<Id extends string, Row extends object> {
 
   /** Never queries the database. */
   peek(id: Id): Row | null | undefined {
-    return this.#cache.peek(id)?.row;
+    return this.#cache.get(id)?.row;
   }
 
   /** Updates a row only if it is cached, and keeps its round. */
   replace(id: Id, row: Row): void {
-    const cached = this.#cache.peek(id);
-    if (cached) this.#cache.set(id, { row, round: cached.round });
+    const cached = this.#cache.get(id);
+    if (cached) this.#set(id, row, cached.round);
   }
 
   /** Caches the initial value of a new row. If the row has already been read, that value may be newer, so both are dropped. */
   prime(id: Id, row: Row): void {
-    if (this.#cache.has(id) || this.#inFlight.has(id)) this.invalidate(id);
-    else this.#cache.set(id, { row, round: this.#rounds.round });
+    if (this.#cache.get(id) || this.#inFlight.has(id)) this.invalidate(id);
+    else this.#set(id, row, this.#rounds.round);
   }
 
   invalidate(...ids: readonly Id[]): void {
@@ -61,9 +63,12 @@ export class RowCache<Id extends string, Row extends object> {
   }
 
   invalidateAll(): void {
-    // Clearing is slow even when the cache is empty, and deletions arrive in thousands.
-    if (this.#cache.size > 0) this.#cache.clear();
+    this.#cache.clear();
     this.#inFlight.clear();
+  }
+
+  #set(id: Id, row: Row | null, round: number): void {
+    this.#cache.set(id, { row, round }, bytesPerRow + this.#bytesOf(row));
   }
 
   #read(id: Id): Promise<Row | null> {
@@ -72,7 +77,7 @@ export class RowCache<Id extends string, Row extends object> {
     this.#inFlight.set(id, reading);
     // A row that was invalidated during its query may be stale, so it is not cached.
     const end = () => this.#inFlight.get(id) === reading && this.#inFlight.delete(id);
-    reading.then((row) => end() && this.#cache.set(id, { row, round }), end);
+    reading.then((row) => end() && this.#set(id, row, round), end);
     return reading;
   }
 }
