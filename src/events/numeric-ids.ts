@@ -1,6 +1,6 @@
 import { limits } from '../config/limits.ts';
 import type { LogId } from './ids.ts';
-import { packPosition, unpackPosition, type Position } from './position.ts';
+import { packEventPosition, packPosition, unpackPosition, type Position } from './position.ts';
 
 // A numeric id is a position written as a number, for URLs and for clients that support only numeric ids. It always has 18 digits, so
 // numeric and string order agree. It is a string because a JavaScript number would lose the last digits.
@@ -47,6 +47,9 @@ export class NumericIds {
 
   format(position: Position): string {
     const { skipped } = this.#ranges.findLast(({ commit }) => commit <= position.commit)!;
+    const place = packEventPosition(position.commit + skipped, position.index);
+    // Every post of a page needs an id, and BigInt is slow.
+    if (Number.isSafeInteger(place)) return `1${String(place).padStart(17, '0')}`;
     return (firstNumericId + packPosition({ ...position, commit: position.commit + skipped })).toString();
   }
 

@@ -99,7 +99,9 @@ function planSelection(source: Source, parentType: GraphQLObjectType, sets: read
     };
   });
   const isNode = parentType.getInterfaces().some(({ name }) => name === 'Node');
-  const layout = isNode ? [parentType.name, ...fields.map(({ key, definition }) => `${key}:${definition.name}`)].join() : undefined;
+  // One or two fields are faster to serialize than to look up.
+  const hasTemplates = isNode && fields.length > 2;
+  const layout = hasTemplates ? [parentType.name, ...fields.map(({ key, definition }) => `${key}:${definition.name}`)].join() : undefined;
   return { fields, layout };
 }
 

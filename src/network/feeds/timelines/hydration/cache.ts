@@ -223,7 +223,7 @@ export class IndexedHydrationCache implements HydrationCache {
 
   /** A post that someone opens has usually just been on a timeline, so it needs no query. */
   #findPost(viewerId: UserId | null, id: PostId): MaybePromise<ResolvedPost | null> {
-    const entry = this.#index.entries.find(id);
+    const entry = this.#posts.peek(id) ? undefined : this.#index.entries.find(id);
     return entry?.repost === null ? entry : this.postToCheck(viewerId, id);
   }
 
