@@ -11,7 +11,7 @@ export const statisticsProjection: Projection = {
   formerSchemas: ['statistics'],
   version: 2,
   // Statistics can tolerate more lag than other read models.
-  pauseMs: { min: 20, max: 100, withoutWaiters: 250 },
+  pauseMs: { min: 20, max: 100, withoutWaiters: 1_000 },
   tables: [runs, seconds, types],
   write: async (db, schema, commits) => {
     const events = assignEventsToRuns(commits, await findRunBefore(db, schema, commits[0]!.commit));
