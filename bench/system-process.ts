@@ -199,6 +199,11 @@ const handlers = {
 
   addReactions: (sizes: SocialSizes) => addReactions(running().node, sizes),
 
+  /** Makes the next request of each session record its use, as after a day's absence. */
+  async ageSessions(): Promise<void> {
+    await running().node.readSide!.database.query({ text: 'update starling.sessions set last_used_at = created_at - 86400000' });
+  },
+
   addHistory: (sizes: SocialSizes): Promise<SiteData> => addHistory(running().node, sizes, () => handlers.caughtUp()),
 
   /** Gives the constant gateway a page of average length, so that both gateways serialize the same amount. Returns that length. */

@@ -29,7 +29,7 @@ interface StartOptions {
 interface SiteOptions {
   readonly name: keyof typeof sitePeers;
   readonly directory: string;
-  readonly data: SiteData & Network;
+  readonly data: SiteData & Pick<Network, 'sessions'>;
 }
 
 let running: Pick<Peer, 'close'> | undefined;

@@ -32,7 +32,7 @@ export async function measureCores(testbed: Testbed): Promise<readonly Result[]>
     await mkdir(directory);
     const sql = {
       cpuSeconds: () => cpuSecondsOf(peer.pid),
-      ...(await peer.call('start', { name: 'plain-sql', directory, database, sessions })),
+      port: await peer.call('start', { name: 'plain-sql', directory, database, sessions }),
     };
 
     const requests = { tokens: sessions.map(({ token }) => token), bodies: testbed.texts.map(createPost), expect: expected.mutation };

@@ -29,6 +29,7 @@ export async function startSites(testbed: Testbed): Promise<Sites> {
     testbed.progress('traffic: adding replies, reposts and likes');
     const data = await system.call('addHistory', sizes.traffic.history);
     const tokens = new Map((await system.call('openSessions', {})).map(({ handle, token }) => [handle, token]));
+    await system.call('ageSessions', undefined);
     // The import leaves every user's actor in memory.
     system = await system.restart();
     const sessions = data.users.map(({ id, handle }) => ({ user: id, token: tokens.get(handle)! }));

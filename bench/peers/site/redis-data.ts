@@ -12,7 +12,7 @@ export interface StoredPost extends Omit<SitePost, 'path' | 'number'> {
 }
 
 /** Returns the commands that fill an empty server. Lists are newest first. */
-export function* loadCommands(data: SiteData & Network): Generator<string[]> {
+export function* loadCommands(data: SiteData & Pick<Network, 'sessions'>): Generator<string[]> {
   const replies = groupBy(data.posts, ({ parentId }) => parentId);
   const [reposts, likes] = [groupBy(data.reposts, ({ post }) => post), groupBy(data.likes, ({ post }) => post)];
   for (const { number, path, ...post } of data.posts) {

@@ -3,7 +3,7 @@ import type { Network, Peer, User } from '../peer.ts';
 
 /** A conventional implementation of the website's operations. Each is served by `resolvers.ts`. Lists are newest first. */
 export interface SitePeer extends Pick<Peer, 'findSession' | 'close'> {
-  load(data: SiteData & Network): Promise<void>;
+  load(data: SiteData & Pick<Network, 'sessions'>): Promise<void>;
   home(viewer: string, count: number): Promise<readonly EntryRow[]>;
   /** In any order. */
   posts(viewer: string, numbers: readonly string[]): Promise<readonly PostRow[]>;

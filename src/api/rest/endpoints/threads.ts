@@ -1,6 +1,6 @@
 import { getPost } from '../../../network/content/posts/service/read.ts';
 import { parseReplyRule, type ReplyRule } from '../../../network/content/threads/events.ts';
-import type { ThreadLine } from '../../../network/content/threads/lines.ts';
+import type { ThreadLine } from '../../../network/model/rows/thread-line.ts';
 import { hideReply, unhideReply } from '../../../network/content/threads/service/hide.ts';
 import { getLinePost, listDescendantLines } from '../../../network/content/threads/service/read.ts';
 import { setReplyRule } from '../../../network/content/threads/service/settings.ts';
