@@ -59,13 +59,12 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
     },
 
     async touch(sessionId: string, at: number): Promise<void> {
-      await database.transaction({ synchronousCommit: false }, (db) =>
-        db.query({
-          name: 'use-session',
-          text: 'update starling.sessions set last_used_at = $2 where token_hash = $1',
-          values: [toTokenHash(sessionId), at],
-        }),
-      );
+      // The setting lasts for the statement's own transaction, which saves two round trips.
+      await database.query({
+        name: 'use-session',
+        text: `update starling.sessions set last_used_at = $2 where token_hash = $1 returning set_config('synchronous_commit', 'off', true)`,
+        values: [toTokenHash(sessionId), at],
+      });
     },
 
     async list(userId: UserId, now: number): Promise<SessionSummary[]> {
