@@ -1,3 +1,7 @@
+import { expect } from 'vitest';
+import { loadLine } from '../../../src/network/content/threads/lines.ts';
+import type { Context } from '../../../src/network/model/context.ts';
+import { canViewPost } from '../../../src/network/visibility/policy.ts';
 import type { LogId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { findPosts } from '../../../src/network/content/posts/queries.ts';
@@ -48,6 +52,25 @@ export async function visibleInMemory(
     channel: has(profilePage(index, viewerId, channelId, wholeProfile, range)),
     public: has(publicPage(index, viewerId, range)),
   });
+}
+
+/** Checks the cache's other answers about the post: its line in a thread, and the row that serves it once the index has evicted it. */
+export async function expectCacheToMatchSql(
+  database: Database,
+  index: TimelineIndex,
+  cache: HydrationCache,
+  scenario: Scenario,
+): Promise<void> {
+  const { postId, authorId, viewerId } = scenario;
+  const { relations } = index;
+  const context = { viewerId, services: { database }, loaders: { once: (_: string, create: () => unknown) => create() } };
+  const line = await loadLine(postId, context as unknown as Context);
+  const cached = await cache.threads.line(viewerId, postId);
+  // Nothing reads `unwanted` of a deleted post.
+  if (!relations.isInactive(authorId)) expect(cached).toEqual({ ...line, unwanted: line.unwanted && !line.deleted });
+  const [expected] = await findPosts(database, index.position!.logId, [{ id: postId, viewer: viewerId }]);
+  const post = await cache.postToCheck(viewerId, postId);
+  expect(post !== null && canViewPost(relations.viewer(viewerId), post, relations.stateOf(authorId))).toBe(expected !== null);
 }
 
 /** Subscribes as a slow client, which reads nothing until you call the returned function. */

@@ -14,7 +14,7 @@ import { replay } from '../../../src/projections/replay/replay.ts';
 import { usePostgres, type Projected } from '../../integration/projections/setup.ts';
 import { createWriter, startTime } from '../../integration/projections/writer.ts';
 import { audienceSteps, cases, type Surface } from './cases.ts';
-import { subscribe, visibleInMemory, visibleInSql } from './read-paths.ts';
+import { expectCacheToMatchSql, subscribe, visibleInMemory, visibleInSql } from './read-paths.ts';
 import { Scenario } from './scenario.ts';
 
 // Runs the table in cases.ts against every read path, and so against both visibility/sql.ts and visibility/policy.ts.
@@ -73,6 +73,8 @@ async function observeWhileRunning(projected: Projected): Promise<void> {
     for (const step of testCase.steps) {
       // Fills the cache, so that the step has to invalidate it.
       await cache().post(scenario.viewerId, scenario.postId);
+      await cache().uncheckedPost(scenario.postId);
+      await cache().threads.line(scenario.viewerId, scenario.postId);
       await reach(await scenario.write(step));
     }
     const readResumed = await subscribe(gateway.feed, start, scenario);
@@ -83,6 +85,7 @@ async function observeWhileRunning(projected: Projected): Promise<void> {
       subscriptionWithoutIndex: await readWithoutIndex(),
       resumedSubscription: await readResumed(),
     };
+    await expectCacheToMatchSql(database, index, cache(), scenario);
     results.set(name, { scenario, seen });
   }
 }

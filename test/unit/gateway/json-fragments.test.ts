@@ -2,6 +2,7 @@ import { graphql, type GraphQLScalarType } from 'graphql';
 import { expect, test, vi } from 'vitest';
 import { toBuffer } from '../../../src/gateway/graphql/json.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
+import { fc } from '../../support/fast-check.ts';
 import { compile } from './compile.ts';
 
 const source = '{ notes { id text at greeting } }';
@@ -43,4 +44,33 @@ test('reports an error in a list item on every execution, as graphql-js does', a
   const { compare } = start([{ id: 'a', text: 'no date', at: 1e20 }, { id: 'b' }, { id: 'c', text: 'whole' }]);
   await compare();
   await compare();
+});
+
+test('a template follows every change of its object, and is not shared with other fields under the same aliases', async () => {
+  const note: Record<string, unknown> = { id: 'a' };
+  const schema = createSchema({
+    typeDefs: `interface Node { id: ID! } type Query { note: Note }
+      type Note implements Node { id: ID! count: Int label: String liked: Boolean! tags: [String!] parent: Note }`,
+    resolvers: [{ Query: { note: () => note } }],
+  });
+  const query = '{ note { id x: count liked tags parent { id } } other: note { id x: label liked tags parent { id } } }';
+  const changes = fc.record(
+    {
+      count: fc.constantFrom<unknown>(1, 2, null, 'invalid', () => 3),
+      label: fc.constantFrom<unknown>(1, '', 'é', undefined, Promise.resolve('later')),
+      liked: fc.constantFrom(true, false, null),
+      tags: fc.constantFrom<unknown>([], ['one'], null),
+      parent: fc.constantFrom(null, { id: 'b' }, { id: 'c' }),
+    },
+    { requiredKeys: [] },
+  );
+  await fc.assert(
+    fc.asyncProperty(fc.array(changes), async (all) => {
+      const execute = compile(schema, query);
+      for (const change of all) {
+        Object.assign(note, change);
+        expect(toBuffer((await execute()).json!).toString()).toBe(JSON.stringify((await graphql({ schema, source: query })).data));
+      }
+    }),
+  );
 });

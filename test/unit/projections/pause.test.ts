@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pause, pauseMsAfter } from '../../../src/projections/runner/pauses.ts';
+import { BatchPause, pauseMsAfter } from '../../../src/projections/runner/pauses.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
@@ -10,20 +10,22 @@ test('a projection pauses longer after larger batches, up to a maximum', () => {
   expect(pauseMsAfter(networkProjection, 4_096, true)).toBe(25);
   expect([40, 800, 4_096].map((events) => pauseMsAfter(statisticsProjection, events, true))).toEqual([20, 50, 100]);
   expect([1, 40, 4_096].map((events) => pauseMsAfter(networkProjection, events, false))).toEqual([3, 40, 50]);
-  expect(pauseMsAfter(statisticsProjection, 1, false)).toBe(250);
+  expect(pauseMsAfter(statisticsProjection, 1, false)).toBe(1_000);
 });
 
 test('a projection pauses longer while no request is waiting, and resumes soon after one arrives', async () => {
   const clock = createManualClock();
   let hasWaiters = false;
   let resumed = false;
-  const pausing = pause(networkProjection, clock, () => pauseMsAfter(networkProjection, 40, hasWaiters), new AbortController().signal).then(
-    () => (resumed = true),
-  );
+  const pause = new BatchPause(clock);
+  const pausing = pause
+    .wait(() => pauseMsAfter(networkProjection, 40, hasWaiters), new AbortController().signal)
+    .then(() => (resumed = true));
   await clock.advance(10);
   expect(resumed).toBe(false);
   hasWaiters = true;
-  await clock.advance(3);
+  pause.shorten();
+  await clock.advance(1);
   expect(resumed).toBe(true);
   await pausing;
 });

@@ -11,12 +11,15 @@ async function startTwoProcesses() {
   const clock = createManualClock();
   const ports = { clock, space: 'site', transport: createLocalTransport({ clock }) };
   const gateway = announceWaiters(createCaughtUp({ clock, readModel: { position: async () => null } }), ports);
-  const projector = await watchWaiters({ hasWaiters: () => false }, ports);
+  const local = createCaughtUp({ clock, readModel: { position: async () => null } });
+  const woken: unknown[] = [];
+  const projector = await watchWaiters(local, ports, (name) => woken.push(name));
   onTestFinished(async () => {
     gateway.close();
+    local.close();
     await ports.transport.close();
   });
-  return { clock, gateway, projector };
+  return { clock, gateway, local, projector, woken };
 }
 
 test('a projection knows about a waiter in another process for as long as it waits', async () => {
@@ -36,4 +39,13 @@ test('background work does not shorten the batches of another process', async ()
   void gateway.waitFor(['network'], position, 500, true);
   await clock.advance(10);
   expect(projector.hasWaiters('network')).toBe(false);
+});
+
+test('a waiter in either process wakes its projection, unless it has a low priority', async () => {
+  const { clock, gateway, local, woken } = await startTwoProcesses();
+  void local.waitFor(['network'], position, 500, true);
+  void local.waitFor(['search'], position, 500);
+  void gateway.waitFor(['statistics'], position, 500);
+  await clock.advance(1);
+  expect(woken).toEqual(['search', 'statistics']);
 });

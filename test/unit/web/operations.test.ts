@@ -4,6 +4,7 @@ import { readSiteOperations } from '../../../scripts/generate/files.ts';
 import { documentOf, operationModules, parseDefinitions } from '../../../scripts/generate/operations.ts';
 import { readExecutableSchema } from '../../../src/api/graphql/schema-text.ts';
 import { limits } from '../../../src/config/limits.ts';
+import { compiledFieldsMax } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { prepareDocument } from '../../../src/gateway/graphql/documents.ts';
 import { sourceFiles } from '../../support/source-files.ts';
 
@@ -19,6 +20,14 @@ describe("the site's operations", () => {
     for (const { name, text } of operations) {
       expect(prepareDocument(schema, text), name).not.toHaveProperty('errors');
       if (name.endsWith('Subscription')) expect(parse(text).tokenCount, name).toBeLessThanOrEqual(limits.subscribeTokensMax);
+    }
+  });
+
+  test('are small enough to be compiled', () => {
+    for (const { name, text } of operations) {
+      const prepared = prepareDocument(schema, text);
+      assert(!('errors' in prepared));
+      expect(prepared.analysis.fields, name).toBeLessThanOrEqual(compiledFieldsMax);
     }
   });
 

@@ -7,13 +7,17 @@ import { silentLogger } from '../../../../src/platform/logger.ts';
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { newPostId, type PostId } from '../../../../src/network/model/values/post-id.ts';
 import type { PostCreated } from '../../../../src/network/content/posts/events.ts';
-import { isDeletionInProgress, recentReactionsMax } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
+import { isDeletionInProgress } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
+import { recentReactionsMax } from '../../../../src/network/feeds/timelines/hydration/reactions.ts';
+import { cachedRepliesMax } from '../../../../src/network/feeds/timelines/hydration/thread-links.ts';
 import { IndexedHydrationCache } from '../../../../src/network/feeds/timelines/hydration/cache.ts';
 import type { TimelineIndex } from '../../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { createShutdownStack } from '../../../../src/node/shutdown-stack.ts';
 import { notifySwap } from '../../../../src/projections/runner/checkpoints.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { homeQuery } from '../../../../web/site/feeds/timelines/operations.generated.ts';
+import { threadQuery } from '../../../../web/site/content/threads/operations.generated.ts';
+import { notificationsQuery } from '../../../../web/site/feeds/notifications/operations.generated.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
 import { sized } from '../../../support/soak.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -69,7 +73,7 @@ async function ask({ url }: typeof fast, viewer: UserId | null, query: string, v
   const response = await fetch(`${url}/graphql`, {
     method: 'POST',
     headers: { 'content-type': 'application/json', ...(viewer && { authorization: `Bearer ${tokens.get(viewer)}` }) },
-    body: JSON.stringify({ query, variables: { ...variables, atLeast } }),
+    body: JSON.stringify({ query, variables: { ...variables, atLeast }, extensions: { atLeast } }),
   });
   return Buffer.from(await response.arrayBuffer()).toString('latin1');
 }
@@ -94,12 +98,27 @@ async function compare(after: string, viewers = [ada], first = 6) {
     expect(expected).toMatch(/^\{"data":\{"page":.*\}\}\}\}$/s);
     if (found !== expected) expect(JSON.parse(found), after).toEqual(JSON.parse(expected));
     expect(found, after).toBe(expected);
+    await compareQuery(after, viewer, notificationsQuery, { first });
   }
   for (const viewer of [...viewers, null]) {
-    const [found, expected] = await Promise.all([fast, plain].map(async (gateway) => JSON.parse(await ask(gateway, viewer, singles()))));
-    expect(expected.errors).toBeUndefined();
-    expect(found, after).toEqual(expected);
+    await compareQuery(after, viewer, singles());
+    for (const url of threadUrls) await compareQuery(after, viewer, threadQuery, { url, first: 20 });
   }
+}
+
+async function compareQuery(after: string, viewer: UserId | null, query: string, variables?: object) {
+  const [found, expected] = await Promise.all(
+    [fast, plain].map(async (gateway) => JSON.parse(await ask(gateway, viewer, query, variables))),
+  );
+  expect(expected.errors).toBeUndefined();
+  expect(found, after).toEqual(expected);
+}
+
+/** `compare` opens these threads. */
+let threadUrls: string[] = [];
+
+async function urlOf({ postId }: { readonly postId: PostId }): Promise<string> {
+  return JSON.parse(await ask(plain, ada, `{ post(id: "${postId}") { url } }`)).data.post.url;
 }
 
 const withoutStatements = (first = 6) =>
@@ -117,6 +136,9 @@ async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
   const open = await post(iris, { inReplyTo: top });
   const aside = await post(jack, { inReplyTo: open });
   const reply = await addReplies(open);
+  const toAda = await post(iris, { inReplyTo: await post(ada, { inReplyTo: aside }) });
+  const restricted = await post(iris, { inReplyTo: top, details: { visibility: 'followers' } });
+  threadUrls = await Promise.all([top, open, reply].map(urlOf));
   await addReplies(await post(iris, { details: { visibility: 'followers' } }));
   await addReplies(await post(iris, { text: 'for @ada and @jack', details: { visibility: 'followers' } }));
   const quote = await post(cleo, { details: { quote: top } });
@@ -125,7 +147,7 @@ async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
     types.map((type) => [user, { type, ...fields } as DomainEvent] as const);
   const follows = by(ada, { followeeId: iris }, 'UserFollowed');
   return [
-    by(ada, open, 'PostLiked', 'PostUnliked'),
+    by(ada, open, 'PostLiked', 'PostLiked', 'PostUnliked', 'PostUnliked'),
     by(ben, reply, 'PostLiked', 'PostUnliked'),
     by(ada, reply, 'PostReposted', 'RepostUndone'),
     by(ada, { postId: quote.postId }, 'PostBookmarked', 'BookmarkRemoved'),
@@ -143,6 +165,10 @@ async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
     by(jack, { postId: top.postId, number: 1, text: 'edited' }, 'PostEdited'),
     by(cleo, { postId: reply.postId, number: 1, text: 'edited too' }, 'PostEdited'),
     by(jack, { postId: newPostId(system.node.clock, random), text: 'one more', inReplyTo: open }, 'PostCreated'),
+    by(jack, { postId: newPostId(system.node.clock, random), parentId: open.postId, isRestricted: false }, 'DeletedReplyLinked'),
+    by(ada, { postId: toAda.postId }, 'AnswerHidden'),
+    by(iris, { postId: toAda.postId }, 'ReplyDetached'),
+    by(iris, { postId: restricted.postId }, 'PostDeleted'),
     by(jack, { postId: quote.postId }, 'QuoteRevoked'),
     by(jack, { postId: aside.postId }, 'PostDeleted'),
     by(jack, { postId: top.postId }, 'PostDeleted'),
@@ -209,6 +235,42 @@ test('a post is counted once, even if its author was cached after the read model
   expect((await cache.user(cleo))!.postCount).toBe(postCount);
 });
 
+test('a like needs no query, and is counted once even if the count was cached after the read model had applied it', async () => {
+  const target = await post(cleo);
+  await withoutStatements(1);
+  const { log, readSide, clock } = system.node;
+  const { database } = readSide!;
+  const late = new IndexedHydrationCache(database, log.id, {} as TimelineIndex, clock);
+  const { row } = (await late.uncheckedPost(target.postId))!;
+  await late.reaction(ada, row, 'liked');
+  const event = { type: 'PostLiked', ...target } as const;
+  const position = await append(ada, event);
+  expect(await read(fast, ada, 1)).toContain('"likeCount":1,"viewerLikes":true');
+  expect(fast.statements.filter((name) => name.startsWith('known-'))).toEqual([]);
+  await late.withCounts(row);
+  late.apply(event, ada, position, clock.now());
+  expect(await late.withCounts(row)).toMatchObject({ likeCount: 1 });
+});
+
+test('a thread that was opened before needs no query, unless the page exceeds the cached replies', async () => {
+  const root = await post(ada);
+  for (let count = 0; count <= cachedRepliesMax; count += 1) await post(iris, { inReplyTo: root });
+  const url = await urlOf(root);
+  for (const first of [cachedRepliesMax + 1, cachedRepliesMax + 1, 3]) await compareQuery('many replies', ada, threadQuery, { url, first });
+  fast.statements.length = 0;
+  await compareQuery('many replies', ada, threadQuery, { url, first: cachedRepliesMax });
+  expect(fast.statements.filter((name) => /^(known-|post|thread-|descendants)/.test(name))).toEqual([]);
+});
+
+test('both gateways agree on replies that form a cycle, or that break the reply controls', async () => {
+  const first = { postId: newPostId({ ...system.node.clock, now: () => Date.UTC(2024, 0) }, random), authorId: cleo };
+  await append(cleo, { type: 'PostCreated', postId: first.postId, text: 'round', inReplyTo: await post(iris, { inReplyTo: first }) });
+  const closed = await post(ada, { details: { answers: 'nobody' } });
+  await post(iris, { inReplyTo: closed });
+  threadUrls = await Promise.all([first, closed].map(urlOf));
+  await compare('unusual replies', [ada, ben]);
+});
+
 test('both gateways agree on a post that is imported after its reply', async () => {
   const postId = newPostId({ ...system.node.clock, now: () => Date.UTC(2024, 0) }, random);
   await post(iris, { inReplyTo: { postId, authorId: cleo } });
@@ -235,11 +297,19 @@ test('a like still appears after it has dropped out of the viewer’s cached rea
     values: [ada],
   });
   for (const each of [liked, ...others]) await append(ada, { type: 'PostLiked', ...each });
+  expect(others).toHaveLength(recentReactionsMax);
+  // This makes the gateway read the viewer's reactions again.
+  await append(ada, { type: 'PostBookmarked', postId: liked.postId });
   await compare('many likes');
+  await append(ada, { type: 'PostLiked', ...liked });
+  await compare('a repeated like');
 });
 
 test('the likes of a deleted account disappear, although no event removes them', async () => {
-  await append(jack, { type: 'PostLiked', ...(await post(cleo)) });
+  const liked = await post(cleo);
+  await append(jack, { type: 'PostLiked', ...liked });
+  await post(ada, { inReplyTo: await post(jack, { inReplyTo: liked }) });
+  threadUrls = [await urlOf(liked)];
   await compare('a like');
   await append(jack, { type: 'AccountDeleted' });
   await eventually(

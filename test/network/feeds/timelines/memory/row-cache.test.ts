@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { RowCache } from '../../../../../src/network/feeds/timelines/hydration/row-cache.ts';
+import { cacheScale } from '../../../../../src/platform/machine-memory.ts';
 
 const oneRound = { round: 0, tryReload: () => true };
 
@@ -22,8 +23,8 @@ test('does not cache a failed read', async () => {
   expect(await counts.get('post')).toBeNull();
 });
 
-test('evicts the least recently used rows', async () => {
-  const texts = new RowCache(async (ids) => new Map(ids.map((id) => [id, { text: id.repeat(1_000) }])), oneRound, 5_000);
+test('evicts the oldest unused rows', async () => {
+  const texts = new RowCache(async (ids) => new Map(ids.map((id) => [id, { text: id.repeat(1_000) }])), oneRound, 5_000 / cacheScale());
   for (const id of 'abc') await texts.get(id);
   expect(texts.get('c')).not.toBeInstanceOf(Promise);
   await expect(texts.get('a')).resolves.toBeDefined();
