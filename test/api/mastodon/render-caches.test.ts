@@ -3,6 +3,7 @@ import { toAccount } from '../../../src/api/mastodon/entities/account.ts';
 import { renderText } from '../../../src/api/mastodon/entities/text.ts';
 import type { Context } from '../../../src/network/model/context.ts';
 import type { UserRow } from '../../../src/network/model/rows/user-row.ts';
+import { cacheScale } from '../../../src/platform/machine-memory.ts';
 
 const summary = { place: '1', locked: false, posted_at: null };
 
@@ -13,7 +14,10 @@ const context = {
   services: { membersOnly: { isOn: false }, operators: { named: [] }, numericIds: { formatPlace: String } },
 } as unknown as Context;
 
-const users = Array.from({ length: 1_000 }, (_, index) => ({ id: `${index}`, handle: 'amy', bio: '', createdAt: 0 }) as UserRow);
+const users = Array.from(
+  { length: 1_000 * cacheScale() },
+  (_, index) => ({ id: `${index}`, handle: 'amy', bio: '', createdAt: 0 }) as UserRow,
+);
 
 test.each([
   ['texts', async (index: number): Promise<object> => renderText(`#tag${index}`, context)],
