@@ -6,7 +6,7 @@ import { mergeByPlace } from '../../model/sql/merge-by-place.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { isFromWantedActor, oneReader, passesAudience } from './list-sql.ts';
 import { channelKinds, storedKinds, type NotificationKind } from './notification.ts';
-import { hasRequests, selectMentions, selectStored } from './sources-sql.ts';
+import { hasRequests, selectMentions, selectStored, selectWantedKinds } from './sources-sql.ts';
 
 // PostgreSQL prepares every scan of a plan before it reads a row, and the statement in list-sql.ts has about 200. That takes most of its time,
 // although most pages have only likes, reposts, follows, replies and mentions.
@@ -25,11 +25,11 @@ const sources = [
 
 const needsOtherRules = `event.kind not in ('LIKE', 'REPOST', 'FOLLOW') and (${hasHidingPatterns(recipient)} or ${mayBeHiddenReply('event.post_id')})`;
 
-const newestIn = (table: string, condition: string) =>
-  `(select place from ${live}.${table} where recipient = ${recipient} and ${condition} and ${within} order by place desc limit 1)`;
+const newestRecord = `(select place from ${live}.record_notifications
+  where recipient = ${recipient} and ${wants('RECORD')} and ${within} order by place desc limit 1)`;
 
 const newestOfKinds = (table: string, kinds: readonly NotificationKind[]) =>
-  `(select max(${newestIn(table, 'kind = other')}) from unnest('{${kinds.join()}}'::text[]) other where other = any(${filter.kinds}))`;
+  `(select place from (${selectWantedKinds(table, kinds, { recipient, filter, within, order: 'desc' })}) other order by place desc limit 1)`;
 
 /** These sources are merged on read, so they could have a row anywhere. */
 const hasMergedSources = `${hasRequests(recipient)}
@@ -38,7 +38,7 @@ const hasMergedSources = `${hasRequests(recipient)}
     select from ${live}.channel_managers own where user_id = ${recipient} and ${hasRequests('own.channel_id')} offset 0)`;
 
 const newestOfOtherSources = `case when ${hasMergedSources} then $1 else greatest(${newestOfKinds('post_news', ['EDIT', 'POLL'])},
-  ${newestOfKinds('channel_notifications', channelKinds)}, ${newestIn('record_notifications', wants('RECORD'))}) end`;
+  ${newestOfKinds('channel_notifications', channelKinds)}, ${newestRecord}) end`;
 
 export const shortNotificationList: List = {
   name: 'common notifications',

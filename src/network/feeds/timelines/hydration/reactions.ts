@@ -6,7 +6,7 @@ import type { PostId } from '../../../model/values/post-id.ts';
 import { checkpointColumn, type AsOf } from './queries.ts';
 
 /** How many reactions of each kind are read per viewer. New likes can double that number before the row is read again. */
-export const recentReactionsMax = 200;
+export const recentReactionsMax = 100;
 
 /** A reaction is newer than its post, so the set is complete for posts from the position `since` onward. */
 interface Reacted {
