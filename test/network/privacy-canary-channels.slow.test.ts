@@ -1,5 +1,5 @@
 import { pino } from 'pino';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { streamKinds } from '../../src/api/mastodon/streaming/streams.ts';
 import { live } from '../../src/network/model/sql/live-schema.ts';
@@ -316,10 +316,11 @@ test('staff learn who wrote a post only from a report, and still find that user 
 });
 
 test('the crawl detects a deliberate leak', async () => {
+  // The gateway's cache would not notice the update.
+  vi.spyOn(system.services.hydration, 'attachCache').mockResolvedValue();
   const { database } = system.node.readSide!;
   await database.query({ text: `update ${live}.posts set closed = false` });
   const nobody = readerOf('nobody');
-  // Reads by id use the gateway's cache, which does not notice the update.
   const requests = requestsOf(nobody).filter((request) => /^(postByUrl|\/api\/v1\/statuses|\/@)/.test(request));
   const leaks = leaksTo(nobody, await walk(system.urls[0], undefined, requests)).join('\n');
   for (const leak of ['canaryreply to nobody by postByUrl(', 'a member to nobody by postByUrl(', 'by /api/v1/', 'by /@'])

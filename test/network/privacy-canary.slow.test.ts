@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { pino } from 'pino';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { openCopyTarget } from '../../src/operations/log-copy/log-address.ts';
 import { readCommits } from '../../src/operations/log-copy/read-commits.ts';
@@ -338,6 +338,8 @@ describe('on a members-only site', () => {
 });
 
 test('the crawl detects a deliberate leak', async () => {
+  // The gateway's cache would not notice the update.
+  vi.spyOn(system.services.hydration, 'attachCache').mockResolvedValue();
   await system.node.readSide!.database.query({ text: `update ${live}.posts set closed = false` });
   const nobody = readers.at(-1)!;
   const requests = requestsOf(nobody).filter((request) => /^(user|\/rest|\/@|\/api\/v1\/statuses)/.test(request));
