@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { inject } from 'vitest';
 import { readConfig } from '../../src/config/config.ts';
+import { isDeletionInProgress } from '../../src/network/feeds/timelines/hydration/queries.ts';
 import { runNode } from '../../src/operations/run-node.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { createFreshData } from './fresh-data.ts';
@@ -49,6 +50,8 @@ async function startOnce(data: string): Promise<void> {
     const { caughtUp, projections, database } = node.readSide!;
     const names = projections.map(({ name }) => name);
     if (!(await caughtUp.waitFor(names, (await node.log.tail())!.position, 60_000))) throw new Error('the read models were not built');
+    // Otherwise counts would still change during the first moments of a test.
+    await eventually(async () => !(await isDeletionInProgress(database)), 'the rows of deleted accounts are gone', 60_000);
     // A site uses neither, and they are a third of the files that every test would copy and remove.
     for (const name of ['template0', 'template1'])
       for (const text of [`alter database ${name} is_template false`, `drop database ${name}`]) await database.query({ text });
