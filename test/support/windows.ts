@@ -136,8 +136,14 @@ export async function axeViolations(window: Window, part: string | { exclude: st
     runOnly: rules,
     rules: { 'target-size': { enabled: true } },
   };
-  return window.evaluate(`axe.run(${JSON.stringify(part)}, ${JSON.stringify(options)}).then(({ violations }) =>
-    violations.map(({ id, nodes }) => id + ': ' + nodes.map(({ html }) => html).join(' ')))`);
+  // A control that happens to be scrolled under the sticky header would count as too close to the header's buttons.
+  return window.evaluate(`(async () => {
+    const headers = [...document.querySelectorAll('header')].filter((each) => getComputedStyle(each).position === 'sticky');
+    for (const { style } of headers) style.position = 'relative';
+    const { violations } = await axe.run(${JSON.stringify(part)}, ${JSON.stringify(options)});
+    for (const { style } of headers) style.position = '';
+    return violations.map(({ id, nodes }) => id + ': ' + nodes.map(({ html }) => html).join(' '));
+  })()`);
 }
 
 /** Opens a page that the navigation lists under More. */

@@ -18,7 +18,7 @@ export function channelCases(stage: () => Stage): void {
 
   test('an invited user declines and reports, an admin replaces the manager and suspends, and an appeal restores the channel', async () => {
     const [url] = stage().system.urls;
-    const [owner, member, invited] = await signUp(url, 'skua', 'fulmar', 'petrel');
+    const [owner, member, invited, colleague] = await signUp(url, 'skua', 'fulmar', 'petrel', 'shearwater');
     const adminToken = await tokenOf(url, 'asha');
     await userClient(url, 'asha', adminToken).ask('mutation { setChannelCreators(creators: EVERYONE) { __typename } }');
     const create = 'mutation { createChannel(input: { name: "Petrel stinks", access: INVITATION }) { channel { id } } }';
@@ -56,12 +56,14 @@ export function channelCases(stage: () => Stage): void {
     await manager.getByRole('dialog').locator('[type=submit]').click();
     await manager.getByRole('dialog').waitFor({ state: 'hidden' });
 
-    await admin.follow(`${url}/channels/${id}`);
-    await admin.getByRole('button', { name: /Sea watch/ }).click();
-    await admin.getByRole('menuitem', { name: 'Moderate' }).click();
-    await button(admin, 'Approve appeal').click();
-    await confirm(admin, 'Approve appeal');
-    await admin.getByLabel('Suspend channel').waitFor();
+    // If the site has other staff, an appeal must go to one of them.
+    await userClient(url, 'asha', adminToken).act('setModerator', `handle: "${colleague.handle}" moderator: true`);
+    const moderator = await open(colleague.token, `/channels/${id}`);
+    await moderator.getByRole('button', { name: /Sea watch/ }).click();
+    await moderator.getByRole('menuitem', { name: 'Moderate' }).click();
+    await button(moderator, 'Approve appeal').click();
+    await confirm(moderator, 'Approve appeal');
+    await moderator.getByLabel('Suspend channel').waitFor();
     expect(await member.ask(`{ channel(id: "${id}") { status } }`)).toEqual({ channel: { status: 'ACTIVE' } });
   });
 }
