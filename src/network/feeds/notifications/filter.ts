@@ -5,7 +5,7 @@ import type { PostId } from '../../model/values/post-id.ts';
 import { everyInclusion, selectedKinds, type KindSelection, type NotificationKind, type NotificationList } from './notification.ts';
 
 // The notification statements are large, and every connection keeps their plans. All lists and filters therefore share one statement, and
-// differ only in its parameters. Only the kinds about channels need a second one.
+// differ only in its parameters. The kinds about channels need a second one, and short-list-sql.ts has a shortcut for common pages.
 
 export interface NotificationFilter extends KindSelection {
   /** The default is `ALL`. */

@@ -4,20 +4,18 @@ import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { Relation, ViewerReactions } from '../../../model/rows/viewer-state.ts';
-import { isJustWritten, type PostId } from '../../../model/values/post-id.ts';
-import type { PostCreated } from '../../../content/posts/events.ts';
+import type { PostId } from '../../../model/values/post-id.ts';
 import type { QuoteState } from '../../../content/quotes/queries.ts';
 import { rowWithCounts, type PostCounts, type PostRow } from '../../../model/rows/post-row.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
-import { toNewPostRow } from '../../../content/posts/new-row.ts';
-import { isDeletionInProgress, readCounts, readPosts, readUsers, type CachedCounts, type CachedUser } from './queries.ts';
+import { isDeletionInProgress, type CachedUser } from './queries.ts';
 import type { CachedPost, HydrationCache } from '../../../model/ports/hydration.ts';
 import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import { all, when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { AccountDeletions } from './deletions.ts';
-import { bytesOfReactions, hasReaction, reactionsTo, readRecentReactions, withLike, type RecentReactions } from './reactions.ts';
-import { RowCache } from './row-cache.ts';
+import { hasReaction, reactionsTo } from './reactions.ts';
+import { PageRows } from './page-rows.ts';
 import { noMentions, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { isBlocked, isHidden } from '../../../visibility/accounts-policy.ts';
 import { canViewPost, isMeantFor, passesFeedRules } from '../../../visibility/policy.ts';
@@ -25,52 +23,31 @@ import type { AccountSummary, PostSummary } from '../../../model/rows/summaries.
 import { ListCache } from '../../lists/cache.ts';
 import { ThreadCache } from './threads.ts';
 import { SummaryCache } from './summaries.ts';
-import { mentionedHandles } from '../../../content/posts/details.ts';
-import { type ChannelRow, isChannelId } from '../../../model/values/channel.ts';
-import { findChannels } from '../../../content/channels/queries.ts';
+import type { ChannelRow } from '../../../model/values/channel.ts';
 import type { RepostTime } from '../../../model/values/repost-time.ts';
 
-const noCounts = { quoteCount: 0, replyCount: 0, repostCount: 0, likeCount: 0 };
-const bytesOfCounts = 100;
 const noReactions: ViewerReactions = { liked: false, reposted: false, bookmarked: false };
 
 /**
- * Each row is read from PostgreSQL once, and updated or dropped when an event changes it. No row is specific to a pair of viewer and post, so even a page that a
- * viewer has never seen usually needs no query. Visibility is checked per request, with the relationships in the timeline index.
+ * Each row is read from PostgreSQL once, and updated or dropped when an event changes it. No row is specific to a pair of viewer and post,
+ * so even a page that a viewer has never seen usually needs no query. Visibility is checked per request, with the relationships in the
+ * timeline index.
  */
 export class IndexedHydrationCache implements HydrationCache {
   readonly deletions: AccountDeletions;
   readonly lists: ListCache;
   readonly threads: ThreadCache;
   readonly #summaries: SummaryCache;
+  readonly #rows: PageRows;
   readonly #index: TimelineIndex;
-  readonly #counts: RowCache<PostId, CachedCounts>;
-  readonly #posts: RowCache<PostId, CachedPost>;
-  readonly #users: RowCache<UserId, CachedUser>;
-  readonly #channels: RowCache<UserId, ChannelRow>;
-  readonly #reactions: RowCache<UserId, RecentReactions>;
 
   constructor(database: Queryable, logId: LogId, index: TimelineIndex, clock: Clock) {
     this.deletions = new AccountDeletions(() => isDeletionInProgress(database), clock);
     this.lists = new ListCache(database, index.relations, this.deletions);
     this.threads = new ThreadCache(database, index, this.deletions, (viewer, id) => this.#findPost(viewer, id));
     this.#summaries = new SummaryCache(database, this.deletions);
+    this.#rows = new PageRows(database, logId, index, this.deletions);
     this.#index = index;
-    this.#counts = new RowCache(
-      (ids) => readCounts(database, ids),
-      this.deletions,
-      undefined,
-      () => bytesOfCounts,
-    );
-    this.#posts = new RowCache((ids) => readPosts(database, logId, ids), this.deletions);
-    this.#users = new RowCache((ids) => readUsers(database, ids), this.deletions);
-    this.#channels = new RowCache((ids) => findChannels(database, ids), this.deletions);
-    this.#reactions = new RowCache(
-      (ids) => readRecentReactions(database, ids),
-      this.deletions,
-      undefined,
-      (row) => bytesOfReactions(row!),
-    );
   }
 
   /**
@@ -81,112 +58,8 @@ export class IndexedHydrationCache implements HydrationCache {
     this.lists.apply(event, user);
     this.threads.apply(event);
     this.#summaries.apply(event, user);
-    if (isChannelId(user)) this.#channels.invalidate(user);
-    // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- a new event is safe without a case
-    switch (event.type) {
-      case 'PostCreated':
-        if (event.inReplyTo) this.#counts.invalidate(event.inReplyTo.postId);
-        if (event.details?.quote) this.#counts.invalidate(event.details.quote.postId);
-        this.#applyNewPost(event, user, position, time);
-        return true;
-      case 'PostDeleted':
-        this.#invalidateTargetCounts(event.postId);
-        this.#posts.invalidate(event.postId);
-        this.#users.invalidate(user);
-        return true;
-      case 'QuoteRevoked':
-      case 'QuoteHeld':
-      case 'QuoteApproved':
-      case 'ReplyDetached':
-        this.#invalidateTargetCounts(event.postId);
-        this.#posts.invalidate(event.postId);
-        return true;
-      case 'PostEdited':
-      case 'PollRemoved':
-      case 'LinkPreviewAttached':
-      case 'LinkPreviewRemoved':
-      case 'QuotePolicyChanged':
-      case 'AnswerHidden':
-      case 'AnswerUnhidden':
-        this.#posts.invalidate(event.postId);
-        return true;
-      case 'PostLiked':
-      case 'PostUnliked':
-        this.#applyLike(user, event.postId, event.type === 'PostLiked', positionToNumber(position));
-        return true;
-      case 'PostReposted':
-      case 'RepostUndone':
-      case 'PostBookmarked':
-      case 'BookmarkRemoved':
-        this.#counts.invalidate(event.postId);
-        this.#reactions.invalidate(user);
-        return true;
-      case 'UserRegistered':
-      case 'RemoteActorChanged':
-      case 'ProfileChanged':
-      case 'JoinDateSet':
-      case 'AccountMoved':
-      case 'AccountMoveCanceled':
-      case 'AccountLocked':
-        this.#users.invalidate(user);
-        return true;
-      case 'UserFollowed':
-      case 'UserUnfollowed':
-        this.#users.invalidate(user, event.followeeId);
-        return true;
-      case 'FollowerAccepted':
-      case 'FollowerRemoved':
-        this.#users.invalidate(user, event.followerId);
-        return true;
-      case 'UserBlocked':
-        this.#users.invalidate(user, event.blockedId);
-        return true;
-      case 'AccountDeleted':
-        this.#users.invalidate(user);
-        this.deletions.begin();
-        return true;
-      default:
-        return false;
-    }
-  }
-
-  /** Invalidates the counts of the posts that this post replies to or quotes, for events that do not name them. */
-  #invalidateTargetCounts(id: PostId): void {
-    const row = this.#index.entries.find(id)?.row;
-    if (row === undefined) return this.#counts.invalidateAll();
-    if (row.inReplyTo) this.#counts.invalidate(row.inReplyTo);
-    if (row.quotedId) this.#counts.invalidate(row.quotedId);
-  }
-
-  /** Likes are most of all writes, and concern the posts that most pages show. */
-  #applyLike(user: UserId, id: PostId, isLiked: boolean, place: number): void {
-    const [counts, recent] = [this.#counts.peek(id), this.#reactions.peek(user)];
-    const updated = counts && recent && counts.upTo < place && recent.upTo < place && withLike(recent, id, isLiked);
-    if (updated) this.#reactions.replace(user, updated);
-    else this.#reactions.invalidate(user);
-    // The log also records repeated likes, which do not count.
-    const wasLiked = updated ? hasReaction(recent.liked, id, counts.place) : undefined;
-    if (!counts || wasLiked === undefined) this.#counts.invalidate(id);
-    else this.#counts.replace(id, { ...counts, likeCount: counts.likeCount + Number(isLiked) - Number(wasLiked) });
-  }
-
-  /** Pages will soon show the new post. If its author is cached, they need no query for it. */
-  #applyNewPost(post: PostCreated, user: UserId, position: Position, time: number): void {
-    const { postId, details } = post;
-    const [author, place] = [this.#users.peek(user), positionToNumber(position)];
-    // An import may add a post after its replies.
-    if (!author || author.upTo >= place || post.history || !isJustWritten(postId, time)) {
-      this.#counts.invalidate(postId);
-      this.#posts.invalidate(postId);
-      return this.#users.invalidate(user);
-    }
-    if (!details?.channel)
-      this.#users.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
-    this.#counts.prime(postId, { place, upTo: place, ...noCounts });
-    // Only the read model can resolve mentions and quotes.
-    if (details?.quote || mentionedHandles(post).length > 0) return this.#posts.invalidate(postId);
-    const row = toNewPostRow(post, author.row, position, time);
-    this.#posts.prime(postId, { row, mentionedIds: noMentions, isHiddenReply: false, quotedAuthorId: null });
+    if (event.type === 'AccountDeleted') this.deletions.begin();
+    return this.#rows.apply(event, user, position, time);
   }
 
   /** The entries' posts with current counts. Undefined if any of them was deleted. */
@@ -195,15 +68,15 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   withCounts(row: PostRow): MaybePromise<PostRow | null> {
-    const counts = this.#counts.get(row.id);
-    const author = this.#users.get(row.author.id);
+    const counts = this.#rows.counts.get(row.id);
+    const author = this.#rows.users.get(row.author.id);
     if (counts instanceof Promise || author instanceof Promise)
       return Promise.all([counts, author]).then((both) => mergeCounts(row, ...both));
     return mergeCounts(row, counts, author);
   }
 
   uncheckedPost(id: PostId): MaybePromise<CachedPost | null> {
-    return this.#posts.get(id);
+    return this.#rows.posts.get(id);
   }
 
   /** What a visitor may see depends on the profile of a remote author, and a cached post has the profile of the time when it was read. */
@@ -223,7 +96,7 @@ export class IndexedHydrationCache implements HydrationCache {
 
   /** A post that someone opens has usually just been on a timeline, so it needs no query. */
   #findPost(viewerId: UserId | null, id: PostId): MaybePromise<ResolvedPost | null> {
-    const entry = this.#posts.peek(id) ? undefined : this.#index.entries.find(id);
+    const entry = this.#rows.posts.peek(id) ? undefined : this.#index.entries.find(id);
     return entry?.repost === null ? entry : this.postToCheck(viewerId, id);
   }
 
@@ -256,11 +129,11 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   user(id: UserId): MaybePromise<UserRow | null> {
-    return this.#index.relations.isInactive(id) ? null : when(this.#users.get(id), (cached) => cached?.row ?? null);
+    return this.#index.relations.isInactive(id) ? null : when(this.#rows.users.get(id), (cached) => cached?.row ?? null);
   }
 
   channel(id: UserId): MaybePromise<ChannelRow | null> {
-    return this.#channels.get(id);
+    return this.#rows.channels.get(id);
   }
 
   /** Mirrors `findMentions`. */
@@ -284,7 +157,11 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   postSummary(viewerId: UserId | null, post: PostRow): MaybePromise<PostSummary | undefined> {
-    const rows = all([this.#counts.get(post.id), viewerId && this.#reactions.get(viewerId), viewerId && this.#summaries.viewer(viewerId)]);
+    const rows = all([
+      this.#rows.counts.get(post.id),
+      viewerId && this.#rows.reactions.get(viewerId),
+      viewerId && this.#summaries.viewer(viewerId),
+    ]);
     return when(rows, ([counts, recent, viewer]) => {
       const reactions = recent ? reactionsTo(recent, post.id, positionToNumber(post.position)) : noReactions;
       // The cache does not know which thread a post belongs to.
@@ -294,11 +171,11 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   reaction(viewer: UserId, post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined> {
-    return when(this.#reactions.get(viewer), (recent) => hasReaction(recent![name], post.id, positionToNumber(post.position)));
+    return when(this.#rows.reactions.get(viewer), (recent) => hasReaction(recent![name], post.id, positionToNumber(post.position)));
   }
 
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined> {
-    if (name === 'locked') return when(this.#users.get(other), (cached) => cached?.locked);
+    if (name === 'locked') return when(this.#rows.users.get(other), (cached) => cached?.locked);
     if (viewer === null) return false;
     const { relations } = this.#index;
     switch (name) {
@@ -320,7 +197,7 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   #hasRequested(follower: UserId, followee: UserId): MaybePromise<false | undefined> {
-    return when(this.#users.get(followee), (cached) =>
+    return when(this.#rows.users.get(followee), (cached) =>
       cached?.hasFollowRequests && !this.#index.relations.follows(follower, followee) ? undefined : false,
     );
   }

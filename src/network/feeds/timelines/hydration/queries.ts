@@ -15,7 +15,7 @@ import { userColumns, userRow, type UserColumns, type UserRow } from '../../../m
 import type { CachedPost } from '../../../model/ports/hydration.ts';
 import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 
-// For each column that is read here, `IndexedHydrationCache.apply` must handle the events that change it.
+// For each column that is read here, `PageRows.apply` must handle the events that change it.
 
 /** A row can be newer than the cache's other contents, so an event may only update a row that was read before it. */
 export interface AsOf {

@@ -1,0 +1,157 @@
+import type { DomainEvent } from '../../../../events/event-types.ts';
+import type { LogId, UserId } from '../../../../events/ids.ts';
+import type { Position } from '../../../../events/position.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
+import { isJustWritten, type PostId } from '../../../model/values/post-id.ts';
+import type { PostCreated } from '../../../content/posts/events.ts';
+import { toNewPostRow } from '../../../content/posts/new-row.ts';
+import { readCounts, readPosts, readUsers, type CachedCounts, type CachedUser } from './queries.ts';
+import type { CachedPost } from '../../../model/ports/hydration.ts';
+import { positionToNumber } from '../memory/entry-lists.ts';
+import type { TimelineIndex } from '../memory/timeline-index.ts';
+import type { AccountDeletions } from './deletions.ts';
+import { bytesOfReactions, hasReaction, readRecentReactions, withLike, type RecentReactions } from './reactions.ts';
+import { RowCache } from './row-cache.ts';
+import { noMentions } from '../../../model/rows/resolved-post.ts';
+import { mentionedHandles } from '../../../content/posts/details.ts';
+import { type ChannelRow, isChannelId } from '../../../model/values/channel.ts';
+import { findChannels } from '../../../content/channels/queries.ts';
+
+const noCounts = { quoteCount: 0, replyCount: 0, repostCount: 0, likeCount: 0 };
+const bytesOfCounts = 100;
+
+/** The cached rows that every page of posts needs, and how events change them. */
+export class PageRows {
+  readonly counts: RowCache<PostId, CachedCounts>;
+  readonly posts: RowCache<PostId, CachedPost>;
+  readonly users: RowCache<UserId, CachedUser>;
+  readonly channels: RowCache<UserId, ChannelRow>;
+  readonly reactions: RowCache<UserId, RecentReactions>;
+  readonly #index: TimelineIndex;
+
+  constructor(database: Queryable, logId: LogId, index: TimelineIndex, deletions: AccountDeletions) {
+    this.counts = new RowCache(
+      (ids) => readCounts(database, ids),
+      deletions,
+      undefined,
+      () => bytesOfCounts,
+    );
+    this.posts = new RowCache((ids) => readPosts(database, logId, ids), deletions);
+    this.users = new RowCache((ids) => readUsers(database, ids), deletions);
+    this.channels = new RowCache((ids) => findChannels(database, ids), deletions);
+    this.reactions = new RowCache(
+      (ids) => readRecentReactions(database, ids),
+      deletions,
+      undefined,
+      (row) => bytesOfReactions(row!),
+    );
+    this.#index = index;
+  }
+
+  /** Returns false for an event without a case. */
+  apply(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
+    if (isChannelId(user)) this.channels.invalidate(user);
+    // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- a new event is safe without a case
+    switch (event.type) {
+      case 'PostCreated':
+        if (event.inReplyTo) this.counts.invalidate(event.inReplyTo.postId);
+        if (event.details?.quote) this.counts.invalidate(event.details.quote.postId);
+        this.#applyNewPost(event, user, position, time);
+        return true;
+      case 'PostDeleted':
+        this.#invalidateTargetCounts(event.postId);
+        this.posts.invalidate(event.postId);
+        this.users.invalidate(user);
+        return true;
+      case 'QuoteRevoked':
+      case 'QuoteHeld':
+      case 'QuoteApproved':
+      case 'ReplyDetached':
+        this.#invalidateTargetCounts(event.postId);
+        this.posts.invalidate(event.postId);
+        return true;
+      case 'PostEdited':
+      case 'PollRemoved':
+      case 'LinkPreviewAttached':
+      case 'LinkPreviewRemoved':
+      case 'QuotePolicyChanged':
+      case 'AnswerHidden':
+      case 'AnswerUnhidden':
+        this.posts.invalidate(event.postId);
+        return true;
+      case 'PostLiked':
+      case 'PostUnliked':
+        this.#applyLike(user, event.postId, event.type === 'PostLiked', positionToNumber(position));
+        return true;
+      case 'PostReposted':
+      case 'RepostUndone':
+      case 'PostBookmarked':
+      case 'BookmarkRemoved':
+        this.counts.invalidate(event.postId);
+        this.reactions.invalidate(user);
+        return true;
+      case 'UserRegistered':
+      case 'RemoteActorChanged':
+      case 'ProfileChanged':
+      case 'JoinDateSet':
+      case 'AccountMoved':
+      case 'AccountMoveCanceled':
+      case 'AccountLocked':
+      case 'AccountDeleted':
+        this.users.invalidate(user);
+        return true;
+      case 'UserFollowed':
+      case 'UserUnfollowed':
+        this.users.invalidate(user, event.followeeId);
+        return true;
+      case 'FollowerAccepted':
+      case 'FollowerRemoved':
+        this.users.invalidate(user, event.followerId);
+        return true;
+      case 'UserBlocked':
+        this.users.invalidate(user, event.blockedId);
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  /** Invalidates the counts of the posts that this post replies to or quotes, for events that do not name them. */
+  #invalidateTargetCounts(id: PostId): void {
+    const row = this.#index.entries.find(id)?.row;
+    if (row === undefined) return this.counts.invalidateAll();
+    if (row.inReplyTo) this.counts.invalidate(row.inReplyTo);
+    if (row.quotedId) this.counts.invalidate(row.quotedId);
+  }
+
+  /** Likes are most of all writes, and concern the posts that most pages show. */
+  #applyLike(user: UserId, id: PostId, isLiked: boolean, place: number): void {
+    const [counts, recent] = [this.counts.peek(id), this.reactions.peek(user)];
+    const updated = counts && recent && counts.upTo < place && recent.upTo < place && withLike(recent, id, isLiked);
+    if (updated) this.reactions.replace(user, updated);
+    else this.reactions.invalidate(user);
+    // The log also records repeated likes, which do not count.
+    const wasLiked = updated ? hasReaction(recent.liked, id, counts.place) : undefined;
+    if (!counts || wasLiked === undefined) this.counts.invalidate(id);
+    else this.counts.replace(id, { ...counts, likeCount: counts.likeCount + Number(isLiked) - Number(wasLiked) });
+  }
+
+  /** Pages will soon show the new post. If its author is cached, they need no query for it. */
+  #applyNewPost(post: PostCreated, user: UserId, position: Position, time: number): void {
+    const { postId, details } = post;
+    const [author, place] = [this.users.peek(user), positionToNumber(position)];
+    // An import may add a post after its replies.
+    if (!author || author.upTo >= place || post.history || !isJustWritten(postId, time)) {
+      this.counts.invalidate(postId);
+      this.posts.invalidate(postId);
+      return this.users.invalidate(user);
+    }
+    if (!details?.channel)
+      this.users.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
+    this.counts.prime(postId, { place, upTo: place, ...noCounts });
+    // Only the read model can resolve mentions and quotes.
+    if (details?.quote || mentionedHandles(post).length > 0) return this.posts.invalidate(postId);
+    const row = toNewPostRow(post, author.row, position, time);
+    this.posts.prime(postId, { row, mentionedIds: noMentions, isHiddenReply: false, quotedAuthorId: null });
+  }
+}
