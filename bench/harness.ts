@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { cpus, loadavg, platform, release, totalmem } from 'node:os';
+import { spreadOf as rangeOf, type Spread as Range } from '../lab/spread.ts';
 import type { Percentiles } from './load.ts';
 
 /** One measurement: a row in the table and a bar in the chart. `subject` is Starling's figure. */
@@ -38,19 +39,11 @@ export interface Target {
 export const atLeast = (value: number): Target => ({ kind: 'at least', value });
 export const atMost = (value: number): Target => ({ kind: 'at most', value });
 
-export interface Spread {
-  readonly median: number;
-  readonly min: number;
-  readonly max: number;
+export interface Spread extends Range {
   readonly rounds: readonly number[];
 }
 
-export function spreadOf(rounds: readonly number[]): Spread {
-  const sorted = rounds.toSorted((a, b) => a - b);
-  const middle = sorted.length >> 1;
-  const median = sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
-  return { median, min: sorted[0]!, max: sorted.at(-1)!, rounds };
-}
+export const spreadOf = (rounds: readonly number[]): Spread => ({ ...rangeOf(rounds), rounds });
 
 export const median = (values: readonly number[]): number => spreadOf(values).median;
 

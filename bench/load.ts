@@ -153,7 +153,8 @@ class LoadRun {
     // Stop half a step early to allow for floating-point error.
     const last = this.#endsAt - everyMs / 2;
     for (; due <= now && due < last && !this.#ended(); due += everyMs) {
-      const connection = this.#idle.pop();
+      // The connections take turns, because a server closes one that stays unused.
+      const connection = this.#idle.shift();
       if (connection === undefined) this.#waiting.push(due);
       else this.#send(connection, due);
     }

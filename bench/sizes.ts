@@ -93,7 +93,7 @@ export const fullSizes: Sizes = {
   traffic: {
     history: { likes: 50_000, reposts: 5_000, replies: 5_000 },
     schedule: { warmUpRoundMs: 2_000, warmUpRoundsMax: 15, roundMs: 3_000, rounds: 5 },
-    lowRateSchedule: { warmUpRoundMs: 2_000, warmUpRoundsMax: 15, roundMs: 6_000, rounds: 4 },
+    lowRateSchedule: { warmUpRoundMs: 8_000, warmUpRoundsMax: 15, roundMs: 20_000, rounds: 5, isLowRate: true },
     requestsPerRoundMax: 5_000,
     checkedRequests: 300,
     primingWrites: 3_000,

@@ -22,6 +22,11 @@ export interface Schedule {
   readonly warmUpRoundsMax: number;
   readonly roundMs: number;
   readonly rounds: number;
+  /**
+   * The load leaves the servers mostly idle. Their timers and background jobs already count during their own rounds, so charging them for
+   * the other sides' rounds would count that work twice.
+   */
+  readonly isLowRate?: boolean;
 }
 
 export type Sample<Done extends Work = Work> = Done & {
@@ -67,7 +72,7 @@ export async function measureSides<Name extends string, Done extends Work>(
       let sample = await run();
       while (sample.isDisturbed && repeats++ < repeatsMax) sample = await run();
       measured[name].samples.push(sample);
-      latest.set(sides[name].server, sample);
+      if (!schedule.isLowRate) latest.set(sides[name].server, sample);
     }
   }
   return measured;

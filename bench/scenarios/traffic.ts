@@ -54,7 +54,7 @@ async function compareHomePages(testbed: Testbed, { starling: { server }, tokens
   testbed.progress(`traffic: ${title}`);
   return comparisonResult(
     { scenario, title, unit: 'µs', target: atMost(1.4), baselineDescription: 'home timeline pages of 20' },
-    await measureSides(testbed.sizes.longSchedule, {
+    await measureSides(testbed.sizes.traffic.schedule, {
       baseline: httpSide(testbed, server, { tokens, bodies: [homeTimeline], expect: expected.homeTimeline }),
       subject: httpSide(testbed, server, { tokens, bodies: [siteHome], expect: expected.siteHome }),
     }),
@@ -62,7 +62,7 @@ async function compareHomePages(testbed: Testbed, { starling: { server }, tokens
   );
 }
 
-async function* compareMix(testbed: Testbed, { data, preparation, starling, sql }: Sites): AsyncGenerator<Result> {
+async function* compareMix(testbed: Testbed, { data, preparation, starling, sql, system }: Sites): AsyncGenerator<Result> {
   const { schedule, lowRateSchedule, checkedRequests, primingWrites } = testbed.sizes.traffic;
   testbed.progress('traffic: checking that writes have the same effects');
   const checked = [writeMix, fullMix].flatMap((mix: Mix) => preparation.take(mix, checkedRequests));
@@ -79,6 +79,7 @@ async function* compareMix(testbed: Testbed, { data, preparation, starling, sql 
   const rate = Math.ceil(median(saturated.subject.samples.map(rateOf)) * everydayLoad);
   const at = `realistic traffic at ${rate} requests/s vs. SQL`;
   testbed.progress(`traffic: ${at}`);
+  await system.settle();
   const everyday = await measureSides(lowRateSchedule, sides(rate));
   yield comparisonResult({ ...versusSql, title: `${at}, CPU per request`, unit: 'µs', target: atMost(0.7) }, everyday, cpuMicrosOf);
   for (const percentile of ['p50', 'p99'] as const)
@@ -94,15 +95,17 @@ async function* comparePosts(testbed: Testbed, { starling, sql, tokens, system }
   testbed.progress(`traffic: ${title}`);
   const posts = { tokens, bodies: testbed.texts.map(createPost), expect: expected.mutation };
   const single = { ...posts, ratePerSecond: postsPerSecond, connections: 4 };
-  const { longSchedule, traffic } = testbed.sizes;
+  const { schedule, lowRateSchedule } = testbed.sizes.traffic;
   // These rounds do not alternate with the others, which would be charged for the vacuuming that follows them.
   const { saturated } = await measureSides(
-    { ...longSchedule, rounds: traffic.lowRateSchedule.rounds },
+    { ...schedule, rounds: lowRateSchedule.rounds },
     { saturated: httpSide(testbed, starling.server, posts) },
   );
   await httpSide(testbed, sql.server, posts).prime!();
   await system.settle();
-  const { baseline, subject } = await measureSides(traffic.lowRateSchedule, {
+  // Only percentiles need the long rounds.
+  const shortRounds = { ...lowRateSchedule, roundMs: lowRateSchedule.warmUpRoundMs };
+  const { baseline, subject } = await measureSides(shortRounds, {
     baseline: httpSide(testbed, sql.server, single, 0),
     subject: httpSide(testbed, starling.server, single, 0),
   });

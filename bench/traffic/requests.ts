@@ -38,6 +38,8 @@ export class Requests {
   readonly #roots: readonly SitePost[];
   /** The existing likes and follows. Repeating one would be cheaper than a real write. */
   readonly #done: Set<string>;
+  /** How many requests each operation is behind its share. */
+  readonly #deficits = new Map<Operation, number>();
   #firstVisits = 0;
 
   constructor(data: SiteData, audience: Audience, seed: number) {
@@ -60,12 +62,14 @@ export class Requests {
     return this.#firstVisits > this.#audience.occasional.length;
   }
 
+  /** The operations are evenly spaced. If they were drawn, a round's cost would depend on how many writes it happened to get. */
   take(mix: Mix, count: number): SiteRequest[] {
     const weights = Object.entries(mix) as [Operation, number][];
     const total = weights.reduce((sum, [, weight]) => sum + weight, 0);
     return Array.from({ length: count }, () => {
-      let left = this.#random.float() * total;
-      const [operation] = weights.find(([, weight]) => (left -= weight) < 0) ?? weights[0]!;
+      const due = weights.map(([each, weight]) => [each, (this.#deficits.get(each) ?? 0) + weight / total] as const);
+      const [operation] = due.reduce((most, each) => (each[1] > most[1] ? each : most));
+      for (const [each, deficit] of due) this.#deficits.set(each, deficit - Number(each === operation));
       return this.create(operation, this.#userFor(operation));
     });
   }

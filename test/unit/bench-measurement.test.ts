@@ -79,3 +79,13 @@ test.each([
     warnings: expected.warnings,
   });
 });
+
+test('at a low rate, a server pays for its timers only during its own rounds', async () => {
+  const baseline = simulate(() => 1);
+  const subject = simulate(() => {
+    baseline.spend(0.0625);
+    return 1;
+  });
+  const measured = await measureSides({ ...schedule, isLowRate: true }, { baseline, subject });
+  expect(measured.baseline.samples).toMatchObject([{ cpuSeconds: 1 }]);
+});

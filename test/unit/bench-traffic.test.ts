@@ -22,6 +22,14 @@ test('a tenth of the requests are writes, and none repeats an earlier one', () =
   expect(new Set(writes.map(({ user, body }) => user.id + body)).size).toBe(writes.length);
 });
 
+test('even a short round has the stated mix', () => {
+  for (let from = 0; from + 200 <= requests.length; from += 137)
+    for (const [name, percent] of Object.entries(fullMix)) {
+      const count = requests.slice(from, from + 200).filter(({ operation }) => operation === name).length;
+      expect(Math.abs(count - 2 * percent), name).toBeLessThanOrEqual(1);
+    }
+});
+
 test('a few users send much of the traffic, and a cold user sends one request', () => {
   const busiest = new Set(audience.regulars.slice(0, audience.regulars.length / 10));
   expect(requests.filter(({ user }) => busiest.has(user)).length / requests.length).toBeGreaterThan(0.4);
