@@ -66,4 +66,22 @@ export function channelCases(stage: () => Stage): void {
     await moderator.getByLabel('Suspend channel').waitFor();
     expect(await member.ask(`{ channel(id: "${id}") { status } }`)).toEqual({ channel: { status: 'ACTIVE' } });
   });
+
+  test('a manager sees the posts of a member whom they have blocked, in the channel and in a thread', async () => {
+    const [url] = stage().system.urls;
+    const [owner, member] = await signUp(url, 'razorbill', 'guillemot');
+    await userClient(url, 'asha', await tokenOf(url, 'asha')).ask('mutation { setChannelCreators(creators: EVERYONE) { __typename } }');
+    const create = 'mutation { createChannel(input: { name: "Ledges", access: OPEN }) { channel { id } } }';
+    const { id } = (await owner.ask(create)).createChannel.channel;
+    await member.act('joinChannel', `id: "${id}"`);
+    const thread = await owner.post('Agenda', { channel: id });
+    await member.post('A rude reply', { inReplyTo: thread.id });
+    await member.post('A rude post', { channel: id });
+    await owner.act('block', `handle: "${member.handle}"`);
+
+    const manager = await open(owner.token, `/channels/${id}`);
+    await manager.getByRole('article', { name: 'A rude post' }).waitFor();
+    await manager.goto(url + new URL(thread.url).pathname);
+    await expect.poll(() => manager.getByRole('article', { name: 'A rude reply' }).count()).toBe(1);
+  });
 }

@@ -1,9 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { isHidden } from '../../visibility/accounts-sql.ts';
+import { isHidden, isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
-import { isInAudience } from '../../visibility/sql.ts';
+import { isInAudience, managesChannelOf } from '../../visibility/sql.ts';
 import { isHiddenReply, canHide, canTakePart, starterOf } from './rules.ts';
 import { createPostLoader } from '../../model/loaders/post-loader.ts';
 import type { ThreadLine } from '../../model/rows/thread-line.ts';
@@ -12,7 +12,8 @@ import type { ThreadLine } from '../../model/rows/thread-line.ts';
 export const loadLine = createPostLoader<ThreadLine>(
   'thread-lines',
   `select wanted.id, (select parent_id from ${live}.thread_links where post_id = wanted.id and not detached) as "parentId", posts.id is null as deleted,
-    ${isHidden('$2::uuid', 'posts.author_id')} or ${isInAudience('$2::uuid', 'posts')} is false as unwanted, state.hidden, state.may as "viewerMayHide",
+    case when ${managesChannelOf('$2::uuid', 'posts')} then ${isInactive('posts.author_id')} else ${isHidden('$2::uuid', 'posts.author_id')} end
+      or ${isInAudience('$2::uuid', 'posts')} is false as unwanted, state.hidden, state.may as "viewerMayHide",
     state.hidden and ${canTakePart('$2::uuid')} and coalesce(
       (select bool_or(user_id = $2) from ${live}.hidden_answers where post_id = wanted.id and hides),
       ${starterOf('wanted.id')} = $2, false) as "viewerMayUnhide"

@@ -5,7 +5,7 @@ export interface ThreadLine {
   readonly id: PostId;
   readonly parentId: PostId | null;
   readonly deleted: boolean;
-  /** The post's author is muted, blocked or inactive, or the viewer is not in its audience. */
+  /** The viewer is not in the post's audience, or its author is inactive, muted or blocked. A channel's managers ignore the last two. */
   readonly unwanted: boolean;
   readonly hidden: boolean;
   readonly viewerMayHide: boolean;

@@ -58,6 +58,8 @@ test('a manager sees and removes the posts of a member who blocks them, but cann
     `{ own: post(id: "${id}") { text author { handle } } thread: post(id: "${thread}") { replies { edges { node { text } } } } }`,
   );
   expect([seen.own, textsOf(seen.thread.replies)]).toEqual([{ text: 'An accusation', author: { handle: ann.handle } }, ['Another one']]);
+  const view = await manager.ask(`{ post(id: "${thread}") { linesBelow(first: 5) { post { text } } } }`);
+  expect(view.post.linesBelow).toEqual([{ post: { text: 'Another one' } }]);
   expect(await homeOf(manager)).toEqual(['Agenda']);
   expect([await manager.act('like', `id: "${id}"`), await manager.act('createPost', `text: "No" inReplyTo: "${id}"`)]).toEqual([
     'blocked',

@@ -4,6 +4,9 @@ import type { PostChannel } from '../../model/types.ts';
 
 export const isMember = ({ viewerRole }: Pick<PostChannel, 'viewerRole'>): boolean => viewerRole === 'MEMBER' || viewerRole === 'MANAGER';
 
+/** No block or mute hides such a post, because the viewer could not moderate it otherwise. */
+export const managesChannelOf = ({ channel }: { readonly channel: PostChannel | null }): boolean => channel?.viewerRole === 'MANAGER';
+
 /** Only the members of a post's channel can reply to the post or edit it. */
 export const mustJoin = ({ channel }: Post): boolean => channel !== null && !isMember(channel);
 

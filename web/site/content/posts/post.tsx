@@ -3,6 +3,7 @@ import { rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { cachedUser, isMutedOrBlocked } from '../../model/users.ts';
+import { managesChannelOf } from '../channels/membership.ts';
 import { postPath, cachedPost } from '../../model/posts.ts';
 import type { UserName } from '../../model/types.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
@@ -53,7 +54,7 @@ export function PostRow({
   if (!post) return null;
   const { author, inReplyTo } = post;
   const user = cachedUser(author.handle).value;
-  if (user?.viewerBlocks || (user?.viewerMutes && !showsMuted)) return null;
+  if ((user?.viewerBlocks || (user?.viewerMutes && !showsMuted)) && !managesChannelOf(post)) return null;
   const excerptedParent =
     showsParentExcerpt && inReplyTo && !isMutedOrBlocked(inReplyTo.author.handle) && (cachedPost(inReplyTo.id).value ?? parent);
   const path = postPath(post);

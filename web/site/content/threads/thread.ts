@@ -6,6 +6,7 @@ import { loadParticipation } from './participation.ts';
 import { withReply, withoutRedundant } from './reply-tree.ts';
 import type { PagedState } from '../../model/pagination.ts';
 import { isMutedOrBlocked } from '../../model/users.ts';
+import { managesChannelOf } from '../channels/membership.ts';
 import { refreshPost, storePost, cachedPost, idAtPath, recordReply } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
 import type { Post } from '../../model/fragments.generated.ts';
@@ -156,7 +157,7 @@ function storeLine({ post, ...line }: ThreadLine): Line {
 function withLocalChanges(line: Line): Line {
   if (line.absent) return line;
   const post = cachedPost(line.id).value;
-  return { ...line, deleted: post === null, absent: post === null || isMutedOrBlocked(post.author.handle) };
+  return { ...line, deleted: post === null, absent: post === null || (isMutedOrBlocked(post.author.handle) && !managesChannelOf(post)) };
 }
 
 /** Muted and blocked users get no placeholder, and consecutive deleted posts share one. */

@@ -7,7 +7,7 @@ import type { ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import type { ThreadLine } from '../../../model/rows/thread-line.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { blocksDomainOf, isHidden } from '../../../visibility/accounts-policy.ts';
-import { canReadChannel, canViewPost, isInAudience } from '../../../visibility/policy.ts';
+import { canReadChannel, canViewPost, isInAudience, managesChannelOf } from '../../../visibility/policy.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import type { AccountDeletions } from './deletions.ts';
 import { RowCache } from './row-cache.ts';
@@ -91,7 +91,8 @@ export class ThreadCache implements CachedThreads {
         const isInCharge = viewerId !== null && (viewerId === parentAuthorId || viewerId === starter);
         const takesPart = channel === undefined || (canReadChannel(viewer, channel) && viewer.followees.has(channel.id));
         const mayHide = isInCharge && takesPart && author.id !== viewerId && author.id !== starter;
-        return toLine(isHidden(viewer, author.id, 'active') || blocksDomainOf(viewer, author), mayHide);
+        const hidesAuthor = isHidden(viewer, author.id, 'active') || blocksDomainOf(viewer, author);
+        return toLine(hidesAuthor && !managesChannelOf(viewer, post), mayHide);
       });
     });
   }
