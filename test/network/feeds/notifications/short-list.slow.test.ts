@@ -7,6 +7,7 @@ import { shortNotificationList } from '../../../../src/network/feeds/notificatio
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import type { List, PageRange } from '../../../../src/projections/pages.ts';
 import type { Queryable } from '../../../../src/projections/postgres/database.ts';
+import { signUp } from '../../../support/user-client.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
@@ -54,4 +55,16 @@ test('every user gets the pages of the full statement, and most pages do not nee
   }
   expect(counts.full).toBeGreaterThan(0);
   expect(counts.full).toBeLessThan(counts.short / 2);
+});
+
+test('a notification disappears when its recipient leaves the audience of its post', async () => {
+  const [author, quoter] = await signUp(system.urls[0], 'author', 'quoter');
+  const read = async () => (await author.ask('{ notifications { edges { node { kind } } } }')).notifications.edges;
+  await author.act('follow', 'handle: "quoter"');
+  await quoter.post('Look', { quote: (await author.post('Hello')).id, visibility: 'FOLLOWERS' });
+  await system.caughtUp();
+  expect(await read()).toEqual([{ node: { kind: 'QUOTE' } }]);
+  await author.act('unfollow', 'handle: "quoter"');
+  await system.caughtUp();
+  expect(await read()).toEqual([]);
 });

@@ -11,6 +11,7 @@ import { isDeletionInProgress } from '../../../../src/network/feeds/timelines/hy
 import { recentReactionsMax } from '../../../../src/network/feeds/timelines/hydration/reactions.ts';
 import { cachedRepliesMax } from '../../../../src/network/feeds/timelines/hydration/thread-links.ts';
 import { IndexedHydrationCache } from '../../../../src/network/feeds/timelines/hydration/cache.ts';
+import { loadTimelineIndex } from '../../../../src/network/feeds/timelines/memory/load.ts';
 import type { TimelineIndex } from '../../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { createShutdownStack } from '../../../../src/node/shutdown-stack.ts';
 import { notifySwap } from '../../../../src/projections/runner/checkpoints.ts';
@@ -260,6 +261,22 @@ test('a thread that was opened before needs no query, unless the page exceeds th
   fast.statements.length = 0;
   await compareQuery('many replies', ada, threadQuery, { url, first: cachedRepliesMax });
   expect(fast.statements.filter((name) => /^(known-|post|thread-|descendants)/.test(name))).toEqual([]);
+});
+
+test('a cache that has not seen an unfollow does not judge a followers-only reply that came after it', async () => {
+  const root = await post(ada);
+  await append(ben, { type: 'UserFollowed', followeeId: iris });
+  await system.caughtUp();
+  const { log, readSide, clock } = system.node;
+  const { database } = readSide!;
+  const index = await database.transaction({}, (db) => loadTimelineIndex(db, log, 64e6));
+  expect(index.relations.follows(ben, iris)).toBe(true);
+  await append(ben, { type: 'UserUnfollowed', followeeId: iris });
+  const reply = await post(iris, { inReplyTo: root, details: { visibility: 'followers' } });
+  await system.caughtUp();
+  const { threads } = new IndexedHydrationCache(database, log.id, index, clock);
+  expect(await threads.line(ben, reply.postId)).toBeUndefined();
+  expect(await threads.descendantIds(ben, root.postId, 5)).toBeUndefined();
 });
 
 test('both gateways agree on replies that form a cycle, or that break the reply controls', async () => {
