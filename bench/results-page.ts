@@ -19,6 +19,8 @@ function markdown({ machine, data, results }: Run): string {
     row(headings),
     row(headings.map(() => '---')),
     ...results.map((result) => row(cells(result))),
+    '',
+    "A ratio is the median of the rounds' ratios, so it can differ from the ratio of the two figures before it.",
     ...(latencies.length === 0 ? [] : ['', ...latencies]),
     ...(warnings.length === 0 ? [] : ['', 'These results are less certain:', '', ...warnings]),
   ].join('\n');

@@ -76,7 +76,7 @@ export interface StarlingSettings {
   readonly rates?: string | readonly string[] | undefined;
   /** Comma-separated handles of accounts that are suggested to new users. */
   readonly suggest?: string | readonly string[] | undefined;
-  /** Memory for this node's in-memory timelines. Older entries are read from PostgreSQL, and 0 disables this cache. A million users with 50 follows each need 300 MB plus their posts (default: an eighth of the available memory, of which posts use up to 128 MB per core). */
+  /** Memory for this node's in-memory timelines. Older entries are read from PostgreSQL, and 0 disables this cache. A million users with 50 follows each need 300 MB plus their posts (default: an eighth of the available memory but at most a third of each gateway's heap limit, of which posts use up to 128 MB per core). */
   readonly timelineMemory?: number | undefined;
   /** Where images are stored: a directory, or an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION (default: media in the data directory; none in a cluster). */
   readonly media?: string | undefined;

@@ -249,7 +249,7 @@ export const settings = {
     flag: 'timeline-memory',
     placeholder: 'MB',
     description:
-      "memory for this node's in-memory timelines. Older entries are read from PostgreSQL, and 0 disables this cache. A million users with 50 follows each need 300 MB plus their posts (default: an eighth of the available memory, of which posts use up to 128 MB per core)",
+      "memory for this node's in-memory timelines. Older entries are read from PostgreSQL, and 0 disables this cache. A million users with 50 follows each need 300 MB plus their posts (default: an eighth of the available memory but at most a third of each gateway's heap limit, of which posts use up to 128 MB per core)",
   },
   media: {
     environment: 'STARLING_MEDIA',
