@@ -16,6 +16,7 @@ import { tempDir } from '../support/temp-dir.ts';
 import { expectTiming } from '../support/timing.ts';
 import { chooseSettings, readSettings } from '../support/user-settings.ts';
 import { eventually } from '../support/wait-for.ts';
+import { expectOnlyMembersRead, expectUpgradedChannel, useChannel } from './released-channel.ts';
 
 // Runs the previous release and the current version in one cluster of real processes, while clients write, read their writes and subscribe.
 // Every node has all roles, so the gateways of each version use the actors of both. At the end, everything that the clients received is
@@ -83,12 +84,17 @@ test(
     await expectSharedFeatures('new', current, old);
     await expectSharedFeatures('old', old, current);
     await expectSharedServerApi(nodes[0], old);
+    const channels = [await useChannel('new', current), await useChannel('old', old)];
+    for (const channel of channels) for (const gateway of [current, old]) await expectOnlyMembersRead(gateway, channel);
+    await expectSharedMigration('new', current, old);
+    await expectSharedMigration('old', old, current);
     await replace(1, 'current');
     await replace(1, 'released');
     await replace(1, 'current');
     // Once the last old node has left, the others may write events that it cannot read.
     await verify('released');
     await replace(2, 'current');
+    for (const channel of channels) await expectUpgradedChannel(nodes[2].url, channel);
 
     await load.finish();
     const { acknowledged, pushes } = await writeClientRecords([load], await tempDir('records'));
@@ -116,6 +122,26 @@ async function expectSharedServerApi(current: StarlingProcess, oldUrl: string): 
   await gql(current.url, viewer, {}, token);
   for (const secret of [serverKey, token, 'private-id'])
     expect(current.output(), 'even the debug log has no secrets').not.toContain(secret);
+}
+
+/** Migrates the previous release's types of row through one gateway, and sends them again through another. `name` must be unique. */
+async function expectSharedMigration(name: string, firstUrl: string, secondUrl: string): Promise<void> {
+  const [author, reader, createdAt] = [`${name}-author`, `${name}-reader`, '2020-01-01T00:00:00Z'];
+  const rows = [
+    { type: 'user', id: author, locked: true },
+    { type: 'user', id: reader },
+    { type: 'follow', follower: reader, followee: author, createdAt },
+    { type: 'post', id: name, author, text: 'An old post', createdAt },
+    { type: 'like', user: reader, post: name, createdAt },
+  ];
+  const request = {
+    method: 'POST',
+    headers: { authorization: `Bearer ${serverKey}` },
+    body: rows.map((row) => JSON.stringify(row)).join('\n'),
+  };
+  const migrate = async (url: string) => (await fetch(`${url}/migrate`, request)).json();
+  expect(await migrate(firstUrl)).toMatchObject({ created: rows.length, rejected: [] });
+  expect(await migrate(secondUrl)).toMatchObject({ unchanged: rows.length, rejected: [] });
 }
 
 /** Uses the features that the load leaves out through one gateway, and reads the results through another. `name` must be unique. */
