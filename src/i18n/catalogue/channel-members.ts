@@ -26,7 +26,7 @@ export const channelMembersTexts = {
     de: 'Wer die Einladung annimmt, kann alle früheren Beiträge lesen.',
     es: 'Quien acepte la invitación podrá leer todas las publicaciones anteriores.',
     fr: 'Les personnes qui acceptent l’invitation peuvent lire toutes les publications précédentes.',
-    ja: '招待を受けた人は、過去の投稿をすべて読めるようになります。',
+    ja: '招待を承諾した人は、過去の投稿をすべて読めるようになります。',
     ar: 'يمكن لمن يقبل الدعوة قراءة كل المنشورات السابقة.',
   },
   'channels.alreadyJoined': {
@@ -79,7 +79,7 @@ export const channelMembersTexts = {
     de: 'Wer den Kanal leitet, kann ihn bearbeiten, Personen einladen sowie Beiträge und Mitglieder entfernen. Nur wem der Kanal gehört, kann die Leitung absetzen oder ihn löschen.',
     es: 'Un gestor puede editar el canal, invitar a personas, quitar publicaciones y expulsar a miembros. Solo el propietario puede quitar gestores o eliminar el canal.',
     fr: 'Un gestionnaire peut modifier le canal, inviter des personnes, retirer des publications et exclure des membres. Seul le propriétaire peut retirer des gestionnaires ou supprimer le canal.',
-    ja: 'マネージャーはチャンネルの編集、招待、投稿の削除、メンバーの退出ができます。マネージャーの解任とチャンネルの削除ができるのはオーナーだけです。',
+    ja: 'マネージャーはチャンネルの編集、招待、投稿の削除ができ、メンバーを退出させることもできます。マネージャーの解任とチャンネルの削除ができるのはオーナーだけです。',
     ar: 'يمكن للمدير تعديل القناة ودعوة الأشخاص وإزالة المنشورات والأعضاء. المالك وحده يمكنه إزالة المديرين أو حذف القناة.',
   },
   'channels.unmakeManager': {

@@ -38,7 +38,7 @@ export const channelMentionsTexts = {
     de: 'Anfrage annehmen',
     es: 'Aprobar solicitud',
     fr: 'Accepter la demande',
-    ja: 'リクエストを承認',
+    ja: '参加申請を承認',
     ar: 'قبول الطلب',
   },
   'mentions.isMember': {

@@ -52,11 +52,11 @@ export const channelsTexts = {
   },
   'channels.restored': {
     en: 'This site was restored on {time}. People who had left your private channels, or were removed, banned or demoted, may have their access back. Check the members of these channels:',
-    de: 'Diese Website wurde am {time} wiederhergestellt. Wer deine privaten Kanäle verlassen hatte oder entfernt, gesperrt oder herabgestuft wurde, hat möglicherweise wieder Zugriff. Prüfe die Mitglieder dieser Kanäle:',
+    de: 'Diese Website wurde am {time} wiederhergestellt. Wer deine privaten Kanäle verlassen hatte oder entfernt, ausgeschlossen oder herabgestuft wurde, hat möglicherweise wieder Zugriff. Prüfe die Mitglieder dieser Kanäle:',
     es: 'Este sitio se restauró el {time}. Quienes habían salido de tus canales privados, o fueron expulsados, vetados o destituidos, pueden haber recuperado el acceso. Revisa los miembros de estos canales:',
-    fr: 'Ce site a été restauré le {time}. Les personnes qui avaient quitté tes canaux privés, ou qui avaient été retirées, bannies ou rétrogradées, ont peut-être retrouvé leur accès. Vérifie les membres de ces canaux :',
-    ja: 'このサイトは{time}に復元されました。非公開チャンネルから退出した人や、削除、追放、降格された人のアクセス権が戻っている可能性があります。次のチャンネルのメンバーを確認してください。',
-    ar: 'استُعيد هذا الموقع في {time}. قد يكون الوصول عاد إلى من غادروا قنواتك الخاصة أو أُزيلوا أو حُظروا أو سُحبت منهم الإدارة. راجع أعضاء هذه القنوات:',
+    fr: 'Ce site a été restauré le {time}. Les personnes qui avaient quitté tes canaux privés, ou qui avaient été exclues, bannies ou rétrogradées, ont peut-être retrouvé leur accès. Vérifie les membres de ces canaux :',
+    ja: 'このサイトは{time}に復元されました。非公開チャンネルから退出した人や、退出させられた人、参加禁止や降格になった人のアクセス権が戻っている可能性があります。次のチャンネルのメンバーを確認してください。',
+    ar: 'استُعيد هذا الموقع في {time}. قد يكون الوصول عاد إلى من غادروا قنواتك الخاصة أو أُزيلوا أو مُنعوا أو سُحبت منهم الإدارة. راجع أعضاء هذه القنوات:',
   },
   'channels.ownPosts': {
     en: 'Your posts in channels',

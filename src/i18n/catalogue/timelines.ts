@@ -57,7 +57,7 @@ export const timelinesTexts = {
   },
   'timelines.homeEmptyCommunityHint': {
     en: 'Write a post for your community, or invite people to join.',
-    de: 'Schreib einen Beitrag für deine Community oder lade andere ein.',
+    de: 'Schreib einen Beitrag für deine Gemeinschaft oder lade andere ein.',
     es: 'Escribe una publicación para tu comunidad o invita a otras personas.',
     fr: 'Écris une publication pour ta communauté ou invite des personnes.',
     ja: 'コミュニティに投稿するか、だれかを招待しましょう。',
