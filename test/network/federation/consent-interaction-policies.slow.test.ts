@@ -10,8 +10,11 @@ import { homePosts, messageTexts, readPost, relatedHandles, repliesTo } from '..
 import { mentioning, type Json, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../support/federation/scripted-site.ts';
 import { gql } from '../../support/graphql-client.ts';
+import * as rows from '../../support/migration.ts';
+import { toJsonLines } from '../../support/product.ts';
+import { serverKey } from '../../support/server-api.ts';
 
-const { system, peer, other, ada, ben, follow, uriOf } = await useScriptedSite();
+const { system, peer, other, ada, ben, follow, uriOf } = await useScriptedSite({ serverKeys: serverKey });
 const { services } = system;
 
 async function followed(name: string, properties?: Json): Promise<ScriptedUser> {
@@ -152,6 +155,23 @@ test('neither a migrated repost nor its removal is sent', async () => {
   expect(await ada.act('undoRepost', `id: "${id}"`)).toBeUndefined();
   await system.settled();
   expect(JSON.stringify(peer.received)).not.toContain(note['id']);
+});
+
+test('a migrated post is not sent, but its update is, with a date, unless it is in a channel', async () => {
+  async function migrate(...all: object[]): Promise<unknown> {
+    const request = { method: 'POST', headers: { authorization: `Bearer ${serverKey}` }, body: toJsonLines(all) };
+    const result = await (await fetch(`${system.origin}/migrate?update`, request)).json();
+    await system.settled();
+    return result;
+  }
+  const posts = (text: string) => [rows.post('open', 'cook', 1, { text }), rows.post('secret', 'cook', 1, { text, channel: 'club' })];
+  await migrate(rows.user('cook', { handle: 'cook' }), rows.channel('club', 'INVITATION'));
+  await send(peer.user('taster'), 'Follow', `${system.origin}/users/cook`);
+  expect(await migrate(...posts('Borscht with salt'))).toMatchObject({ created: 2 });
+  expect(await migrate(...posts('Borscht with dill'))).toMatchObject({ updated: 2 });
+  expect(peer.received.filter((activity) => JSON.stringify(activity).includes('Borscht'))).toMatchObject([
+    { type: 'Update', object: { content: '<p>Borscht with dill</p>', published: rows.day(1), updated: expect.any(String) } },
+  ]);
 });
 
 test('an Update with a Tombstone deletes a message', async () => {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import type { UserId } from '../../../../events/ids.ts';
 import { translatorOf } from '../../../../i18n/catalogue.ts';
 import { toIsoTime } from '../../../../platform/iso-time.ts';
+import { readVersions } from '../../../content/edits/versions.ts';
 import { findTallies } from '../../../content/polls/queries.ts';
 import { toQuestion } from '../../../content/polls/question.ts';
 import { displayTextOf, postUrl } from '../../../content/posts/presentation.ts';
@@ -47,6 +48,8 @@ export async function writePost(services: FederatingServices, post: PostRow): Pr
     ...(audience === 'followers' && { repost: { automatic: [author], manual: [] } }),
   };
   const reply = { interaction: 'reply', postId: post.id, userId: post.author.id } as const;
+  // A migration's update is not shown as an edit here, but other servers keep the earlier text unless the new one has a date.
+  const updatedAt = post.edited && (post.edited.at ?? (await readVersions(services, post.id, 1))[0]?.createdAt);
   const content = note.content + (quote?.html ?? '');
   return {
     ...note,
@@ -57,7 +60,7 @@ export async function writePost(services: FederatingServices, post: PostRow): Pr
     id: objectUri(origin, post.id),
     url: postUrl(context, post),
     published: toIsoTime(writtenAt(post)),
-    updated: post.edited?.at == null ? undefined : toIsoTime(post.edited.at),
+    updated: updatedAt == null ? undefined : toIsoTime(updatedAt),
     // A reply to a post that is kept local must still look like a reply, so it names a parent that does not exist.
     inReplyTo: post.inReplyTo ? (inReplyTo ?? `${objectUri(origin, post.id)}/parent`) : undefined,
     ...(audience !== 'followers' && { replies: writeReplies(origin, post.id), ...(await writeGroupAudience(services, post, note)) }),

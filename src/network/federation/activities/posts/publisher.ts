@@ -30,9 +30,10 @@ export const postPublisher: Publisher<PostJob> = {
         if (isCustomAudience(event.details?.visibility) || isSilent(event) || !isWrittenHere(event.postId, time)) return undefined;
         return { ...about('Create', event.postId), broadcast: 'followers', to: addresseesOf(event, namespace) };
       case 'PostEdited':
-        // A post that the product wrote through the API has copies on other servers.
-        if (event.isCorrection && !isCustomAudience(event.details?.visibility)) return postRefresh(sender, event.postId);
-        return event.history || isCustomAudience(event.details?.visibility)
+        if (isCustomAudience(event.details?.visibility)) return undefined;
+        // A migrated post is not sent, but other servers may have fetched it.
+        if (event.isCorrection) return { ...stateOf('Update', event.postId), broadcast: 'everyone' };
+        return event.history
           ? undefined
           : { ...stateOf('Update', event.postId), broadcast: 'everyone', to: newlyMentioned(event, namespace) };
       case 'PollEnded':
@@ -78,7 +79,7 @@ export function postRefresh(sender: UserId, postId: PostId): Outgoing<PostJob> {
   return { sender, job: { type: 'Refresh', postId }, topic: postId, broadcast: 'everyone', isState: true, postId };
 }
 
-/** Only its author's own edit sends such a post. A retraction must also reach the copies from before a pause or a restore. */
+/** Only an edit sends such a post. A retraction must also reach the copies from before a pause or a restore. */
 async function predatesFederation(
   services: FederatingServices,
   { id, createdAt, history, migratedId, position }: PostRow,
