@@ -141,6 +141,13 @@ test('the last manager cannot leave, and staff can replace one who is gone', asy
   expect([await setRole(ben, 'MANAGER', site.mod), await roleOf(ben)]).toEqual(['ok', 'MANAGER']);
 });
 
+test('a moderator cannot take over a private channel by suspending its manager', async () => {
+  const { manager, act, setRole } = await openClub('APPROVAL');
+  for (const user of [site.mod, site.root]) expect([await setRole(user, 'INVITED'), await act(user, 'joinChannel')]).toEqual(['ok', 'ok']);
+  expect(await site.mod.act('decide', `handle: "${manager.handle}" measures: [SUSPEND] words: "Spam"`)).toBe('ok');
+  expect([await setRole(site.mod, 'MANAGER', site.mod), await setRole(site.root, 'MANAGER', site.root)]).toEqual(['operators-only', 'ok']);
+});
+
 test('two managers who leave at once do not both succeed', async () => {
   const { manager, ann, act, setRole } = await openClub('OPEN');
   await setRole(ann, 'MANAGER');

@@ -52,6 +52,9 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const isWaiting = isMember(role) && !isMember(current);
   // Staff cannot read a private channel, so they must not let anyone into one.
   if (isWaiting && (isByStaff || current !== 'REQUESTED')) return fail('user-not-in-channel', 'user');
+  // A moderator could otherwise take a private channel over by suspending its managers.
+  const isTakeover = isByStaff && userId === context.viewerId && view.channel.access !== 'OPEN';
+  if (isTakeover && !context.services.operators.named.includes(userId)) return fail('operators-only', 'user');
   if (isByStaff && recordsAnswers(context)) return appointManager(context, channelId, userId, commandId);
   const command = { type: 'SetChannelRole', userId, role, absent: await findAbsentManagers(database, channelId) } as const;
   const sender = isByStaff ? ({ ifUnmanaged: true } as const) : manager;
