@@ -293,3 +293,32 @@ test('concurrent requests and rows with one external id create one post', async 
   const found = await find('race', 'id author { postCount }');
   expect([found.author.postCount, ...new Set(results.map((result) => result.createPost.post.id))]).toEqual([1, found.id]);
 });
+
+test('rows shut users out of a suspended channel, and after a demotion in Starling', async () => {
+  const managers = ['host', 'demoted'].map((id, index) => member(id, 'shut', { role: 'MANAGER', createdAt: day(index + 1) }));
+  const users = ['host', 'demoted', 'banned', 'late'].map((id) => user(id));
+  await send([...users, channel('shut', 'APPROVAL'), ...managers, member('banned', 'shut'), post('shut', 'host', 3, { channel: 'shut' })]);
+  const { id } = await findChannel('shut', 'id');
+  await act('host', 'setChannelRole', `id: "${id}", user: "${await userId('demoted')}", role: MEMBER`);
+  const suspend = (suspended: boolean) =>
+    product.server.request(`mutation { suspendChannel(input: { id: "${id}", suspended: ${suspended} }) { position } }`);
+  await suspend(true);
+  expect(await codes([deleted(member('demoted', 'shut')), member('banned', 'shut', { role: 'BANNED' })], 'update')).toEqual([]);
+  expect(await codes([member('late', 'shut')], 'update')).toEqual(['channel-suspended']);
+  await suspend(false);
+  expect(await codes([member('demoted', 'shut', { role: 'MANAGER' })], 'update')).toEqual([kept]);
+  expect(await Promise.all(users.map((each) => find('shut', 'text', each.id)))).toEqual([{ text: 'shut' }, null, null, null]);
+});
+
+test('a bio that was cleared stays empty after an erasure', async () => {
+  const rows = [user('shy', { bio: 'My address' }), user('plain', { bio: 'Second' })];
+  await send([rows[0]!, user('plain', { bio: 'First' })]);
+  await send(rows, 'update');
+  await act('shy', 'updateProfile', 'bio: ""');
+  await product.system.runOperation({ job: 'erase', arguments: { graceMs: 0 } }, quietOperation);
+  expect(await send([rows[0]!, user('plain', { bio: 'Third' })], 'update')).toMatchObject({
+    updated: 1,
+    rejected: [{ line: 1, code: kept }],
+  });
+  expect(await as('shy', '{ viewer { bio } }')).toEqual({ viewer: { bio: '' } });
+});

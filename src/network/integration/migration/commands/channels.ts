@@ -27,16 +27,25 @@ const migrateChannel = defineCommand('MigrateChannel', {
 const migrateRole = defineCommand('MigrateRole', {
   rateLimit: 'unlimited',
   format: 9,
-  fields: { userId: field.userId, role: field.oneOf([...memberRoles, 'NONE'] as const), isWaiting: field.flag },
+  fields: {
+    userId: field.userId,
+    role: field.oneOf([...memberRoles, 'NONE'] as const),
+    isWaiting: field.flag,
+    /** It lets the command reach a suspended channel. */
+    byOperator: field.flag,
+  },
   fingerprint: ['userId', 'role'],
   // The managers share a limit.
   conflictKey: ({ userId, role }) => (role === 'MANAGER' ? undefined : userId),
   decide(command, state: MigrationState & ChannelState & BlocksState) {
     const { userId, role } = command;
     const [ofRole, ofBan, isBanned] = [subjectOf('role', userId), subjectOf('block', userId), state.blocked?.has(userId)];
+    const change = () => setChannelRole.decide({ ...command, type: 'SetChannelRole', absent: [] }, state);
+    // A demotion does not protect a member from a removal. The role stays settled, so no row can make them a manager again.
+    if (role === 'NONE' && !isBanned && state.settled?.has(ofRole) && !state.managers?.has(userId)) return change();
     // Only a lifted ban overrides a ban. A member could otherwise escape it by leaving and joining again.
     if ((isBanned && role !== 'NONE') || state.settled?.has(role === 'BANNED' ? ofBan : ofRole)) return accept();
-    const decision = asMigrated(setChannelRole.decide({ ...command, type: 'SetChannelRole', absent: [] }, state), ofRole);
+    const decision = asMigrated(change(), ofRole);
     return isBanned ? asMigrated(decision, ofBan) : decision;
   },
 });

@@ -27,9 +27,17 @@ function planMembership(batch: Batch, row: MembershipRow, { follow, request, isB
   const isHalfDone = request === 'migration' || (isManager && !follow);
   if (wanted === current && !isHalfDone) return 'unchanged';
 
+  // Someone who is shut out during the channel's suspension must not read along when it ends.
+  const shutsOut = wanted === 'BANNED' || (wanted === 'NONE' && !isBlocked);
   const writes: Write[] = [];
   function setRole(role: typeof wanted, isWaiting = false): void {
-    const command = { type: 'MigrateRole', userId, role, ...(isWaiting && { isWaiting }) } as const;
+    const command = {
+      type: 'MigrateRole',
+      userId,
+      role,
+      ...(isWaiting && { isWaiting }),
+      ...(shutsOut && { byOperator: shutsOut }),
+    } as const;
     writes.push({ userId: channelId, actor: channel, command, after: writes.at(-1) });
   }
   if (follow || wanted === 'NONE' || wanted === 'BANNED') setRole(wanted);

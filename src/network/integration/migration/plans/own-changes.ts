@@ -1,5 +1,6 @@
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import { userStreamOf, type UserId } from '../../../../events/ids.ts';
+import { isRedacted } from '../../../../events/redaction.ts';
 import { externalIdOf } from '../../../content/posts/details.ts';
 import type { MigrationServices } from '../batch.ts';
 import { profileEvents } from '../commands/state.ts';
@@ -23,15 +24,18 @@ export async function readOwnChanges({ evidenceLog }: MigrationServices, userId:
     ['data', null],
   ]);
   for await (const commits of evidenceLog.read(userStreamOf(userId))) {
-    for (const { events } of commits) {
+    for (const commit of commits) {
+      const { events } = commit;
       const isOwn = !events.some(({ type }) => type === 'RowMigrated' || type === 'ExternalIdLinked');
       for (const event of events) {
         if (profileEvents.some((type) => type === event.type)) changes.version += 1;
         changes.hasWritten ||= event.type === 'MessageSent' || (event.type === 'PostCreated' && !externalIdOf(event.details));
         for (const [name, value] of Object.entries(valuesOf(event))) {
+          // An erased value looks empty, but may have differed from the one before it and the one after it.
+          const mayBeErased = isRedacted(commit) && (value === '' || value === null);
           // A form saves all its fields, including those that the user left alone.
-          if (value === undefined || value === values.get(name)) continue;
-          values.set(name, value);
+          if (value === undefined || (value === values.get(name) && !mayBeErased)) continue;
+          values.set(name, mayBeErased ? undefined : value);
           if (isOwn) changes.fields.add(name);
         }
       }
