@@ -130,6 +130,7 @@ export function dataPage(): string {
       '- Applicants who were waiting for approval have to apply again.',
       '- Scheduled posts that are overdue at that start [become drafts](../running/backups.md#what-going-back-in-time-does).',
       '- Queued email is not sent, and links that reset a password or confirm or restore an address stop working.',
+      '- A migration no longer knows whose posts it must hold back, so [its next pass needs a complete export](../building/migration-rows.md#updates).',
       '- Trackers resume without the messages that they had collected.',
       '- Posts and direct messages that were waiting for other servers are never sent, and their senders are not told. [Retractions](../building/guarantees.md#federation) are found in the log and sent.',
       "- Starling forgets the servers that have only fetched a user's earlier posts, so a later deletion misses them.",

@@ -12,7 +12,7 @@ export const deleted = (row: object, more: object = {}) => ({ ...row, deleted: t
 type Rows = readonly (object | string)[] | string;
 
 /** Sends rows to a product's system, and reads the result by external ids. */
-export function migrationOf(product: ReturnType<typeof useProduct>) {
+export function migrationOf(product: Pick<ReturnType<typeof useProduct>, 'system' | 'server' | 'url'>) {
   async function send(rows: Rows, query = '', token = serverKey) {
     const body = typeof rows === 'string' ? rows : toJsonLines(rows);
     const response = await fetch(`${product.url}/migrate?${query}`, {

@@ -70,6 +70,8 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
   return [
     undone && `these later changes are undone: ${undone}. Repeat them, or tell their users, before you open the site.`,
     reopened.length > 0 && `these accounts are active again: ${reopened.join(', ')}.`,
+    omitted.hasMigration &&
+      'rows that were migrated after the point are undone, so begin the next migration with a complete, current export. The users and channels that it creates again lack the bans, blocks, roles, privacy settings and deletions that only Starling had.',
     backupTime &&
       `all deletions, suspensions, blocks and password changes since the backup of ${backupTime} are undone, and cannot be counted.`,
     backupTime && membersWarning,

@@ -8,6 +8,7 @@ import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { logFolder, openDataDirectory, unfinishedRestore, type DataDirectory } from '../../platform/disk/data-directory.ts';
 import { writeSiteKey } from '../../platform/disk/site-key-file.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
+import { createSiteKey } from '../../platform/site-key.ts';
 import { clearRestore } from '../backup/restore.ts';
 import { readRows } from '../backup/saved-tables.ts';
 import { writeCopiedTables } from '../log-copy/copied-tables.ts';
@@ -108,7 +109,9 @@ async function fill(
 
   const log = await writeLog(source.log, found, directory.inside(logFolder), context);
   stack.push('recovered log', () => log.close());
-  if (snapshot) await writeCopiedTables(directory.path, rewindRows(readRows(snapshot.file), found, log));
+  const siteKey = await findSiteKey(location);
+  const key = siteKey === undefined ? undefined : createSiteKey(siteKey, ports.random);
+  if (snapshot) await writeCopiedTables(directory.path, rewindRows(readRows(snapshot.file), found, log, key));
   const media = { folder: directory.inside('media') };
   for (const { store, ids } of await findImages(location, context))
     await copyFiles(
@@ -117,7 +120,6 @@ async function fill(
       media,
       context,
     );
-  const siteKey = await findSiteKey(location);
   if (siteKey !== undefined) await writeSiteKey(directory.path, siteKey);
   await markRecovered(directory.path);
 

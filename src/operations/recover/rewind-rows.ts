@@ -3,6 +3,7 @@ import { userStreamOf, type UserId } from '../../events/ids.ts';
 import { lastPositionOf, packEventPosition } from '../../events/position.ts';
 import { Cursors } from '../../network/integration/event-feed/cursor.ts';
 import { stateTables } from '../../network/state-tables.ts';
+import type { SiteKey } from '../../platform/site-key.ts';
 import type { SavedRow } from '../backup/saved-tables.ts';
 import type { Survey } from './survey.ts';
 import type { RecoveryPoint, Row } from '../../network/model/declarations/recovery.ts';
@@ -12,12 +13,13 @@ import type { StateTable } from '../../network/model/declarations/state-table.ts
 /** Returns whether to keep a row, or a row that replaces it. It expects each table after its parent. */
 export type RowRewinder = (table: StateTable, row: Row) => boolean | Row;
 
-export async function createRowRewinder(survey: Survey, log: EventLog): Promise<RowRewinder> {
+export async function createRowRewinder(survey: Survey, log: EventLog, siteKey?: SiteKey): Promise<RowRewinder> {
   const position = lastPositionOf(log.id, survey.lastKept);
   const { commit, index } = position;
   const cursor = new Cursors(log).format({ commit: survey.lastKept, index });
   const numericId = (await readNumericIds(log)).format(position);
-  const point: RecoveryPoint = { ...survey, commit, place: packEventPosition(commit, index), numericId, cursor };
+  const endedRows = survey.endedAccess.findRows({ siteKey, namespace: log.namespace });
+  const point: RecoveryPoint = { ...survey, commit, place: packEventPosition(commit, index), numericId, cursor, endedRows };
   const keptParents = new Map(stateTables.map(({ name }) => [name, new Set<unknown>()]));
 
   return (table, row) => {
@@ -34,8 +36,13 @@ export async function createRowRewinder(survey: Survey, log: EventLog): Promise<
 }
 
 /** Tables that no backup contains are left empty, as after a restore. */
-export async function* rewindRows(rows: AsyncIterable<SavedRow>, survey: Survey, log: EventLog): AsyncIterable<SavedRow> {
-  const rewind = await createRowRewinder(survey, log);
+export async function* rewindRows(
+  rows: AsyncIterable<SavedRow>,
+  survey: Survey,
+  log: EventLog,
+  siteKey?: SiteKey,
+): AsyncIterable<SavedRow> {
+  const rewind = await createRowRewinder(survey, log, siteKey);
   for await (const saved of rows) {
     const table = stateTables.find(({ name }) => name === saved.table);
     const result = table !== undefined && rewind(table, JSON.parse(saved.json) as Row);

@@ -19,6 +19,7 @@ import { trackImports, type ImportRun } from './imports.ts';
 import { exceeds, type Bounds } from './point.ts';
 import { CarryOvers, type CarriedOver, type Objection } from './carry-over.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
+import { EndedAccess, isMigrated } from '../../network/integration/migration/recovery.ts';
 
 /** Describes a log on both sides of the recovery point. */
 export interface Survey {
@@ -34,6 +35,7 @@ export interface Survey {
   readonly carriedOver: readonly CarriedOver[];
   /** What would have been carried over if the operator had not objected. */
   readonly undoneRestrictions: readonly CarriedOver[];
+  readonly endedAccess: EndedAccess;
   /** Changes if an erasure changes any of the kept commits. */
   readonly redactionDigest: string;
   readonly omitted: Readonly<Omitted>;
@@ -55,6 +57,7 @@ interface Omitted {
   readonly trackers: Set<string>;
   /** True if an upgrade moved settings from the state tables into these commits. */
   hasLegacyRows: boolean;
+  hasMigration: boolean;
 }
 
 /** Their legacy rows are recorded without a command id by which to recognize them. */
@@ -73,6 +76,7 @@ export async function surveyLog(
   const imports: ImportRun[] = [];
   const erased = new ErasedContent();
   const carryOvers = new CarryOvers(accounts);
+  const endedAccess = new EndedAccess();
   const omitted: Omitted = {
     first: undefined,
     commits: 0,
@@ -82,6 +86,7 @@ export async function surveyLog(
     loggedOut: new Set(),
     trackers: new Set(),
     hasLegacyRows: false,
+    hasMigration: false,
   };
   const digest = createRedactionDigest();
   let isUpgraded = false;
@@ -91,6 +96,7 @@ export async function surveyLog(
     lastKept = commit;
     erased.keep(commit);
     carryOvers.keep(commit);
+    endedAccess.add(commit, false);
     digest.add(commit);
     for (const event of commit.events) {
       isUpgraded ||=
@@ -112,6 +118,8 @@ export async function surveyLog(
       omitted.hasLegacyRows = true;
     erased.omit(commit);
     carryOvers.omit(commit);
+    endedAccess.add(commit, objection !== 'all' && !objection.has(commit.stream));
+    omitted.hasMigration ||= isMigrated(commit);
     if (streamOwner(commit.stream) !== undefined && !accounts.has(commit.stream)) return;
     for (const event of commit.events) {
       const { type } = event;
@@ -150,7 +158,19 @@ export async function surveyLog(
   const time = Math.min(bounds.time, omitted.first?.time ?? Infinity);
   const repairs = erased.repairs();
   const decided = await carryOvers.decide(log, lastKept.commit, repairs, objection);
-  return { lastKept, time, accounts, channelNames, images, repairs, ...decided, redactionDigest: digest.result(), omitted, imports };
+  return {
+    lastKept,
+    time,
+    accounts,
+    channelNames,
+    images,
+    repairs,
+    ...decided,
+    endedAccess,
+    redactionDigest: digest.result(),
+    omitted,
+    imports,
+  };
 }
 
 /** Two reads of the same commits have the same digest unless an erasure changed them in between. */

@@ -1,6 +1,8 @@
 import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
+import type { AnyEvent, UndoRule } from '../../model/declarations/undo-rule.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
+import { keepEndedFollows } from './undo.ts';
 
 export const migrationEvents = {
   /** Ends a commit whose other events do not show that a migration wrote them, rather than a user. */
@@ -13,7 +15,7 @@ export const migrationEvents = {
       isOwned: field.flag,
     },
     affects: [],
-    ifUndone: 'harmless',
+    ifUndone: ({ subject, isOwned }: AnyEvent): UndoRule => (subject && !isOwned ? keepEndedFollows : 'harmless'),
     redaction: { placeholder: true },
   }),
   /** Gives a reply that was deleted before a migration its place in the thread. It is in the stream of the first user who replied below it. */

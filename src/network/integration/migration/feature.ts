@@ -3,12 +3,12 @@ import { channelCommands } from './commands/channels.ts';
 import { contentCommands } from './commands/content.ts';
 import { relationCommands } from './commands/relations.ts';
 import { migrationEvents } from './events.ts';
-import { ledgerState, ledgerTables, rowVersions } from './ledger/tables.ts';
+import { entryTimes, ledgerState, ledgerTables, rowVersions } from './ledger/tables.ts';
 
 export const migrationFeature: Feature<'migration'> = {
   events: migrationEvents,
   commands: [relationCommands, contentCommands, channelCommands],
-  state: { migrations: [ledgerTables, rowVersions], tables: ledgerState },
+  state: { migrations: [ledgerTables, rowVersions, entryTimes], tables: ledgerState },
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'what it imports belongs to other features' },
 };

@@ -4,7 +4,7 @@ import { recordPosts } from './ledger/posts.ts';
 import { findOutdatedRows, findRowEntries, isOutdated, recordRows } from './ledger/rows.ts';
 import { changedInStarling, type Outcome, type Refusal } from './outcome.ts';
 import type { Change, Plan, Planner } from './plans/plan.ts';
-import { identityOf, isFinal, isPastPeriod, versionOf } from './rows/identity.ts';
+import { grantsAccess, identityOf, isFinal, isPastPeriod, versionOf } from './rows/identity.ts';
 import type { MigrationRow } from './rows/types.ts';
 import { forEachAtOnce, sendWrites, type WriteResult } from './send.ts';
 
@@ -78,6 +78,7 @@ async function planRound<Row extends MigrationRow>(pass: Pass, rows: readonly Ro
     const isOld = isOutdated(row, entries.get(row)!);
     if (!isChange(plan)) outcomes.set(row, plan);
     else if (isOld) outcomes.set(row, ignore(pass, row, plan));
+    else if (entries.get(row)!.isHeld && grantsAccess(row)) outcomes.set(row, refuse(pass, plan, changedInStarling));
     else if (!plan.isMissing && pass.mode === 'create') outcomes.set(row, refuse(pass, plan, needsUpdate));
     else if (plan.refusal && !plan.writes?.length) outcomes.set(row, refuse(pass, plan, plan.refusal));
     else changes.set(row, plan);

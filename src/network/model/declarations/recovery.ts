@@ -5,9 +5,12 @@ import type { StreamName } from '../../../events/ids.ts';
 
 export type Row = Readonly<Record<string, unknown>>;
 
+export type EndedBy = 'user' | 'migration';
+
 export interface RecoveryPoint {
   /** Rows that were created after this time belong to the omitted commits. It is `Infinity` if nothing is omitted. */
   readonly time: number;
+  readonly lastKept: { readonly time: number };
   /** The last kept event as a commit number, a packed position, a Mastodon id and a feed cursor. */
   readonly commit: number;
   readonly place: number;
@@ -15,6 +18,8 @@ export interface RecoveryPoint {
   readonly cursor: string;
   /** The ids of the images in the kept commits. */
   readonly images: ReadonlySet<string>;
+  /** The migrated follows and memberships that were taken away after the point, by their keys in the ledger of migrations. */
+  readonly endedRows: ReadonlyMap<string, EndedBy>;
   readonly omitted: {
     /** The accounts whose sessions were revoked after the point. */
     readonly loggedOut: ReadonlySet<StreamName>;

@@ -48,14 +48,15 @@ export async function findRecordedPosts({ database }: LedgerServices, keys: read
 }
 
 /** Call this before the posts are written. */
-export async function recordPosts({ database }: LedgerServices, entries: readonly PostEntry[]): Promise<void> {
+export async function recordPosts({ database, clock }: LedgerServices, entries: readonly PostEntry[]): Promise<void> {
   if (entries.length === 0) return;
   await database.query({
-    text: `insert into starling.migrated_posts (key, post_id, is_restricted, is_placeholder, channel_id, parent_key)
-      select * from json_to_recordset($1)
+    text: `insert into starling.migrated_posts as entry (key, post_id, is_restricted, is_placeholder, channel_id, parent_key, deleted_at)
+      select *, case when "isPlaceholder" then $2::bigint end from json_to_recordset($1)
         as given (key text, "postId" uuid, "isRestricted" boolean, "isPlaceholder" boolean, "channelId" uuid, "parentKey" text) order by key
       on conflict (key) do update set (post_id, is_restricted, is_placeholder, channel_id, parent_key) =
-        (excluded.post_id, excluded.is_restricted, excluded.is_placeholder, excluded.channel_id, excluded.parent_key)`,
-    values: [JSON.stringify(entries)],
+        (excluded.post_id, excluded.is_restricted, excluded.is_placeholder, excluded.channel_id, excluded.parent_key),
+        deleted_at = case when entry.is_placeholder and excluded.is_placeholder then entry.deleted_at else excluded.deleted_at end`,
+    values: [JSON.stringify(entries), Math.floor(clock.now())],
   });
 }

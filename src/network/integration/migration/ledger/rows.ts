@@ -2,7 +2,7 @@ import { plainArray } from '../../../../projections/postgres/database.ts';
 import { identityOf, isFinal, versionOf } from '../rows/identity.ts';
 import type { InvalidRows } from '../rows/invalid-rows.ts';
 import type { Common, MigrationRow } from '../rows/types.ts';
-import { keyOf, type LedgerServices } from './keys.ts';
+import { keyOf, type KeySecrets, type LedgerServices } from './keys.ts';
 
 /** What is known of the rows about one thing. */
 export interface RowEntry {
@@ -10,13 +10,13 @@ export interface RowEntry {
   /** The `versionOf` the newest row, or 0 if it had none. Null if no row has been recorded. */
   readonly version: number | null;
   readonly isDeleted: boolean;
-  /** Set for a channel that must get no posts, because its row was rejected. */
+  /** Set for a channel that must get no posts, because its row was rejected, and for access that must stay ended: see `EndedAccess`. */
   readonly isHeld: boolean;
 }
 
 type Identity = Parameters<typeof identityOf>[0];
 
-export const rowKeyOf = (services: LedgerServices, row: Identity): string => keyOf(services, 'row', identityOf(row));
+export const rowKeyOf = (secrets: KeySecrets, row: Identity): string => keyOf(secrets, 'row', identityOf(row));
 
 /** Returns an entry for every row. */
 export async function findRowEntries<Row extends Identity>(services: LedgerServices, rows: readonly Row[]): Promise<Map<Row, RowEntry>> {
@@ -57,7 +57,7 @@ export async function findOutdatedRows<Row extends MigrationRow>(services: Ledge
 
 /** The rows must be about different things, and `entries` must have them. */
 export async function recordRows<Row extends Omit<Common, 'line'>>(
-  { database }: LedgerServices,
+  { database, clock }: LedgerServices,
   rows: readonly Row[],
   entries: ReadonlyMap<Row, RowEntry>,
 ): Promise<void> {
@@ -68,11 +68,13 @@ export async function recordRows<Row extends Omit<Common, 'line'>>(
     return version === null || next.version > version || next.isDeleted !== isDeleted ? { key, ...next } : [];
   });
   if (changed.length === 0) return;
+  const columns = (['key', 'version', 'isDeleted'] as const).map((name) => plainArray(changed.map((entry) => entry[name])));
   // The order keeps concurrent requests from deadlocking.
   await database.query({
-    text: `insert into starling.migrated_rows as entry select *, false from unnest($1::text[], $2::bigint[], $3::boolean[]) order by 1
-      on conflict (key) do update set version = greatest(entry.version, excluded.version), is_deleted = excluded.is_deleted`,
-    values: (['key', 'version', 'isDeleted'] as const).map((name) => plainArray(changed.map((entry) => entry[name]))),
+    text: `insert into starling.migrated_rows as entry select *, false, $4::bigint from unnest($1::text[], $2::bigint[], $3::boolean[]) order by 1
+      on conflict (key) do update set version = greatest(entry.version, excluded.version), is_deleted = excluded.is_deleted,
+        recorded_at = case when entry.is_deleted and excluded.is_deleted then entry.recorded_at else excluded.recorded_at end`,
+    values: [...columns, Math.floor(clock.now())],
   });
 }
 

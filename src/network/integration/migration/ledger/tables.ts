@@ -1,5 +1,5 @@
 import type { StateTableSql } from '../../../../projections/migrate-schema.ts';
-import { keepRows } from '../../../model/declarations/recovery.ts';
+import { isBy, keepRows, type RecoveryPoint, type RecoveryRule } from '../../../model/declarations/recovery.ts';
 import type { StateTable } from '../../../model/declarations/state-table.ts';
 
 export const ledgerTables: StateTableSql = {
@@ -39,18 +39,51 @@ alter table starling.migrated_posts
 create index if not exists narrowed_posts on starling.migrated_posts (post_id) where is_narrowed;`,
 };
 
+export const entryTimes: StateTableSql = {
+  name: 'times of the entries in the ledger of migrations',
+  schema: 'starling',
+  sql: `
+alter table starling.migrated_rows add column if not exists recorded_at bigint;
+-- When the entry became a placeholder.
+alter table starling.migrated_posts add column if not exists deleted_at bigint;`,
+};
+
+/** An entry is recorded before the commits of its row, so one from just before the point can belong to the omitted commits. */
+const isKept = (recordedAt: unknown, { time, lastKept }: RecoveryPoint): boolean => time === Infinity || isBy(recordedAt, lastKept.time);
+
+/** What later rows have said is forgotten, so that a bad migration can be undone. Only what withholds access stays. */
+const rewindEntry: RecoveryRule = (row, point) => {
+  const endedBy = point.endedRows.get(row['key'] as string);
+  if (endedBy === 'user') return { ...row, is_held: true };
+  return endedBy === 'migration' || isKept(row['recorded_at'], point) || { ...row, version: null, is_deleted: false };
+};
+
 const policies = {
   notInLogBecause: 'erasure removes external ids from the log',
   backup: 'all',
-  // A row says that something was deleted only if the read model agrees.
-  onRecovery: keepRows,
   onAccountDeletion: 'keep',
   expiry: 'never',
   onErasure: { skipBecause: 'it has only hashes and ids, which must outlive a deletion' },
 } as const;
 
 export const ledgerState: StateTable[] = [
-  { name: 'starling.migrated_users', description: 'the record of which users were migrated, and whose rows were rejected', ...policies },
-  { name: 'starling.migrated_posts', description: 'the record of which posts were migrated', ...policies },
-  { name: 'starling.migrated_rows', description: 'the time of the newest row that a migration has sent for each thing', ...policies },
+  {
+    name: 'starling.migrated_users',
+    description: 'the record of which users were migrated, and whose rows were rejected',
+    ...policies,
+    // An entry says that an account was deleted only if the read model agrees.
+    onRecovery: keepRows,
+  },
+  {
+    name: 'starling.migrated_posts',
+    description: 'the record of which posts were migrated',
+    ...policies,
+    onRecovery: (row, point) => isKept(row['deleted_at'], point),
+  },
+  {
+    name: 'starling.migrated_rows',
+    description: 'the time of the newest row that a migration has sent for each thing',
+    ...policies,
+    onRecovery: rewindEntry,
+  },
 ];

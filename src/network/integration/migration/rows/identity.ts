@@ -29,6 +29,10 @@ export function versionOf(row: Omit<Common, 'line'>): number | undefined {
 /** A user, a channel or a post never returns. Anything else can end and begin again. */
 export const isFinal = (row: MigrationRow): boolean => row.deleted === true && 'id' in row;
 
+/** Such a row can let a user read private posts. */
+export const grantsAccess = (row: MigrationRow): boolean =>
+  !row.deleted && (row.type === 'follow' || (row.type === 'membership' && row.role !== 'BANNED'));
+
 /** The row says from when until when something such as a membership lasted, which stays true if it has begun again since. */
 export const isPastPeriod = ({ deleted, createdAt, updatedAt }: MigrationRow): boolean =>
   deleted === true && createdAt !== undefined && updatedAt !== undefined;

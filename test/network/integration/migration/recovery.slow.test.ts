@@ -1,0 +1,83 @@
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { createClient } from '../../../../client/src/node.ts';
+import { runCommand } from '../../../support/command-line.ts';
+import { channel, day, deleted, member, migrationOf, post, user } from '../../../support/migration.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
+import { useProduct } from '../../../support/product.ts';
+import { serverKey } from '../../../support/server-api.ts';
+import { tempDir } from '../../../support/temp-dir.ts';
+import { startWholeSystem } from '../../../support/whole-system.ts';
+
+const product = useProduct({ secondGateway: false });
+const { send, codes, act, findChannel, userId } = migrationOf(product);
+const follow = (follower: string, followee: string, number = 1) => ({ type: 'follow', follower, followee, updatedAt: day(number) });
+
+/** Starts a copy of the product's system as it was at a position. */
+async function recover(point: string, ...options: string[]) {
+  const folder = await tempDir('migration');
+  const [file, data] = [join(folder, 'backup'), join(folder, 'copy')];
+  await product.system.runOperation({ job: 'backup', arguments: { file } }, quietOperation);
+  const lines = vi.spyOn(console, 'log').mockImplementation(() => undefined);
+  const code = await runCommand(['recover', file, data, '--until', point, ...options]);
+  const output = lines.mock.calls.join('\n');
+  lines.mockRestore();
+  expect(code, output).toBe(0);
+  const extension = join(import.meta.dirname, '../../../support/records-extension.mjs');
+  const system = await startWholeSystem({ data, serverKeys: serverKey, extension });
+  onTestFinished(() => system.stop());
+  const [url] = system.urls;
+  return { output, ...migrationOf({ system, url, server: createClient({ url, serverKey }) }) };
+}
+
+test('a recovery undoes a bad migration, and keeps what earlier rows have deleted', async () => {
+  const gone = [user('gone'), post('gone', 'ada', 1)];
+  await send([user('ada'), ...gone.map((row) => deleted(row))]);
+  const { position } = await send([post('first', 'ada', 1)]);
+  const good = [user('bo'), channel('club', 'OPEN'), member('ada', 'club', { createdAt: day(1) }), post('second', 'ada', 2)];
+  const bad = [...gone, ...good].map((row) => deleted(row, { updatedAt: day(9) }));
+  expect(await codes([...bad, post('third', 'ada', 3, { text: 'Garbled', updatedAt: day(9) })], 'update')).toEqual([]);
+
+  const copy = await recover(position);
+  expect(copy.output).toContain('begin the next migration with a complete, current export');
+  expect(await copy.send([...good, post('third', 'ada', 3)])).toMatchObject({ created: 5, rejected: [] });
+  const revived = gone.map((row) => ({ ...row, updatedAt: day(10) }));
+  expect(await copy.codes(revived, 'update')).toEqual(['account-deleted', 'post-deleted']);
+});
+
+test('migrating again after a recovery lets nobody back in who was shut out after the point', async () => {
+  const early = [user('host', { locked: true }), user('fan'), follow('fan', 'host'), post('diary', 'host', 1)];
+  const { position } = await send(early);
+  const guests = ['stays', 'removed', 'banned', 'dropped'];
+  const rows = [
+    ...early,
+    channel('board', 'INVITATION'),
+    member('host', 'board', { role: 'MANAGER' }),
+    post('minutes', 'host', 2, { channel: 'board' }),
+    ...guests.flatMap((id) => [user(id), member(id, 'board', { createdAt: day(1) }), follow(id, 'host')]),
+  ];
+  expect(await codes(rows)).toEqual([]);
+  const [{ id }, removed, banned] = [await findChannel('board', 'id'), await userId('removed'), await userId('banned')];
+  await act('host', 'setChannelRole', `id: "${id}", user: "${removed}", role: NONE`);
+  await act('host', 'setChannelRole', `id: "${id}", user: "${banned}", role: BANNED`);
+  await act('host', 'removeFollower', `handle: "${removed}"`);
+  await act('host', 'block', `handle: "${banned}"`);
+  const ended = [follow('fan', 'host'), follow('dropped', 'host'), member('dropped', 'board')].map((row) =>
+    deleted(row, { updatedAt: day(2) }),
+  );
+  expect(await codes(ended, 'update')).toEqual([]);
+
+  async function readersOf({ find }: ReturnType<typeof migrationOf>, postId: string): Promise<string[]> {
+    return (await Promise.all(['fan', ...guests].map(async (reader) => ((await find(postId, 'id', reader)) ? reader : [])))).flat();
+  }
+  const copy = await recover(position);
+  expect(copy.output).toContain('1 ended follow');
+  await copy.send(rows);
+  expect(await copy.codes(rows, 'update')).toEqual(['outdated', ...Array(4).fill('changed-in-starling'), 'outdated', 'outdated']);
+  expect([await readersOf(copy, 'diary'), await readersOf(copy, 'minutes')]).toEqual([['stays'], ['stays']]);
+  expect(await copy.send([follow('fan', 'host', 3)])).toMatchObject({ created: 1 });
+
+  const undone = await recover(position, '--undo-restrictions', 'all');
+  expect(await undone.codes(rows, 'update')).toEqual([]);
+  expect([await readersOf(undone, 'diary'), await readersOf(undone, 'minutes')]).toEqual([['fan', ...guests], guests]);
+});
