@@ -78,7 +78,7 @@ export async function run(
     '',
     'Start the recovered system, with another --port if the original is running:',
     `  ${commandInDirectory('start', to.directory)}`,
-    'It sends no email, Web Push notifications or webhooks until you run:',
+    'It sends no email, Web Push notifications or webhooks, and does not federate, until you run:',
     `  ${commandInDirectory('outbound allow', to.directory)}`,
   ];
   for (const line of lines) terminal.print(line);

@@ -19,6 +19,9 @@ function settingsWarning(directory?: string): string {
 const membersWarning =
   'whoever left a private channel or a group after the backup, or was removed, banned or demoted, has their access back. The website asks the managers of private channels to check their members. Suspend or delete channels again if you had done so.';
 
+const usernamesWarning =
+  'if the site federates, whoever takes the username of an account that was created after the backup gets its follows and direct messages from other servers. Let those members sign up again before you admit anyone else.';
+
 const erasedNames: Partial<Record<EventType, string>> = {
   AccountDeleted: 'account',
   PostDeleted: 'post',
@@ -64,17 +67,21 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
   const reopened = [...omitted.closedAccounts]
     .filter(([stream]) => !repairs.get(stream)?.some((repair) => repair !== 'password' && repair.type === 'AccountDeleted'))
     .map(([stream, standing]) => `@${accounts.get(stream)} (${standing})`);
+  const emptied = recovery.reserved.flatMap(({ handle, isDeleted }) => (isDeleted ? [] : `@${handle}`));
   const undone = list([...protections].toSorted(([a], [b]) => a.localeCompare(b, 'en')));
   const withoutPassword = [...repairs].filter(([, all]) => all.includes('password')).map(([stream]) => `@${accounts.get(stream)}`);
 
   return [
     undone && `these later changes are undone: ${undone}. Repeat them, or tell their users, before you open the site.`,
     reopened.length > 0 && `these accounts are active again: ${reopened.join(', ')}.`,
+    emptied.length > 0 &&
+      `other servers know these later accounts, so they remain, but empty and without a password: ${emptied.join(', ')}. Give each owner a link from "starling user link".`,
     omitted.hasMigration &&
       'rows that were migrated after the point are undone, so begin the next migration with a complete, current export. The users and channels that it creates again lack the bans, blocks, roles, privacy settings and deletions that only Starling had.',
     backupTime &&
       `all deletions, suspensions, blocks and password changes since the backup of ${backupTime} are undone, and cannot be counted.`,
     backupTime && membersWarning,
+    backupTime && usernamesWarning,
     backupTime && settingsWarning(directory),
     omitted.backdated > 0 &&
       `a clock was wrong, so the omitted part includes ${counted(omitted.backdated, 'commit')} with an earlier time. To choose the point exactly, use an id from "starling events".`,
@@ -100,6 +107,7 @@ export function restoreWarnings(savedAt: string, directory?: string): string[] {
     settingsWarning(directory),
     'scheduled posts that are overdue at the first start are not published, and wait for their authors. Later ones are published, even if their authors canceled them after the backup, so ask your members to check them.',
     'if the site federates, the posts and direct messages that were waiting for other servers are not sent. Deletions and blocks are.',
+    usernamesWarning,
   ].map((warning) => `Warning: ${warning}`);
 }
 

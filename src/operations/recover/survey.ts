@@ -16,10 +16,12 @@ import { OperationFailed } from '../runtime/operation-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { ErasedContent, type Repair } from './erased-content.ts';
 import { trackImports, type ImportRun } from './imports.ts';
+import { LostAccounts, type LostAccount } from './lost-accounts.ts';
 import { exceeds, type Bounds } from './point.ts';
 import { CarryOvers, type CarriedOver, type Objection } from './carry-over.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
-import { EndedAccess, isMigrated } from '../../network/integration/migration/recovery.ts';
+import { isMigrated } from '../../network/integration/migration/command-ids.ts';
+import { EndedAccess } from '../../network/integration/migration/recovery.ts';
 
 /** Describes a log on both sides of the recovery point. */
 export interface Survey {
@@ -36,6 +38,8 @@ export interface Survey {
   /** What would have been carried over if the operator had not objected. */
   readonly undoneRestrictions: readonly CarriedOver[];
   readonly endedAccess: EndedAccess;
+  /** The omitted accounts whose handles must stay taken. */
+  readonly reserved: readonly LostAccount[];
   /** Changes if an erasure changes any of the kept commits. */
   readonly redactionDigest: string;
   readonly omitted: Readonly<Omitted>;
@@ -77,6 +81,7 @@ export async function surveyLog(
   const erased = new ErasedContent();
   const carryOvers = new CarryOvers(accounts);
   const endedAccess = new EndedAccess();
+  const lostAccounts = new LostAccounts();
   const omitted: Omitted = {
     first: undefined,
     commits: 0,
@@ -97,6 +102,7 @@ export async function surveyLog(
     erased.keep(commit);
     carryOvers.keep(commit);
     endedAccess.add(commit, false);
+    lostAccounts.keep(commit);
     digest.add(commit);
     for (const event of commit.events) {
       isUpgraded ||=
@@ -119,6 +125,7 @@ export async function surveyLog(
     erased.omit(commit);
     carryOvers.omit(commit);
     endedAccess.add(commit, objection !== 'all' && !objection.has(commit.stream));
+    lostAccounts.omit(commit);
     omitted.hasMigration ||= isMigrated(commit);
     if (streamOwner(commit.stream) !== undefined && !accounts.has(commit.stream)) return;
     for (const event of commit.events) {
@@ -167,6 +174,7 @@ export async function surveyLog(
     repairs,
     ...decided,
     endedAccess,
+    reserved: lostAccounts.knownElsewhere(),
     redactionDigest: digest.result(),
     omitted,
     imports,

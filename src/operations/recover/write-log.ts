@@ -7,6 +7,7 @@ import { eventTypes } from '../../network/events.ts';
 import { outboundStream } from '../../network/instance/outbound/events.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
+import { reserveHandle } from './lost-accounts.ts';
 import type { RecoveryContext } from './source.ts';
 import { createRedactionDigest, type Survey } from './survey.ts';
 
@@ -40,6 +41,7 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
       );
     }
     for (const { stream, events, rule } of survey.carriedOver) await append(stream, [...events], rule.eventsPerCommit);
+    for (const account of survey.reserved) for (const events of reserveHandle(account)) await append(account.stream, events);
     return log;
   } catch (error) {
     await log.close();

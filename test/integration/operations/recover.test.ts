@@ -4,7 +4,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { readConfig } from '../../../src/config/config.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import { userIdOf, userStreamOf, type UserId } from '../../../src/events/ids.ts';
+import { newTimedId, streamOwner, userIdOf, userStreamOf, type UserId } from '../../../src/events/ids.ts';
 import { openLmdbImport } from '../../../src/events/lmdb/log.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { packEventPosition } from '../../../src/events/position.ts';
@@ -27,6 +27,7 @@ import { readAll } from '../../support/whole-log.ts';
 import { domainRulesStream } from '../../../src/network/federation/stores/domains/events.ts';
 import { domainRulesSetting } from '../../../src/network/federation/stores/domains/rules.ts';
 import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
+import type { MessageId } from '../../../src/network/messaging/direct-messages/events.ts';
 import type { PostId } from '../../../src/network/model/values/post-id.ts';
 import { serverKeySetting } from '../../../src/network/federation/server/setting.ts';
 import { NumericIds } from '../../../src/events/numeric-ids.ts';
@@ -85,6 +86,34 @@ test('keeps the latest server key and the domain rules from after the recovery p
   onTestFinished(() => recovered.close());
   expect((await serverKeySetting.read(recovered)).value).toMatchObject(key);
   expect((await domainRulesSetting.read(recovered)).value.ruleFor('a.spam.example')).toEqual(rule);
+});
+
+test('keeps the handles of later accounts that other servers know, and nothing else of them', async () => {
+  const { log, idOf, append } = await createLog(10, 40, 40, 40, 40, 40);
+  const handle = 'roy@example.org' as Handle;
+  const remote = userIdOf(handle, log.namespace);
+  const events = [
+    { type: 'UserRegistered', handle, name: 'Roy', passwordHash: '!' },
+    { type: 'MessageSent', messageId: newTimedId(systemClock, systemRandom) as MessageId, to: [idOf(1)], text: 'Hello' },
+  ] as const;
+  await log.append(userStreamOf(remote), 'no-stream', { time: 50, events });
+  await append(2, { type: 'ExternalIdLinked', externalId: '42' });
+  for (const user of [0, 2, 3]) await append(user, { type: 'UserFollowed', followeeId: remote });
+  await append(3, { type: 'AccountDeleted' });
+  await append(4, { type: 'UserFollowed', followeeId: idOf(5) });
+
+  const survey = await surveyLog(log, { commit: Infinity, time: 30 }, operation);
+  expect(findWarnings({ ...survey, logId: log.id, backupTime: undefined })).toEqual([expect.stringContaining('password: @u1, @u2. Give')]);
+  const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, operation });
+  onTestFinished(() => recovered.close());
+  const empty = (name: string) => ({ type: 'UserRegistered', handle: name, name, passwordHash: '!' });
+  const appended = (await readAll(recovered)).slice(1).filter(({ stream }) => streamOwner(stream));
+  expect(appended.map((commit) => commit.events)).toEqual([
+    [empty('u1')],
+    [empty('u2'), { type: 'ExternalIdLinked', externalId: '42' }],
+    [empty('u3')],
+    [{ type: 'AccountDeleted' }],
+  ]);
 });
 
 describe('what is carried over', () => {

@@ -47,11 +47,3 @@ export class EndedAccess {
     return rows;
   }
 }
-
-/** The creation of a user or a channel does not show whether a row caused it. */
-export function isMigrated({ events }: RecordedCommit): boolean {
-  return events.some(
-    (event) =>
-      event.type === 'RowMigrated' || 'originalTime' in event || (event.type === 'PostCreated' && event.details?.migratedId !== undefined),
-  );
-}

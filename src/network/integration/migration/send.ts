@@ -1,9 +1,10 @@
 import type { Command } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
-import { type UserId, newCommandId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { CommandResult } from '../../../gateway/context.ts';
 import { toCommandResult } from '../../../gateway/send-command.ts';
 import type { MigrationServices } from './batch.ts';
+import { newMigrationCommandId } from './command-ids.ts';
 import type { Refusal } from './outcome.ts';
 import { findCompetingActors, toWaves, type Write } from './waves.ts';
 
@@ -47,7 +48,7 @@ export async function sendCommands(
   userId: UserId,
   all: readonly Command[],
 ): Promise<CommandResult[]> {
-  const requests = all.map((command) => ({ commandId: newCommandId(random), clientChose: false, command }));
+  const requests = all.map((command) => ({ commandId: newMigrationCommandId(random), clientChose: false, command }));
   if (requests.length === 0) return [];
   const replies = await commands.sendAll(userId, [requests[0]!, ...requests.slice(1)]);
   return replies.map((reply, index) => toCommandResult(reply, requests[index]!.commandId));

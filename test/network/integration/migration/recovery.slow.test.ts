@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createClient } from '../../../../client/src/node.ts';
+import { surveyLog } from '../../../../src/operations/recover/survey.ts';
 import { runCommand } from '../../../support/command-line.ts';
 import { channel, day, deleted, member, migrationOf, post, user } from '../../../support/migration.ts';
 import { quietOperation } from '../../../support/moderated-site.ts';
@@ -10,7 +11,7 @@ import { tempDir } from '../../../support/temp-dir.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 
 const product = useProduct({ secondGateway: false });
-const { send, codes, act, findChannel, userId } = migrationOf(product);
+const { send, codes, act, findChannel, userId, logLength } = migrationOf(product);
 const follow = (follower: string, followee: string, number = 1) => ({ type: 'follow', follower, followee, updatedAt: day(number) });
 
 /** Starts a copy of the product's system as it was at a position. */
@@ -31,6 +32,7 @@ async function recover(point: string, ...options: string[]) {
 }
 
 test('a recovery undoes a bad migration, and keeps what earlier rows have deleted', async () => {
+  const firstCommit = (await logLength()) + 1;
   const gone = [user('gone'), post('gone', 'ada', 1)];
   await send([user('ada'), ...gone.map((row) => deleted(row))]);
   const { position } = await send([post('first', 'ada', 1)]);
@@ -38,6 +40,8 @@ test('a recovery undoes a bad migration, and keeps what earlier rows have delete
   const bad = [...gone, ...good].map((row) => deleted(row, { updatedAt: day(9) }));
   expect(await codes([...bad, post('third', 'ada', 3, { text: 'Garbled', updatedAt: day(9) })], 'update')).toEqual([]);
 
+  const { imports } = await surveyLog(product.system.node.log, { commit: Infinity, time: Infinity }, quietOperation);
+  expect(imports, 'the command suggests the point before it').toMatchObject([{ firstCommit }]);
   const copy = await recover(position);
   expect(copy.output).toContain('begin the next migration with a complete, current export');
   expect(await copy.send([...good, post('third', 'ada', 3)])).toMatchObject({ created: 5, rejected: [] });
