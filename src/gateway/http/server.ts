@@ -22,7 +22,7 @@ import { addressLengthMax } from '../../text/addresses.ts';
 const drainPollMs = 20;
 
 /** The listen backlog, set to Linux's default maximum. With Node's default of 511, excess connections retry only after a second. */
-const backlog = 4_096;
+export const backlog = 4_096;
 
 export interface Readiness {
   readonly ready: boolean;

@@ -16,6 +16,7 @@ import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { LiveFeed } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
+import { backlog } from '../../../src/gateway/http/server.ts';
 import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
@@ -129,7 +130,7 @@ export async function startSubscriptionSystem(postgres: TestPostgres) {
     const schema = createSchema(networkApi);
     const server = createServer();
     const attached = attachWebSocket(server, { path: '/graphql', schema, services, ...(timings ? { timings } : {}) });
-    await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
+    await new Promise<void>((resolve) => server.listen({ port, host: '127.0.0.1', backlog }, resolve));
     const boundPort = (server.address() as AddressInfo).port;
     const gateway = {
       port: boundPort,

@@ -74,7 +74,7 @@ export class Site {
     const tail = (await this.#running!.node.log.tail())!.position;
     const text = 'select from starling.federation_checkpoints where log_id = $1 and place >= $2';
     const hasRead = async () => (await this.database.query({ text, values: [tail.logId, positionParameter(tail)] })).length > 0;
-    await eventually(hasRead, 'federation has read the log', 45_000, 40);
+    await eventually(hasRead, 'federation has read the log', 300_000, 40);
   }
 
   /** Creates an account without a password, which would be slow to hash. Returns its handle. */

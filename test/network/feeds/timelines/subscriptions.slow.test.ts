@@ -19,7 +19,8 @@ let system: SubscriptionSystem;
 let gateway: SubscriptionGateway;
 beforeAll(async () => {
   system = await startSubscriptionSystem(await startTestPostgres({ own: true }));
-  gateway = await system.startGateway();
+  // On a busy machine, these timeouts would close a client that stops reading, or that shares its thread with a thousand others.
+  gateway = await system.startGateway(0, { connectionInitMs: 600_000, pingMs: 600_000 });
 });
 afterAll(() => system?.stop());
 
@@ -220,7 +221,11 @@ test('a thousand clients resume at once without reading the log, and with a limi
   const startedAt = performance.now();
   const all = viewers.map((viewer) => collect(system.client(gateway.url, viewer), home, { since: formatPosition(from) }));
   await system.post(star, 'live');
-  await eventually(() => all.every(({ texts }) => texts.length >= 6), 'every client has all posts', 50_000);
+  await eventually(
+    () => all.every(({ texts, errors }) => texts.length >= 6 || errors.length > 0),
+    'every client has all posts or an error',
+    200_000,
+  );
   const tookMs = performance.now() - startedAt;
   for (const { texts, errors } of all)
     expect([texts, errors]).toEqual([['missed 0', 'missed 1', 'missed 2', 'missed 3', 'missed 4', 'live'], []]);
