@@ -43,6 +43,9 @@ export class LostAccounts {
         account.externalId = event.externalId;
       if (event.type === 'UserFollowed') this.#noteContact([owner, event.followeeId]);
       if (event.type === 'MessageSent') this.#noteContact([owner, ...event.to]);
+      // A placeholder does not name the other user, who may have been any of the remote ones.
+      const isErasedContact = event.type === 'EventErased' && ['UserFollowed', 'MessageSent'].includes(event.erasedType);
+      if (account && isErasedContact && this.#remote.size > 0) this.#knownElsewhere.add(account);
     }
   }
 

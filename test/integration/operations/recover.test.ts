@@ -116,6 +116,22 @@ test('keeps the handles of later accounts that other servers know, and nothing e
   ]);
 });
 
+test.for([
+  ['roy@example.org', ['u1']],
+  ['roy', []],
+] as const)('a later account followed %s and was erased, so the recovery reserves %j', async ([handle, expected]) => {
+  const { log, append, erase } = await createLog(10, 40, 40);
+  const followeeId = userIdOf(handle as Handle, log.namespace);
+  const registered = { type: 'UserRegistered', handle: handle as Handle, name: 'Roy', passwordHash: '!' } as const;
+  await log.append(userStreamOf(followeeId), 'no-stream', { time: 50, events: [registered] });
+  await append(1, { type: 'UserFollowed', followeeId });
+  await erase(1);
+  await erase(2);
+
+  const { reserved } = await surveyLog(log, { commit: Infinity, time: 30 }, operation);
+  expect(reserved).toMatchObject(expected.map((name) => ({ handle: name, isDeleted: true })));
+});
+
 describe('what is carried over', () => {
   /** Puts `before` ahead of the recovery point, and `after` behind it. */
   async function survey(before: DomainEvent[], after: DomainEvent[]) {
