@@ -20,7 +20,8 @@ test('the first page of the demo has pictures, a video and a link card, beside t
       return nodes.some(({ text }) => text.includes('We counted twice')) && nodes;
     },
     'the last picture is posted',
-    60_000,
+    // The decoder and ffmpeg run at a low priority, so they get about a tenth of the CPU time that other busy tests get.
+    300_000,
     250,
   );
   const media = posts.flatMap((post) => post.media);
