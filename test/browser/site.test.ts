@@ -188,8 +188,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
 
   test('keeps focus while composing, preserves rejected posts, and discards drafts on logout', async () => {
     const [{ token }, { token: author }] = await Promise.all([register(starling.url, 'fritz'), register(starling.url, 'dana')]);
-    const create = 'mutation { createPost(input: { text: "Soon gone" }) { post { id } position } }';
-    const { post } = (await gql(starling.url, create, {}, author)).createPost;
+    const parents = { nobody: await publish(author, 'Soon gone: nobody'), 'no one': await publish(author, 'Soon gone: no one') };
     const fritz = await windows.open();
     await fritz.logInWithToken(proxy.url, token);
     await fritz.goto(`${proxy.url}/`);
@@ -206,13 +205,18 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     expect(await fritz.getByRole('textbox', { name: 'Content warning' }).inputValue()).toBe('health');
     expect(await text.inputValue()).toBe('No joke');
 
-    // The parent is deleted. Both rejected replies are kept, and so is the existing draft.
+    // Each parent is deleted while its reply is being written. Both rejected replies are kept, and so is the existing draft.
     await fritz.getByRole('link', { name: 'Community' }).click();
-    await fritz.getByText('Soon gone').waitFor();
-    await gql(starling.url, 'mutation ($id: ID!) { deletePost(input: { id: $id }) { position } }', { id: post.id }, author);
-    for (const reply of ['To nobody', 'To no one']) {
-      await fritz.getByRole('article').filter({ hasText: 'Soon gone' }).getByRole('button', { name: 'Reply' }).click();
+    for (const [name, { id }] of Object.entries(parents)) {
+      const reply = `To ${name}`;
+      const parent = fritz
+        .getByRole('feed')
+        .getByRole('article')
+        .filter({ hasText: `Soon gone: ${name}` });
+      await parent.getByRole('button', { name: 'Reply' }).click();
       await fritz.getByRole('dialog').getByRole('textbox').fill(reply);
+      await gql(starling.url, 'mutation ($id: ID!) { deletePost(input: { id: $id }) { position } }', { id }, author);
+      await parent.waitFor({ state: 'detached' });
       await fritz.keyboard.press('Control+Enter');
       await fritz.getByRole('link', { name: 'Show' }).click();
       await fritz.getByRole('article').filter({ hasText: reply }).getByText('Post not found.').waitFor();
@@ -230,7 +234,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     expect(await text.inputValue()).toBe('No joke');
 
     // The profile of a user who blocks the viewer must not claim that they have never posted.
-    await gql(starling.url, create, {}, author);
+    await publish(author, 'Still here');
     await gql(starling.url, 'mutation { block(input: { handle: "fritz" }) { position } }', {}, author);
     await fritz.follow(`${proxy.url}/@dana`);
     await fritz.getByText('There are no posts to show here.').waitFor();
