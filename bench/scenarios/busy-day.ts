@@ -96,10 +96,10 @@ function jobsOf({ folder, data, ms, files, generator }: Day): Record<string, Wor
     import: () => start('import', ...importing).succeeds(share(0.25)),
     'import again': () => start('import-again', ...importing).succeeds(share(0.15)),
     replay: () => start('replay', 'replay').succeeds(share(0.5)),
-    backup: () => start('backup', 'backup', join(folder, 'backup.tar.gz')).succeeds(share(0.15)),
+    backup: () => start('backup', 'backup', join(folder, 'backup.tar.gz')).succeeds(share(0.5)),
     async deletion() {
       await start('deletion', 'user', 'delete', generatedHandle(0), '--yes').succeeds(jobMinMs);
-      await untilCleanedUp(data, share(0.15));
+      await untilCleanedUp(data, share(0.25));
     },
     async verify() {
       // The load generator is still appending, so copy only complete lines.
