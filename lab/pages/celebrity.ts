@@ -5,8 +5,8 @@ import type { LabPage } from './page.ts';
 
 export const celebrity: LabPage = {
   title: 'Fan-out to 1,000 subscribers',
-  commands: ['celebrity --clients 1001 --hosts 100 --rate 1000 --duration 30'],
-  setting: 'One user posts about once per second. A thousand followers on 100 hosts receive the posts through subscriptions.',
+  commands: ['celebrity --clients 1001 --hosts 10 --rate 1000 --duration 30'],
+  setting: 'One user posts about once per second. A thousand followers on ten hosts receive the posts through subscriptions.',
   summary([
     {
       result: { toLast, load },

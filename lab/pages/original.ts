@@ -8,7 +8,7 @@ const names: Readonly<Record<string, string>> = { home: 'read the home timeline'
 
 export const original: LabPage = {
   title: '100 users on 7 Mbit/s links',
-  commands: ['signup-follow-feed --gateways 4 --clients 100 --client-mbit 7 --duration 25'],
+  commands: ['signup-follow-feed --gateways 4 --clients 100 --client-mbit 7 --rate 25 --duration 25'],
   setting:
     'Twenty groups of five clients share four gateways. Each user signs up, posts, follows the others in their group, and reads their timeline.',
   summary([{ result }]) {
