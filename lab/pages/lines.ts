@@ -6,9 +6,9 @@ import type { LabPage } from './page.ts';
 
 export const lines: LabPage = {
   title: 'Network delay and packet loss',
-  commands: ['lines --clients 90 --rate 360 --duration 30'],
+  commands: ['lines --clients 45 --rate 90 --duration 60'],
   setting:
-    'One of 90 users posts four times per second, and the others follow that user. Their links have a one-way delay of 0, 10 or 100 ms, and lose 0, 1 or 5% of packets.',
+    'One of 45 users posts twice per second, and the others follow that user. Their links have a one-way delay of 0, 10 or 100 ms, and lose 0, 1 or 5% of packets.',
   summary([{ result }]) {
     const all = linksOf(result);
     const [best, worst] = [all[0]!, all.at(-1)!];

@@ -23,8 +23,8 @@ interface Step {
 
 export const thousand: LabPage = {
   title: '1,000 users on one machine',
-  commands: ['mix --clients 1000 --hosts 10 --rate 350 --ramp 50 --duration 50'],
-  setting: 'A thousand users on ten hosts read, like, repost and post at a rate that ramps up to 350 actions per second.',
+  commands: ['mix --clients 1000 --hosts 10 --rate 500 --ramp 50 --duration 50'],
+  setting: 'A thousand users on ten hosts read, like, repost and post at a rate that ramps up to 500 actions per second.',
   summary([{ result }]) {
     const all = stepsOf(result);
     const firstBad = all.findIndex(({ errors, latency }) => errors > 0 || latency.p99 > p99MsMax);
