@@ -58,6 +58,7 @@ export const thousand: LabPage = {
   },
   lessons: [
     'Once the system is saturated, requests queue up and latency rises sharply.',
+    'A peak in throughput beyond saturation is an artifact: a load generator that gets too little CPU counts the responses of several seconds in one.',
     'To raise the limit, add machines for the component that uses the most CPU.',
   ],
 };
