@@ -28,6 +28,6 @@ export const original: LabPage = {
   }),
   lessons: [
     'Posting takes longer than reading a timeline, because a post goes through an actor and must be synced to the event log.',
-    'Try `--client-mbit 0.2`. The client links then become the bottleneck, and more servers do not help.',
+    'Try lower values of `--client-mbit`. Once the client links are the bottleneck, more servers do not help.',
   ],
 };
