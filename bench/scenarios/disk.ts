@@ -26,7 +26,12 @@ export interface DiskSizes {
 const scenario = 'disk';
 const run = promisify(execFile);
 
-/** Compares the `network` projection on two copies of a database: one that fits in memory, and one whose server has far too little. */
+/**
+ * Compares the `network` projection on two copies of a database: one that fits in memory, and one whose server has far too little.
+ *
+ * The limit includes the page cache, and the pages read include the kernel's read-ahead. Every user is equally likely to act, which is the
+ * worst case for a cache.
+ */
 export async function measureDisk(testbed: Testbed): Promise<readonly Result[]> {
   const { network, limitMb, eventsPerBatch, schedule } = testbed.sizes.disk;
   if (isInMemory(testbed.folder)) throw new Error('the temporary folder is in memory: set TMPDIR to one on a disk');

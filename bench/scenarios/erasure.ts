@@ -29,7 +29,13 @@ interface Setup {
   readonly stores?: readonly string[];
 }
 
-/** Measures `starling erase` on the embedded log and on three JetStream replicas. */
+/**
+ * Measures `starling erase` on the embedded log and on three JetStream replicas.
+ *
+ * Time and CPU time, including that of PostgreSQL and NATS, are compared with a replay. One more run has writing clients, so it is
+ * throttled, and gives their longest wait and the added memory. That is the peak increase in the node's anonymous resident memory. It
+ * includes uncollected garbage and the cost of the clients' posts, but not PostgreSQL, NATS or the mapped log file.
+ */
 export async function* measureErasure(testbed: Testbed): AsyncGenerator<Result> {
   const { input, sizes } = testbed;
   const rounds = sizes.jobRounds;

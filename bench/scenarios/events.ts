@@ -12,7 +12,11 @@ import type { System, Testbed } from '../testbed.ts';
 const serverKey = 'benchmark-server-key-0123456789abcdef';
 const memorySamples = 10;
 
-/** Reads the event feed from the beginning, on a generated log and on one that is ten times as long. */
+/**
+ * Reads the event feed from the beginning, on a generated log and on one that is ten times as long.
+ *
+ * The generated users have no external ids.
+ */
 export async function* measureEvents(testbed: Testbed): AsyncGenerator<Result> {
   for (const scale of [1, 10]) {
     testbed.progress(`events: a log of ${scale}x`);

@@ -7,6 +7,8 @@ import type { Testbed } from '../testbed.ts';
 /**
  * Compares an import into an empty system, with projections running, to LMDB appends of the same bytes. Each round starts a new system. The
  * last one is reused by later scenarios.
+ *
+ * The rate counts until the last command is acknowledged, and the CPU time until the projections have caught up.
  */
 export async function measureImport(testbed: Testbed): Promise<readonly Result[]> {
   const { setupRounds, commandsInFlight } = testbed.sizes;

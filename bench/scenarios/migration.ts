@@ -35,7 +35,11 @@ function* generateRows(count: number): Generator<MigrationRow> {
   for (let post = 0; post < posts; post++) yield { type: 'like', user: userAt(post + 1), post, createdAt: dateOf(post) };
 }
 
-/** Migrates the same rows into two empty systems: with `starling import --rows`, and with the client through the API. */
+/**
+ * Migrates the same rows into two empty systems: with `starling import --rows`, and with the client through the API.
+ *
+ * A reply must wait until its parent is on disk, whereas the baseline, one round of the `import` scenario, keeps no order.
+ */
 export async function measureMigration(testbed: Testbed): Promise<readonly Result[]> {
   const { folder, progress } = testbed;
   const file = join(folder, 'rows.jsonl');

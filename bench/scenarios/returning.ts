@@ -34,7 +34,13 @@ interface Visit {
   readonly eviction: UnitCost;
 }
 
-/** Compares the first post of a user whose actor was evicted with the same user's next posts, in a cluster with three log replicas. */
+/**
+ * Compares the first post of a user whose actor was evicted with the same user's next posts, in a cluster with three log replicas.
+ *
+ * The CPU time covers all servers, and the messages are those that Starling's nodes exchange with NATS. An eviction is measured as an
+ * orderly shutdown of the actor node, including its fixed cost. Add it to the return for the whole cost of a visit. A post costs more here
+ * than under full load, because the batches are smaller. Few users have a long history, so fixed costs weigh more in their results.
+ */
 export function measureReturning(testbed: Testbed): Promise<readonly Result[]> {
   const { groups, warmUpRounds, rounds } = testbed.sizes.returning;
   // A visit would double a short history, so each round has new users.

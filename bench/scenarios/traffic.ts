@@ -15,7 +15,12 @@ const versusSql = { scenario, baselineDescription: 'SQL with the same features' 
 const everydayLoad = 1 / 20;
 const postsPerSecond = 50;
 
-/** Compares Starling with its peers on the website's own requests. Pages come first, because the Redis peer receives no writes. */
+/**
+ * Compares Starling with its peers on the website's own requests. Pages come first, because the Redis peer receives no writes.
+ *
+ * The low rate is an open loop, and its latencies are the medians of the rounds' percentiles. Each server's CPU time then includes its
+ * timers and background jobs, but only during its own rounds.
+ */
 export async function* measureTraffic(testbed: Testbed): AsyncGenerator<Result> {
   const sites = await startSites(testbed);
   try {
