@@ -115,7 +115,9 @@ test('a posted image can be attached again', async () => {
 });
 
 test('the loss is logged, and status shows it for a week', async () => {
-  const warning = expect.stringMatching(/tables outside the event log were lost.*settings are rebuilt.*log in again/);
+  const warning = expect.stringMatching(
+    /tables outside the event log were lost.*settings are rebuilt.*log in again.*migration.*can publish private.*complete, current export/,
+  );
   expect(warningsBeforeLoss).not.toContainEqual(warning);
   expect(logged).toContainEqual(warning);
   expect((await status()).warnings).toContainEqual(warning);
