@@ -11,7 +11,7 @@ import { SiteSetting } from '../../model/settings/site-setting.ts';
 
 // Bots that were written before Starling had rate limits do not expect them. An upgrade from such a release therefore exempts the existing accounts until
 // the operator sets --rates. Data does not record which release wrote it, so the first start looks for traces of a later one and stores the result.
-// That happens before the node may append, so the result is a row first. `upgrade-migration.ts` records it, and the row remains as a cache.
+// That happens before the node may append, so the result is a row first. `legacy-rows.ts` records it, and the row remains as a cache.
 
 const firstGenerationWithRateLimits = 4;
 
