@@ -35,7 +35,6 @@ export { followsFeature } from './graph/follows/feature.ts';
 export { privateNotesFeature } from './graph/private-notes/feature.ts';
 export { relationshipsFeature } from './graph/relationships/feature.ts';
 
-export { channelMentionsFeature } from './content/channel-mentions/feature.ts';
 export { channelsFeature } from './content/channels/feature.ts';
 export { channelAdmissionsFeature } from './content/channel-admissions/feature.ts';
 export { channelLinksFeature } from './content/channel-links/feature.ts';

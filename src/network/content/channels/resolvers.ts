@@ -19,6 +19,7 @@ import { mayCreateChannels, setChannelCreators } from './service/creators.ts';
 import { createChannel, updateChannel, deleteChannel } from './service/manage.ts';
 import { joinChannel, leaveChannel, setChannelOptions } from './service/membership.ts';
 import { setChannelRole } from './service/roles.ts';
+import { getRolesOf, type UserRole } from './mentions/service.ts';
 import { findRestoredChannels } from './restored/service.ts';
 import { channelCreators } from './setting.ts';
 import { loadChannel, isStaff, mayStartThread } from './service/access.ts';
@@ -31,6 +32,7 @@ declare module '../../model/graphql/sources.ts' {
     Channel: ChannelRow;
     EvidenceChannel: ChannelRow;
     ChannelConnection: Connection<ChannelRow>;
+    ChannelUserRole: UserRole;
     ChannelPayload: Payload & { readonly channelId?: UserId };
   }
 }
@@ -99,6 +101,7 @@ export const resolvers = {
       return (await listChannelPins(context, channel)).slice(0, count);
     },
     members: (channel, args, context) => listMembers(context, channel, args),
+    rolesOf: (channel, { users }, context) => getRolesOf(context, channel, users),
   },
   ChannelPayload: {
     channel: ({ channelId, position }, _, context) => (channelId ? getChannel(context, { id: channelId, atLeast: position }) : null),

@@ -1,11 +1,11 @@
-import { limits } from '../../../config/limits.ts';
-import { badUserInput } from '../../../gateway/errors.ts';
-import type { Context } from '../../model/context.ts';
-import { parseUserInput } from '../../model/lookups.ts';
-import type { UserRow } from '../../model/rows/user-row.ts';
-import type { ChannelRow } from '../../model/values/channel.ts';
-import { isMember, type ChannelRole } from '../channels/role-queries.ts';
-import { getMembership, viewerCanRead } from '../channels/service/read.ts';
+import { limits } from '../../../../config/limits.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import type { Context } from '../../../model/context.ts';
+import { parseUserInput } from '../../../model/lookups.ts';
+import type { UserRow } from '../../../model/rows/user-row.ts';
+import type { ChannelRow } from '../../../model/values/channel.ts';
+import { isMember, type ChannelRole } from '../role-queries.ts';
+import { getMembership, viewerCanRead } from '../service/read.ts';
 import { findRoles } from './queries.ts';
 
 export interface UserRole {

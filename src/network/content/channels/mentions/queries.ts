@@ -1,8 +1,8 @@
-import type { UserId } from '../../../events/ids.ts';
-import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/sql/live-schema.ts';
-import { isBlocked } from '../../visibility/accounts-sql.ts';
-import { roleSql, type ChannelRole } from '../channels/role-queries.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
+import { live } from '../../../model/sql/live-schema.ts';
+import { isBlocked } from '../../../visibility/accounts-sql.ts';
+import { roleSql, type ChannelRole } from '../role-queries.ts';
 
 /** Checks only that the viewer can see each user. The result has the order of `users`. */
 export function findRoles(db: Queryable, channel: UserId, users: readonly UserId[], viewer: UserId | null) {

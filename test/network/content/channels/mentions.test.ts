@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';
-import { useClubSite } from '../channels/club-site.ts';
+import { useClubSite } from './club-site.ts';
 
 const { site, join, openClub } = useClubSite();
 
