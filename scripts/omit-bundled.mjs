@@ -5,4 +5,4 @@ import { readFileSync, writeFileSync } from 'node:fs';
 const read = (path) => JSON.parse(readFileSync(path, 'utf8'));
 const [manifest, { external }] = [read('package.json'), read('dist/packages.json')];
 const dependencies = Object.fromEntries(Object.entries(manifest.dependencies).filter(([name]) => external.includes(name)));
-writeFileSync('package.json', `${JSON.stringify({ ...manifest, dependencies, optionalDependencies: undefined }, null, 2)}\n`);
+writeFileSync('package.json', `${JSON.stringify({ ...manifest, dependencies }, null, 2)}\n`);

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 // Compares the manifests with what the last build recorded. CONTRIBUTING.md explains the rules.
 
 type Versions = Readonly<Record<string, string>>;
-type Manifest = Record<'dependencies' | 'optionalDependencies', Versions> & { readonly version: string };
-type Lock = { packages: Record<string, { version?: string; dev?: true; link?: true; resolved?: string }> };
+type Manifest = Record<'dependencies' | 'devDependencies', Versions> & { readonly version: string };
+type Lock = { packages: Record<string, { version?: string; dev?: true; optional?: true; link?: true; resolved?: string }> };
 
 const read = (path: string): unknown => JSON.parse(readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'));
 
@@ -21,9 +21,14 @@ test('the dependencies are exactly the packages that the build bundles, copies o
   expect(Object.keys(manifest.dependencies).toSorted()).toEqual(shipped.toSorted());
 });
 
-test('every dependency has an exact version, and an optional one is also listed as a dependency', () => {
+test('every dependency has an exact version', () => {
   expect(Object.entries(manifest.dependencies).filter(([, version]) => !/^\d+\.\d+\.\d+(-[\w.]+)?$/.test(version))).toEqual([]);
-  expect(manifest.dependencies).toMatchObject(manifest.optionalDependencies);
+});
+
+test('each package is listed once, and the lock file calls none of the dependencies optional', () => {
+  const names = Object.entries(manifest).flatMap(([key, versions]) => (/dependencies$/i.test(key) ? Object.keys(versions) : []));
+  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
+  expect(Object.keys(manifest.dependencies).filter((name) => lock.packages[`node_modules/${name}`]!.optional)).toEqual([]);
 });
 
 test('the lock file marks nothing in the build as development-only', () => {

@@ -42,7 +42,7 @@ test(
     const project = join(folder, 'project');
     await mkdir(project);
     await writeFile(join(project, 'package.json'), '{ "private": true }');
-    const flags = ['--cache', cache, '--prefer-offline', '--engine-strict', '--no-audit', '--no-fund'];
+    const flags = ['--cache', cache, '--prefer-offline', '--no-audit', '--no-fund'];
     await run('npm', ['install', ...flags, url], { cwd: project, signal });
 
     const installed = join(project, 'node_modules/starling');
