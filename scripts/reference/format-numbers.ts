@@ -1,12 +1,11 @@
 import { readFileSync } from 'node:fs';
-import type { Formats } from '../../test/released/formats/describe.ts';
-import { readReleased, releasedSets } from '../../test/released/sets.ts';
+import { releasedFormats } from '../../test/released/formats/released.ts';
 import { code, table } from './markdown.ts';
 
 // Each release closes the numbers of its stored formats. These pages are written by hand, except for those numbers, which follow from
-// the newest set in test/released.
+// test/released/formats.json.
 
-const { events, commands, readModels } = JSON.parse(readReleased(`formats-${releasedSets.at(-1)!.name}.json`)) as Formats;
+const { events, commands, readModels } = releasedFormats;
 const generation = Math.max(...Object.values(events).map((event) => event.generation));
 const format = Math.max(...Object.values(commands).map((command) => command.format));
 const network = readModels['network']!;

@@ -96,6 +96,16 @@ export const eraseV6: Correction = ({ steps }) => {
   }
 };
 
+/** The event feed showed a deleted account, deleted posts, a former name and a former description. */
+export const eraseV7: Correction = ({ steps }) => {
+  for (const event of find(steps, 'the events of the feed').answer as FeedEvent[]) {
+    const data = JSON.stringify(event.data);
+    if (event.externalId === '45') event.externalId = null;
+    if (data.includes('forget-')) Object.assign(event, { redacted: true, data: {} });
+    else event.data = JSON.parse(data.replace(/"(?:Jose|Tuesdays)"/, '""'));
+  }
+};
+
 function find(steps: readonly Step[], name: string): Step {
   return steps.find((step) => step.name === name)!;
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { correctV3, correctV4, correctV5, eraseV4, eraseV5, eraseV6, type Correction } from './corrections.ts';
+import { correctV3, correctV4, correctV5, eraseV4, eraseV5, eraseV6, eraseV7, type Correction } from './corrections.ts';
 import type { Recording } from './steps.ts';
 
 /** What one release stored, responded and offered. README.md lists the files of a set. */
@@ -45,6 +45,13 @@ export const releasedSets: readonly ReleasedSet[] = [
     ),
     erasureSchedule: /schedule +every 7/,
     erase: eraseV6,
+    env: productEnv('extension-v6.mjs'),
+  },
+  {
+    name: 'v7',
+    deletedTexts: marked('migrated-name migrated-post removed-by-manager'),
+    erasureSchedule: /schedule +every 7/,
+    erase: eraseV7,
     env: productEnv('extension-v6.mjs'),
   },
 ];

@@ -1,6 +1,6 @@
 import { createPrivateKey, hash, type JsonWebKey } from 'node:crypto';
 import { createAuthenticator } from '../support/authenticator.ts';
-import { gql, gqlResponse } from '../support/graphql-client.ts';
+import { gql, type GraphqlResponse } from '../support/graphql-client.ts';
 import type { TestProvider } from '../support/identity-provider.ts';
 
 /** `place`: the log keeps its id, which a restore changes. `day`: an email link is still valid by PostgreSQL's clock, which tests cannot set. */
@@ -9,7 +9,7 @@ export type Need = 'database' | 'session' | 'place' | 'provider' | 'day';
 /** A recorded request and its response. It has one of `query`, `request` and `flow`. */
 export interface Step {
   readonly name: string;
-  /** A key of `Recording.tokens`. */
+  /** A key of `Recording.tokens`. In `key 42`, the server key acts for the user with that external id. */
   readonly as?: string;
   readonly query?: string;
   readonly request?: string;
@@ -51,11 +51,13 @@ export type Outcome = { readonly answer: unknown } | { readonly error: string | 
 
 /** Repeats a step, and returns the outcome in the form in which it was recorded. */
 export async function repeatStep({ as, query, request, flow, variables }: Step, target: Target): Promise<Outcome> {
-  const token = as && (target.tokens[as] ?? as);
+  const [who, externalId] = as?.split(' ') ?? [];
+  const token = who && (target.tokens[who] ?? who);
   if (flow) return { answer: await flows[flow](target, variables as never, token) };
-  if (request) return { answer: await send(target.url, request, variables, token) };
-  const { data, errors } = await gqlResponse(target.url, target.queries[query!]!, variables, token);
-  return errors[0] ? { error: errors[0].extensions?.code } : { answer: data };
+  if (request) return { answer: await send(target.url, request, variables, token, externalId) };
+  const { body } = await send(target.url, 'POST /graphql', { query: target.queries[query!], variables }, token, externalId);
+  const { data, errors } = body as Partial<GraphqlResponse<unknown>>;
+  return errors?.[0] ? { error: errors[0].extensions?.code } : { answer: data };
 }
 
 const flows = {
@@ -87,9 +89,13 @@ async function logIn(url: string, mutation: string, inputType: string, input: ob
   return (await gql(url, document, { input }))[mutation];
 }
 
-async function send(url: string, request: string, body?: object, token?: string): Promise<object> {
+async function send(url: string, request: string, body?: object, token?: string, externalId?: string) {
   const [method, path] = request.split(' ') as [string, string];
-  const headers = { ...(token && { authorization: `Bearer ${token}` }), ...(body && { 'content-type': 'application/json' }) };
+  const headers = {
+    ...(token && { authorization: `Bearer ${token}` }),
+    ...(externalId && { 'starling-user': externalId }),
+    ...(body && { 'content-type': 'application/json' }),
+  };
   const response = await fetch(url + path, { method, headers, redirect: 'manual', ...(body && { body: JSON.stringify(body) }) });
   const { status } = response;
   const type = response.headers.get('content-type')?.split(';')[0] ?? '';

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
@@ -103,10 +104,11 @@ describe('the public interface of every release is preserved', () => {
     expect(settings.match(/(?<=^ +readonly )\w+(?=\?:)/gm)).toEqual(expect.arrayContaining(offeredAs('option')));
   });
 
-  test('a program that was written for 0.4.0 runs unchanged, and prints the same', async () => {
-    const args = [releasedPath('program-v6.mjs'), join(folder.path, 'program'), '0'];
+  const withProgram = releasedSets.filter(({ name }) => existsSync(releasedPath(`program-${name}.mjs`)));
+  test.for(withProgram)('a program that was written for the set $name runs unchanged, and prints the same', async ({ name }) => {
+    const args = [releasedPath(`program-${name}.mjs`), join(folder.path, `program-${name}`), '0'];
     const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 120_000 });
-    expect(JSON.parse(stdout)).toMatchObject(JSON.parse(readReleased('expected-v6.json')).program);
+    expect(JSON.parse(stdout)).toMatchObject(JSON.parse(readReleased(`expected-${name}.json`)).program);
   });
 });
 

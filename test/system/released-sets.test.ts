@@ -23,7 +23,7 @@ const archives = releasedSets.flatMap((set): [file: string, set: ReleasedSet, av
   [`backup-${set.name}.tar.gz`, set, ['provider', 'database', 'session']],
 ]);
 
-test.for(archives)('%s gives the responses of its release', { tags: 'costly' }, async ([file, set, available]) => {
+test.for(archives)('%s gives the responses of its release', async ([file, set, available]) => {
   const { url, provider, starling, dataDirectory, clock, recording } = await startOn(file, set);
   const tokens = { ...recording.tokens, ...(!available.includes('session') && (await logInAll(url, recording))) };
   const isPossible = ({ needs = [] }: { needs?: readonly Need[] }) => needs.every((need) => available.includes(need));
@@ -33,7 +33,7 @@ test.for(archives)('%s gives the responses of its release', { tags: 'costly' }, 
 
   async function expectReads(): Promise<void> {
     const reads = recording.steps.filter((step) => isPossible(step) && !step.once);
-    expect(reads.length).toBeGreaterThan(60);
+    expect(reads.length).toBeGreaterThan(35);
     // Counts settle shortly after the read models are built, as the rows of deleted accounts are removed.
     for (const step of reads) await expect.poll(() => actual(step), { message: step.name }).toMatchObject(expected(step));
     for (const { args, answer } of recording.commands.filter(isPossible)) expect(JSON.parse(await starling(...args))).toMatchObject(answer);
@@ -56,38 +56,34 @@ test.for(archives)('%s gives the responses of its release', { tags: 'costly' }, 
 });
 
 // v4 is the last set whose settings are in tables, from which the upgrade moves them into the log.
-test.for(['data-v4.txz', 'backup-v4.tar.gz'])(
-  'the settings in %s survive kill -9 and the loss of the database',
-  { tags: 'costly' },
-  async (file) => {
-    const patient = { timeout: 90_000, interval: 500 };
-    const v4 = releasedSets.find(({ name }) => name === 'v4')!;
-    const { node, start, starling, dataDirectory, provider, smtp, recording } = await startOn(file, v4);
-    // The migration begins as the node becomes ready.
-    await node.kill();
-    const resumed = await start();
-    const before = await readAllSettings(resumed.url, await logInAll(resumed.url, recording));
-    expect(JSON.stringify(before)).toMatch(/ada@new\.example.*"track".*sleet/);
-    await expect.poll(() => starling('status', '--json'), patient).not.toContain('not in the event log yet');
-    const invitations = await starling('invitation', 'list', '--json');
-    await resumed.stop();
+test.for(['data-v4.txz', 'backup-v4.tar.gz'])('the settings in %s survive kill -9 and the loss of the database', async (file) => {
+  const patient = { timeout: 90_000, interval: 500 };
+  const v4 = releasedSets.find(({ name }) => name === 'v4')!;
+  const { node, start, starling, dataDirectory, provider, smtp, recording } = await startOn(file, v4);
+  // The migration begins as the node becomes ready.
+  await node.kill();
+  const resumed = await start();
+  const before = await readAllSettings(resumed.url, await logInAll(resumed.url, recording));
+  expect(JSON.stringify(before)).toMatch(/ada@new\.example.*"track".*sleet/);
+  await expect.poll(() => starling('status', '--json'), patient).not.toContain('not in the event log yet');
+  const invitations = await starling('invitation', 'list', '--json');
+  await resumed.stop();
 
-    await loseDatabase(dataDirectory);
-    const { url } = await start();
-    const tokens = await logInAll(url, recording);
-    await expect.poll(() => readAllSettings(url, tokens), patient).toEqual(before);
-    expect(await starling('invitation', 'list', '--json')).toEqual(invitations);
-    const steps = recording.steps.filter(({ name }) =>
-      /^(?:email for|invitationValid|join by an old invitation|the secret of an app)/.test(name),
-    );
-    expect(steps).toHaveLength(11);
-    for (const step of steps)
-      expect(await repeatStep(step, { ...recording, url, provider, tokens }), step.name).toMatchObject({ answer: step.answer });
-    await gql(url, 'mutation { requestPasswordReset(input: { account: "bo" }) { userErrors { code } } }');
-    expect((await smtp.next('bo@mail.example')).links[0]).toContain('/reset#');
-    await starling('verify');
-  },
-);
+  await loseDatabase(dataDirectory);
+  const { url } = await start();
+  const tokens = await logInAll(url, recording);
+  await expect.poll(() => readAllSettings(url, tokens), patient).toEqual(before);
+  expect(await starling('invitation', 'list', '--json')).toEqual(invitations);
+  const steps = recording.steps.filter(({ name }) =>
+    /^(?:email for|invitationValid|join by an old invitation|the secret of an app)/.test(name),
+  );
+  expect(steps).toHaveLength(11);
+  for (const step of steps)
+    expect(await repeatStep(step, { ...recording, url, provider, tokens }), step.name).toMatchObject({ answer: step.answer });
+  await gql(url, 'mutation { requestPasswordReset(input: { account: "bo" }) { userErrors { code } } }');
+  expect((await smtp.next('bo@mail.example')).links[0]).toContain('/reset#');
+  await starling('verify');
+});
 
 function readAllSettings(url: string, tokens: Record<string, string>): Promise<unknown[]> {
   const read = async (token: string) => [

@@ -1,56 +1,27 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../src/actors/decider.ts';
 import { requiredFormat } from '../../src/actors/messages.ts';
 import { decider } from '../../src/network/commands.ts';
-import type { RecordId } from '../../src/network/content/records/keys.ts';
-import type { Handle } from '../../src/platform/handle.ts';
 import { findReusedNumbers } from '../released/formats/compare.ts';
 import { describeFormats, type Formats } from '../released/formats/describe.ts';
-import type { UserId } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/model/values/post-id.ts';
-import { readReleased, releasedSets } from '../released/sets.ts';
-import { deriveChannelId } from '../../src/network/model/values/channel.ts';
+import { releasedFormats } from '../released/formats/released.ts';
 
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
-const userId = 'anyone' as UserId;
-const leave = { type: 'LeaveChannel', userId, absent: [], byOperator: true } as const;
-const removal = { type: 'RemoveChannelPost', postId: '' as PostId, byOperator: true } as const;
-const invite = { type: 'SetChannelRole', userId, role: 'INVITED', absent: [] } as const;
-const register = { type: 'RegisterUser', handle: 'ann' as Handle, name: 'Ann', passwordHash: '' } as const;
-
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
-const newFields: Readonly<Record<string, Command>> = {
-  'ChooseEmailDigests.includesChannels': { type: 'ChooseEmailDigests', enabled: true, includesChannels: true },
-  'CloseReport.ofChannel': { type: 'CloseReport', reportId: '' as never, ofChannel: true, byOperator: true },
-  'MakeReport.invitedBy': {
-    type: 'MakeReport',
-    reportId: '' as never,
-    userId: deriveChannelId('', '0c0c0c0c-0000-5000-8000-000000000003'),
-    reason: '',
-  },
-  'CreateRecord.isSilent': { type: 'CreateRecord', recordId: '' as RecordId, collection: 'kudos', key: 'a', isSilent: true },
-  'CreatePost.externalId': { type: 'CreatePost', postId: '' as PostId, text: 'Hi', externalId: '7' },
-  'MigrateFollow.again': { type: 'MigrateFollow', followeeId: userId, originalTime: 0, again: true },
-  'MigrateFollow.ends': { type: 'MigrateFollow', followeeId: userId, originalTime: 0, ends: true },
-  'MigrateLike.ends': { type: 'MigrateLike', postId: '' as PostId, authorId: userId, originalTime: 0, ends: true },
-  'LeaveChannel.declines': { ...leave, declines: true },
-  'LeaveChannel.senderId': { ...leave, senderId: userId },
-  'RemoveChannelPost.channelId': { ...removal, channelId: userId },
-  'RemoveChannelPost.reason': { ...removal, reason: 'Spam' },
-  'SetChannelRole.lapsedCount': { ...invite, lapsedCount: 1 },
-  'SetChannelRole.notifies': { ...invite, notifies: true },
-  'SetChannelRole.renews': { ...invite, renews: true },
-  'UseChannelInvitation.senderId': { type: 'UseChannelInvitation', userId, senderId: userId },
-  'RegisterUser.channelIds[]': { ...register, channelIds: [] },
-  'RegisterUser.privateChannelIds[]': { ...register, privateChannelIds: [] },
-};
+const newFields: Readonly<Record<string, Command>> = {};
 
 test('no event, command or table was added or changed under a released number', { timeout: 120_000 }, async () => {
-  const released = JSON.parse(readReleased(`formats-${releasedSets.at(-1)!.name}.json`)) as Formats;
   const fieldFormats = Object.entries(newFields).map(([field, command]) => [field, requiredFormat([{ command }], decider)]);
-  const problems = findReusedNumbers(released, await describeFormats(), Object.fromEntries(fieldFormats));
+  const problems = findReusedNumbers(releasedFormats, await describeFormats(), Object.fromEntries(fieldFormats));
   if (problems.length > 0) expect.fail(problems.join('\n'));
+});
+
+test('the newest release in the changelog that has a date has closed its numbers', () => {
+  const [, dated] = /^## \[([\d.]+)\] - \d{4}-\d\d-\d\d$/m.exec(readFileSync(new URL('../../CHANGELOG.md', import.meta.url), 'utf8'))!;
+  const advice = `Close the numbers of ${dated} in the commit that dates it. See "Make a release" in test/released/README.md`;
+  expect(releasedFormats.release, advice).toBe(dated);
 });
 
 describe('the comparison with a release', () => {

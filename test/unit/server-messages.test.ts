@@ -3,8 +3,9 @@ import { apiError } from '../../src/gateway/errors.ts';
 import { serverMessage, serverTexts } from '../../src/i18n/server-message.ts';
 import { describeUserError, userErrorMessages } from '../../src/network/errors.ts';
 import type { UserErrorCode } from '../../src/network/model/user-errors.ts';
+import { describeMessageIds } from '../released/formats/message-ids.ts';
 import { readPage } from '../support/page-links.ts';
-import { lengthMessage, lengthMessageIds } from '../../src/network/model/values/length-message.ts';
+import { lengthMessage } from '../../src/network/model/values/length-message.ts';
 
 test('an error carries its English message, its id and its parameters', () => {
   const error = apiError('BAD_USER_INPUT', serverMessage('error.fieldTooLong', { field: '{max}$&', max: 5_000 }));
@@ -36,10 +37,7 @@ test.for(['OVERLOADED', 'RATE_LIMITED', 'TIMEOUT', 'NOT_CAUGHT_UP', 'INTERNAL', 
 );
 
 test('published message ids keep their names and parameters, because clients translate by them', () => {
-  const unshown = (id: string) => (lengthMessageIds.some((each) => each === id) ? ['{bytes}'] : []);
-  const current = Object.entries(serverTexts).map(([id, { en }]) =>
-    [id, ...[...(en.match(/\{\w+\}/g) ?? []), ...unshown(id)].toSorted()].join(' '),
-  );
+  const current = describeMessageIds();
   const published = readPage('test/released/message-ids.txt').trim().split('\n');
   expect(published.filter((line) => !current.includes(line))).toEqual([]);
 });
