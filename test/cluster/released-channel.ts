@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { serverKey } from '../support/server-api.ts';
 
-// Takes a private channel through everything that the previous release can do with one, during a rolling upgrade.
+// Takes a private channel through its roles and moderation during a rolling upgrade.
 
 const patient = { timeout: 30_000 };
 
@@ -67,7 +67,7 @@ export function expectOnlyMembersRead(url: string, channel: SharedChannel): Prom
   });
 }
 
-/** The previous release had no owners, and did not index the posts of channels. */
+/** The channel's posts, search index and owner have survived the upgrade. */
 export async function expectUpgradedChannel(url: string, channel: SharedChannel): Promise<void> {
   await expectOnlyMembersRead(url, channel);
   const search = `{ search(type: POSTS, text: "${channel.text}", includeChannels: true) { edges { node { ... on Post { text } } } } }`;

@@ -124,7 +124,7 @@ async function expectSharedServerApi(current: StarlingProcess, oldUrl: string): 
     expect(current.output(), 'even the debug log has no secrets').not.toContain(secret);
 }
 
-/** Migrates the previous release's types of row through one gateway, and sends them again through another. `name` must be unique. */
+/** Migrates rows through one gateway, and sends them again through another. `name` must be unique. */
 async function expectSharedMigration(name: string, firstUrl: string, secondUrl: string): Promise<void> {
   const [author, reader, createdAt] = [`${name}-author`, `${name}-reader`, '2020-01-01T00:00:00Z'];
   const rows = [

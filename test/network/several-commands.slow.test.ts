@@ -49,11 +49,10 @@ async function prepareChannel(user: Member, access: string, role: string) {
   return { id, setRole, observe };
 }
 
-const admission = (access: string, from: string, to: string, harmless: string[], isUpgrading = false): Scenario => ({
+const admission = (access: string, from: string, to: string, harmless: string[]): Scenario => ({
   harmless,
   async prepare(user) {
     const { setRole, observe } = await prepareChannel(user, access, from);
-    if (isUpgrading) vi.spyOn(site.system.services.cluster, 'understands').mockImplementation((generation) => generation <= 6);
     return { run: () => succeeds(setRole(to, 'commandId: "once"')), observe };
   },
 });
@@ -102,7 +101,7 @@ const scenarios: Readonly<Record<string, Scenario>> = {
   'setChannelRole from NONE to MEMBER': admission('INVITATION', 'NONE', 'MEMBER', ['INVITED']),
   'setChannelRole from BANNED to MANAGER': admission('APPROVAL', 'BANNED', 'MANAGER', ['INVITED']),
   'setChannelRole in an open channel': admission('OPEN', 'BANNED', 'MANAGER', ['INVITED', 'MEMBER']),
-  'setChannelRole during a rolling upgrade': admission('APPROVAL', 'BANNED', 'MANAGER', ['INVITED', 'MEMBER'], true),
+  'setChannelRole from INVITED to MEMBER': admission('INVITATION', 'INVITED', 'MEMBER', []),
   unmuteWord: {
     harmless: [[[], ['snow']]],
     async prepare({ app, act }) {

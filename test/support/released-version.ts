@@ -11,6 +11,7 @@ export const releases = {
   '0.2.0': 'b93d5a16ae2b4d8c917e9f5229b9ce73a1a36038',
   '0.3.0': 'c198b013a6fe3d2198c5ec3610a8fd6b3d390498',
   '0.4.0': '7dd5cc96b83ec56a429c73cb4e1b1f19cb1ddf36',
+  '0.5.0': '6b6c46cc080c62a7524075e861ed0617ead701bd',
 };
 export type Release = keyof typeof releases;
 

@@ -6,9 +6,9 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { doesFollow, isInactive } from '../../visibility/accounts-sql.ts';
 
-// An admission makes someone a member of a private channel without a request or an answer. It takes three commits:
+// An admission makes someone a member of a channel without a request or an answer. It takes three commits:
 //
-//   1. The channel checks the link or the inviter, and records an invitation with `admitsAs`.
+//   1. The channel checks the link, the inviter or the product's request, and records an invitation with `admitsAs`.
 //   2. The user follows the channel, which is a request to join.
 //   3. The channel accepts that request, unless a manager has withdrawn the invitation in the meantime.
 //

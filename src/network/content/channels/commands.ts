@@ -70,6 +70,7 @@ const deleteChannel = defineCommand('DeleteChannel', {
 const suspendChannel = defineCommand('SuspendChannel', {
   rateLimit: 'unlimited',
   format: 8,
+  // Only gateways of 0.5.0 set `staffId`. Later ones send `DecideChannel` for staff.
   fields: { suspended: field.boolean, staffId: field.userId.optional(), byOperator: operatorOnly },
   fingerprint: ['suspended'],
   decide({ suspended, staffId }, { standing }: ChannelState) {
@@ -112,7 +113,6 @@ export const channelCommands = {
 const removeChannelPost = defineCommand('RemoveChannelPost', {
   rateLimit: 'unlimited',
   format: 8,
-  requiredFormat: ({ channelId, reason }) => (channelId || reason ? 9 : undefined),
   fields: {
     postId: field.id(parsePostId),
     managerId: field.userId.optional(),

@@ -11,7 +11,7 @@ import { keepDemotions, keepStricterRules } from './recovery.ts';
 export const channelCreatorNames = ['EVERYONE', 'STAFF', 'NOBODY'] as const;
 
 /** From this generation on, a channel records admissions, the senders of invitations, and the answers that notify someone. */
-export const answersGeneration = 7;
+const answersGeneration = 7;
 
 export const memberRoleField = field.oneOf(['MEMBER', 'MANAGER'] as const);
 

@@ -18,7 +18,7 @@ const absentField = field.userId.list(limits.channelManagersMax);
 /** The manager who sent the invitation, and is told the answer. The actor does not keep the senders. */
 const senderField = field.userId.optional();
 
-/** The user's earlier invitation has lapsed, so the new one replaces it. */
+/** The new invitation replaces one that the user already has, for example because that one has lapsed. */
 const renewsField = field.flag;
 
 type State = ChannelState & BlocksState;
@@ -50,7 +50,6 @@ export const setChannelRole = defineCommand('SetChannelRole', {
     ],
   },
   format: 8,
-  requiredFormat: ({ notifies, lapsedCount, renews }) => (notifies || lapsedCount || renews ? 9 : undefined),
   fields: {
     by: byField,
     userId: field.userId,
@@ -58,9 +57,9 @@ export const setChannelRole = defineCommand('SetChannelRole', {
     absent: absentField,
     /** The user has asked to join, so the two member roles also accept them. */
     isWaiting: field.flag,
-    /** Staff send it, which they may only do for a channel without a manager. */
+    /** Staff may only send it to a channel without a manager. Only gateways of 0.5.0 set this; later ones send `DecideChannel`. */
     ifUnmanaged: field.flag,
-    /** The command invites the user or answers their request, and every node can read the events that tell them so. */
+    /** The command invites the user or answers their request, and they are to be notified. */
     notifies: field.flag,
     /** How many of the channel's invitations have lapsed with their sender's rights, if that matters. See visibility/invitations-sql.ts. */
     lapsedCount: field.integer.optional(),
@@ -117,7 +116,6 @@ const admitToChannel = defineCommand('AdmitToChannel', {
 const useChannelInvitation = defineCommand('UseChannelInvitation', {
   rateLimit: 'unlimited',
   format: 8,
-  requiredFormat: ({ senderId }) => senderId && 9,
   fields: { userId: field.userId, senderId: senderField },
   fingerprint: ['userId'],
   decide({ userId, senderId }, state: ChannelState) {
@@ -133,12 +131,11 @@ const useChannelInvitation = defineCommand('UseChannelInvitation', {
 const leaveChannel = defineCommand('LeaveChannel', {
   rateLimit: 'own-counter',
   format: 8,
-  requiredFormat: ({ declines, senderId }) => (declines || senderId ? 9 : undefined),
   fields: {
     userId: field.userId,
     absent: absentField,
     byOperator: operatorOnly,
-    /** The user was shown an invitation, and every node can read the event that records their answer. */
+    /** The user was shown an invitation, so leaving is their answer. */
     declines: field.flag,
     senderId: senderField,
   },

@@ -86,7 +86,6 @@ export type CreatePost = Typed<'CreatePost', typeof createFields>;
 export const createPost = defineCommand('CreatePost', {
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
-  requiredFormat: ({ externalId }) => (externalId === undefined ? undefined : 9),
   fields: createFields,
   fingerprint({ text, inReplyTo, details, channel, quotePolicy, externalId }) {
     const baseFields: unknown[] = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
@@ -120,7 +119,6 @@ export const createPost = defineCommand('CreatePost', {
 /** Creates a post from a personal archive: see `PostHistory`. */
 const importPost = defineCommand('ImportPost', {
   format: 7,
-  requiredFormat: ({ details }) => (details?.migratedId === undefined ? undefined : 9),
   fields: { ...postFields, history: field.matching(isPostHistory) },
   isValid: ({ history, inReplyTo }) => !(history.parentUnavailable && inReplyTo),
   fingerprint: ['postId'],

@@ -25,7 +25,6 @@ export const createRecord = defineCommand('CreateRecord', {
     without: (command) => ({ ...command, isSilent: true as const }),
   },
   format: 7,
-  requiredFormat: ({ isSilent }) => isSilent && 9,
   fields: {
     recordId: field.id(parseRecordId),
     collection: field.matching(isCollectionName),

@@ -4,7 +4,6 @@ import { field } from '../../../events/fields.ts';
 /** The actor does not track the setting, so it records an event even if nothing changes. */
 const chooseEmailDigests = defineCommand('ChooseEmailDigests', {
   format: 7,
-  requiredFormat: ({ includesChannels }) => includesChannels && 9,
   fields: { enabled: field.boolean, byOperator: field.flag, includesChannels: field.flag },
   fingerprint: ({ enabled, includesChannels }) => [enabled, ...(includesChannels ? [includesChannels] : [])],
   conflictKey: () => 'email digests',

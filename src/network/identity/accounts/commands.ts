@@ -87,7 +87,6 @@ const registerUser = defineCommand('RegisterUser', {
     /** The private channels of the inviter, which have yet to admit the user. */
     privateChannelIds: field.userId.list(limits.invitationChannelsMax).optional(),
   },
-  requiredFormat: ({ channelIds, privateChannelIds }) => (channelIds || privateChannelIds ? 9 : undefined),
   // Handles are unique only if each is registered in the stream derived from it.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
   fingerprint: ['handle', 'name'],

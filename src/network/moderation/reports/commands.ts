@@ -22,7 +22,6 @@ const makeReport = defineCommand('MakeReport', {
     invitedBy: field.userId.optional(),
     forward: field.flag,
   },
-  requiredFormat: ({ userId }) => (isChannelId(userId) ? 9 : undefined),
   fingerprint: ({ userId, postId, reason }) => [postId ?? userId, reason],
   conflictKey: ({ reportId }) => reportId,
   decide({ forward, ...report }) {
@@ -37,7 +36,6 @@ export type MakeReport = CommandOf<typeof makeReport>;
 const closeReport = defineCommand('CloseReport', {
   format: 5,
   fields: { reportId: field.id(parseReportId), ofChannel: field.flag, byOperator: operatorOnly },
-  requiredFormat: ({ ofChannel }) => ofChannel && 9,
   fingerprint: ['reportId'],
   conflictKey: ({ reportId }) => reportId,
   decide: ({ reportId, ofChannel }) => accept({ type: 'ReportClosed', reportId, ...(ofChannel && { ofChannel }) }),

@@ -1,7 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { generationOf } from '../../../../src/events/codec.ts';
-import { eventTypes } from '../../../../src/network/events.ts';
-import { readAll } from '../../../support/whole-log.ts';
+import { expect, test } from 'vitest';
 import type { Member } from '../../../support/moderated-site.ts';
 import { channelNotificationsOf, handlesOf, useClubSite } from './club-site.ts';
 
@@ -96,23 +93,4 @@ test.each(['MEMBER', 'BANNED'])('an invitation ends when its sender becomes %s, 
   expect(await channelNotificationsOf(outsider)).toEqual([`CHANNEL_INVITATION ${manager.handle}`]);
   await act(outsider, 'joinChannel');
   expect(await roleOf(outsider)).toBe('MEMBER');
-});
-
-test('beside a node of the last release, invitations, requests and removals work, and write only events that it can read', async () => {
-  const { services, node } = site.system;
-  const upgrading = vi.spyOn(services.cluster, 'understands').mockImplementation((generation) => generation <= 6);
-  onTestFinished(() => upgrading.mockRestore());
-  const { length } = await readAll(node.log);
-  const { manager, ann, outsider, setRole, act, post } = await openClub('APPROVAL');
-  const { id } = await post(ann, 'Off topic');
-  const outcomes = [
-    await setRole(outsider, 'INVITED'),
-    await act(outsider, 'leaveChannel'),
-    await act(outsider, 'joinChannel'),
-    await setRole(outsider, 'MEMBER'),
-    await manager.act('removeChannelPost', `id: "${id}"`),
-  ];
-  expect(outcomes).toEqual(Array(5).fill('ok'));
-  const events = (await readAll(node.log)).slice(length).flatMap((commit) => commit.events);
-  expect(events.filter((event) => generationOf(event, eventTypes) > 6)).toEqual([]);
 });

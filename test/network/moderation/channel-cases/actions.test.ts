@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { password } from '../../../support/lived-in/people.ts';
 import { quietOperation, type Member } from '../../../support/moderated-site.ts';
 import { caseOf, decide, handles, noticesOf, replaceManagers, useChannelSite } from './channel-site.ts';
@@ -91,21 +91,15 @@ test('the managers of a deleted channel learn which one it was', async () => {
   ]);
 });
 
-test('suspendChannel and the appointment of a missing manager are logged, and work during a rolling upgrade', async () => {
-  const { id, manager, ann, ben, act, setRole, read, roleOf } = await openClub('APPROVAL');
-  for (const suspended of [true, true, false]) await act(site.mod, 'suspendChannel', `suspended: ${suspended}`);
+test('suspendChannel and the appointment of a missing manager are logged', async () => {
+  const { id, manager, ann, act, setRole, read, roleOf } = await openClub('APPROVAL');
+  for (const suspended of [true, true]) await act(site.mod, 'suspendChannel', `suspended: ${suspended}`);
+  expect(await read(site.mod, 'suspendedBy')).toEqual({ suspendedBy: 'mod' });
+  await act(site.mod, 'suspendChannel', 'suspended: false');
   await manager.act('deleteAccount', `password: "${password}"`);
   await setRole(ann, 'MANAGER', site.mod);
+  expect(await roleOf(ann)).toBe('MANAGER');
   expect(await logOf(id)).toEqual([entry('mod', 'APPOINT_MANAGER', ann.handle), entry('mod', 'RESTORE'), entry('mod', 'SUSPEND')]);
-
-  await ann.act('deleteAccount', `password: "${password}"`);
-  const upgrade = vi.spyOn(site.system.services.cluster, 'understands').mockImplementation((generation) => generation <= 6);
-  const send = vi.spyOn(site.system.services.commands, 'send');
-  onTestFinished(() => [upgrade, send].forEach((spy) => spy.mockRestore()));
-  await setRole(ben, 'MANAGER', site.mod);
-  await act(site.mod, 'suspendChannel');
-  expect(send.mock.calls.map(([, { type }]) => type)).toEqual(['SetChannelRole', 'SuspendChannel']);
-  expect([await roleOf(ben), await read(site.mod, 'suspendedBy')]).toEqual(['MANAGER', { suspendedBy: 'mod' }]);
 });
 
 test('a present manager appeals a suspension once, and an appeal that other staff uphold restores the channel', async () => {

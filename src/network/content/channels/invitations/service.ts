@@ -2,7 +2,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import type { Context } from '../../../model/context.ts';
 import { fail } from '../../../model/result.ts';
 import type { Membership } from '../role-queries.ts';
-import { managerOf, recordsAnswers, sendToChannel, type ChannelResult } from '../service/send.ts';
+import { managerOf, sendToChannel, type ChannelResult } from '../service/send.ts';
 import { countLapsedInvitations } from './queries.ts';
 
 export interface Invitation extends Pick<Membership, 'hasLapsedInvitation'> {
@@ -19,12 +19,19 @@ export async function invite(context: Context, { channelId, userId, hasLapsedInv
   const { viewerId, loaders, services } = context;
   const relation = viewerId && (await loaders.relations.load(userId));
   if (relation && (relation.blocks || relation.blockedBy)) return fail('blocked', 'user');
-  const command = { type: 'SetChannelRole', ...managerOf(context), userId, role: 'INVITED', absent: [] } as const;
-  if (!recordsAnswers(context)) return sendToChannel(context, channelId, command, commandId, 'user');
-  const notifying = { ...command, notifies: true, ...(hasLapsedInvitation && { renews: true as const }) } as const;
-  const result = await sendToChannel(context, channelId, notifying, commandId, 'user');
+  const renews = hasLapsedInvitation && { renews: true as const };
+  const command = {
+    type: 'SetChannelRole',
+    ...managerOf(context),
+    userId,
+    role: 'INVITED',
+    absent: [],
+    notifies: true,
+    ...renews,
+  } as const;
+  const result = await sendToChannel(context, channelId, command, commandId, 'user');
   if (result.ok || result.error.code !== 'too-many-channel-invitations') return result;
   // Otherwise, a former manager's invitations could use up the limit forever. Counting them is too slow to do it every time.
   const lapsedCount = await countLapsedInvitations(services.database, channelId);
-  return sendToChannel(context, channelId, { ...notifying, lapsedCount }, commandId, 'user');
+  return sendToChannel(context, channelId, { ...command, lapsedCount }, commandId, 'user');
 }

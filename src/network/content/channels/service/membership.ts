@@ -1,5 +1,5 @@
 import type { Context } from '../../../model/context.ts';
-import { type ChannelInput, type ChannelResult, recordsAnswers, sendToChannel, unchanged } from './send.ts';
+import { type ChannelInput, type ChannelResult, sendToChannel, unchanged } from './send.ts';
 import { asOneAction, viewerOf } from '../../../../gateway/context.ts';
 import { findCurrentView, isStaff } from './access.ts';
 import { fail, toResult } from '../../../model/result.ts';
@@ -33,7 +33,7 @@ export async function joinChannel(context: Context, { id, commandId }: ChannelIn
 const senderOf = ({ invitedBy }: Membership) => invitedBy && { senderId: invitedBy };
 
 /**
- * Completes a creation or an admission, which the channel has recorded as an invitation. If this step is lost, the user finds that
+ * Makes a new channel's first manager a member, which the channel has recorded as an invitation. If this step is lost, the user finds that
  * invitation, and a retry accepts it. A retry after the user has joined or was removed finds none.
  */
 export async function acceptInvitationFor(context: Context, userId: UserId, invited: ChannelResult): Promise<ChannelResult> {
@@ -53,7 +53,7 @@ export async function leaveChannel(context: Context, { id, commandId }: ChannelI
   if (channelId === undefined) return fail('channel-not-found', 'id');
   const view = await findCurrentView(context, id);
   if (view === undefined || view.role === 'NONE' || view.role === 'BANNED') return unchanged(context, channelId, commandId);
-  const answer = view.role === 'INVITED' && recordsAnswers(context) && ({ declines: true, ...senderOf(view) } as const);
+  const answer = view.role === 'INVITED' && ({ declines: true, ...senderOf(view) } as const);
   const absent = await findAbsentManagers(context.services.database, channelId);
   return sendToChannel(context, channelId, { type: 'LeaveChannel', userId, absent, byOperator: true, ...answer }, commandId);
 }

@@ -11,7 +11,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { readOwnChannelPosts, findDeletedPins, type ChannelEntry, findChannelEntry } from '../queries.ts';
 import { postEdge } from '../../../model/rows/edges.ts';
 import type { PostActionInput } from '../../posts/input.ts';
-import { type ChannelResult, sendToChannel, managerOf, recordsAnswers } from './send.ts';
+import { type ChannelResult, sendToChannel, managerOf } from './send.ts';
 import { fail, type Result, toResult } from '../../../model/result.ts';
 import { type PostId, parsePostId } from '../../../model/values/post-id.ts';
 import { parseModerationText } from '../../../model/values/moderation-text.ts';
@@ -59,8 +59,7 @@ export async function removeChannelPost(
   const { by: managerId } = managerOf(context);
   const refusal = managerId !== authorId && !isDeleted && (await checkProbation(context, view, { postId }, 'id'));
   if (refusal) return refusal;
-  // During a rolling upgrade, a removal with a reason is refused instead of losing the reason.
-  const notice = managerId !== authorId && (recordsAnswers(context) || reason !== '') && { channelId, ...(reason && { reason }) };
+  const notice = managerId !== authorId && { channelId, ...(reason && { reason }) };
   const reply = await sendCommand(
     context,
     { type: 'RemoveChannelPost', postId, ...(managerId && { managerId }), byOperator: true, ...notice },

@@ -1,4 +1,4 @@
-import { type ChannelInput, type ChannelResult, managerOf, recordsAnswers, unchanged, sendToChannel } from './send.ts';
+import { type ChannelInput, type ChannelResult, managerOf, unchanged, sendToChannel } from './send.ts';
 import { type ChannelRole, findMemberships, isMember, findAbsentManagers } from '../role-queries.ts';
 import type { Context } from '../../../model/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
@@ -6,14 +6,12 @@ import { findCurrentView, hasOwnersRights, isStaff, isProduct } from './access.t
 import { fail } from '../../../model/result.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { findUserId } from '../../../model/lookups.ts';
-import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts';
 import { findCredentials } from '../../../identity/accounts/queries.ts';
-import type { Command } from '../../../../actors/decider.ts';
 import { findRole } from '../../../identity/roles/roles.ts';
 import { invite, type Invitation } from '../invitations/service.ts';
 import { checkProbation } from './probation.ts';
-import { acceptInvitationFor } from './membership.ts';
+import { completeAdmission } from '../../channel-admissions/complete.ts';
 import { appointManager } from './manage.ts';
 
 interface RoleInput extends ChannelInput {
@@ -38,7 +36,7 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   if (userId === undefined) return fail('user-not-found', 'user');
   const { role: current, isInvited, hasLapsedInvitation } = (await findMemberships(database, userId, [channelId]))[0]!;
   if (isProduct(context) && isMember(wanted) && (isInvited || current === 'NONE' || current === 'BANNED'))
-    return admit(context, { channelId, userId, hasLapsedInvitation, commandId }, wanted);
+    return admit(context, { channelId, userId, commandId }, wanted);
   if (wanted === current || (wanted === 'INVITED' && isMember(current))) return unchanged(context, channelId, commandId);
   const role = wanted === 'INVITED' && current === 'REQUESTED' ? 'MEMBER' : wanted;
   if (role === 'INVITED') return invite(context, { channelId, userId, hasLapsedInvitation, commandId });
@@ -55,12 +53,11 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   // A moderator could otherwise take a private channel over by suspending its managers.
   const isTakeover = isByStaff && userId === context.viewerId && view.channel.access !== 'OPEN';
   if (isTakeover && !context.services.operators.named.includes(userId)) return fail('operators-only', 'user');
-  if (isByStaff && recordsAnswers(context)) return appointManager(context, channelId, userId, commandId);
+  if (isByStaff) return appointManager(context, channelId, userId, commandId);
   const command = { type: 'SetChannelRole', userId, role, absent: await findAbsentManagers(database, channelId) } as const;
-  const sender = isByStaff ? ({ ifUnmanaged: true } as const) : manager;
-  const notifies = current === 'REQUESTED' && recordsAnswers(context);
+  const notifies = current === 'REQUESTED';
   const facts = { ...(isWaiting && { isWaiting }), ...(notifies && { notifies }) };
-  return sendToChannel(context, channelId, { ...command, ...sender, ...facts }, commandId, 'user');
+  return sendToChannel(context, channelId, { ...command, ...manager, ...facts }, commandId, 'user');
 }
 
 /** A suspended user can be shut out before their suspension ends. */
@@ -72,24 +69,14 @@ async function findLocalUser(context: Context, input: string, role: ChannelRole)
 /** The product needs no consent from its users, so it invites one and accepts for them. */
 async function admit(
   context: Context,
-  { channelId, userId, hasLapsedInvitation, commandId }: Invitation,
+  { channelId, userId, commandId }: Omit<Invitation, 'hasLapsedInvitation'>,
   role: 'MEMBER' | 'MANAGER',
 ): Promise<ChannelResult> {
   // The actor of a suspended user would refuse to follow the channel.
   if ((await findUserId(userId, context)) === undefined) return fail('user-not-found', 'user');
-  const send = (command: Command, id: typeof commandId) => sendToChannel(context, channelId, command, id, 'user');
-  const { database } = context.services;
-  const change = { type: 'SetChannelRole', userId, absent: await findAbsentManagers(database, channelId) } as const;
-  // During a rolling upgrade, an ordinary invitation takes the place of the admission, and the role is set in a step of its own.
-  const isUpgrading = !recordsAnswers(context);
-  const invited = await (isUpgrading
-    ? send({ ...change, role: 'INVITED' }, null)
-    : send({ type: 'AdmitToChannel', userId, role, ...(hasLapsedInvitation && { renews: true }) }, commandId));
-  const joined = await acceptInvitationFor(context, userId, invited);
-  if (!joined.ok) return joined;
-  await waitForLogTail(context.services);
-  // A concurrent request may have used the invitation before this one's follow, which is then a request again.
-  const isWaiting = (await findMemberships(database, userId, [channelId]))[0]!.role === 'REQUESTED';
-  if (isUpgrading) return send({ ...change, role, ...(isWaiting && { isWaiting }) }, commandId);
-  return isWaiting ? { ...(await send({ ...change, role, isWaiting }, null)), commandId: joined.commandId! } : joined;
+  // `completeAdmission` would leave an ordinary invitation for the user to answer, so this one replaces it.
+  const begun = await sendToChannel(context, channelId, { type: 'AdmitToChannel', userId, role, renews: true }, commandId, 'user');
+  if (!begun.ok) return begun;
+  await completeAdmission(context.services, { channelId, userId });
+  return { ...begun, ...(await unchanged(context, channelId, commandId)) };
 }

@@ -5,7 +5,6 @@ import { isProduct } from './access.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Command } from '../../../../actors/decider.ts';
 import { sendCommand, parseClientCommandId } from '../../../../gateway/send-command.ts';
-import { answersGeneration } from '../events.ts';
 import { limits } from '../../../../config/limits.ts';
 
 export type ChannelResult = Result<{ readonly channelId: UserId }>;
@@ -19,9 +18,6 @@ export interface ChannelInput extends IdempotentInput {
  * @throws UNAUTHENTICATED
  */
 export const managerOf = (context: Context): { readonly by?: UserId } => (isProduct(context) ? {} : { by: viewerOf(context) });
-
-/** False during a rolling upgrade from a release that lacks these events. Invitations and their answers then work without notifying anyone. */
-export const recordsAnswers = ({ services }: Context): boolean => services.cluster.understands(answersGeneration);
 
 /** These changes decide who can read private posts, so they are confirmed only once the read model shows them. */
 export async function sendToChannel(

@@ -7,10 +7,7 @@ export function suspensionUpdate(sender: UserId): Outgoing<null> {
   return { sender, job: null, topic: profileTopic, broadcast: 'everyone', isRetraction: true };
 }
 
-/**
- * Sends the actor of a user whose suspension was changed, which can begin or end its announcement. It is not part of `profilePublisher`, so that a
- * node of release 0.4.0, which announces every suspension, leaves these activities to the others.
- */
+/** Sends the actor of a user whose suspension was changed, which can begin or end its announcement. Queued activities store this name. */
 export const suspensionPublisher: Publisher<null> = {
   name: 'suspension',
   collect({ event, user, place }, { database }) {

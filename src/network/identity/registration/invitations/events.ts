@@ -23,7 +23,7 @@ export type InvitationCreated = {
 
 type CreatedFields = [string, string, string, number, number, number, Issuer['id'], Issuer['role'], Issuer['term'], (readonly UserId[])?];
 
-export const invitationChannelsGeneration = 7;
+const invitationChannelsGeneration = 7;
 
 const invitationKey = () => 'invitation';
 

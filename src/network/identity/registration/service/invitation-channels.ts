@@ -1,29 +1,24 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
-import { apiError, badUserInput, retryAfterMs } from '../../../../gateway/errors.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Context } from '../../../model/context.ts';
 import { parseChannelId } from '../../../model/values/channel.ts';
 import { invitationIdOf } from '../invitations/codes.ts';
-import { invitationChannelsGeneration } from '../invitations/events.ts';
 import type { Invitation } from '../invitations/store.ts';
 
 /**
  * Call it after the read model has caught up. The error does not reveal whether a channel exists.
- * @throws BAD_USER_INPUT, OVERLOADED
+ * @throws BAD_USER_INPUT
  */
 export async function parseInvitationChannels(context: Context, input: readonly string[]): Promise<UserId[]> {
   if (input.length === 0) return [];
-  const { cluster, firstChannels } = context.services;
   const refuse = () => badUserInput(serverMessage('error.invitationChannels', { max: limits.invitationChannelsMax }));
   const ids = [...new Set(input)].map(parseChannelId);
   if (ids.length > limits.invitationChannelsMax || !ids.every((id) => id !== undefined)) throw refuse();
-  const { openIds, privateIds } = await firstChannels.findOffered(viewerOf(context), ids);
+  const { openIds, privateIds } = await context.services.firstChannels.findOffered(viewerOf(context), ids);
   if (openIds.length + privateIds.length < ids.length) throw refuse();
-  // An older gateway would ignore the channels.
-  if (!cluster.understands(invitationChannelsGeneration))
-    throw apiError('OVERLOADED', serverMessage('error.upgradeInProgress'), { retryAfterMs });
   return ids;
 }
 

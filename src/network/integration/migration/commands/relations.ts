@@ -11,7 +11,6 @@ import { initialMigrationState, migrationHandlers, subjectOf, type MigrationStat
 const migrateFollow = defineCommand('MigrateFollow', {
   rateLimit: 'unlimited',
   format: 8,
-  requiredFormat: ({ ends, again }) => (ends ?? again) && 9,
   fields: {
     followeeId: field.userId,
     originalTime: field.integer,
@@ -54,7 +53,6 @@ const reactionFields = { postId: field.id(parsePostId), authorId: field.userId, 
 const migrateLike = defineCommand('MigrateLike', {
   rateLimit: 'unlimited',
   format: 8,
-  requiredFormat: ({ ends }) => ends && 9,
   fields: reactionFields,
   fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,

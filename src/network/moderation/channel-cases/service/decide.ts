@@ -11,7 +11,7 @@ import { findUserId } from '../../../model/lookups.ts';
 import { fail, type Result, toResult } from '../../../model/result.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import { requireCurrentModerator } from '../../cases/service/access.ts';
-import { type ChannelMeasure, channelCasesGeneration, channelMeasures, type DecisionId } from '../../decisions/events.ts';
+import { type ChannelMeasure, channelMeasures, type DecisionId } from '../../decisions/events.ts';
 import { parseModerationText } from '../../../model/values/moderation-text.ts';
 import { notifyReporters, notifyUser } from '../../decisions/notify.ts';
 import { findDecision } from '../../record/queries.ts';
@@ -69,10 +69,9 @@ export async function suspendChannel(context: Context, input: ChannelInput & { r
   const { channel } = (await findCurrentView(context, input.id)) ?? {};
   if (channel === undefined) return fail('channel-not-found', 'id');
   if (by && !suspended && !(await mayRestore(context, channel.id, by))) return fail('manages-channel', 'id');
-  // A decision needs a staff member, and nodes that can all read it.
-  if (by && context.services.cluster.understands(channelCasesGeneration))
-    return send(context, channel, { by, measures: [suspended ? 'SUSPEND' : 'RESTORE'], rule: '', words: '' }, [], input);
-  return sendToChannel(context, channel.id, { type: 'SuspendChannel', suspended, ...(by && { staffId: by }), byOperator: true }, commandId);
+  // A decision needs a staff member.
+  if (by) return send(context, channel, { by, measures: [suspended ? 'SUSPEND' : 'RESTORE'], rule: '', words: '' }, [], input);
+  return sendToChannel(context, channel.id, { type: 'SuspendChannel', suspended, byOperator: true }, commandId);
 }
 
 const isOperator = ({ services }: Context, user: UserId): boolean => services.operators.named.includes(user);
