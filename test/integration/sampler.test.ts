@@ -50,6 +50,25 @@ test('every costly file exists, and has one turn', () => {
   expect(listed.toSorted()).toEqual(testFiles.filter((path) => listed.includes(path)).toSorted());
 });
 
+/** A leak or a loss that only one of these finds must not pass five runs in six. A canary joins them by its name. */
+const guards = [
+  ...testFiles.filter((path) => path.includes('privacy-canary')),
+  ...[
+    'network/visibility/visibility',
+    'network/random-operations.slow',
+    'network/several-commands.slow',
+    'network/data-lifecycle.slow',
+    'system/released-data',
+    'system/released-sets',
+  ].map((name) => `test/${name}.test.ts`),
+];
+
+test('the tests that guard privacy and stored data never take turns', async () => {
+  expect(guards.filter((path) => path.includes('privacy-canary')).length).toBeGreaterThanOrEqual(4);
+  for (const sample of cycle) expect([...(await filesInCi(sample))]).toEqual(expect.arrayContaining(guards));
+  for (const path of guards) expect(await readFile(join(root, path), 'utf8'), path).not.toContain("'costly'");
+});
+
 test('a sample that is not a turn is refused', () => {
   expect(() => readTurn({ STARLING_SAMPLE: '7dd5cc96' })).toThrow('must be the number of a turn, or "all"');
 });

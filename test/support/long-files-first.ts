@@ -4,6 +4,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const longFiles = [
   'network/growth.slow',
   'network/privacy-canary.slow',
+  'network/privacy-canary-channels.slow',
+  'system/released-sets',
   'federation/simulation.slow',
   'media/clips.slow',
   'browser/features',
