@@ -35,7 +35,7 @@ async function follow(page: string, cwd: string): Promise<string> {
 async function copyCheckout(): Promise<string> {
   const copy = await tempDir('feature');
   const folders = ['bench', 'bin', 'client', 'docs', 'examples', 'lab', 'scripts', 'src', 'test', 'web'];
-  const files = (await readdir('.')).filter((name) => /\.(json|ts)$/.test(name));
+  const files = (await readdir('.')).filter((name) => /\.(json|ts|md)$/.test(name));
   for (const name of [...folders, ...files]) await cp(name, join(copy, name), { recursive: true });
   await symlink(resolve('dist'), join(copy, 'dist'));
   // Packages are linked one by one, so that the copy does not share the caches in node_modules.
