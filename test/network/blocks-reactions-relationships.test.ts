@@ -57,8 +57,8 @@ const inputTypes: Record<string, string> = {
   removeBookmark: 'BookmarkInput',
 };
 
-describe('a home timeline', { tags: 'journey' }, () => {
-  test('shows replies to the viewer and to followed users, but not to strangers', async () => {
+describe('a home timeline', () => {
+  test('shows replies to the viewer and to followed users, but not to strangers', { tags: 'journey' }, async () => {
     const [ada, ben, cat, dan] = await createUsers('ada1', 'ben1', 'cat1', 'dan1');
     for (const handle of ['ben1', 'cat1']) await ada.act('follow', { handle });
     const own = await ada.post('by ada');
@@ -125,7 +125,7 @@ describe('a home timeline', { tags: 'journey' }, () => {
   });
 });
 
-describe('a block', { tags: 'journey' }, () => {
+describe('a block', () => {
   test('hides the follower and following lists, but not the profile', async () => {
     const [ada, ben, cat] = await createUsers('ada12', 'ben12', 'cat12');
     await cat.act('follow', { handle: 'ada12' });
@@ -139,7 +139,7 @@ describe('a block', { tags: 'journey' }, () => {
     expect(await ada.read(lists)).toEqual({ user: { followerCount: 1, followers: shown, following: shown } });
   });
 
-  test('removes follows in both directions and hides the users from each other until it is lifted', async () => {
+  test('removes follows in both directions and hides the users from each other until it is lifted', { tags: 'journey' }, async () => {
     const [ada, ben] = await createUsers('ada4', 'ben4');
     await ada.act('follow', { handle: 'ben4' });
     await ben.act('follow', { handle: 'ada4' });

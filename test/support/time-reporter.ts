@@ -8,7 +8,7 @@ interface MeasuredFile extends FileCost {
   readonly project: string;
 }
 
-/** Names the files that exceed their share of the run, and in CI also the slowest files. It never fails a run, because machines differ. */
+/** In CI, names the slowest files and those that exceed their share of the run. It never fails a run, because machines differ. */
 export class TimeReporter implements Reporter {
   readonly #shares: Readonly<Record<string, number>>;
   #vitest!: Vitest;
@@ -23,8 +23,9 @@ export class TimeReporter implements Reporter {
   }
 
   onTestRunEnd(modules: readonly TestModule[]): void {
+    if (!process.env['CI']) return;
     const files = modules.flatMap(measured).toSorted((a, b) => b.wallSeconds - a.wallSeconds);
-    if (process.env['CI']) this.#list('The slowest files:', files.slice(0, slowestCount));
+    this.#list('The slowest files:', files.slice(0, slowestCount));
     for (const [project, share] of Object.entries(this.#shares))
       this.#list(
         `These files used more than their share of ${share} s of CPU time. See "Where a test belongs" in docs/contributing/testing.md:`,

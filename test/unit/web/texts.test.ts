@@ -63,8 +63,8 @@ test('ids are unique, and have the form that the bundler looks for', async () =>
 test('every message is used, or must stay because a release has published its id', () => {
   const published = read('test/released/message-ids.txt').split(/\s/);
   const files = ['web', 'src'].flatMap(filesIn).filter((file) => !file.startsWith('src/i18n/catalogue'));
-  const source = files.map(read).join('');
-  expect(Object.keys(catalogue).filter((id) => !source.includes(`'${id}'`) && !published.includes(id))).toEqual([]);
+  const quoted = new Set(files.flatMap((file) => read(file).match(/(?<=')[\w.]+(?=')/g) ?? []));
+  expect(Object.keys(catalogue).filter((id) => !quoted.has(id) && !published.includes(id))).toEqual([]);
 });
 
 test.for(['en', 'de', 'es', 'fr', 'ja', 'ar'] as const)(

@@ -27,7 +27,7 @@ test('members learn who is a member, and only managers learn more', async () => 
   expect(await rolesOf(ann, ben)).toEqual([]);
 });
 
-test('only its members learn who is in a private channel', { tags: 'journey' }, async () => {
+test('only its members learn who is in a private channel', async () => {
   const { id, manager, ann, ben, outsider, rolesOf, setRole } = await open('APPROVAL');
   await setRole(ben, 'NONE');
   await setRole(outsider, 'INVITED');

@@ -29,7 +29,7 @@ async function watchFeed() {
   return async (query = '&includeChannels=true') => (await readNotificationPage(url, `after=${next}${query}`)).notifications;
 }
 
-test('an invitation and its answer notify through every path, but only the clients that ask', { tags: 'journey' }, async () => {
+test('an invitation and its answer notify through every path, but only the clients that ask', async () => {
   const { id, manager, ann, outsider, setRole, act } = await openClub('INVITATION');
   await outsider.act('follow', `handle: "${manager.handle}"`);
   const [readFeed, readPushes] = [await watchFeed(), await subscribeDevice(outsider, true)];

@@ -29,7 +29,7 @@ async function findEverywhere(user: Reader, word: string, channelId: string): Pr
   return texts;
 }
 
-test('search and hashtag timelines include the channels that the viewer can read, if the client asks', { tags: 'journey' }, async () => {
+test('search and hashtag timelines include the channels that the viewer can read, if the client asks', async () => {
   const [open, closed] = [await openClub('OPEN'), await openClub('INVITATION')];
   const { ann, ben, outsider } = closed;
   const first = await closed.post(ann, '1 #logbook');

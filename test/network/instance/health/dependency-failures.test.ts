@@ -58,7 +58,7 @@ describe('email', () => {
     await untilNoWarnings(system);
   });
 
-  test('a failed login pauses every gateway and raises the alert, but leaves the node ready', { tags: 'journey' }, async () => {
+  test('a failed login pauses every gateway and raises the alert, but leaves the node ready', async () => {
     const { address, requestReset } = await userWithAddress('cyd');
     logins.accepted = false;
     await requestReset();
@@ -77,19 +77,23 @@ describe('email', () => {
   });
 });
 
-test('storage that can be read but not written is reported, less urgently with time, until an upload succeeds', async () => {
-  const token = await signUp('dee');
-  const incoming = system.node.directory.inside('media/incoming');
-  await rename(incoming, `${incoming}.away`);
-  expect((await upload(system.urls[1], token)).status).toBe(503);
-  expect(await warningAbout(system, 'media storage (uploads)')).toContain('ENOENT');
-  await untilAlertIs(system, 'storage', 1);
+test(
+  'storage that can be read but not written is reported, less urgently with time, until an upload succeeds',
+  { tags: 'journey' },
+  async () => {
+    const token = await signUp('dee');
+    const incoming = system.node.directory.inside('media/incoming');
+    await rename(incoming, `${incoming}.away`);
+    expect((await upload(system.urls[1], token)).status).toBe(503);
+    expect(await warningAbout(system, 'media storage (uploads)')).toContain('ENOENT');
+    await untilAlertIs(system, 'storage', 1);
 
-  await sql(`update starling.dependency_health set observed_at = now() - interval '1 hour'`);
-  await untilAlertIs(system, 'storage', 0);
-  await warningAbout(system, 'media storage (uploads)');
+    await sql(`update starling.dependency_health set observed_at = now() - interval '1 hour'`);
+    await untilAlertIs(system, 'storage', 0);
+    await warningAbout(system, 'media storage (uploads)');
 
-  await rename(`${incoming}.away`, incoming);
-  expect(await upload(system.urls[0], token)).toMatchObject({ status: 200 });
-  await untilNoWarnings(system);
-});
+    await rename(`${incoming}.away`, incoming);
+    expect(await upload(system.urls[0], token)).toMatchObject({ status: 200 });
+    await untilNoWarnings(system);
+  },
+);
