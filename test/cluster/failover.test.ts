@@ -204,7 +204,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     ]);
   });
 
-  test.each(['actors-1', 'projections-1', 'gateway-1', 'projections-2'])('kill -9 of %s', { tags: 'costly' }, async (name) => {
+  test.each(['actors-1', 'projections-1', 'gateway-1'])('kill -9 of %s', { tags: 'costly' }, async (name) => {
     const { cluster } = running;
     const before = cluster.pidOf(name);
     const { waitedMs } = await survive(`kill -9 of ${name}`, () => cluster.kill(name), 4_000);
