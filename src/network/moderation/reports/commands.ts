@@ -5,7 +5,6 @@ import { operatorOnly } from '../../model/values/operator-flag.ts';
 import { limits } from '../../../config/limits.ts';
 import { accept, defineCommand, type CommandOf } from '../../../actors/decider.ts';
 import { field } from '../../../events/fields.ts';
-import { isChannelId } from '../../model/values/channel.ts';
 
 // No command depends on earlier reports, so they are not part of the actor state. The gateway checks that the reported user or post exists.
 
