@@ -82,7 +82,8 @@ test.for(versions)(
     onTestFinished(() => connection.close());
     const { streams } = await connection.jetstreamManager();
     const readStores = async () => ({
-      streams: (await streams.list().next()).map(({ config, state }) => [config, state.last_seq]),
+      // From 0.4.0 on, the old node saves snapshots by itself, a few seconds after its start.
+      streams: (await streams.list().next()).map(({ config, state }) => [config, config.name.includes('snapshots') || state.last_seq]),
       columns: await database.query({
         text: 'select table_schema, table_name, column_name from information_schema.columns order by 1, 2, 3',
       }),
