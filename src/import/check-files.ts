@@ -54,6 +54,8 @@ export interface CheckedFiles {
   readonly userIndex: UserIndex;
   readonly posts: PostsFile | undefined;
   readonly postCount: number;
+  /** The length of the longest text, which limits how many posts fit into a message. */
+  readonly longestText?: number;
   readonly hasImages: boolean;
   readonly reactions: ReactionsFile | undefined;
   /** Counts only reactions to posts in the posts file. */
@@ -103,7 +105,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     media,
     onSkipped: skippedRows.add,
   };
-  const postCount = posts === undefined ? 0 : await checkPosts(posts, state);
+  const { count: postCount, longestText } = posts === undefined ? { count: 0, longestText: 1 } : await checkPosts(posts, state);
   if (postCount > 0 && !hasAuthors(posts!) && userIndex.users.length === 0)
     throw follows === undefined
       ? new ImportFileError(
@@ -150,6 +152,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     userIndex,
     posts,
     postCount,
+    longestText,
     hasImages: media.images > 0,
     reactions,
     reactionCount,
@@ -185,10 +188,11 @@ interface CheckState extends CheckContext {
 async function checkPosts(
   posts: PostsFile,
   { userIndex, newcomers, privateAuthors, ids, media, signal, count: reportRows, onSkipped }: CheckState,
-): Promise<number> {
+): Promise<{ count: number; longestText: number }> {
   const areAuthored = hasAuthors(posts);
   const checkOrder = posts.format === 'archive' ? () => undefined : createOrderCheck(posts.path);
   let count = 0;
+  let longestText = 1;
   let hasKnownAuthor = false;
   for await (const batch of readPosts(posts, onSkipped)) {
     signal.throwIfAborted();
@@ -200,6 +204,7 @@ async function checkPosts(
     for (const post of batch) {
       if (post.id !== undefined) ids.add(post.id);
       checkOrder(post);
+      longestText = Math.max(longestText, post.text.length);
       media.images += post.images?.length ?? 0;
       media.others += post.otherMedia ?? 0;
       if (!areAuthored) continue;
@@ -219,7 +224,7 @@ async function checkPosts(
       undefined,
       'none of the authors is in the follows file: both files must identify users in the same way',
     );
-  return count;
+  return { count, longestText };
 }
 
 async function checkReactions(reactions: ReactionsFile, { userIndex, newcomers, ids, signal, count: reportRows, onSkipped }: CheckState) {

@@ -12,6 +12,8 @@ export interface ImportContext extends Sender {
   readonly namespace: string;
   /** Whether only members can read this site. */
   readonly isClosedSite?: boolean;
+  /** The site's post length. Without it, the default applies. */
+  readonly postLength?: number;
   readonly throttle?: Throttle;
   /** Waits until the read models have caught up with all sent commands. Undefined on a node without a database. */
   readonly readModels?: (() => Promise<Queryable>) | undefined;

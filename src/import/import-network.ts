@@ -1,3 +1,4 @@
+import { limits } from '../config/limits.ts';
 import { repairThreads } from './archive/threads.ts';
 import { createCommandIds, withAuthors } from './authors.ts';
 import { type CheckedFiles, checkFiles, type ImportFiles } from './check-files.ts';
@@ -80,6 +81,7 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
   const files = await checkFiles(request, {
     signal,
     isClosedSite: context.isClosedSite,
+    postLength: context.postLength,
     count(rows) {
       checked += rows;
       reportChecked();
@@ -162,7 +164,16 @@ export async function importCheckedFiles(
     const read = readLinked(posts, imported);
     const linked = images?.store(read, (author) => (inactiveUsers.has(author) ? undefined : idOf(author))) ?? read;
     posted = await send(
-      postsPhase(posts, linked, { total: postCount, idOf, commandIdOf, inactiveUsers, privateAuthors, written: images?.written }),
+      postsPhase(posts, linked, {
+        total: postCount,
+        longestText: files.longestText ?? 1,
+        idOf,
+        commandIdOf,
+        inactiveUsers,
+        privateAuthors,
+        written: images?.written,
+        postLength: context.postLength ?? limits.postGraphemesMax,
+      }),
     );
   }
   let reacted = emptyResult;

@@ -1,4 +1,5 @@
 import type { CommandRequest } from '../actors/command-attempt.ts';
+import { limits } from '../config/limits.ts';
 import type { UserId } from '../events/ids.ts';
 import type { PostId } from '../network/model/values/post-id.ts';
 import type { createCommandIds } from './authors.ts';
@@ -11,6 +12,8 @@ import type { FileUser } from './users.ts';
 
 interface PostsContext {
   readonly total: number;
+  readonly longestText: number;
+  readonly postLength: number;
   readonly idOf: (user: FileUser) => UserId;
   readonly commandIdOf: ReturnType<typeof createCommandIds>;
   readonly inactiveUsers: InactiveUsers;
@@ -30,7 +33,7 @@ export function postsPhase(file: PostsFile, posts: AsyncIterable<readonly Linked
   const archive = file.format === 'archive' ? file : undefined;
   // Posts by different authors may reply to each other, so they are sent in file order. A single author's commands are always ordered.
   const isOrdered = (hasAuthors(file) || hasIds(file)) && archive?.accounts.length !== 1;
-  const longest = archive?.posts.reduce((length, post) => Math.max(length, lengthOf(post)), 1) ?? 1;
+  const longest = archive?.posts.reduce((length, post) => Math.max(length, lengthOf(post)), 1) ?? context.longestText;
   return {
     name: 'posts',
     total: archive?.posts.length ?? context.total,
@@ -55,7 +58,7 @@ function lengthOf({ text, details, images = [] }: Partial<Pick<LinkedPost, 'text
 function postCommand(
   post: LinkedPost,
   asHistory: boolean,
-  { idOf, commandIdOf, inactiveUsers, privateAuthors }: PostsContext,
+  { idOf, commandIdOf, inactiveUsers, privateAuthors, postLength }: PostsContext,
 ): CommandRequest {
   const { postId, text, reposted, editedAt } = post;
   if (reposted !== undefined)
@@ -81,7 +84,11 @@ function postCommand(
   }
   // An older release imported the same post without its quote or poll, and a command id cannot be reused with other content.
   const key = (quote ?? details?.poll) ? `${postId} whole` : postId;
-  return commandRequest(commandIdOf(inReplyTo ? 'answer' : 'post', key), { type: 'CreatePost', ...content });
+  return commandRequest(commandIdOf(inReplyTo ? 'answer' : 'post', key), {
+    type: 'CreatePost',
+    ...content,
+    ...(postLength !== limits.postGraphemesMax && { lengthMax: postLength }),
+  });
 }
 
 /** A post waits until the posts that it refers to are in the log, because other actors write them. */

@@ -65,13 +65,16 @@ export function createOrderCheck(path: string): (links: Links) => void {
   const forwardReferences = new Set<string>();
   const seen = new Set<string>();
   return ({ id, replyTo, reposts }) => {
-    if (id !== undefined && forwardReferences.has(id))
-      throw new ImportFileError(
-        path,
-        undefined,
-        `post ${id} appears after a reply to it or a repost of it: sort the file by time, oldest first`,
-      );
+    if (id !== undefined && forwardReferences.has(id)) throw misplacedPost(path, id);
     for (const other of [replyTo, reposts]) if (other !== undefined && !seen.has(other)) forwardReferences.add(other);
     if (id !== undefined) seen.add(id);
   };
+}
+
+export function misplacedPost(path: string, id: string): ImportFileError {
+  return new ImportFileError(
+    path,
+    undefined,
+    `post ${id} appears after a reply to it or a repost of it: sort the file by time, oldest first`,
+  );
 }

@@ -1,10 +1,10 @@
 import { isStorable } from '../actors/decider.ts';
 import { limits } from '../config/limits.ts';
-import { postTextRejection } from '../network/content/posts/text-rules.ts';
+import { importedTextRejection, postTextRejection } from '../network/content/posts/text-rules.ts';
 import type { PostDetails } from '../network/content/posts/details.ts';
 import type { PostId } from '../network/model/values/post-id.ts';
 import { type OnSkipped, type Skipped, skippedItem } from './skipped.ts';
-import { type LinkColumns, type Links, parseFileId, parseLinks } from './links.ts';
+import { type LinkColumns, type Links, misplacedPost, parseFileId, parseLinks } from './links.ts';
 import type { ArchivedAccount } from './personal/archived-account.ts';
 import { parseImages, type ImageColumns, type PostImages } from './images/columns.ts';
 import { type DetailColumns, isFilled, parseDetailCells } from './post-details.ts';
@@ -18,6 +18,9 @@ import { isBlank, oneColumn, type Row } from './text/rows.ts';
 import { type FileUser, type Naming, handleOf, parseUser, invalidUserMessage, quote } from './users.ts';
 import { parseDateCell } from './columns/dates.ts';
 import { checkMarks, excludedReason, type Excluded, type MarkColumn } from './columns/marks.ts';
+import { checkGuardCells, isOtherHeader } from './columns/row-shape.ts';
+import { skipReasons } from './archive/archived-post.ts';
+import { toOldestFirst } from './posts-order.ts';
 import type { SurveyedColumns } from './columns/survey.ts';
 
 export interface Post extends Links, PostImages {
@@ -58,6 +61,8 @@ interface TextFile {
   readonly path: string;
   /** The author of all posts, from --author. */
   readonly writer: FileUser | undefined;
+  /** The site's post length, if it is known. Longer texts are skipped. */
+  readonly postLength?: number | undefined;
 }
 
 export interface PostLines extends TextFile {
@@ -76,6 +81,8 @@ export interface PostsTable extends TextFile {
   readonly images?: ImageColumns | undefined;
   /** Its layout has all the columns that are read. */
   readonly surveyed?: SurveyedColumns;
+  /** The columns that a row of the wrong length must have a value in. */
+  readonly guards?: readonly number[];
   /** The column in which a private author's rows must state their audience, unless the operator has said what an empty cell means. */
   readonly unclearIfEmpty?: string | undefined;
   /** The column with the original dates, and the latest date that it may contain. The posts then become history. */
@@ -119,12 +126,14 @@ export function hasAuthors(file: PostsFile): boolean {
  */
 export function readPosts(file: PostsFile, onSkipped?: OnSkipped): AsyncGenerator<readonly Post[]> {
   if (file.format === 'archive') return inBatches(file.posts);
-  if (file.format === 'lines') return readPostLines(file);
+  if (file.format === 'lines') return readPostLines(file, onSkipped);
   return withoutExcluded(file, file.areNewestFirst ? readReversed(file) : readPostRows(file), onSkipped);
 }
 
 /** `lacksAudience` is set on a row that does not say who can read it. `isPrivate` is set on a row that is excluded for its audience. */
-type TableRow = (Post & { readonly lacksAudience?: true }) | (Excluded & Pick<Post, 'id' | 'line'> & { readonly isPrivate: boolean });
+type TableRow =
+  | (Post & { readonly lacksAudience?: true; readonly isTooLong?: true })
+  | (Excluded & Pick<Post, 'id' | 'line'> & { readonly isPrivate: boolean });
 
 /** A repost goes with its original, because its row may repeat the text. A reply in a private thread is not public by default. */
 async function* withoutExcluded(
@@ -133,8 +142,12 @@ async function* withoutExcluded(
   onSkipped?: OnSkipped,
 ): AsyncGenerator<readonly Post[]> {
   const [excludedIds, privateIds] = [new Set<string | undefined>(), new Set<string | undefined>()];
+  const tooLongIds = new Set<string | undefined>();
+  /** The posts that earlier rows have relied on being public. */
+  const [repostedIds, parentIds] = [new Set<string | undefined>(), new Set<string | undefined>()];
   const checkAudience = createAudienceCheck(file);
   function skip({ id, line }: TableRow, what: string, isPrivate: boolean): [] {
+    if (id !== undefined && (repostedIds.has(id) || (isPrivate && parentIds.has(id)))) throw misplacedPost(file.path, id);
     if (id !== undefined) excludedIds.add(id);
     if (id !== undefined && isPrivate) privateIds.add(id);
     onSkipped?.(skippedItem(what, id ?? (line ? `line ${line}` : '')));
@@ -142,12 +155,19 @@ async function* withoutExcluded(
   }
   function screen(row: TableRow): Post | [] {
     if ('excludedBy' in row) return skip(row, excludedReason('posts', row.excludedBy), row.isPrivate);
-    const { lacksAudience = false, ...post } = row;
+    const { lacksAudience = false, isTooLong, ...post } = row;
+    if (tooLongIds.has(post.reposts)) return skip(row, 'reposts of posts that are too long', false);
     if (excludedIds.has(post.reposts) || privateIds.has(post.reposts)) return skip(row, 'reposts of private or deleted posts', false);
     if (privateIds.has(post.replyTo) && lacksAudience)
       return skip(row, 'replies to private posts that have no audience of their own', true);
     if (post.id !== undefined && post.details?.visibility === 'followers') privateIds.add(post.id);
     if (post.reposts === undefined) checkAudience(post, lacksAudience);
+    if (isTooLong) {
+      if (post.id !== undefined) tooLongIds.add(post.id);
+      return skip(row, skipReasons.tooLong, privateIds.has(post.id));
+    }
+    repostedIds.add(post.reposts);
+    if (lacksAudience) parentIds.add(post.replyTo);
     return post;
   }
   for await (const batch of batches) yield batch.flatMap((row) => screen(row));
@@ -183,21 +203,23 @@ async function* readReversed(file: PostsTable): AsyncGenerator<readonly TableRow
         `is sorted newest first, which is supported for at most ${limits.importNewestFirstMax} posts: sort it by time, oldest first`,
       );
   }
-  for (const batch of batches.toReversed()) yield batch.toReversed();
+  yield* inBatches(toOldestFirst(batches.flat()));
 }
 
-const archiveBatchSize = 1_024;
+const batchSize = 1_024;
 
-async function* inBatches(posts: readonly Post[]): AsyncGenerator<readonly Post[]> {
-  for (let from = 0; from < posts.length; from += archiveBatchSize) yield posts.slice(from, from + archiveBatchSize);
+async function* inBatches<Item>(posts: readonly Item[]): AsyncGenerator<readonly Item[]> {
+  for (let from = 0; from < posts.length; from += batchSize) yield posts.slice(from, from + batchSize);
 }
 
-async function* readPostLines({ path, writer }: PostLines): AsyncGenerator<readonly Post[]> {
+async function* readPostLines(file: PostLines, onSkipped?: OnSkipped): AsyncGenerator<readonly Post[]> {
+  const { path, writer } = file;
   for await (const { firstLine, lines } of readLines(path)) {
     const posts: Post[] = [];
     for (const [index, text] of lines.entries()) {
-      const error = validatePostText(text);
+      const error = validatePostText(text, file);
       if (error === undefined) posts.push({ text, author: writer });
+      else if (error === skipReasons.tooLong) onSkipped?.(skippedItem(error, `line ${firstLine + index}`));
       else if (text.trim() !== '') throw new ImportFileError(path, firstLine + index, error);
     }
     yield posts;
@@ -211,7 +233,8 @@ async function* readPostRows(file: PostsTable): AsyncGenerator<readonly TableRow
     for (let at = rowsToSkip; at < rows.length; at++) {
       const found = parseRow(rows[at]!, file);
       if (typeof found === 'string') throw new ImportFileError(file.path, lineOf(at), found);
-      if (found !== undefined) posts.push('excludedBy' in found || found.images ? { ...found, line: lineOf(at) } : found);
+      if (found !== undefined)
+        posts.push('excludedBy' in found || found.images || found.isTooLong ? { ...found, line: lineOf(at) } : found);
     }
     rowsToSkip = Math.max(0, rowsToSkip - rows.length);
     yield posts;
@@ -223,6 +246,7 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
   const { layout, naming, writer } = file;
   if (isBlank(row)) return undefined;
   if (isRepeatedHeader(row, layout.header)) return checkRepeatedHeader(row, layout.header!);
+  if (isOtherHeader(row, file)) return 'a second header has other columns: import the two tables separately';
   // A single word can be a real post, so it counts as a repeated header only if it matches exactly.
   if (layout.separator === oneColumn && row[0]!.trim() === layout.header?.[0]!.trim()) return undefined;
   const width = (file.surveyed ?? file).layout.header?.length ?? 1;
@@ -235,6 +259,8 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
     const isPrivate = audienceMarks(row, file).some(({ at, mark }) => mark(row[at] ?? '') === 'skip');
     return { ...marked, isPrivate, ...(id !== undefined && { id }) };
   }
+  const incomplete = checkGuardCells(row, file);
+  if (incomplete !== undefined) return incomplete;
   const time = file.date && parseDateCell(row[file.date.at] ?? '', file.date.now);
   if (typeof time === 'string') return time;
   const details = file.details && parseDetailCells(row, file.details);
@@ -249,8 +275,9 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
     return 'the post has no text, and none of its attachments is an image file next to the table';
   if (!imagesOnly && isMissingText(cell)) return `"${cell}" is a placeholder for a missing text: remove the rows that have no text`;
   const text = imagesOnly ? '' : paragraphsToText(file.areEscaped ? unescapeHtml(cell) : cell);
-  const error = imagesOnly ? undefined : validatePostText(text);
-  if (error !== undefined) return error;
+  const error = imagesOnly ? undefined : validatePostText(text, file);
+  const isTooLong = error === skipReasons.tooLong;
+  if (error !== undefined && !isTooLong) return error;
   const links = file.links === undefined ? {} : parseLinks(row, file.links);
   if (typeof links === 'string') return links;
   // Images affect the id only if the post has no text. The NUL prevents collisions with a text.
@@ -258,6 +285,7 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
   const post = {
     text,
     ...(text !== key && { key }),
+    ...(isTooLong && { isTooLong }),
     ...links,
     ...media,
     ...(details && { details }),
@@ -278,12 +306,10 @@ function hasOwnAudience(row: Row, file: PostsTable): boolean {
   return [...visibility, ...flags, ...audienceMarks(row, file).map(({ at }) => at)].some((at) => isFilled(row[at]));
 }
 
-/** Returns an error message if the text is not a valid post. */
-function validatePostText(text: string): string | undefined {
+/** Returns `skipReasons.tooLong`, or an error message if the text is not a valid post for another reason. */
+function validatePostText(text: string, file: PostLines | PostsTable): string | undefined {
   if (!isStorable(text)) return 'the post contains a NUL character or an incomplete emoji (an unpaired surrogate)';
-  const rejection = postTextRejection(text);
+  const rejection = isHistory(file) ? importedTextRejection(text) : postTextRejection(text, file.postLength);
   if (rejection === undefined) return undefined;
-  return rejection === 'post-empty'
-    ? 'the post has no visible characters'
-    : `too long for a post: at most ${limits.postGraphemesMax} characters and ${limits.postBytesMax} bytes`;
+  return rejection === 'post-empty' ? 'the post has no visible characters' : skipReasons.tooLong;
 }

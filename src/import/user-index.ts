@@ -10,6 +10,8 @@ export interface CheckContext {
   readonly remoteAccounts?: RemoteAccounts | undefined;
   /** Whether only members can read this site. By default, it counts as public. */
   readonly isClosedSite?: boolean | undefined;
+  /** The site's post length. Without it, the default applies. */
+  readonly postLength?: number | undefined;
   /** Skips a post of an archive that has an unclear field, instead of stopping. A member has no options that could explain it. */
   readonly skipsUnclear?: boolean;
   readonly signal: AbortSignal;

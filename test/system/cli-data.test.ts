@@ -154,7 +154,7 @@ describe('import', () => {
     const cases: readonly (readonly [file: 'follows' | 'posts', content: string | Uint8Array, message: RegExp])[] = [
       ['follows', 'follower\tfollowee\n1\t2\n1\tx\n', /follows\.tsv\.gz:3: this file identifies users by number, but "x" is not a number/],
       ['follows', (await readFile(sources.follows)).subarray(0, 200), /the gzip data ends too soon/],
-      ['posts', `${'fine\n'.repeat(3)}${'x'.repeat(501)}\n`, /posts\.txt:4: too long for a post: at most 500 characters/],
+      ['posts', `${'fine\n'.repeat(3)}\u200B\n`, /posts\.txt:4: the post has no visible characters/],
       ['posts', 'fine\n"Coffee, then code"\n', /posts\.txt:2: the post is in quotation marks: pass --posts-format/],
       ['posts', Buffer.from([0x61, 0x0a, 0xc3, 0x28, 0x0a]), /posts\.txt:2: not UTF-8/],
     ];

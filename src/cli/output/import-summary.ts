@@ -1,3 +1,5 @@
+import { limits } from '../../config/limits.ts';
+import { skipReasons } from '../../import/archive/archived-post.ts';
 import { counted } from '../../text/counted.ts';
 import { duration } from '../terminal/progress.ts';
 import type { ImportSummary } from '../../import/import-network.ts';
@@ -49,6 +51,8 @@ export function* previewLines(preview: Preview, args: ImportFlags): Generator<st
   if (locked) yield `Would make ${counted(locked, 'account')} private, to match the archive or to protect followers-only posts.`;
   if (narrowed) yield `${describeNarrowed(narrowed)} They would be followers-only, unless this site is members-only too.`;
   yield* itemized('Would skip', leftOut, examples);
+  if (leftOut.some(({ what }) => what === skipReasons.tooLong))
+    yield `A dry run assumes the default post length of ${limits.postGraphemesMax} characters for posts that are dated today. The import uses your site's.`;
   yield* ignoredLines('Would ignore', preview);
   const dateColumn = preview.unusedDateColumn;
   if (dateColumn && preview.posts > 0)

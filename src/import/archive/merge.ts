@@ -29,7 +29,12 @@ const postsPerTurn = 512;
  * Combines archives into one list of valid posts, oldest first.
  * @throws {ImportFileError}
  */
-export async function mergeArchives(path: string, archives: readonly OwnedArchive[], followersOnly: boolean): Promise<PostsArchive> {
+export async function mergeArchives(
+  path: string,
+  archives: readonly OwnedArchive[],
+  followersOnly: boolean,
+  postLength?: number,
+): Promise<PostsArchive> {
   // Statuses by many authors are treated as seed data, like a table, and not as personal history.
   const isHistory = archives.length === 1 || archives.every(({ network }) => network !== 'api');
   const owners = new Map(
@@ -57,7 +62,7 @@ export async function mergeArchives(path: string, archives: readonly OwnedArchiv
         ...(details && Object.keys(details).length > 0 && { details }),
         ...(images && { images: images.map((image) => ({ ...image, folder })) }),
       };
-      const reason = post.leftOut ?? findSkipReason(post, isHistory);
+      const reason = post.leftOut ?? findSkipReason(post, isHistory, postLength);
       for (const what of reason === undefined ? lost : [reason]) leftOut.push(skippedItem(what, post.url ?? post.id));
       (reason === undefined ? posts : omitted).push(post);
     }
@@ -139,8 +144,8 @@ function qualifyMentions(text: string, server: string | undefined, owners: Owner
     .join('');
 }
 
-function findSkipReason({ text, details, images }: ArchivePost, isHistory: boolean): string | undefined {
-  const rejection = isHistory ? importedTextRejection(text) : postTextRejection(text);
+function findSkipReason({ text, details, images }: ArchivePost, isHistory: boolean, postLength: number | undefined): string | undefined {
+  const rejection = isHistory ? importedTextRejection(text) : postTextRejection(text, postLength);
   if (rejection === 'post-too-long') return skipReasons.tooLong;
   if (!isStorable(text) || !hasValidWarning(details)) return skipReasons.unreadable;
   return rejection === 'post-empty' && !images ? skipReasons.mediaOnly : undefined;

@@ -13,7 +13,8 @@ export function parseDateCell(cell: string, now: number): number | string {
 }
 
 function parseTime(text: string): number {
-  if (/^(?:\d{9,10}|\d{12,13})$/.test(text)) return Number(text) * (text.length > 10 ? 1 : 1_000);
+  const [, whole, fraction = '0'] = /^(\d{9,10}|\d{12,13})(?:[.,](\d+))?$/.exec(text) ?? [];
+  if (whole !== undefined) return Math.round(Number(`${whole}.${fraction}`) * (whole.length > 10 ? 1 : 1_000));
   if (twitterDate.test(text)) return Date.parse(text);
   const [, day, time = '00:00', zone = 'Z'] = isoDate.exec(text) ?? [];
   // JavaScript would turn February 30 into a day in March.
@@ -30,7 +31,7 @@ export const isPublicationDateName = (column: string): boolean => /^published(?:
 
 /** Returns the column that probably has the dates of the posts. */
 export function suggestDateColumn({ header = [], first }: Pick<Layout, 'header' | 'first'>): string | undefined {
-  const isCreation = /^(?:(?:created|posted|inserted|creation)(?: (?:at|on|date|time))?|post date|date|time|timestamp|date ?time)$/;
+  const isCreation = /^(?:(?:created|posted|inserted|creation)(?: (?:at|on|date|time|utc))?|post date|date|time|timestamp|date ?time)$/;
   const isPublication = /^(?:(?:published|approved|accepted) (?:at|on)|(?:published|publish|publication|pub) date)$/;
   const names = header.map(normalizeName);
   // "published" alone can also be a flag.

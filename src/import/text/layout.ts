@@ -72,7 +72,9 @@ function withRowNames(header: Row, data: readonly Row[]): Row {
   const numbers = data.map(([first]) => (/^\d+$/.test(first!.trim()) ? Number(first) : NaN));
   const areNumbered = data.length > 1 && numbers.every((number, at) => at === 0 || number > numbers[at - 1]!);
   const areWider = data.every((row) => row.length === header.length + 1 && row.at(-1)!.trim() !== '');
-  return areNumbered && areWider ? ['', ...header] : header;
+  // If no ids follow the numbers, they are the ids, and the unnamed column is another one.
+  const areIds = /\bid$/.test(normalizeName(header[0]!)) && data.some((row) => !/^\S*\d\S*$/.test(row[1]?.trim() ?? ''));
+  return areNumbered && areWider && !areIds ? ['', ...header] : header;
 }
 
 /** Recognizes the line under the header in Markdown tables and database output. */

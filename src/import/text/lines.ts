@@ -58,6 +58,16 @@ export async function* readText(file: InputFile): AsyncGenerator<TextBlock> {
   if (rest.length > 0) yield decode(line, rest);
 }
 
+/**
+ * Reads enough complete lines to detect a format. That takes two blocks, because a last line without a line feed is a block of its own.
+ * @throws {ImportFileError}
+ */
+export async function readFirstLines(file: InputFile): Promise<string> {
+  const blocks: string[] = [];
+  for await (const { text } of readText(file)) if (blocks.push(text) === 2) break;
+  return blocks.join('\n');
+}
+
 /** Consecutive lines, without line endings. */
 export interface LineBatch {
   /** 1-based. */

@@ -28,6 +28,7 @@ import { throttledCommands } from '../../import/sending/throttled-commands.ts';
 import { withReport } from './report-file.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 import { readIsClosedSite } from '../../network/instance/members-only/setting.ts';
+import { postLength } from '../../network/content/post-length/setting.ts';
 import type { ControlRequest } from '../control/protocol.ts';
 
 /** Nodes that are running an import. A concurrent import would only fill the mailboxes. */
@@ -99,6 +100,7 @@ export const importOperation = defineOperation('import', parameters, async (node
       readPostTimes: (user: UserId) => readPostTimes(node.log, user),
       readModels,
       isClosedSite: await readIsClosedSite(node),
+      postLength: (await postLength.read(node.log)).value,
     };
     const summary = await withReport(report, (writeReport) =>
       importNetwork(request, { ...ports, openUploader: open, writeReport, ...context }),

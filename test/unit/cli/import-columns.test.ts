@@ -219,3 +219,127 @@ test('reads only dates that are unambiguous and past', () => {
     expect(parseDateCell(cell, time), cell).toBe(time);
   for (const cell of ['', '03/04/2019', '2019-02-30', '2019-03-05', '43528']) expect(parseDateCell(cell, time), cell).toBeTypeOf('string');
 });
+
+describe('a file with a private row', () => {
+  const read = (content: string, options: Record<string, string> = {}) =>
+    check({ 'follows.csv': 'ann,cho\n', 'posts.txt': content }, parseImportArguments(options));
+  const rows = '1,ann,First light,false\n2,ben,Taken down,false,2020-01-01\n3,cho,For my eyes only,true\n';
+  const table = `id,author,text,is_private,deleted_at\n${rows}`;
+  const record = '{"text":"For my eyes only","private":true}\n';
+
+  test.for(
+    Object.entries({
+      'short rows': table,
+      'trimmed tabs': table.replaceAll(',', '\t'),
+      'spaces after its commas': table.replaceAll(',', ', '),
+      'a title that is a column name': `Posts\n\n${table}`,
+      'a padded title': `Posts,,,,\n${table}`,
+      'a title with a comma': `Exported on May 1, 2024\n\n${table}`,
+    }),
+  )('is a table if it has %s', async ([, content]) => {
+    expect((await read(content)).texts).toEqual(['First light']);
+  });
+
+  test.for<[string, string, string]>([
+    ...[':', '^', ' ', '   ', '\u0001', '，', ' │ '].map((separator): [string, string, string] => [
+      `the separator ${JSON.stringify(separator)}`,
+      table.replaceAll(',', separator),
+      ':1: this looks like the header',
+    ]),
+    ['a long preamble', `${'A note\n'.repeat(30)}${table}`, ':31: this looks like the header'],
+    ['rows above the header', `${rows}${table}`, ':4: this looks like the header'],
+    ['an unknown text column', table.replace('text', 'caption'), ':1: this looks like the header'],
+    ['whole lines in quotation marks', table.replaceAll(/.+/g, '"$&"'), ':1: this looks like the header'],
+    ['no header', rows, '5 columns without a recognized header'],
+    ['a German header', 'Nr;Inhalt;privat\n1;Guten Morgen\n2;Nur für mich;ja\n', '3 columns without'],
+    ['a padded title and no header', `Posts,,,\n${rows}`, '5 columns without'],
+    ['an unnamed last column', 'id,text\n1,First light,false\n2,For my eyes only,true\n', '3 cells instead of 2'],
+    ['a second table', 'author,text,likes\nann,Hi,1\nauthor,text,private\ncho,Secret,1\n', ':3: a second header'],
+    ['a line break outside quotation marks', 'text,is_private\nFor my\neyes only,true\n', 'no value for "is_private"'],
+    ['a comma outside quotation marks', 'text,lang,private,note\nFor me, only,,true,\n', 'no value for "private"'],
+    ['a repost above it', 'id,text,private,repost_of\nb,RT Secret,false,a\na,Secret,true,\n', 'post a appears after'],
+    ['a reply above it', 'id,text,private,reply_to\nb,Really?,,a\na,Secret,true,\n', 'post a appears after'],
+    ['JSON without its beginning', record.slice(4), 'not valid JSON'],
+    ['JSON in a log', `12:00 INFO ${record}`.repeat(2), 'not valid JSON'],
+    ['JSON in strings', JSON.stringify(record), 'not valid JSON'],
+    ['YAML', '- text: For my eyes only\n  private: true\n', 'looks like records'],
+    ['SQL', "-- dump\nINSERT INTO posts VALUES (3, 'For my eyes only', 1);\n", 'code or markup'],
+    ['XML', '<posts>\n<post private="1">For my eyes only</post>\n</posts>\n', 'code or markup'],
+  ])('stops the import if it has %s', async ([, content, message]) => {
+    await expect(read(content)).rejects.toThrow(message);
+    await expect(read(content, { postsFormat: 'table' })).rejects.toThrow(message);
+  });
+
+  test('stops the import if its title could be the header of a single column', async () => {
+    await expect(read(`Posts\n${rows}`)).rejects.toThrow('5 columns without');
+  });
+
+  test.for(['is_private', 'visibility', 'followers_only', 'draft', 'channel_id'])(
+    'asks about a row that ends before %s',
+    async (column) => {
+      const content = `author,text,${column}\nann,Hello\n`;
+      await expect(read(content)).rejects.toThrow(`:2: the row has 2 cells instead of 3, and no value for "${column}"`);
+      expect((await read(content, { keepValues: `${column}=` })).texts).toEqual(['Hello']);
+      expect((await read(content, { skipValues: `${column}=` })).texts).toEqual([]);
+    },
+  );
+});
+
+test.for([
+  ['Text, call or write', 'Good morning'],
+  ['Good morning', 'Text, post, repeat'],
+  ['Post deleted', 'Status: pending', 'Private message', 'Private garden @user'],
+  ['Well, well, well', 'Yes, please', 'No, thanks'],
+  ['1,000 thanks', '2,500 steps today'],
+  ['Storm warning | Harbor News', 'Ferry is late | Harbor News'],
+  ['早上好,朋友们', '下雨了,带伞'],
+  ['Note: bring boots', 'Update: it rains', 'https://example.org/?id=1&user=2'],
+])('a plain list of posts can start with %j', async (lines) => {
+  expect((await check({ 'posts.txt': lines.join('\n') }, parseImportArguments({ author: 'ann' }))).texts).toEqual(lines);
+});
+
+describe('a text that is too long', () => {
+  const long = 'x'.repeat(501);
+  const files = {
+    'posts.csv': `id,author,text,date,followers_only,reply_to,repost_of
+1,ann,${long},1470604422.0,true,,
+2,ben,Reply,1470604423,,1,
+3,ben,RT,1470604424,,,1
+4,ben,Short,1470604425.25,,,`,
+  };
+
+  test('is skipped and reported, and still keeps its replies private', async () => {
+    const { texts, leftOut } = await check(files);
+    expect(texts).toEqual(['Short']);
+    expect(leftOut.map(({ item, what }) => `${item}: ${what}`)).toEqual([
+      '1: posts that are too long',
+      '2: replies to private posts that have no audience of their own',
+      '3: reposts of posts that are too long',
+    ]);
+    expect(await check({ 'posts.txt': `Short\n${long}` }, parseImportArguments({ author: 'ann' }))).toMatchObject({
+      texts: ['Short'],
+      leftOut: [{ item: 'line 2' }],
+    });
+  });
+
+  test('is imported as history, whose seconds may have a decimal point', async () => {
+    expect((await check(files, { dateColumn: 'date' })).posts).toMatchObject([
+      { text: long, time: 1_470_604_422_000 },
+      { time: 1_470_604_425_250 },
+    ]);
+  });
+});
+
+test.for([undefined, 'timestamp'])('tweets.csv may have ascending ids within a second, with the date column %s', async (dateColumn) => {
+  const tweets = `tweet_id,in_reply_to_status_id,timestamp,text
+40,21,2020-01-03 00:00:00 +0000,four
+20,,2020-01-02 00:00:00 +0000,two
+21,20,2020-01-02 00:00:00 +0000,three
+9,,2020-01-01 00:00:00 +0000,one`;
+  expect((await check({ 'posts.csv': tweets }, parseImportArguments({ author: 'ann', dateColumn }))).texts).toEqual([
+    'one',
+    'two',
+    'three',
+    'four',
+  ]);
+});

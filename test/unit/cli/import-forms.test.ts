@@ -263,7 +263,6 @@ describe('a posts file', () => {
     ['author,text\nCarla Costa,Hi\n', /:2: "Carla Costa" is not a valid handle/],
     ['author,text\n17,Hi\n', /none of the authors is in the follows file/],
     ['fine\n\u200B\n', /:2: the post has no visible characters/],
-    [`fine\n${'x'.repeat(501)}\n`, /:2: too long for a post: at most 500 characters/],
     ['fine\na\0b\n', /:2: the post contains a NUL character/],
   ])('rejects %j', async (content, message) => {
     await expect(postsIn(content)).rejects.toThrow(message);

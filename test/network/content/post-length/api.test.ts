@@ -1,7 +1,9 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { requestAsApp } from '../../../support/oauth-app.ts';
 import { useProduct, statusOf } from '../../../support/product.ts';
 import { eventually } from '../../../support/wait-for.ts';
+import { writeFolder } from '../../../support/archives.ts';
 import { gql } from '../../../support/graphql-client.ts';
 
 const product = useProduct();
@@ -50,4 +52,17 @@ test('a shorter length keeps existing posts, and the result of a retry', async (
 test('only an operator or the server can set it, within the limits', async () => {
   await expect((await product.customer()).ask(setLength, { length: 600 })).rejects.toThrow('FORBIDDEN');
   for (const length of [0, 10_001]) await expect(product.server.request(setLength, { length })).rejects.toThrow('from 1 to 10000');
+});
+
+test('an import follows the post length, and adds the rows that it skipped once they fit', async () => {
+  const posts = join(
+    await writeFolder({ 'posts.csv': `author,text\nessayist,${'a'.repeat(800)}\nessayist,${'b'.repeat(801)}\n` }),
+    'posts.csv',
+  );
+  const context = { signal: new AbortController().signal, report: () => undefined };
+  const run = () => product.system.runOperation({ job: 'import', arguments: { posts } }, context);
+  await change(800);
+  expect(await run()).toMatchObject({ posts: 1, examples: { 'posts that are too long': ['line 3'] } });
+  await change(801);
+  expect(await run()).toMatchObject({ posts: 2, repeated: 1, leftOut: [] });
 });

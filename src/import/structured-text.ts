@@ -1,0 +1,111 @@
+import type { KnownUsers } from './posts-format.ts';
+import { columnKind, countColumnKinds } from './posts-header.ts';
+import { ImportFileError } from './text/import-file-error.ts';
+import { separators } from './text/layout.ts';
+import { detectRecordPath } from './text/records.ts';
+import { firstRows, isBlank, type Row } from './text/rows.ts';
+import { parseUser } from './users.ts';
+
+// Reading each line as a post publishes everything on it. That is the last resort for a file, so it is refused if the file shows signs of a
+// structure that was not understood, and that may mark some of its content as private.
+
+/**
+ * `text` is the beginning of a file whose whole lines are about to become posts.
+ * @throws {ImportFileError}
+ */
+export function rejectStructuredText(path: string, text: string): void {
+  const lines = text.split('\n', linesSearched);
+  function reject(line: number | undefined, problem: string): never {
+    throw new ImportFileError(path, line, `${problem}. To import each line literally, pass --posts-format lines`);
+  }
+  const json = lines.slice(0, 20).findIndex((_, at) => detectRecordPath(lines.slice(at).join('\n')) !== undefined);
+  if (json >= 0) reject(json + 1, 'JSON starts here, after other text: remove the lines above it');
+  if (codeName.test(path) || codeBeginning.test(text) || sqlDump.test(text))
+    reject(undefined, 'this looks like code or markup: save the posts as CSV or JSON');
+  const filled = lines.filter((line) => line.trim() !== '');
+  if (jsonName.test(path) || areMost(filled, (line) => jsonField.test(line)) || areNamedFields(filled))
+    reject(undefined, 'this looks like records, but is not valid JSON: save the posts as CSV or JSON');
+  const header = lines.findIndex((line) => looksLikeHeader(line, line === filled[0]));
+  if (header >= 0)
+    reject(
+      header + 1,
+      'this looks like the header of a table: put it in the first line, name the post column "text", and separate the columns with commas, semicolons or tabs',
+    );
+  for (const separator of [...separators, ...rareSeparators]) {
+    const rows = firstRows(text, separator).filter((row) => !isBlank(row));
+    const width = Math.max(...rows.map((row) => row.length));
+    const isEnough = width > 2 || rows.filter(looksLikeData).length > 1;
+    if (isEnough && areMost(rows, looksLikeData)) throw missingHeader(path, width);
+  }
+}
+
+/** No preamble is longer, whereas every further line of a plain list is a chance for a false alarm. */
+const linesSearched = 200;
+const rareSeparators = ['\u0001', '^', '~', '::'];
+
+const codeName = /\.(?:[cm]?js|py|sql|ya?ml|toml|html?|xml|rss|atom)(?:\.gz)?$/i;
+/** Markup, and records as Python, Ruby and JavaScript print them. */
+const codeBeginning = /^\s*(?:<(?:\?xml|!doctype|html|table|rss|feed)\b|<\w[^<>\n]*>\s*<\w|(?:\[\s*)?\{\s*[':]?\w+'?(?::| ?=>))/i;
+const sqlDump = /^(?:INSERT INTO \S+ (?:\(|VALUES)|COPY \S+ .*FROM stdin;)/m;
+const jsonName = /\.(?:json|jsonl|ndjson)(?:\.gz)?$/i;
+const jsonField = /(?:^|[{,])\s*\\?["']+\w+\\?["']+: ?(?:[\\"'[{\d]|true|false|null)/i;
+
+const areMost = <T>(items: readonly T[], test: (item: T) => boolean): boolean =>
+  items.length > 0 && items.filter(test).length * 2 >= items.length;
+
+/** Recognizes `author: ann` on a line of its own, as in YAML and email, and `author=ann` anywhere, as in logs. */
+function areNamedFields(lines: readonly string[]): boolean {
+  const names = lines.map((line) => [...line.matchAll(/^[\s-]*(\w+)\s*[:=|]|\s(\w+)=/g)].map((match) => match[1] ?? match[2]!));
+  return areMost(names, (each) => each.length > 0) && countColumnKinds(names.flat()) >= 2;
+}
+
+/** Recognizes column names, whatever separates them. Below the first line, most of them must be known. */
+function looksLikeHeader(line: string, isFirst: boolean): boolean {
+  const cells = line
+    .replace(/^#/, '')
+    .split(/[^\p{L}\p{N}_ .:@#-]+|:(?! )| {2,}/u)
+    .filter((cell) => cell.trim() !== '');
+  const isName = (cell: string) => columnKind(cell) !== undefined || /^\s*\w+_\w+\s*$/.test(cell);
+  const areShort = cells.every((cell) => cell.trim().split(' ').length <= 3) && !/[.!]\s*$/.test(line);
+  if (areShort && countColumnKinds(cells) >= 2 && (isFirst || areMost(cells, isName))) return true;
+  const words = line.trim().split(' ');
+  const kinds = words.every(isName) ? words.map(columnKind) : [];
+  // "Post deleted" consists of known names too.
+  return kinds.includes('text') && (kinds.includes('author') || kinds.includes('id') || line.includes('_'));
+}
+
+/** Sentences have a space after a comma, and their parts are not ids, dates or flags. */
+function looksLikeData(row: Row): boolean {
+  if (row.length < 2) return false;
+  if (row.some((cell) => /^(?:true|false|public|private|followers|direct)\)?$/i.test(cell.trim()))) return true;
+  if (row.length > 2 && /^\(?\d[\d:TZ .-]*$/.test(row[0]!.trim())) return true;
+  const isThousands = (cell: string, at: number) => /\d$/.test(row[at]!) && /^\d{3}\b/.test(cell);
+  const isTight = row.slice(1).some((cell, at) => /^\S/.test(cell) && !isThousands(cell, at));
+  return isTight && row.some((cell) => /^[\w@.:+-]+$/.test(cell));
+}
+
+/** Rejects rows of equal width if the file's name, its tabs or the users in its first column suggest a table. */
+export function rejectHeaderlessTable(path: string, text: string, { naming = 'handles', users }: KnownUsers): void {
+  for (const separator of separators) {
+    const rows = firstRows(text, separator).filter((row) => !isBlank(row));
+    const width = rows[0]?.length ?? 0;
+    if (width < 2 || rows.some((row) => row.length !== width)) continue;
+    const authors = new Set(rows.map(([cell]) => parseUser(cell, naming)));
+    for (const user of users) authors.delete(user);
+    const isTable = rows.length > 1 && (separator === '\t' || isTableName(path));
+    if (!isTable && authors.size > 0) continue;
+    throw missingHeader(path, width);
+  }
+}
+
+function missingHeader(path: string, width: number): ImportFileError {
+  return new ImportFileError(
+    path,
+    1,
+    `this looks like ${width} columns without a recognized header: name the post column "text" and the author column "author", or pass --posts-format lines`,
+  );
+}
+
+export function isTableName(path: string): boolean {
+  return /\.(?:csv|tsv|tab)(?:\.gz)?$/i.test(path);
+}
