@@ -139,6 +139,8 @@ interface EventData {
     readonly authorId: string;
     /** When it happened in your product. Present only if you migrated it. */
     readonly originalTime?: string;
+    /** The channel that the post is in, if any. It is also absent from migrated events, and from those written before the upgrade to 0.6.0. */
+    readonly channelId?: string;
   };
   /** The user removed their like, if there was one. */
   'like.deleted': {
@@ -233,6 +235,8 @@ interface EventData {
     readonly key: string;
     /** The post that it refers to, which may be deleted or followers-only. */
     readonly postId: string | null;
+    /** The channel that the post is in, if any. It is also absent from migrated events, and from those written before the upgrade to 0.6.0. */
+    readonly channelId?: string;
     /** The record's structured data. */
     readonly data: Record<string, unknown> | null;
     /** The user in `notify`, if there is one. A block or a mute may hide the notification. */

@@ -10,7 +10,10 @@ import { releasedFormats } from '../released/formats/released.ts';
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
-const newFields: Readonly<Record<string, Command>> = {};
+const newFields: Readonly<Record<string, Command>> = {
+  'LikePost.channelId': { type: 'LikePost', channelId: 'a' } as Command,
+  'CreateRecord.channelId': { type: 'CreateRecord', channelId: 'a' } as Command,
+};
 
 test('no event, command or table was added or changed under a released number', { timeout: 120_000 }, async () => {
   const fieldFormats = Object.entries(newFields).map(([field, command]) => [field, requiredFormat([{ command }], decider)]);

@@ -44,6 +44,8 @@ export const contentLimits = {
   redraftExpectedMs: 24 * 3_600_000,
   /** How long such posts are still refused after the first refusal has told their author why. */
   redraftRefusedMs: 15 * 60_000,
+  /** How long the members of a channel are told that staff have deleted it. The schema also states it. */
+  channelDeletionNoticeMs: 30 * 86_400_000,
   /** Unread posts that are counted in each channel. The schema also states it. */
   channelUnreadMax: 20,
   /** A channel's newest posts that are searched for unread ones and for the latest one that the viewer can see. */

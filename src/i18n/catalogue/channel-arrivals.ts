@@ -105,6 +105,14 @@ export const channelArrivalsTexts = {
     ja: 'すでにアカウントがある人も全員追加できます。通知は送られず、退出した人や退出させられた人は追加されません。',
     ar: 'يمكنك أيضًا إضافة كل من لديه حساب. لا يتلقى أحد إشعارًا، ولا يُضاف من غادر القناة أو أُزيل منها.',
   },
+  'defaultChannels.logIn': {
+    en: 'Log in to see the members',
+    de: 'Zum Ansehen der Mitglieder bitte anmelden',
+    es: 'Inicia sesión para ver a los miembros',
+    fr: 'Connecte-toi pour voir les membres',
+    ja: 'メンバーを見るにはログインしてください',
+    ar: 'سجّل الدخول لرؤية الأعضاء',
+  },
   'defaultChannels.adding': {
     en: 'Adding members: {done} of {total}. This continues if you close the dialog.',
     de: 'Mitglieder werden hinzugefügt: {done} von {total}. Das geht weiter, wenn du den Dialog schließt.',

@@ -204,6 +204,14 @@ export const channelCasesTexts = {
     ja: '{site}のモデレーターから、チャンネル「{name}」についてのお知らせです。',
     ar: 'أرسل إليك مشرفو {site} إشعارًا بشأن القناة «{name}»:',
   },
+  'channelCases.deletedNotice': {
+    en: 'The moderators have deleted the channel “{name}”. Only you can still see your posts there.',
+    de: 'Die Moderation hat den Kanal „{name}“ gelöscht. Deine Beiträge dort siehst nur noch du.',
+    es: 'La moderación ha eliminado el canal «{name}». Solo tú puedes seguir viendo tus publicaciones en él.',
+    fr: 'La modération a supprimé le canal « {name} ». Tes publications dans ce canal ne sont plus visibles que par toi.',
+    ja: 'モデレーターがチャンネル「{name}」を削除しました。そこでのあなたの投稿は、あなただけが見られます。',
+    ar: 'حذف المشرفون القناة «{name}». لم يعد أحد غيرك يرى منشوراتك فيها.',
+  },
   'channelCases.reasonHint': {
     en: 'Only moderators and admins can see your report. The channel’s managers are not told who reported it.',
     de: 'Nur Moderation und Admins sehen deine Meldung. Die Leitung des Kanals erfährt nicht, von wem sie stammt.',

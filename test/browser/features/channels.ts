@@ -126,9 +126,9 @@ export function channels(stage: () => Stage): void {
       await route.fulfill({ json: { data: { ...data, restoredChannels } } });
     });
     await window.reload();
-    const notice = window.locator('.restored-channels');
+    const notice = window.locator('.channel-home-notice');
     expect(await notice.getByRole('link', { name: 'Hide committee' }).getAttribute('href')).toContain('/channels/abc?people');
-    expect(await axeViolations(window, '.restored-channels')).toEqual([]);
+    expect(await axeViolations(window, '.channel-home-notice')).toEqual([]);
     await notice.getByRole('button', { name: 'Dismiss' }).click();
     await notice.waitFor({ state: 'detached' });
   });

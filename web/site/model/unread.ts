@@ -25,6 +25,9 @@ export const restoredChannels = signal<{
   readonly channels: readonly { readonly id: string; readonly name: string }[];
 } | null>(null);
 
+/** The viewer's channels that staff have deleted lately. */
+export const deletedChannels = signal<readonly { readonly id: string; readonly name: string }[]>([]);
+
 export const noUnreadConversations: UnreadConversationsQuery = { conversations: 0, requests: 0, privacy: { strangersApart: false } };
 
 /** The value is replaced whenever any conversation changes. */

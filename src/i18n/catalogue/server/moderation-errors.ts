@@ -153,6 +153,14 @@ export const moderationErrorTexts = {
     ja: '自分がマネージャーである（またはあった）チャンネルに関する件のため、別のスタッフが対応する必要があります。',
     ar: 'يتعلق هذا بقناة تديرها أو أدرتها، لذا يجب أن يتولاه عضو آخر في الفريق.',
   },
+  'error.channelTakeover': {
+    en: 'Moderators cannot make themselves the manager of a private channel. Choose another member, or ask an admin.',
+    de: 'Moderatoren können die Leitung eines privaten Kanals nicht selbst übernehmen. Wähle ein anderes Mitglied oder frage einen Admin.',
+    es: 'Los moderadores no pueden nombrarse gestores de un canal privado. Elige a otro miembro o pídeselo a un administrador.',
+    fr: 'Les modérateurs ne peuvent pas se nommer gestionnaires d’un canal privé. Choisis un autre membre ou demande à un admin.',
+    ja: 'モデレーターは自分を非公開チャンネルのマネージャーにできません。別のメンバーを選ぶか、管理者に依頼してください。',
+    ar: 'لا يمكن للمشرف تعيين نفسه مديرًا لقناة خاصة. اختر عضوًا آخر أو اطلب ذلك من أحد المسؤولين.',
+  },
   'error.siteChanged': {
     en: 'Another admin has changed the site settings. Review their changes before you save again.',
     de: 'Ein anderer Admin hat die Einstellungen der Website geändert. Prüfe die Änderungen, bevor du erneut speicherst.',

@@ -7,6 +7,8 @@ import type { ChannelRow } from '../../model/values/channel.ts';
 import { findChannels } from '../channels/queries.ts';
 import { findMemberships } from '../channels/role-queries.ts';
 import { findView } from '../channels/service/access.ts';
+import { invitationIdOf } from '../../identity/registration/invitations/codes.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 /**
  * Returns those of the channels that the user can include in an invitation to the site now. For a private one, that is only its owner, because
@@ -23,6 +25,17 @@ export async function findOfferedChannels(db: Queryable, issuerId: UserId | null
   });
   const idsOf = (isOpen: boolean) => offered.filter(({ access }) => (access === 'OPEN') === isOpen).map(({ id }) => id);
   return { openIds: idsOf(true), privateIds: idsOf(false) };
+}
+
+/** Like a link, an invitation loses a private channel permanently when its issuer stops being a manager. */
+export async function findStillOffered(db: Queryable, issuerId: UserId, ids: readonly UserId[], code: string): Promise<OfferedChannels> {
+  const { openIds, privateIds } = await findOfferedChannels(db, issuerId, ids);
+  const managedSince = await db.query<{ id: UserId }>({
+    text: `select channel_id as id from ${live}.channel_managers
+      where user_id = $1 and channel_id = any($2::uuid[]) and place < (select place from ${live}.invitations where id = $3)`,
+    values: [issuerId, privateIds, invitationIdOf(code)],
+  });
+  return { openIds, privateIds: privateIds.filter((id) => managedSince.some((row) => row.id === id)) };
 }
 
 export async function listInvitationChannels(context: Context, { channelIds }: Invitation): Promise<ChannelRow[]> {

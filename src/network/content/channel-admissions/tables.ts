@@ -36,7 +36,7 @@ const admissions = readModelTable({
   onAccountDeletion: { deleteBy: ['channel_id', 'user_id'] },
 });
 
-/** The last time that a user left a channel, was removed or banned, or that their request or invitation ended without a membership. */
+/** The last time that a user left a channel, was removed or banned, was turned down, or that their invitation ended without a membership. */
 const departures = readModelTable({
   name: 'channel_departures',
   // `declined`: the user only declined an invitation.
@@ -44,13 +44,14 @@ const departures = readModelTable({
   key: ['channel_id', 'user_id'],
   indexes: { channel_departures_by_user: '(user_id)' },
   addedBy: {
-    FollowerRemoved: ({ followerId }, { user }) => (isChannelId(user) ? { channel_id: user, user_id: followerId, declined: false } : []),
+    FollowerRemoved: ({ followerId, withdrawn }, { user }) =>
+      isChannelId(user) && !withdrawn ? { channel_id: user, user_id: followerId, declined: false } : [],
   },
   changedBy: {
     ChannelInvitationAnswered: ({ userId, accepted }, { user }) => (accepted ? [] : { channel_id: user, user_id: userId, declined: true }),
   },
   unless: wasDeleted('new.user_id'),
-  removedBy: { FollowerRemoved: toRow },
+  removedBy: { FollowerRemoved: (event, context) => (event.withdrawn ? [] : toRow(event, context)) },
   onAccountDeletion: { deleteBy: ['channel_id', 'user_id'] },
 });
 

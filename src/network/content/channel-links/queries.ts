@@ -27,7 +27,7 @@ export function readLinks(db: Queryable, channelId: UserId, now: number): Promis
   return db.query({ name: 'channel-links', text: `${selectUnexpired} and channel_id = $1 order by place desc`, values: [channelId, now] });
 }
 
-/** Whether the user's membership, request or invitation has ended since the link was created, except by declining an invitation. */
+/** Whether the user's membership, request or invitation has ended since the link was created, unless they only declined or withdrew. */
 export async function hasLeftSince(db: Queryable, userId: UserId, { channelId, code }: ChannelLink): Promise<boolean> {
   const found = await db.query({
     text: `select from ${live}.channel_departures where (channel_id, user_id) = ($1, $2) and not declined

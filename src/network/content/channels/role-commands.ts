@@ -149,6 +149,17 @@ const leaveChannel = defineCommand('LeaveChannel', {
   },
 });
 
+/** Unlike leaving, it keeps the channel's links valid for the user. It has no effect if a promotion has overtaken it. */
+const withdrawChannelRequest = defineCommand('WithdrawChannelRequest', {
+  rateLimit: 'own-counter',
+  format: 10,
+  fields: { userId: field.userId, byOperator: operatorOnly },
+  fingerprint: ['userId'],
+  fingerprintType: 'LeaveChannel',
+  decide: ({ userId }, { managers }: ChannelState) =>
+    managers?.has(userId) ? accept() : accept({ type: 'FollowerRemoved', followerId: userId, withdrawn: true }),
+});
+
 export const channelRoleCommands = {
   initial: {},
   rejections: [
@@ -159,7 +170,7 @@ export const channelRoleCommands = {
     'channel-invitation-declined',
     'user-not-in-channel',
   ],
-  commands: [setChannelRole, admitToChannel, useChannelInvitation, leaveChannel],
+  commands: [setChannelRole, admitToChannel, useChannelInvitation, leaveChannel, withdrawChannelRequest],
   handlers: {},
   guard: checkChannelCommand,
 } as const;

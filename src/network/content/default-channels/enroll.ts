@@ -37,7 +37,7 @@ export async function enrollBatch(services: EnrollServices): Promise<boolean> {
   });
   if (waiting.length === 0) return false;
   await waitForLogTail(services);
-  const { value: defaults } = await defaultChannels.read(services.systemStreams.log);
+  const defaults = (await defaultChannels.read(services.systemStreams.log)).value.ids;
   const ids = waiting.map(({ id }) => id);
   const canceled = ids.filter((id) => !defaults.includes(id));
   if (canceled.length > 0)

@@ -27,7 +27,7 @@ export async function setDefaultChannel(
   if (isDefault && channel.access !== 'OPEN') return fail('channel-not-open', 'id');
   if (isDefault && channel.status === 'SUSPENDED') return fail('channel-suspended', 'id');
   const { value } = await defaultChannels
-    .change(systemStreams, async (current) => {
+    .change(systemStreams, async ({ ids: current }) => {
       if (current.includes(channel.id) === isDefault) return [];
       const rows = await findChannels(database, current);
       const others = current.filter((other) => other !== channel.id && rows.get(other)?.status !== 'DELETED');
@@ -35,7 +35,7 @@ export async function setDefaultChannel(
       return [{ type: 'DefaultChannelsSet', channelIds: isDefault ? [...others, channel.id] : others }];
     })
     .catch(rethrowAsApiError);
-  if (value.includes(channel.id) !== isDefault) return fail('too-many-default-channels', 'id');
+  if (value.ids.includes(channel.id) !== isDefault) return fail('too-many-default-channels', 'id');
   // The payload must show the setting even if another gateway has just made the same change.
   await context.services.settings.refresh(defaultChannels).catch(rethrowAsApiError);
   return unchanged(context, channel.id, null);
@@ -49,13 +49,13 @@ export async function enrollMembers(context: Context, { id }: Input): Promise<Ch
   if (channel === undefined) return fail('channel-not-found', 'id');
   if (channel.status === 'SUSPENDED') return fail('channel-suspended', 'id');
   const { value: defaults } = await settings.refresh(defaultChannels).catch(rethrowAsApiError);
-  if (!defaults.includes(channel.id)) return fail('channel-not-default', 'id');
+  if (!defaults.ids.includes(channel.id)) return fail('channel-not-default', 'id');
   await startEnrollment(database, channel.id);
   return unchanged(context, channel.id, null);
 }
 
 export const isDefaultChannel = ({ services }: Context, { id, status }: ChannelRow): boolean =>
-  status !== 'DELETED' && services.settings.current(defaultChannels).includes(id);
+  status !== 'DELETED' && services.settings.current(defaultChannels).ids.includes(id);
 
 export async function getEnrollment(context: Context, channel: ChannelRow): Promise<Enrollment | null> {
   if (!isDefaultChannel(context, channel) || !(isProduct(context) || (await isStaff(context)))) return null;

@@ -23,11 +23,20 @@ function defineReactionCommand<const Type extends ReactionType>(
   });
 }
 
+const likePost = defineCommand('LikePost', {
+  format: 4,
+  requiredFormat: ({ channelId }) => channelId && 10,
+  fields: { postId: field.id(parsePostId), authorId: field.userId, channelId: field.userId.optional() },
+  fingerprint: ['postId'],
+  conflictKey: ({ postId }) => postId,
+  decide: ({ postId, authorId, channelId }) => accept({ type: 'PostLiked', postId, authorId, ...(channelId && { channelId }) }),
+});
+
 export const reactionCommands = {
   initial: {},
   rejections: [],
   commands: [
-    defineReactionCommand('LikePost', (target) => ({ type: 'PostLiked', ...target })),
+    likePost,
     defineReactionCommand('UnlikePost', (target) => ({ type: 'PostUnliked', ...target })),
     { ...defineReactionCommand('Repost', (target) => ({ type: 'PostReposted', ...target })), rateLimit: 'posts' },
     defineReactionCommand('UndoRepost', (target) => ({ type: 'RepostUndone', ...target })),

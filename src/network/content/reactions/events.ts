@@ -10,11 +10,11 @@ const fields = { postId: field.id(parsePostId), authorId: field.userId };
 export const reactionEvents = {
   /** A migrated like has the time at which it was given in the product, and notifies nobody. */
   PostLiked: withAddedField(
-    2,
+    [2, 6],
     defineEvent('PostLiked', {
-      version: 2,
-      generation: 6,
-      fields: { ...fields, originalTime: field.integer.optional() },
+      version: 3,
+      generation: 8,
+      fields: { ...fields, originalTime: field.integer.optional(), channelId: field.userId.optional() },
       affects: ['cache', 'subscriptions'],
       ifUndone: 'harmless',
       redaction: { placeholder: true },

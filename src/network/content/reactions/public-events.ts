@@ -1,31 +1,38 @@
 import { publicEvent, type PublicEvent } from '../../model/declarations/public-event.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
+import type { EventOf } from '../../../events/event-types.ts';
+import { channelIdField } from './channel.ts';
+import type { reactionEvents } from './events.ts';
 
 const fields = { postId: ['string', 'The id of the post.'], authorId: ['string', 'The author of the post.'] } as const;
 
+const creationFields = {
+  ...fields,
+  originalTime: ['string | undefined', 'When it happened in your product. Present only if you migrated it.'],
+} as const;
+
 export const reactionPublicEvents = [
-  creation('like.created', 'PostLiked', 'The user liked a post. It has no effect if they already like it, or if the post is deleted.'),
+  publicEvent({
+    type: 'like.created',
+    from: 'PostLiked',
+    description: 'The user liked a post. It has no effect if they already like it, or if the post is deleted.',
+    fields: { ...creationFields, channelId: channelIdField },
+    toData: (like) => ({ ...toCreationData(like), channelId: like.channelId }),
+  }),
   removal('like.deleted', 'PostUnliked', 'The user removed their like, if there was one.'),
-  creation(
-    'repost.created',
-    'PostReposted',
-    'The user reposted a post. It has no effect if they have already reposted it, or if the post is deleted or followers-only.',
-  ),
+  publicEvent({
+    type: 'repost.created',
+    from: 'PostReposted',
+    description:
+      'The user reposted a post. It has no effect if they have already reposted it, or if the post is deleted or followers-only.',
+    fields: creationFields,
+    toData: toCreationData,
+  }),
   removal('repost.deleted', 'RepostUndone', 'The user removed their repost, if there was one.'),
 ];
 
-function creation(type: PublicEvent['type'], from: 'PostLiked' | 'PostReposted', description: string): PublicEvent {
-  return publicEvent({
-    type,
-    from,
-    description,
-    fields: { ...fields, originalTime: ['string | undefined', 'When it happened in your product. Present only if you migrated it.'] },
-    toData: ({ postId, authorId, originalTime }) => ({
-      postId,
-      authorId,
-      originalTime: originalTime === undefined ? undefined : toIsoTime(originalTime),
-    }),
-  });
+function toCreationData({ postId, authorId, originalTime }: EventOf<typeof reactionEvents, 'PostLiked' | 'PostReposted'>) {
+  return { postId, authorId, originalTime: originalTime === undefined ? undefined : toIsoTime(originalTime) };
 }
 
 function removal(type: PublicEvent['type'], from: 'PostUnliked' | 'RepostUndone', description: string): PublicEvent {

@@ -22,6 +22,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { listForbiddenInteractions } from '../interaction-policies/service.ts';
 import { checkReaction, failToShare } from '../posts/targets.ts';
 import type { RepostTime } from '../../model/values/repost-time.ts';
+import { channelOfReaction } from './channel.ts';
 
 export function likePost(context: Context, input: PostActionInput): Promise<PostResult> {
   return react(context, 'LikePost', input);
@@ -91,7 +92,15 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   if (refusal) return refusal;
   if (interaction && (await listForbiddenInteractions(context, post)).includes(interaction))
     return fail(`${interaction}-not-allowed`, 'id');
-  return toResult(await sendCommand(context, { type, postId: post.id, authorId: post.author.id }, commandId), 'id', { postId: post.id });
+  return toResult(
+    await sendCommand(
+      context,
+      { type, postId: post.id, authorId: post.author.id, ...(type === 'LikePost' && channelOfReaction(context, post)) },
+      commandId,
+    ),
+    'id',
+    { postId: post.id },
+  );
 }
 
 async function listReactedPosts(

@@ -25,6 +25,7 @@ export const createRecord = defineCommand('CreateRecord', {
     without: (command) => ({ ...command, isSilent: true as const }),
   },
   format: 7,
+  requiredFormat: ({ channelId }) => channelId && 10,
   fields: {
     recordId: field.id(parseRecordId),
     collection: field.matching(isCollectionName),
@@ -36,12 +37,13 @@ export const createRecord = defineCommand('CreateRecord', {
     isPostUnavailable: field.flag,
     /** The sender has notified this user too often. `notify` stays, because a retry must have the same fingerprint. */
     isSilent: field.flag,
+    channelId: field.userId.optional(),
   },
   fingerprint: ({ collection, key, postId = null, data = null, notify }) => [collection, key, postId, data, ...(notify ? [notify] : [])],
   // All of a user's records share one limit.
   conflictKey: () => 'records',
   decide(
-    { recordId, collection, key, postId, data, notify, isPostUnavailable, isSilent },
+    { recordId, collection, key, postId, data, notify, isPostUnavailable, isSilent, channelId },
     { userId, recordIds, recordKeyHashes }: RecordsState & ActorState,
   ) {
     if (isPostUnavailable) return reject('post-not-found');
@@ -56,6 +58,7 @@ export const createRecord = defineCommand('CreateRecord', {
       ...(postId && { postId }),
       ...(data && { data }),
       ...(notifies && { notifies }),
+      ...(channelId && { channelId }),
     });
   },
 });

@@ -9,10 +9,10 @@ const contentKey = ({ recordId }: { readonly recordId: RecordId }) => `record ${
 export const recordEvents = {
   /** A record is a product's own kind of fact about a user, such as kudos. It never changes after it is created. */
   RecordCreated: withAddedField(
-    [5, 6],
+    [5, 6, 7],
     defineEvent('RecordCreated', {
-      version: 3,
-      generation: 7,
+      version: 4,
+      generation: 8,
       fields: {
         recordId: field.id(parseRecordId),
         collection: field.nonEmptyText,
@@ -23,6 +23,7 @@ export const recordEvents = {
         notifies: field.record({ userId: field.userId, subject: field.nonEmptyText }).optional(),
         /** When a migrated record was created in the product. */
         originalTime: field.integer.optional(),
+        channelId: field.userId.optional(),
       },
       affects: ['subscriptions'],
       ifUndone: 'harmless',
@@ -31,7 +32,7 @@ export const recordEvents = {
           {
             fields: ['key', 'data'],
             until: contentKey,
-            repair: ({ data, notifies: _notifies, originalTime: _time, ...record }) =>
+            repair: ({ data, notifies: _notifies, originalTime: _time, channelId: _channelId, ...record }) =>
               record.key === '' && data === undefined && { ...record, type: 'RecordDeleted' },
             redact: ({ data: _data, ...record }) => ({ ...record, key: '' }),
           },

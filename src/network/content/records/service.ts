@@ -13,6 +13,7 @@ import { checkReader } from '../channels/service/access.ts';
 import type { CreateRecord } from './commands.ts';
 import { isCollectionName, isRecordKey, type RecordId, type RecordKey } from './keys.ts';
 import { findRecordId } from './queries.ts';
+import { channelOfReaction } from '../reactions/channel.ts';
 
 // No API offers these use cases directly. An extension's mutations call them, and decide what a user may store.
 
@@ -46,6 +47,7 @@ export async function createRecord(context: Context, input: CreateRecordInput): 
     recordId: newTimedId(context.services.clock, context.services.random) as RecordId,
     ...content,
     ...(postId && { postId }),
+    ...(post && channelOfReaction(context, post)),
     ...(recipient && { notify: recipient }),
     ...(isPostUnavailable && { isPostUnavailable }),
   };

@@ -3,10 +3,9 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { unpackPosition, type Position } from '../../../events/position.ts';
 import { readPage, type List, type Order, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { hasChosen } from '../../identity/privacy/table.ts';
+import { isInDirectory } from '../../identity/privacy/listing.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
-import { isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
 
 // `$3` is the viewer, and `$4` is the number of entries to skip.
@@ -19,8 +18,7 @@ export interface DirectoryRow {
   readonly position: Position;
 }
 
-/** `is not true` keeps these conditions lookups for each row. As joins, they could read all of the viewer's blocks. */
-const isListed = `(${isHidden('$3::uuid', 'member.id')} or ${isLimited('member.id')} or ${hasChosen('member.id', 'notSuggested')}) is not true`;
+const isListed = isInDirectory('$3::uuid', 'member.id');
 
 /** Added to the position of a member's last post, so that one sort key puts recent authors before all other members. */
 const authorsFirst = 2n ** 60n;

@@ -1,7 +1,7 @@
 import { pageRange } from '../../../gateway/connections.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
-import { revealsMembers } from '../directory/access.ts';
+import { revealsMembers } from '../../identity/privacy/listing.ts';
 import { findSuggestions, type Suggestion } from './queries.ts';
 
 export async function listSuggestions(context: Context, args: { readonly first: number | null } & AtLeast): Promise<Suggestion[]> {

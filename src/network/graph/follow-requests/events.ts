@@ -2,6 +2,7 @@ import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { inChannel, keepRestriction, switchedBy } from '../../model/declarations/undo-rule.ts';
 import { keepShutOut } from '../blocks/recovery.ts';
+import { withAddedField } from '../../../events/added-field.ts';
 
 // These events are appended to the followee's stream. The follower's stream has `UserFollowed`, for both a follow and a follow request.
 
@@ -21,10 +22,18 @@ export const followRequestEvents = {
     ifUndone: inChannel(keepShutOut, 'harmless'),
   }),
   /** Removes a follower or declines a request. */
-  FollowerRemoved: defineEvent('FollowerRemoved', {
-    generation: 4,
-    fields: { followerId: field.userId },
-    affects: ['cache', 'subscriptions'],
-    ifUndone: keepShutOut,
-  }),
+  FollowerRemoved: withAddedField(
+    4,
+    defineEvent('FollowerRemoved', {
+      version: 2,
+      generation: 8,
+      fields: {
+        followerId: field.userId,
+        /** The user only withdrew their own request to join a channel. */
+        withdrawn: field.flag,
+      },
+      affects: ['cache', 'subscriptions'],
+      ifUndone: keepShutOut,
+    }),
+  ),
 };

@@ -9,6 +9,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import { isChannel } from '../../model/values/channel.ts';
 import { isValidInvitation } from '../../visibility/invitations-sql.ts';
 import { isShutOutOfChannel } from '../../visibility/sql.ts';
+import { isInDirectory } from '../../identity/privacy/listing.ts';
 
 /** The lists of users that belong to a user, a post or a channel. */
 export type UserList = 'followers' | 'following' | 'requests' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted' | 'invited' | 'managers';
@@ -20,18 +21,22 @@ export interface RelatedUserRow {
   readonly position: Position;
 }
 
+/** `listedFollowers` has those followers whom the member directory shows. */
+type ListName = UserList | 'listedFollowers';
+
 /**
  * `ownerColumn` identifies the list's owner, and `$4` is the viewer. Users who have a block with the viewer are omitted, and their follower
  * and following lists appear empty. The list of blocked users is visible only to its owner.
  */
-function defineUserList(name: UserList, table: string, ownerColumn: string, userColumn: string, timeColumn = 'null::bigint'): List {
+function defineUserList(name: ListName, table: string, ownerColumn: string, userColumn: string, timeColumn = 'null::bigint'): List {
   const other = `${table}.${userColumn}` as const;
   const defaultFilter = `and not ${isBlocked('$4::uuid', other)}`;
   const profileFilter = `${defaultFilter} and not ${isBlocked('$4::uuid', 'owner.id')}`;
   const blockListFilter = `and ${ownerColumn} = $4::uuid and not ${isInactive(other)}`;
-  const filters: Partial<Record<UserList, string>> = {
+  const filters: Partial<Record<ListName, string>> = {
     blocked: blockListFilter,
     followers: profileFilter,
+    listedFollowers: `and ${isInDirectory('$4::uuid', other)}`,
     following: `${profileFilter} and not ${isChannel(other)}`,
     invited: `${defaultFilter} and ${isValidInvitation(table)} is true`,
     likedBy: `${defaultFilter} and not ${isShutOutOfChannel('$4::uuid', 'owner.id')}`,
@@ -45,8 +50,9 @@ function defineUserList(name: UserList, table: string, ownerColumn: string, user
   };
 }
 
-const lists: { readonly [Name in UserList]: List } = {
+const lists: { readonly [Name in ListName]: List } = {
   followers: defineUserList('followers', 'follows', 'followee', 'follower', 'followed_at'),
+  listedFollowers: defineUserList('listedFollowers', 'follows', 'followee', 'follower', 'followed_at'),
   following: defineUserList('following', 'follows', 'follower', 'followee', 'followed_at'),
   requests: defineUserList('requests', 'follow_requests', 'followee', 'follower', 'followed_at'),
   likedBy: defineUserList('likedBy', 'likes', 'post_id', 'user_id', 'reacted_at'),
@@ -72,7 +78,7 @@ export function readUserLists(
   db: Queryable,
   logId: LogId,
   viewer: UserId | null,
-  list: UserList,
+  list: ListName,
   owners: readonly (UserId | PostId)[],
   range: PageRange,
 ): Promise<Page<RelatedUserRow>[]> {

@@ -11,6 +11,8 @@ export interface FirstChannels {
   findDefaults(): Promise<readonly UserId[]>;
   /** Returns those of the channels that the user can include in an invitation now. */
   findOffered(issuerId: UserId | null, channelIds: readonly UserId[]): Promise<OfferedChannels>;
+  /** Like `findOffered`, for an invitation that is being used. `code` must be normalized. */
+  findStillOffered(issuerId: UserId, channelIds: readonly UserId[], code: string): Promise<OfferedChannels>;
   hasPrivate(channelIds: readonly UserId[]): Promise<boolean>;
   /** Admits a new member to the private channels of their invitation. If it fails, a job does so. */
   admitGuest(userId: UserId): Promise<void>;

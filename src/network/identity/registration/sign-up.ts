@@ -119,11 +119,11 @@ export async function createAccount(
 /** The inviter may have lost a channel since they created the invitation. */
 async function toGuestFields(
   { firstChannels }: NetworkServices,
-  { issuerId, channelIds }: Pick<Invitation, 'issuerId' | 'channelIds'>,
+  { code, issuerId, channelIds }: Pick<Invitation, 'code' | 'issuerId' | 'channelIds'>,
 ): Promise<Pick<RegisterUser, 'inviterId' | 'channelIds' | 'privateChannelIds'>> {
   if (issuerId === null) return {};
   if (channelIds.length === 0) return { inviterId: issuerId };
-  const { openIds, privateIds } = await firstChannels.findOffered(issuerId, channelIds);
+  const { openIds, privateIds } = await firstChannels.findStillOffered(issuerId, channelIds, code);
   return {
     inviterId: issuerId,
     ...(openIds.length > 0 && { channelIds: openIds }),

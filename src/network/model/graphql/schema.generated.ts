@@ -1163,6 +1163,11 @@ export interface ObjectTypes {
     readonly position?: Position | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  DeletedChannel: {
+    readonly deletedAt: number;
+    readonly id: string;
+    readonly name: string;
+  };
   DomainPolicy: {
     readonly allowList: boolean;
     readonly csv: string;
@@ -2002,6 +2007,7 @@ export interface ObjectTypes {
     readonly conversation?: Source<'Conversation'> | null;
     readonly conversations: Source<'ConversationConnection'>;
     readonly defaultQuotePolicy: QuotePolicy;
+    readonly deletedChannels: ReadonlyArray<Source<'DeletedChannel'>>;
     readonly directory: Source<'UserConnection'>;
     readonly domainPolicy: Source<'DomainPolicy'>;
     readonly domainPurges: ReadonlyArray<Source<'DomainPurge'>>;

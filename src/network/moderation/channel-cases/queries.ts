@@ -47,6 +47,16 @@ export function readChannelReports(db: Queryable, channel: UserId, viewer: UserI
   });
 }
 
+/** Staff can report any channel, so their reports count only if they have been in it, and never for themselves. */
+export async function hasIndependentReport(db: Queryable, channel: UserId, viewer: UserId, staff: readonly UserId[]): Promise<boolean> {
+  const found = await db.query({
+    text: `select from ${live}.reports where ${isReviewable('$1', '$2')} and reporter_id <> $2 and not ${isInactive('reports.reporter_id')}
+      and (reporter_id <> all($3::uuid[]) or exists (select from ${live}.acceptances where (followee, follower) = ($1, reporter_id))) limit 1`,
+    values: [channel, viewer, staff],
+  });
+  return found.length > 0;
+}
+
 export function readChannelProfiles(sources: EvidenceServices, channel: UserId, viewer: UserId): Promise<ReportedProfile[]> {
   const moments = `select place from ${live}.reports where ${isReviewable('$1', '$3')} order by place limit ${limits.reportsPerDecisionMax}`;
   return readProfiles(sources, moments, [channel, limits.pageSizeDefault, viewer]);

@@ -15,6 +15,7 @@ import {
   listChannelHistory,
   listChannelCases,
 } from './service/review.ts';
+import { listDeletedChannels } from './deletion-notices.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -23,6 +24,7 @@ declare module '../../model/graphql/sources.ts' {
 }
 
 export const resolvers = {
+  Query: { deletedChannels: (_, __, context) => listDeletedChannels(context) },
   Mutation: {
     decideChannel: (_, { input }, context) => toPayload(decideChannel(context, input)),
     suspendChannel: (_, { input }, context) => toPayload(suspendChannel(context, input)),

@@ -93,3 +93,15 @@ test('staff can revoke an invitation with a private channel, but cannot use it',
   await site.mod.ask(`mutation { endInvitation(code: "${shown.code}") { userErrors { code } } }`);
   expect(await site.mod.ask(`{ invitationValid(code: "${code}") }`)).toEqual({ invitationValid: false });
 });
+
+test('an invitation does not open a private channel again when its issuer becomes the owner again', async () => {
+  const { id, manager, ann, setRole } = await openClub('INVITATION');
+  const code = await invite(manager, id);
+  for (const [from, to] of [
+    [manager, ann],
+    [ann, manager],
+  ] as const)
+    expect([await setRole(to, 'MANAGER', from), await setRole(from, 'MEMBER', from)]).toEqual(['ok', 'ok']);
+  expect(await (await arrive(code)).joined()).toEqual([]);
+  expect(await (await arrive(await invite(manager, id))).joined()).toEqual([id]);
+});

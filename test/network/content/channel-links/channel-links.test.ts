@@ -98,6 +98,42 @@ test('a removed member needs a newer link, but someone who declined an invitatio
   expect([await club.roleOf(club.ann), await club.roleOf(club.outsider)]).toEqual(['MEMBER', 'MEMBER']);
 });
 
+test('withdrawing a request keeps a link valid, but does not renew it for someone who was removed or turned down', async () => {
+  const { id, manager, ann, outsider, act, setRole } = await openClub('APPROVAL');
+  const [{ code }, declined] = [await createLink(manager, id), await join()];
+  await act(declined, 'joinChannel');
+  for (const user of [ann, declined]) await setRole(user, 'NONE');
+  const results = [];
+  for (const user of [outsider, ann, declined]) {
+    expect([await act(user, 'joinChannel'), await act(user, 'leaveChannel')]).toEqual(['ok', 'ok']);
+    results.push(await useLink(user, code));
+  }
+  expect(results).toEqual(['ok', 'channel-link-outdated', 'channel-link-outdated']);
+});
+
+test('those who were shut out do not learn the new name of an unlisted channel from a link or a notification', async () => {
+  const { id, manager, ann, ben, outsider, act, setRole } = await openClub('APPROVAL');
+  const { code } = await createLink(manager, id);
+  await act(outsider, 'joinChannel');
+  for (const [user, role] of [
+    [outsider, 'NONE'],
+    [ann, 'BANNED'],
+    [ben, 'NONE'],
+  ] as const)
+    await setRole(user, role);
+  const seenBy = async (user: Member) =>
+    JSON.stringify(
+      await user.ask(
+        `{ channelLink(code: "${code}") { name } notifications(includeChannels: true) { edges { node { kind channel { name } } } } }`,
+      ),
+    );
+  await act(manager, 'updateChannel', 'access: INVITATION');
+  expect(await seenBy(outsider)).toContain('CHANNEL_REQUEST_DECLINED');
+  await act(manager, 'updateChannel', 'name: "Hideout"');
+  for (const user of [outsider, ann, ben]) expect(await seenBy(user)).not.toContain('Hideout');
+  expect(await seenBy(await join())).toContain('Hideout');
+});
+
 test('a job completes an admission that was interrupted, unless a manager has withdrawn it', async () => {
   const club = await openWithLink();
   const { idOf, send, sendTo } = directWrites(site.system.node);

@@ -11,8 +11,12 @@ export default {
     older: { from: 'posts', includeNonPublic: true, columns, map },
     newer: { from: 'posts', includeNonPublic: true, includeChannels: true, columns, map },
   },
-  typeDefs: 'extend type Query { extRows(table: String!, text: String!): JSON }',
+  typeDefs: 'extend type Query { extRows(table: String!, text: String!): JSON } extend type Mutation { extClap(postId: ID!): Boolean }',
   resolvers: {
+    Mutation: {
+      extClap: async (_, { postId }, context) =>
+        (await context.createRecord({ collection: 'claps', key: postId, postId })).userErrors.length === 0,
+    },
     Query: {
       extRows: async (_, { table, text }, context) => ({
         rows: await context.sql(`select channel, topics, visibility from ${table === 'older' ? 'older' : 'newer'} where text = $1`, [text]),

@@ -65,6 +65,8 @@ describe('channels', () => {
     await setRole(id, ann, 'MANAGER');
     const post = await ann.post('Hello', { channel: id });
     await ann.act('editPost', `id: "${post.id}" text: "Hi"`);
+    await ann.act('like', `id: "${post.id}"`);
+    await ann.ask(`mutation { extClap(postId: "${post.id}") }`);
     await setRole(id, ann, 'BANNED');
     for (const mutation of ['suspendChannel', 'deleteChannel'])
       await product.server.request(`mutation { ${mutation}(input: { id: "${id}" }) { position } }`);
@@ -77,6 +79,7 @@ describe('channels', () => {
       ...['member_accepted', 'manager_added'].map((type) => ofChannel(type, { memberId: ann.id })),
       { type: 'post.created', ...inChannel },
       { type: 'post.edited', ...inChannel },
+      ...['like.created', 'record.created'].map((type) => ({ type, data: { postId: post.id, channelId: id } })),
       ...['manager_removed', 'member_removed', 'member_banned', 'suspended', 'deleted'].map((type) => ofChannel(type)),
     ]);
   });

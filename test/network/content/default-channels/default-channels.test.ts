@@ -10,6 +10,7 @@ import { quietOperation, type Member } from '../../../support/moderated-site.ts'
 import { serverKey } from '../../../support/server-api.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { handlesOf, homeOf, notificationsOf, useClubSite } from '../channels/club-site.ts';
+import { userClient } from '../../../support/user-client.ts';
 
 const { site, join, openClub } = useClubSite({ serverKeys: serverKey, secondGateway: true });
 
@@ -136,4 +137,21 @@ test('concurrent workers process each user once, and a suspension pauses them', 
   await club.finish();
   const { processed, total } = await club.progress();
   expect([processed, await club.roleOf(club.outsider)]).toEqual([total, 'MEMBER']);
+});
+
+test("the member list follows the directory's rules, also after the channel stops being a default", async () => {
+  const club = await openDefault();
+  const [listed, hidden, limited] = [await join(), await join(), await join()];
+  expect(await hidden.act('changePrivacy', 'notSuggested: true')).toBe('ok');
+  expect(await site.mod.act('decide', `handle: "${limited.handle}" measures: [LIMIT] words: "Spam"`)).toBe('ok');
+  await site.system.caughtUp();
+  const seenBy = async (user: Pick<Member, 'ask'>) => handlesOf((await club.read(user, 'members { edges { node { handle } } }')).members);
+  const inDirectory = [listed, club.ben, club.ann, club.manager].map(({ handle }) => handle);
+  for (const isDefault of [true, false]) {
+    await club.setDefault(isDefault);
+    expect(await seenBy(userClient(site.system.urls[0], 'visitor'))).toEqual([]);
+    for (const user of [club.ann, club.outsider]) expect(await seenBy(user)).toEqual(inDirectory);
+    for (const user of [club.manager, site.mod, { ask: asServer }])
+      expect(await seenBy(user)).toEqual([limited.handle, hidden.handle, ...inDirectory]);
+  }
 });

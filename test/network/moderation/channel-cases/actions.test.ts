@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { password } from '../../../support/lived-in/people.ts';
 import { quietOperation, type Member } from '../../../support/moderated-site.ts';
-import { caseOf, decide, handles, noticesOf, replaceManagers, useChannelSite } from './channel-site.ts';
+import { caseOf, decide, handles, noticesOf, replaceManagers, report, useChannelSite } from './channel-site.ts';
 
 const { site, join, openClub, asProduct, joinAsModerator } = useChannelSite();
 
@@ -176,4 +176,31 @@ test('the public list omits a channel while all its managers are limited, suspen
   expect(await listOf(outsider)).toEqual(before);
   await replaceManagers(site.mod, id, ben);
   expect(await isListed()).toBe(true);
+});
+
+test("a report by staff reveals a private channel's members only to other staff, and only if its author has been a member", async () => {
+  const { id, ann } = await openClub('INVITATION');
+  const countFor = async (user: typeof ann) => (await caseOf(user, id, 'candidates { handle }')).candidates.length;
+  expect(await report(site.mod, id)).toBe('ok');
+  expect([await countFor(site.mod), await countFor(site.root)]).toEqual([0, 0]);
+  await site.root.act('setModerator', `handle: "${ann.handle}" moderator: true`);
+  await ann.act('leaveChannel', `id: "${id}"`);
+  expect(await report(ann, id)).toBe('ok');
+  expect([await countFor(ann), await countFor(site.root)]).toEqual([0, 2]);
+});
+
+test('a moderator is told why they cannot manage a private channel themselves', async () => {
+  const { id, ann } = await openClub('INVITATION');
+  await site.root.act('setModerator', `handle: "${ann.handle}" moderator: true`);
+  const input = `id: "${id}" measures: [REPLACE_MANAGERS] manager: "${ann.handle}"`;
+  const { it } = await ann.ask(`mutation { it: decideChannel(input: { ${input} }) { userErrors { code message } } }`);
+  expect(it.userErrors).toEqual([{ code: 'operators-only', message: expect.stringContaining('manager of a private channel') }]);
+});
+
+test('only the members of a channel are told that staff have deleted it', async () => {
+  const { id, ann, ben, outsider, act } = await openClub('INVITATION');
+  const toldTo = async (user: typeof ann) => (await user.ask('{ deletedChannels { id name } }')).deletedChannels;
+  await act(ben, 'leaveChannel');
+  expect(await decide(site.mod, id, 'DELETE')).toBe('ok');
+  expect(await Promise.all([ann, ben, outsider].map(toldTo))).toEqual([[{ id, name: 'The <Committee>' }], [], []]);
 });

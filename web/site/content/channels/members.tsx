@@ -17,6 +17,7 @@ import { Inviting } from './inviting.tsx';
 import { MemberRow } from './member-row.tsx';
 import { channelManagersQuery, channelMembersQuery, setChannelRoleMutation, type ChannelRole } from './operations.generated.ts';
 import type { ChannelProps } from './state.ts';
+import { viewer } from '../../model/viewer.ts';
 
 const tabs = {
   MEMBER: t('directory.title'),
@@ -56,7 +57,8 @@ export function ChannelMembers(props: ChannelProps) {
 }
 
 function People({ tab, managerIds, ...props }: ChannelProps & { readonly tab: Tab; readonly managerIds: readonly string[] }) {
-  const { id } = props.channel;
+  const { id, memberCount } = props.channel;
+  const needsLogin = !viewer.value && Boolean(memberCount);
   const list = useMemo(() => createPaged(channelMembersQuery, { id, role: tab }, ({ node }) => storeUser(node)), []);
   // Rows are not always mounted, so the roles that were set on this page are kept here.
   const changedRoles = useMemo(() => signal<Readonly<Record<string, ChannelRole>>>({}), []);
@@ -100,7 +102,9 @@ function People({ tab, managerIds, ...props }: ChannelProps & { readonly tab: Ta
             changedRoles={changedRoles}
           />
         )}
-        empty={<Empty title={tab === 'REQUESTED' ? t('follows.noRequests') : t('common.noUsers')} />}
+        empty={
+          <Empty title={tab === 'REQUESTED' ? t('follows.noRequests') : needsLogin ? t('defaultChannels.logIn') : t('common.noUsers')} />
+        }
       />
     </>
   );

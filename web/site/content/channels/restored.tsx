@@ -4,7 +4,7 @@ import { siteUrl } from '../../../base/urls.ts';
 import { fullTime } from '../../../ui/time.tsx';
 import { restoredChannels } from '../../model/unread.ts';
 import { viewer } from '../../model/viewer.ts';
-import './restored.css';
+import './home-notice.css';
 
 const dismissed = storedSignal('dismissed restore', '');
 
@@ -16,7 +16,7 @@ export function RestoredChannelsNotice() {
   const key = `${viewer.value?.id} ${restoredAt}`;
   if (dismissed.value === key) return null;
   return (
-    <section class="restored-channels">
+    <section class="channel-home-notice">
       <p>{t('channels.restored', { time: fullTime(restoredAt) })}</p>
       <ul>
         {channels.map(({ id, name }) => (

@@ -4,7 +4,7 @@ import { lazy } from '../../../ui/lazy.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { outbox } from '../../model/outbox.ts';
 import { publicTimeline, getTimeline, type Timeline } from './timeline.ts';
-import { restoredChannels } from '../../model/unread.ts';
+import { deletedChannels, restoredChannels } from '../../model/unread.ts';
 import { viewer } from '../../model/viewer.ts';
 import { CommunityHeader } from '../../components/community-header.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -32,6 +32,9 @@ import { isSmallCommunity } from '../../../base/site.ts';
 const RestoredChannelsNotice = lazy(async () => (await import('../../content/channels/restored.tsx')).RestoredChannelsNotice, {
   hideSpinner: true,
 });
+const DeletedChannelsNotice = lazy(async () => (await import('../../content/channels/deleted.tsx')).DeletedChannelsNotice, {
+  hideSpinner: true,
+});
 const UnreadAnnouncements = lazy(async () => (await import('../../moderation/announcements/card.tsx')).UnreadAnnouncements, {
   hideSpinner: true,
 });
@@ -52,6 +55,7 @@ export function Home() {
       </div>
       <div class="home-notices" hidden={!isReady}>
         {restoredChannels.value && <RestoredChannelsNotice />}
+        {deletedChannels.value.length > 0 && <DeletedChannelsNotice />}
         {hasUnreadAnnouncements() && <UnreadAnnouncements />}
         <AddressPrompt onSettled={() => setPromptSettled(true)} />
         {hasSuggestedChannels() && <SuggestedChannels onJoin={() => void timeline.refresh()} />}

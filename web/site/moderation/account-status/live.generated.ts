@@ -11,9 +11,10 @@ export type RoleAndNoticesQuery = {
     readonly restoredAt: string;
     readonly channels: ReadonlyArray<{ readonly id: string; readonly name: string }>;
   } | null;
+  readonly deletedChannels: ReadonlyArray<{ readonly id: string; readonly name: string }>;
 };
 export const roleAndNoticesQuery = (
-  "{viewerRole unreadStanding(includeChannels:true)pendingChannelCount restoredChannels{restoredAt channels{id name}}}"
+  "{viewerRole unreadStanding(includeChannels:true)pendingChannelCount restoredChannels{restoredAt channels{id name}}deletedChannels{id name}}"
 ) as Operation<RoleAndNoticesQuery, Record<string, never>>;
 
 export type QueueLengthQuery = { readonly moderation: { readonly waiting: number } };

@@ -1,7 +1,7 @@
 import { effect, signal, untracked } from '@preact/signals';
 import { execute, token } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
-import { pendingChannels, restoredChannels, unreadNotices } from '../../model/unread.ts';
+import { deletedChannels, pendingChannels, restoredChannels, unreadNotices } from '../../model/unread.ts';
 import { suspensionPass } from '../../model/suspension-pass.ts';
 import { role } from '../../identity/roles/role.ts';
 import { roleAndNoticesQuery, queueLengthQuery, accountStatusChangesSubscription } from './live.generated.ts';
@@ -21,6 +21,7 @@ async function loadCounters(): Promise<void> {
     [role.value, unreadNotices.value, queueLength.value] = [status.viewerRole, status.unreadStanding, queue?.moderation.waiting ?? 0];
     pendingChannels.value = status.pendingChannelCount;
     restoredChannels.value = status.restoredChannels;
+    deletedChannels.value = status.deletedChannels;
   } catch {
     // The next poll tries again.
   }
@@ -29,6 +30,7 @@ async function loadCounters(): Promise<void> {
 effect(() => {
   [role.value, unreadNotices.value, queueLength.value, pendingChannels.value, suspensionPass.value] = [null, 0, 0, 0, null];
   restoredChannels.value = null;
+  deletedChannels.value = [];
   if (token.value === null) return undefined;
   void loadCounters();
   return untracked(() =>

@@ -15,8 +15,14 @@ export interface ChannelLinkPreview extends ChannelLink, Pick<ChannelRow, 'name'
   readonly viewerRole: ChannelRole;
 }
 
-/** Reflects every revocation that was acknowledged before the call. Null if the link cannot be used. */
+/** Null if the link cannot be used. An unlisted channel stays hidden from those whom it has shut out. */
 export async function previewChannelLink(context: Context, code: string): Promise<ChannelLinkPreview | null> {
+  const link = await findLink(context, code);
+  return link?.access === 'INVITATION' && (await findRefusal(context, link)) ? null : link;
+}
+
+/** Reflects every revocation that was acknowledged before the call. */
+async function findLink(context: Context, code: string): Promise<ChannelLinkPreview | null> {
   const { services } = context;
   await waitForAtLeast(context, ['network'], await services.logTail());
   const link = await findUsableLink(services.database, normalizeCode(code), services.clock.now());
@@ -26,6 +32,14 @@ export async function previewChannelLink(context: Context, code: string): Promis
   return { ...link, name, description, access, viewerRole: membership!.role };
 }
 
+async function findRefusal({ services, viewerId }: Context, link: ChannelLinkPreview) {
+  const { access, viewerRole } = link;
+  if (viewerRole === 'BANNED') return 'banned-from-channel';
+  if (viewerId === null || access === 'OPEN' || viewerRole === 'INVITED' || isMember(viewerRole)) return undefined;
+  // Links get passed around in the channel, so a removal would mean nothing if those that the member had seen still worked for them.
+  return (await hasLeftSince(services.database, viewerId, link)) ? 'channel-link-outdated' : undefined;
+}
+
 /** @throws UNAUTHENTICATED, RATE_LIMITED */
 export async function joinChannelByLink(
   context: Context,
@@ -33,14 +47,13 @@ export async function joinChannelByLink(
 ): Promise<ChannelResult> {
   const { services } = context;
   const userId = viewerOf(context);
-  const link = await previewChannelLink(context, code);
+  const link = await findLink(context, code);
   if (link === null) return fail('channel-link-invalid', 'code');
   const { channelId, viewerRole } = link;
-  if (viewerRole === 'BANNED') return fail('banned-from-channel', 'code');
+  const refusal = await findRefusal(context, link);
+  if (refusal) return fail(refusal, 'code');
   if (link.access === 'OPEN') return joinChannel(context, { id: channelId, commandId: commandId ?? null });
   if (isMember(viewerRole)) return unchanged(context, channelId, commandId);
-  // Links get passed around in the channel, so a removal would mean nothing if those that the member had seen still worked for them.
-  if (viewerRole !== 'INVITED' && (await hasLeftSince(services.database, userId, link))) return fail('channel-link-outdated', 'code');
   const begun = await sendToChannel(context, channelId, { type: 'AdmitByLink', userId, code: link.code }, commandId, 'code');
   if (!begun.ok) return begun;
   await completeAdmission(services, { channelId, userId });

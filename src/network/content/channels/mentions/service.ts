@@ -14,7 +14,7 @@ export interface UserRole {
 }
 
 /**
- * Reveals no more than the channel's lists of members.
+ * Describes only users whom the viewer can name, and only to those who can read the channel.
  * @throws BAD_USER_INPUT
  */
 export async function getRolesOf(context: Context, channel: ChannelRow, inputs: readonly string[]): Promise<UserRole[]> {

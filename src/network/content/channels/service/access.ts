@@ -10,6 +10,7 @@ import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import { type Failure, type Result, fail } from '../../../model/result.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import DataLoader from 'dataloader';
+import { serverMessage } from '../../../../i18n/server-message.ts';
 
 /** A channel, with the viewer's place in it. */
 export interface ChannelView extends Membership {
@@ -22,6 +23,17 @@ export const isProduct = ({ hasServerKey, viewerId }: Context): boolean => hasSe
 /** Only the owner can take another manager's rights away or delete the channel, so promoting someone never risks the channel. */
 export const hasOwnersRights = (context: Context, { ownerId }: Membership): boolean =>
   isProduct(context) || (ownerId !== null && ownerId === context.viewerId);
+
+/** A moderator could otherwise take a private channel over, for example by suspending its managers. */
+export function checkTakeover(
+  { services, viewerId }: Context,
+  { access }: ChannelRow,
+  managerId: UserId,
+  field: string,
+): Failure | undefined {
+  if (managerId !== viewerId || access === 'OPEN' || services.operators.named.includes(managerId)) return undefined;
+  return { ok: false, error: { code: 'operators-only', message: serverMessage('error.channelTakeover'), field: [field] } };
+}
 
 /** Checks no permissions. Null if the channel never existed. */
 export function loadChannel({ loaders, services }: Context, id: UserId): MaybePromise<ChannelRow | null> {

@@ -13,6 +13,8 @@ import type { UserRow } from '../../../model/rows/user-row.ts';
 import { readUserLists } from '../../../graph/relationships/user-lists.ts';
 import { toUserConnection, hasRelationship } from '../../../graph/relationships/service.ts';
 import { type MaybePromise, when } from '../../../../platform/maybe-promise.ts';
+import { revealsMembers } from '../../../identity/privacy/listing.ts';
+import { wasEverDefault } from '../../default-channels/setting.ts';
 
 interface ChannelArguments extends AtLeast {
   readonly id?: string | null;
@@ -116,8 +118,11 @@ export async function listMembers(
   const { role } = await getMembership(context, channel);
   const manages = isProduct(context) || (role === 'MANAGER' && channel.status === 'ACTIVE');
   if (!manages && !(isMember(wanted) && canRead(channel, role))) return emptyConnection(context);
+  const isDirectory = wanted === 'MEMBER' && !manages && wasEverDefault(context.services, channel) && !(await isStaff(context));
+  if (isDirectory && (context.viewerId === null || !revealsMembers(context))) return emptyConnection(context);
+  const list = isDirectory ? 'listedFollowers' : userLists[wanted];
   // Managers read the list as the channel, so that nobody can hide from them with a block.
-  const [page] = await readUserLists(database, logId, manages ? channel.id : context.viewerId, userLists[wanted], [channel.id], range);
+  const [page] = await readUserLists(database, logId, manages ? channel.id : context.viewerId, list, [channel.id], range);
   return toUserConnection(page!, logId, kind);
 }
 

@@ -2,7 +2,7 @@ import { type ChannelInput, type ChannelResult, managerOf, unchanged, sendToChan
 import { type ChannelRole, findMemberships, isMember, findAbsentManagers } from '../role-queries.ts';
 import type { Context } from '../../../model/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { findCurrentView, hasOwnersRights, isStaff, isProduct } from './access.ts';
+import { checkTakeover, findCurrentView, hasOwnersRights, isStaff, isProduct } from './access.ts';
 import { fail } from '../../../model/result.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { findUserId } from '../../../model/lookups.ts';
@@ -50,10 +50,7 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const isWaiting = isMember(role) && !isMember(current);
   // Staff cannot read a private channel, so they must not let anyone into one.
   if (isWaiting && (isByStaff || current !== 'REQUESTED')) return fail('user-not-in-channel', 'user');
-  // A moderator could otherwise take a private channel over by suspending its managers.
-  const isTakeover = isByStaff && userId === context.viewerId && view.channel.access !== 'OPEN';
-  if (isTakeover && !context.services.operators.named.includes(userId)) return fail('operators-only', 'user');
-  if (isByStaff) return appointManager(context, channelId, userId, commandId);
+  if (isByStaff) return checkTakeover(context, view.channel, userId, 'user') ?? appointManager(context, channelId, userId, commandId);
   const command = { type: 'SetChannelRole', userId, role, absent: await findAbsentManagers(database, channelId) } as const;
   const notifies = current === 'REQUESTED';
   const facts = { ...(isWaiting && { isWaiting }), ...(notifies && { notifies }) };

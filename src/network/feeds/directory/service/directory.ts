@@ -4,7 +4,7 @@ import { apiError } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
-import { revealsMembers } from '../access.ts';
+import { revealsMembers } from '../../../identity/privacy/listing.ts';
 import { readDirectory, type DirectoryOrder } from '../queries.ts';
 
 export interface DirectoryInput extends PageArguments, AtLeast {

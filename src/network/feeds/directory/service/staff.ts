@@ -5,7 +5,7 @@ import { findStaff, type Role } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
 import type { AccountSummary } from '../../../model/rows/summaries.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
-import { revealsMembers } from '../access.ts';
+import { revealsMembers } from '../../../identity/privacy/listing.ts';
 
 /** Operators come before moderators, and older accounts before newer ones. */
 export async function listVisibleStaff(context: Context): Promise<UserRow[]> {

@@ -11,9 +11,14 @@ const selectInvitation = (channel: string, user: string): string =>
 
 const storedChannelKinds = channelKinds.filter((kind) => kind !== 'CHANNEL_REQUEST');
 
+/** An SQL condition on the row `notice`: it would tell someone who was turned down the new name of a channel that is now unlisted. */
+const revealsName = `(kind = 'CHANNEL_REQUEST_DECLINED' and exists (select from ${live}.channels where id = notice.channel_id and access = 'INVITATION'
+  and exists (select from ${live}.profile_changes change
+    where change.user_id = notice.channel_id and field = 'name' and change.place > notice.place offset 0) offset 0))`;
+
 /** A source like those in sources-sql.ts. */
 export const selectChannelNotifications = (scope: SourceScope): string => `
-  select place, kind, actor, null::uuid, notified_at, not ${isInactive('notice.channel_id')} and (kind <> 'CHANNEL_INVITATION' or exists (
+  select place, kind, actor, null::uuid, notified_at, not ${isInactive('notice.channel_id')} and not ${revealsName} and (kind <> 'CHANNEL_INVITATION' or exists (
     ${selectInvitation('notice.channel_id', 'notice.recipient')} and coalesce(open.invited_by, open.user_id) = notice.actor offset 0)), false
   from (${selectWantedKinds('channel_notifications', storedChannelKinds, scope)}) notice`;
 

@@ -117,14 +117,14 @@ export async function redeemInvitation(
   services: NetworkServices,
   input: string,
   userId: UserId,
-): Promise<Pick<Invitation, 'issuerId' | 'channelIds'> | undefined> {
+): Promise<Pick<Invitation, 'code' | 'issuerId' | 'channelIds'> | undefined> {
   const { database, clock, operators } = services;
   const code = normalizeCode(input);
   const [redeemed] = await database.transaction({}, async (db) => {
     if (!(await lockInvitation(db, code))) return [];
-    return db.query<Pick<Invitation, 'issuerId' | 'channelIds'>>({
+    return db.query<Pick<Invitation, 'code' | 'issuerId' | 'channelIds'>>({
       text: `update starling.invitations set used_by = array_remove(used_by, $3::uuid) || $3::uuid
-        where code = $1 and exists (${selectUsable}) returning issuer_id as "issuerId", ${channelsColumn}`,
+        where code = $1 and exists (${selectUsable}) returning code, issuer_id as "issuerId", ${channelsColumn}`,
       values: [code, clock.now(), userId, operators.named],
     });
   });

@@ -2,7 +2,7 @@ import { newTimedId, type UserId } from '../../../../events/ids.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { translatorOf } from '../../../../i18n/catalogue.ts';
 import { findMemberships, isMember } from '../../../content/channels/role-queries.ts';
-import { findCurrentView, isProduct, loadMembership } from '../../../content/channels/service/access.ts';
+import { checkTakeover, findCurrentView, isProduct, loadMembership } from '../../../content/channels/service/access.ts';
 import { type ChannelInput, type ChannelResult, sendToChannel } from '../../../content/channels/service/send.ts';
 import { sendFollow } from '../../../graph/follows/service.ts';
 import type { Context } from '../../../model/context.ts';
@@ -19,6 +19,7 @@ import type { Report } from '../../reports/open-reports.ts';
 import type { DecideChannel } from '../commands.ts';
 import { findConcerned } from '../concerned.ts';
 import { findAnyChannel, isOwnSuspension, readChannelReports } from '../queries.ts';
+import { rememberMembers } from '../deletion-notices.ts';
 
 export interface DecideChannelInput extends ChannelInput {
   readonly measures: readonly ChannelMeasure[];
@@ -49,7 +50,9 @@ export async function decideChannel(context: Context, input: DecideChannelInput)
   // Staff read a private channel only through reports, so they must not let anyone into one. Nobody else is made a member unasked.
   if (joins && (channel.access !== 'OPEN' || managerId !== by)) return fail('user-not-in-channel', 'manager');
 
-  if (managerId === by && channel.access !== 'OPEN' && !isOperator(context, by)) return fail('operators-only', 'manager');
+  const refusal = managerId && checkTakeover(context, channel, managerId, 'manager');
+  if (refusal) return refusal;
+  if (action.measures.includes('DELETE') && channel.status !== 'DELETED') await rememberMembers(database, channel.id);
   const reports = await readChannelReports(database, channel.id, by);
   const result = await send(context, channel, { by, ...action, ...(managerId && { managerId }) }, reports, input);
   // A late retry must not bring back someone who has left since.

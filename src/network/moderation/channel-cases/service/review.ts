@@ -10,6 +10,7 @@ import type { RecordEntry } from '../../record/entry.ts';
 import { readAppealsBy, readChannelHistory } from '../../record/queries.ts';
 import {
   findAnyChannel,
+  hasIndependentReport,
   readCandidates,
   readChannelProfiles,
   readChannelQueue,
@@ -17,6 +18,7 @@ import {
   readFormerManagers,
   readManagers,
 } from '../queries.ts';
+import { findStaff } from '../../../identity/roles/roles.ts';
 
 /** Only this file creates one, for staff, so whatever takes it needs no further check. */
 export interface ChannelCase extends ChannelRow {
@@ -41,10 +43,10 @@ export const listManagers = ({ services }: Context, { id }: ChannelCase) => read
 export const listFormerManagers = ({ services }: Context, { id, reviewerId }: ChannelCase) =>
   readFormerManagers(services.database, id, reviewerId);
 
-/** Staff learn the members of a private channel only through a report, as they do its posts. */
-export async function listCandidates(context: Context, found: ChannelCase) {
-  const isShown = found.access === 'OPEN' || (await listChannelReports(context, found)).length > 0;
-  return isShown ? readCandidates(context.services.database, found.id) : [];
+/** Staff learn the members of a private channel only through someone else's report, as they do its posts. */
+export async function listCandidates({ services }: Context, { id, access, reviewerId }: ChannelCase) {
+  const isShown = access === 'OPEN' || (await hasIndependentReport(services.database, id, reviewerId, await findStaff(services)));
+  return isShown ? readCandidates(services.database, id) : [];
 }
 
 export const listChannelReports = ({ services }: Context, { id, reviewerId }: ChannelCase) =>
