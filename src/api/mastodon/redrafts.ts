@@ -1,4 +1,4 @@
-import { expectRedraft, holdBackRedraft } from '../../network/content/redrafts/service.ts';
+import { expectRedraft, isRedraft, type Content } from '../../network/content/redrafts/service.ts';
 import type { MessageRow } from '../../network/messaging/direct-messages/queries/messages.ts';
 import { channelUrl, type PostChannel } from '../../network/model/values/channel.ts';
 import type { Context } from '../../network/model/context.ts';
@@ -8,11 +8,12 @@ import { isCustomAudience, type RestrictedAudience } from '../../network/model/v
 import type { PostRow } from '../../network/model/rows/post-row.ts';
 
 // Apps know nothing of channels. The text that they get for editing or redrafting therefore ends with a line that names the channel, and a
-// post that still has the line returns there. A post without it is refused while it may be a redraft.
+// post that still has the line returns there. A post without it is refused if it resembles the original.
 
 interface Editable {
   readonly id: string;
   readonly text: string;
+  readonly place?: string;
   readonly channel?: PostChannel | undefined;
   readonly restrictedTo?: RestrictedAudience | undefined;
   /** They replace the mentions in the text. */
@@ -35,9 +36,9 @@ export function takeChannelLine(text: string): { readonly text: string; readonly
 }
 
 /** Call this before an app gets the text of the viewer's post, or deletes it. */
-export async function beforeRedraft({ id, text, channel, restrictedTo, mentions }: Editable, context: Context): Promise<void> {
+export async function beforeRedraft({ id, place, text, channel, restrictedTo, mentions }: Editable, context: Context): Promise<void> {
   if (isCustomAudience(restrictedTo) || (restrictedTo && mentions && namesOthers(text, mentions)))
-    await expectRedraft(context, { id, channelId: channel?.id ?? null, visibility: channel?.open ? 'unlisted' : 'private' });
+    await expectRedraft(context, { id, place, channelId: channel?.id ?? null, visibility: channel?.open ? 'unlisted' : 'private' });
 }
 
 /** A text that was written elsewhere can name outsiders, whom an app would add to the audience of its redraft. */
@@ -49,8 +50,9 @@ export async function beforeMessageRedraft({ id, text }: MessageRow, recipients:
   if (namesOthers(text, handles)) await expectRedraft(context, { id, channelId: null, visibility: 'direct' });
 }
 
-/** @throws {MastodonError} if a new status with this visibility may be a redraft that has lost its audience. */
-export async function refusePossibleRedraft(
+/** @throws {MastodonError} if the new status is a redraft that has lost its audience. */
+export async function refuseRedraft(
+  draft: Content,
   visibility: string | undefined,
   parent: PostRow | MessageRow | undefined,
   context: Context,
@@ -59,11 +61,9 @@ export async function refusePossibleRedraft(
   if (visibility === 'public') return;
   // Such a reply takes its audience from its parent, whomever its text names.
   if (parent && ('sender' in parent || (isCustomAudience(parent.restrictedTo) && visibility !== 'direct'))) return;
-  const waitMs = await holdBackRedraft(context, { visibility, isReply: parent !== undefined });
-  if (waitMs === undefined) return;
-  const original = visibility === 'direct' ? 'a direct message' : 'a post in a channel or for chosen readers';
-  throw invalid(
-    `This may be a redraft of ${original}, and it would reach other people. If it is, send it on the website. ` +
-      `If it is meant for them, send it again in ${Math.ceil(waitMs / 60_000)} min.`,
-  );
+  // An app's own copy of a status ends with the link to its channel, which would outweigh a short text.
+  const text = draft.text.trimEnd().replace(/\n→ .*$/, '');
+  if (!(await isRedraft(context, { ...draft, text }, visibility, parent !== undefined))) return;
+  const advice = visibility === 'direct' ? '' : ', or keep the line with #post-here if the original was in a channel';
+  throw invalid(`This looks like a redraft, but it would reach other people than the original. Send it on the website${advice}.`);
 }

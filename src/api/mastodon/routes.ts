@@ -97,8 +97,9 @@ function pathVariants({ path }: Route): string[] {
   return path.endsWith('*') ? [path] : [path, `${path}/`];
 }
 
-function handleUnknown({ method }: FastifyRequest): never {
-  throw new MastodonError(method === 'GET' ? 404 : 422, 'This server does not support this Mastodon API endpoint.');
+/** Apps probe for newer routes, and fall back to older ones only after status 404. */
+function handleUnknown(): never {
+  throw new MastodonError(404, 'This server does not support this Mastodon API endpoint.');
 }
 
 function handlePreflight({ headers }: FastifyRequest, reply: FastifyReply): FastifyReply {

@@ -40,10 +40,10 @@ export const contentLimits = {
   topicsMax: 10,
   /** Size of a topic in UTF-8. */
   topicBytesMax,
-  /** How long after a Mastodon app has deleted a channel's post a new post with the same visibility may be its redraft. */
+  /** How long after a Mastodon app has deleted a channel's post a similar post counts as its redraft. */
   redraftExpectedMs: 24 * 3_600_000,
-  /** How long such posts are still refused after the first refusal has told their author why. */
-  redraftRefusedMs: 15 * 60_000,
+  /** Such deleted posts with which a new post is compared, starting with the latest. */
+  redraftsComparedMax: 20,
   /** How long the members of a channel are told that staff have deleted it. The schema also states it. */
   channelDeletionNoticeMs: 30 * 86_400_000,
   /** Unread posts that are counted in each channel. The schema also states it. */

@@ -44,6 +44,7 @@ const others: Readonly<Record<string, unknown[]>> = {
   normalize: ['NFKC'],
   overflowOffset: [small / 2],
   parseEndpoint: [[]],
+  resembles: ['Some other text'],
   shorten: [large, Infinity],
   shortenLocalMentions: ['https://a.example'],
   htmlToText: [{}],

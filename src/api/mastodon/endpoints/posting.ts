@@ -20,8 +20,7 @@ import { rowAfterPolicyChange } from '../../../network/content/quotes/events.ts'
 import { quotePolicyOf } from '../../../network/content/quotes/policy.ts';
 import { getDefaultQuotePolicy, setQuotePolicy } from '../../../network/content/quotes/policy-service.ts';
 import { parseQuotePolicy } from '../quote-policy.ts';
-import { refusePossibleRedraft, takeChannelLine } from '../redrafts.ts';
-import { settleRedraft } from '../../../network/content/redrafts/service.ts';
+import { refuseRedraft, takeChannelLine } from '../redrafts.ts';
 import { redactStatus } from '../redaction.ts';
 import type { QuotePolicy } from '../../../network/model/values/quote-policy.ts';
 import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';
@@ -46,25 +45,24 @@ async function create(call: Call) {
     : undefined;
   refuseOtherAudiences(call);
   const { channelId, ...content } = parseContent(params);
-  if (!channelId) await refusePossibleRedraft(params.text('visibility'), parent, context);
+  const media = await resolveMedia(call);
+  if (!channelId) await refuseRedraft({ text: content.text, media }, params.text('visibility'), parent, context);
   if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) {
     if (params.has('scheduled_at')) throw unsupported('scheduling direct messages');
-    return sendDirect(call, content.text, parent);
+    return sendDirect(call, content.text, media, parent);
   }
   const input: CreatePostInput = {
     ...content,
     channel: channelId ?? null,
     inReplyTo: parent?.id ?? null,
     visibility: await resolveVisibility(params.text('visibility'), parent, context),
-    media: await resolveMedia(call),
+    media,
     quote: quoted ? orNotFound(await findPostByNumericId(quoted, context)).id : null,
     quotePolicy: parseQuotePolicy(params),
     poll: parsePoll(params),
     commandId: deriveCommandId(call),
   };
-  const created = await (params.has('scheduled_at') ? scheduleStatus(call, input) : publish(input, context));
-  if (channelId) await settleRedraft(context, channelId);
-  return created;
+  return params.has('scheduled_at') ? scheduleStatus(call, input) : publish(input, context);
 }
 
 /** Apps for other servers narrow a post's audience with these parameters, so ignoring one would publish the post. */
@@ -104,7 +102,6 @@ async function edit(call: Call) {
   };
   const policy = parseQuotePolicy(params);
   const { isLate } = await completeWrite(context, editPost(context, input));
-  if (post.restrictedTo) await settleRedraft(context, post.id);
   if (policy && policy !== quotePolicyOf(post)) await changeQuotePolicy(post, policy, context);
   const { text, contentWarning } = content;
   return toPostStatus(isLate ? { ...post, text, contentWarning } : orNotFound(await context.loaders.posts.load(post.id)), context);

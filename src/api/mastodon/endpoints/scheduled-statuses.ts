@@ -40,8 +40,8 @@ async function reschedule(call: Call): Promise<object> {
 }
 
 async function cancel(call: Call): Promise<object> {
-  const { id, text, details } = await requireScheduled(call);
-  await beforeRedraft({ ...details, id, text, restrictedTo: restrictionOf(details) }, call.context);
+  const { id, place, text, details } = await requireScheduled(call);
+  await beforeRedraft({ ...details, id, place, text, restrictedTo: restrictionOf(details) }, call.context);
   await completeWrite(call.context, cancelScheduledPost(call.context, { id }));
   return {};
 }

@@ -12,19 +12,18 @@ import { awaitNonNull } from '../pagination.ts';
 import type { Call } from '../route.ts';
 import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
 import { deriveCommandId, completeWrite } from '../complete-write.ts';
-import { resolveMedia } from './media.ts';
 import { loadOwnUser } from './profile.ts';
 import { postUrl } from '../../../network/content/posts/presentation.ts';
 import { limits } from '../../../config/limits.ts';
 import type { UserRow } from '../../../network/model/rows/user-row.ts';
 import { handlesIn, isRemoteHandle } from '../../../text/addresses.ts';
 import { isSiteFederating } from '../../../network/instance/members-only/federating.ts';
+import type { MediaInput } from '../../../network/instance/media/service/claim.ts';
 
 /** Sends a status with `direct` visibility as a direct message. */
-export async function sendDirect(call: Call, input: string, parent: PostRow | MessageRow | undefined) {
+export async function sendDirect(call: Call, input: string, media: readonly MediaInput[], parent: PostRow | MessageRow | undefined) {
   const { params, context } = call;
   if ((params.text('visibility') ?? 'direct') !== 'direct') throw invalid('A reply to a direct message must also be a direct message.');
-  const media = await resolveMedia(call);
   if (params.has('poll') || params.has('quoted_status_id')) throw unsupported('polls or quotes in direct messages');
   const handles = handlesIn(normalizeText(input, context));
   const recipients = await (parent && 'sender' in parent

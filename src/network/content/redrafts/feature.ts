@@ -1,11 +1,11 @@
 import { limits } from '../../../config/limits.ts';
 import type { Feature } from '../../model/feature.ts';
 import { keepRows } from '../../model/declarations/recovery.ts';
-import { redraftsTable } from './table.ts';
+import { redraftPlaces, redraftsTable } from './table.ts';
 
 export const redraftsFeature: Feature = {
   state: {
-    migrations: [redraftsTable],
+    migrations: [redraftsTable, redraftPlaces],
     tables: [
       {
         name: 'starling.redrafts',

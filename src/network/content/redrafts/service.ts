@@ -1,51 +1,63 @@
 import { limits } from '../../../config/limits.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { userStreamOf, type UserId } from '../../../events/ids.ts';
+import { unpackPosition } from '../../../events/position.ts';
 import { viewerOf } from '../../../gateway/context.ts';
+import { resembles } from '../../../text/resemblance.ts';
 import type { Context } from '../../model/context.ts';
+import { live } from '../../model/sql/live-schema.ts';
 
 // To redraft, an app deletes a post and sends a new one with the same visibility. If that visibility only stood in for an audience that the
-// app cannot express, the new post would reach other people, and nothing in its request says so. We therefore remember that a redraft may
-// follow. No text is kept, because its author has deleted it.
+// app cannot express, the new post would reach other people, and nothing in its request says so. We therefore remember such originals, and
+// compare new posts with them. Their content is read from the log, so no copy outlives an erasure.
 
-export interface Original {
+interface Original {
   readonly id: string;
   readonly channelId: UserId | null;
   /** As the app was told. */
   readonly visibility: string;
+  /** The packed position of a scheduled post, which the read model forgets. */
+  readonly place?: string | undefined;
+}
+
+export interface Content {
+  readonly text: string;
+  readonly media?: readonly { readonly id: string }[] | undefined;
 }
 
 /** Call this before the app gets the text, and before the deletion. */
-export async function expectRedraft(context: Context, { id, channelId, visibility }: Original): Promise<void> {
+export async function expectRedraft(context: Context, { id, channelId, visibility, place }: Original): Promise<void> {
   await context.services.database.query({
-    text: `insert into starling.redrafts values ($1, $2, $3, $4, now() + interval '${limits.redraftExpectedMs} milliseconds')
-      on conflict (user_id, original_id) do update set expires_at = excluded.expires_at`,
-    values: [viewerOf(context), id, channelId, visibility],
+    text: `insert into starling.redrafts values ($1, $2, $3, $4, now() + interval '${limits.redraftExpectedMs} milliseconds', $5)
+      on conflict (user_id, original_id) do update set expires_at = excluded.expires_at, place = excluded.place`,
+    values: [viewerOf(context), id, channelId, visibility, place ?? null],
   });
 }
 
-/**
- * Returns for how many more milliseconds a new post with this visibility must be refused, or undefined if it cannot be a redraft. The
- * refusal tells the author, so the remaining time then becomes short. The redraft of a channel's post can only reply within that channel.
- */
-export async function holdBackRedraft(
-  context: Context,
-  { visibility, isReply }: { readonly visibility: string | undefined; readonly isReply: boolean },
-): Promise<number | undefined> {
-  const held = await context.services.database.query<{ waitMs: number }>({
-    name: 'hold-back-redraft',
-    text: `update starling.redrafts set expires_at = least(expires_at, now() + interval '${limits.redraftRefusedMs} milliseconds')
-      where user_id = $1 and expires_at > now() and visibility = coalesce($2, visibility) and (channel_id is null or not $3)
-      returning (extract(epoch from expires_at - now()) * 1000)::float8 as "waitMs"`,
+/** The redraft of a channel's post can only reply within that channel. */
+export async function isRedraft(context: Context, draft: Content, visibility: string | undefined, isReply: boolean): Promise<boolean> {
+  const found = await context.services.database.query<{ place: string | null }>({
+    name: 'redrafts',
+    text: `select coalesce(place, (select max(place) from ${live}.post_edits where post_id = original_id),
+        (select place from ${live}.entries where post_id = original_id and not reposted),
+        (select place from ${live}.sent_messages where id = original_id)) as place
+      from starling.redrafts where user_id = $1 and expires_at > now() and visibility = coalesce($2, visibility) and (channel_id is null or not $3)
+      order by expires_at desc limit ${limits.redraftsComparedMax}`,
     values: [viewerOf(context), visibility ?? null, isReply],
   });
-  return held.length > 0 ? held.reduce((longest, { waitMs }) => Math.max(longest, waitMs), 0) : undefined;
+  const originals = await Promise.all(found.flatMap(({ place }) => (place === null ? [] : readOwnContent(context, place))));
+  const images = new Set(draft.media?.map(({ id }) => id));
+  return originals.some(
+    (original) => original && (resembles(original.text, draft.text) || original.media?.some(({ id }) => images.has(id))),
+  );
 }
 
-/** The author has edited the post with that id instead, or a redraft has returned to the channel with that id. */
-export async function settleRedraft(context: Context, id: string): Promise<void> {
-  await context.services.database.query({
-    text: `delete from starling.redrafts where user_id = $1 and original_id = (
-      select original_id from starling.redrafts where user_id = $1 and $2 in (original_id, channel_id) order by expires_at desc limit 1)`,
-    values: [viewerOf(context), id],
-  });
+/** After a recovery, the position may belong to another event. */
+async function readOwnContent(context: Context, place: string): Promise<Content | undefined> {
+  const { evidenceLog } = context.services;
+  const position = unpackPosition(evidenceLog.id, place);
+  const commit = await evidenceLog.commitAt(position);
+  const event = commit?.stream === userStreamOf(viewerOf(context)) ? commit.events[position.index] : undefined;
+  if (event?.type === 'MessageSent') return event;
+  const isPost = event?.type === 'PostCreated' || event?.type === 'PostEdited' || event?.type === 'PostScheduled';
+  return isPost ? { text: event.text, media: event.details?.media } : undefined;
 }

@@ -14,3 +14,9 @@ create table if not exists starling.redrafts (
   expires_at timestamptz not null,
   primary key (user_id, original_id))`,
 };
+
+export const redraftPlaces: StateTableSql = {
+  name: 'redraft places',
+  schema: 'starling',
+  sql: 'alter table starling.redrafts add column if not exists place bigint',
+};

@@ -4,9 +4,10 @@ import { limits } from '../../../../src/config/limits.ts';
 import type { Member } from '../../../support/moderated-site.ts';
 import { statusOf } from '../../../support/product.ts';
 import { homeOf, useClubSite } from '../channels/club-site.ts';
+import { upload } from '../../../support/images.ts';
 
 const { site, join, openClub } = useClubSite();
-const refused = expect.stringMatching(/^422 .*may be a redraft.*send it on the website/);
+const refused = expect.stringMatching(/^422 .*looks like a redraft.*Send it on the website/);
 const inAnHour = () => new Date(Date.now() + 3_600_000).toISOString();
 
 /** Ann has a typo in the channel, and a follower outside it. */
@@ -33,23 +34,46 @@ test.for(['INVITATION', 'OPEN'] as const)('a corrected redraft returns to its ch
   expect(await homeOf(outsider)).toEqual(['Something else']);
 });
 
-test.for(['INVITATION', 'OPEN'] as const)('a redraft without the line is refused, whatever its text (%s)', async (access) => {
+test.for(['INVITATION', 'OPEN'] as const)('a redraft without the line is refused unless it is made public (%s)', async (access) => {
   const { app, status, outsider } = await makeTypo(access);
   await app.delete(`statuses/${status.id}`);
   for (const more of [{ visibility: status.visibility }, {}, { visibility: status.visibility, scheduled_at: inAnHour() }])
-    expect(await app.refusal('POST', 'statuses', { status: 'Rewritten entirely', ...more })).toEqual(refused);
-  await app.post('statuses', { status: 'For everyone', visibility: 'public' });
-  expect(await homeOf(outsider)).toEqual(['For everyone']);
+    expect(await app.refusal('POST', 'statuses', { status: 'The minutes!\n\n→ The <Committee>', ...more })).toEqual(refused);
+  await app.post('statuses', { status: 'The minutes', visibility: 'public' });
+  expect(await homeOf(outsider)).toEqual(['The minutes']);
 });
 
-test('the refusals end soon after the first one, however late that comes', async () => {
-  const { app, status, ann } = await makeTypo();
+test.for(['INVITATION', 'OPEN'] as const)('an unrelated post is never refused (%s)', async (access) => {
+  const { app, status } = await makeTypo(access);
+  await app.get(`statuses/${status.id}/source`);
+  await app.delete(`statuses/${status.id}?delete_media=true`);
+  for (const more of [{ visibility: status.visibility }, {}, { visibility: status.visibility, scheduled_at: inAnHour() }])
+    expect(await app.refusal('POST', 'statuses', { status: 'Good morning, unrelated', ...more })).toMatch(/^200/);
+});
+
+test('a redraft is compared with the last edit, for a day', async () => {
+  const { app, status, ann, postId } = await makeTypo();
+  await ann.act('editPost', `id: "${postId}" text: "The gate code is 4711"`);
   await app.delete(`statuses/${status.id}`);
-  const post = { status: 'For my followers', visibility: 'private' };
-  await passTime(ann, limits.redraftExpectedMs / 2);
-  expect(await app.refusal('POST', 'statuses', post)).toMatch(/again in 15 min/);
-  await passTime(ann, limits.redraftRefusedMs);
+  const post = { status: 'The gate code is 4712', visibility: 'private' };
+  expect(await app.refusal('POST', 'statuses', post)).toMatch(/^422 .*#post-here/);
+  await passTime(ann, limits.redraftExpectedMs);
   expect(await app.post('statuses', post)).toMatchObject({ visibility: 'private' });
+});
+
+test('a redraft is recognized by its image', async () => {
+  const { ann, post } = await openClub('INVITATION');
+  await post(ann, '', { media: [{ id: (await upload(site.system.urls[0], ann.token)).id }] });
+  await site.system.caughtUp();
+  const [status] = await ann.app.get('timelines/home');
+  const { visibility, media_attachments } = await ann.app.delete(`statuses/${status.id}`);
+  expect(await ann.app.refusal('POST', 'statuses', { status: 'Look', visibility, media_ids: [media_attachments[0].id] })).toEqual(refused);
+});
+
+test('an unknown route gets status 404 with any method, and an unsupported feature 422', async () => {
+  const { app } = await join();
+  for (const method of ['GET', 'POST', 'PUT', 'PATCH', 'DELETE']) expect(await app.refusal(method, '/api/v2/media/1')).toMatch(/^404/);
+  expect(await app.refusal('POST', 'featured_tags')).toMatch(/^422/);
 });
 
 test('a redraft is refused if a manager removed the post first, or its author has left', async () => {
@@ -128,7 +152,7 @@ test("a reply outside a channel is not mistaken for the redraft of a channel's p
   const { app, status, outsider } = await makeTypo();
   const { id: in_reply_to_id } = await outsider.app.post('statuses', { status: 'First' });
   await app.delete(`statuses/${status.id}`);
-  expect(await app.refusal('POST', 'statuses', { status: 'Second', visibility: status.visibility, in_reply_to_id })).toMatch(/^200/);
+  expect(await app.refusal('POST', 'statuses', { status: 'The minutes', visibility: status.visibility, in_reply_to_id })).toMatch(/^200/);
 });
 
 test("a parameter that narrows the audience on another server is refused, and REST's channel is used", async () => {
