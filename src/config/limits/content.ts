@@ -155,6 +155,8 @@ export const contentLimits = {
   passwordLengthMax: 256,
   /** Characters in a search query. Each word needs a lookup. */
   searchLengthMax: 200,
+  /** Words of a search that also match in their other forms, starting with the longest. */
+  searchInflectedWordsMax: 6,
   /** The share of a gateway's database connections that post searches can use at once. The rest stay available if searches are blocked. */
   searchConnectionShareMax: 0.5,
   /** Post searches that are running or waiting for a connection, per gateway. */

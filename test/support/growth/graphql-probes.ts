@@ -34,6 +34,13 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Query.bookmarkedPosts', 'reader', `bookmarkedPosts($page) ${posts}`),
   fieldPages('Query.search, posts', 'reader', search('POSTS', 'sunrise')),
   fieldPages('Query.search, prefix', 'reader', search('POSTS, broad: true', 'sunri')),
+  fieldPages('Query.search, word forms', 'reader', search('POSTS, broad: true, wordForms: true', 'sunrises')),
+  field(
+    'Query.search, word forms without a match',
+    'reader',
+    search('POSTS, broad: true, wordForms: true', 'sunrises quinces').replace('$page', ''),
+    { isZero: true },
+  ),
   fieldPages('Query.search, users', 'reader', search('USERS', 'fan'), {
     share: 0,
     exemption: 'Ranking reads up to 1,000 matches (rankAllMax).',

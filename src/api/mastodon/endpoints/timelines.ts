@@ -66,7 +66,10 @@ function tagged(call: Call) {
   if (anyOf.length === 0 || all.includes(undefined)) return respondWithFiltered(call, fromRows([]));
   const filter = { anyOf, allOf: keysOf(all), noneOf: keysOf(none), scope: parseScope(call), onlyMedia: wantsOnlyMedia(call) };
   const needsSearch = filter.allOf.length + filter.noneOf.length > 0;
-  return respondWithFiltered(call, (needsSearch ? searchingReader : hashtagReader)(call.context, filter));
+  const isPlain = anyOf.length === 1 && !needsSearch && !filter.onlyMedia && filter.scope !== 'REMOTE';
+  // Other servers poll this route without a login, and a channel's posts are not for them.
+  const includesChannels = isPlain && call.context.viewerId !== null;
+  return respondWithFiltered(call, (needsSearch ? searchingReader : hashtagReader)(call.context, { ...filter, includesChannels }));
 }
 
 function hashtagReader(context: Context, filter: HashtagFilter): Reader<PostRow> {

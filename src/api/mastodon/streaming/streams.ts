@@ -29,7 +29,8 @@ const hashtag =
   (listener, tag) => {
     if (parseHashtag(tag) === undefined)
       throw new MastodonError(400, '"tag" can contain only letters, digits and underscores, and must include a letter.');
-    relayPosts(listener, 'hashtagTimeline', watchHashtagTimeline(listener.context, { tag }), (post) => isInScope(post, scope));
+    const posts = watchHashtagTimeline(listener.context, { tag, includeChannels: listener.context.viewerId !== null });
+    relayPosts(listener, 'hashtagTimeline', posts, (post) => isInScope(post, scope));
   };
 
 const streams: Readonly<Record<string, Open>> = {

@@ -1,5 +1,5 @@
 import { live } from '../../model/sql/live-schema.ts';
-import { isLimited } from '../../visibility/accounts-sql.ts';
+import { doesFollow, isLimited } from '../../visibility/accounts-sql.ts';
 import { isHiddenFromVisitor, passesHomeRules } from '../../visibility/sql.ts';
 import { isInAnyChannel, isInChannel, isOnAuthorsTimeline, isOnChannelsTimeline } from '../../visibility/timelines-sql.ts';
 import { accessKeysOf } from '../timelines/access-keys.ts';
@@ -76,4 +76,11 @@ export const postsInChannel = (channel: string): PostIndex => ({
   newest: (count) => `${selectNewest(isInChannel(channel))} limit ${count}`,
   isCandidate: `${channelKeysSql} @> array[${channel}]`,
   isSearchable: `posts.channel_id = ${channel} and ${isShownInChannel('$3::uuid')}`,
+});
+
+/** For a search by author, which would otherwise give any visitor a private account's posts in open channels as a second profile. */
+export const withoutPrivateStrangers = (index: PostIndex): PostIndex => ({
+  ...index,
+  isSearchable: `${index.isSearchable} and (not exists (select from ${live}.locks where user_id = posts.author_id and ended is null offset 0)
+    or posts.author_id = $3::uuid or ${doesFollow('$3::uuid', 'posts.author_id')} or ${doesFollow('$3::uuid', 'posts.channel_id')}) is true`,
 });

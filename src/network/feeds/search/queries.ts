@@ -1,14 +1,15 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import { positionOrNull, type Position } from '../../../events/position.ts';
-import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { spanBits, postSpansSql, postTermsSql } from './tables.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { spanBits, postSpansSql } from './tables.ts';
 import { authorWord, prefixTerm } from './terms.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { readPageWithHistory, type HistoryRange } from '../../content/posts/history-pages.ts';
-import { postsInChannel, postsInReadableChannels, publicPosts, type PostIndex } from './post-indexes.ts';
+import { postsInChannel, postsInReadableChannels, publicPosts, withoutPrivateStrangers, type PostIndex } from './post-indexes.ts';
+import { hasAllTerms, hasOneTerm, type Bind, type Match } from './match.ts';
 
 /** The top results, best first. */
 export interface RankedResults<Row> {
@@ -33,6 +34,8 @@ const newestPerEntry = 25;
 export interface PostSearch {
   /** A post must have all of these words and terms. */
   readonly words: readonly string[];
+  /** Each list starts with one of `words`, for which the others can stand. */
+  readonly forms?: readonly (readonly string[])[];
   readonly authors: readonly (UserId | null)[];
   /** A post must have one of these terms. */
   readonly dates?: readonly string[] | undefined;
@@ -44,9 +47,6 @@ export interface PostSearch {
   /** Searches only this channel. The caller has checked that the viewer can read it. */
   readonly channelId?: UserId | undefined;
 }
-
-/** An SQL condition on a row of the index. `span` is the number of its long span (see `spanBits`). */
-type Match = (span: string) => string;
 
 const spanOfRow = `found.place >> ${spanBits.long}`;
 
@@ -145,45 +145,41 @@ function selectHistoryPage(index: PostIndex, matchCondition: string, { within, o
       where (select count(*) from newest) < ${limit} and ${isShown} limit ${limit})`;
 }
 
-const hasWholeWords: Match = () => `${postTermsSql} @> $4::text[]`;
-
-/**
- * The index finds the posts with the right prefix terms, in the parameter `first`, and each is then checked for the whole prefixes, in the next
- * parameter. To bound that work, only the last two long spans are searched this way.
- */
-function hasPrefixes(first: number): Match {
-  const recentSpan = `(select (max(place) >> ${spanBits.long}) - 1 from ${live}.posts)`;
-  return (span) => `${postTermsSql} @> case when ${span} >= ${recentSpan} then $${first}::text[] else $4::text[] end
-    and not exists (select from unnest($${first + 1}::text[]) prefix where strpos(' ' || array_to_string(${postTermsSql}, ' '), ' ' || prefix) = 0 offset 0)`;
-}
-
 /** Finds the posts that match all conditions of the search. */
 export function searchPosts(
   db: Queryable,
   logId: LogId,
   viewer: UserId | null,
-  { words, authors, dates, inLibrary = false, matchesPrefixes = false, includesChannels = false, channelId }: PostSearch,
+  { words, forms = [], authors, dates, inLibrary = false, matchesPrefixes = false, includesChannels = false, channelId }: PostSearch,
   range: PageRange,
 ): Promise<Page<PostRow>> {
-  const all = [...words, ...authors.map(authorWord)];
-  // An empty array would match every post, so an empty search looks for the empty word, which matches none.
-  const values = [viewer, textArray(all.length === 0 && !dates && !inLibrary ? [''] : all), ...(dates ? [textArray(dates)] : [])];
-  const prefixes = matchesPrefixes ? words.filter((word) => !word.includes(':') && prefixTerm(word)) : [];
-  const hasWords = prefixes.length === 0 ? hasWholeWords : hasPrefixes(values.length + 3);
-  if (prefixes.length > 0)
-    values.push(textArray(all.map((term) => (prefixes.includes(term) ? prefixTerm(term)! : term))), textArray(prefixes));
-  const match: Match = (span) => `${hasWords(span)}${dates ? ` and ${postTermsSql} && $5::text[]` : ''}`;
-  const variant = `${dates !== undefined} ${inLibrary} ${prefixes.length > 0}`;
+  const values: (string | null)[] = [viewer];
+  // `$1` and `$2` are the bounds of the page.
+  const bind: Bind = (value) => `$${values.push(value) + 2}`;
+  const exact = words.filter((word) => !forms.some(([first]) => first === word));
+  const prefixes = matchesPrefixes ? exact.filter((word) => !word.includes(':') && prefixTerm(word)) : [];
+  // An empty search looks for the empty word, which no post has.
+  const terms = words.length + authors.length === 0 && !dates && !inLibrary ? [''] : [...exact, ...authors.map(authorWord)];
+  const conditions = [
+    ...(terms.length > 0 ? [hasAllTerms(bind, terms, prefixes)] : []),
+    ...forms.map((each) => hasOneTerm(bind, each, matchesPrefixes)),
+    ...(dates ? [hasOneTerm(bind, dates, false)] : []),
+  ];
+  const match: Match = (span) => conditions.map((condition) => condition(span)).join(' and ') || 'true';
+  const flags = [terms.length > 0, prefixes.length > 0, matchesPrefixes, dates !== undefined, inLibrary, authors.length > 0];
+  const variant = `${flags.map(Number).join('')} ${forms.length}`;
   const toList = inLibrary ? matchingInLibrary : matchingPosts;
   // History is not divided into spans.
   const matchesHistory = inLibrary ? `${match('0')} and post_id in (${library})` : match('0');
-  const read = (indexes: readonly PostIndex[], scope: string, ...more: string[]) => {
+  const read = (indexes: readonly PostIndex[], scope: string) => {
     const history = (part: HistoryRange) =>
       indexes.map((index) => `(${selectHistoryPage(index, matchesHistory, part)})`).join(' union all ');
-    return readPageWithHistory(db, logId, { ...toList(indexes, match, `${variant} ${scope}`), history }, range, [...values, ...more]);
+    return readPageWithHistory(db, logId, { ...toList(indexes, match, `${variant} ${scope}`), history }, range, values);
   };
-  if (channelId !== undefined) return read([postsInChannel(`$${values.length + 3}::uuid`)], 'channel', channelId);
-  return includesChannels ? read([publicPosts, postsInReadableChannels], 'all') : read([publicPosts], 'public');
+  if (channelId === undefined && !includesChannels) return read([publicPosts], 'public');
+  const all = channelId === undefined ? postsInReadableChannels : postsInChannel(`${bind(channelId)}::uuid`);
+  const inChannels = authors.length > 0 ? withoutPrivateStrangers(all) : all;
+  return channelId === undefined ? read([publicPosts, inChannels], 'all') : read([inChannels], 'channel');
 }
 
 /** Returns one row with the read model's position even if the search has no results. */

@@ -25,10 +25,13 @@ import { searchPosts, type RankedResults, type HashtagRow } from './queries.ts';
 import { searchChannels } from './search-channels.ts';
 import { searchHashtags } from './search-hashtags.ts';
 import { searchUsers } from './search-users.ts';
+import { findWordForms } from './word-forms.ts';
 
 export interface SearchInput extends PageArguments, AtLeast {
   readonly text: string;
   readonly broad?: boolean | null;
+  readonly wordForms?: boolean | null;
+  readonly language?: string | null;
   readonly includeChannels?: boolean | null;
   readonly channel?: string | null;
 }
@@ -39,12 +42,13 @@ export const searchCursorKind = (type: SearchType, text: string): CursorKind => 
 
 export async function searchForPosts(context: Context, input: SearchInput): Promise<Connection<PostRow>> {
   const { text, kind, range } = await prepareSearch(context, 'POSTS', input);
-  const { searchIndex, logId, clock } = context.services;
+  const { database, searchIndex, logId, clock } = context.services;
   const { excluded, ...search } = parsePostSearch(text, (handleInput) => resolveAuthor(handleInput, context), clock.now());
   const viewer = search.inLibrary ? viewerOf(context) : context.viewerId;
   const channelId = typeof input.channel === 'string' ? await findReadableChannelId(context, input.channel) : undefined;
   if (channelId === null) return emptyConnection(context);
-  const options = { matchesPrefixes: input.broad ?? false, includesChannels: input.includeChannels ?? false, channelId };
+  const forms = input.wordForms ? await findWordForms(database, search.words, await languagesOf(context, input)) : [];
+  const options = { forms, matchesPrefixes: input.broad ?? false, includesChannels: input.includeChannels ?? false, channelId };
   await searchIndex.waitUntilCurrent();
   const read = async (part: PageRange) =>
     toConnection(await searchIndex.read((db) => searchPosts(db, logId, viewer, { ...search, ...options }, part)), logId, (row) =>
@@ -81,6 +85,11 @@ export async function searchForChannels(context: Context, input: SearchInput): P
   const { rows: ids, position } = await searchChannels(database, logId, context.viewerId, { words: tokenizeQuery(text), list });
   const rows = await Promise.all(ids.map(async (id) => (await loadChannel(context, id))!));
   return rankedConnection({ rows, position }, kind, range, logId);
+}
+
+/** English words are common on a site in any language. */
+async function languagesOf({ services }: Context, { language }: SearchInput): Promise<string[]> {
+  return ['en', (await services.about.read()).language, language].flatMap((tag) => tag ?? []);
 }
 
 /** Null if there is no such channel, or if the viewer cannot read it. */

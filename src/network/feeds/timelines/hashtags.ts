@@ -25,7 +25,7 @@ export interface HashtagFilter {
   readonly onlyMedia?: boolean;
   /** The hashtags whose posts are examined: `anyOf`, which is the default, or one of `allOf`. */
   readonly source?: readonly string[];
-  /** Adds the posts in the channels that the viewer can read. Use it only with a single tag in `anyOf`, and no other filter. */
+  /** Adds the posts in the channels that the viewer can read. Use it only with a single tag in `anyOf`, and no filter that could exclude a local post. */
   readonly includesChannels?: boolean;
   /** Continues with migrated history. It has the same restriction. */
   readonly includesHistory?: boolean;

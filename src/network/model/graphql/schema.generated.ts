@@ -3347,6 +3347,8 @@ export interface FieldArguments {
     readonly text: string;
     readonly type: SearchType;
     readonly broad: boolean | null;
+    readonly wordForms: boolean | null;
+    readonly language?: string | null;
     readonly includeChannels: boolean | null;
     readonly channel?: string | null;
     readonly first?: number | null;

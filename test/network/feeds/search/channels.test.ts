@@ -46,8 +46,15 @@ test('search and hashtag timelines include the channels that the viewer can read
   expect(await search(ben, 'logbook', `channel: "${closed.id}"`)).toEqual(numbered(4, 1));
   expect(await search(ben, 'logbook', `channel: "${open.id}"`)).toEqual(numbered(3));
   for (const id of [closed.id, 'nonsense']) expect(await search(outsider, 'logbook', `channel: "${id}"`)).toEqual([]);
-  expect((await ben.app.get('/api/v2/search?q=logbook')).statuses).toHaveLength(1);
-  expect(await ben.app.get('/api/v1/timelines/tag/logbook')).toHaveLength(1);
+  for (const [{ app }, count] of [
+    [ben, 4],
+    [outsider, 2],
+  ] as const) {
+    expect((await app.get('/api/v2/search?q=logbook')).statuses).toHaveLength(count);
+    expect(await app.get('timelines/tag/logbook')).toHaveLength(count);
+  }
+  for (const filter of ['only_media=true', 'all[]=other']) expect(await ben.app.get(`timelines/tag/logbook?${filter}`)).toEqual([]);
+  expect(await (await fetch(new URL('/api/v1/timelines/tag/logbook', site.system.urls[0]))).json()).toHaveLength(1);
 });
 
 test('pages merge public posts and several channels in order, past hidden posts', async () => {
@@ -222,4 +229,16 @@ test('a channel is found by its name if the viewer may see it', async () => {
   await open.act(site.mod, 'suspendChannel', 'suspended: true');
   await listed.act(listed.manager, 'deleteChannel');
   for (const reader of [open.ann, listed.ann]) expect(await find(reader)).toEqual([]);
+});
+
+test("only followers and the channel's members can collect a private account's posts in an open channel", async () => {
+  const [{ id, ann, ben, outsider, post }, follower] = [await openClub('OPEN'), await join()];
+  await follower.act('follow', `handle: "${ann.handle}"`);
+  await post(ann, 'Sculling');
+  expect(await search(visitor(), `from:${ann.handle}`)).toEqual(['Sculling']);
+  expect(await ann.act('updateProfile', 'locked: true')).toBe('ok');
+  for (const where of ['includeChannels: true', `channel: "${id}"`]) {
+    for (const reader of [visitor(), outsider]) expect(await search(reader, `from:${ann.handle}`, where)).toEqual([]);
+    for (const reader of [ann, ben, follower]) expect(await search(reader, `from:${ann.handle}`, where)).toEqual(['Sculling']);
+  }
 });

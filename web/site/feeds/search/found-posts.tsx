@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { expectType } from '../../../base/operation.ts';
-import { t } from '../../../base/texts.ts';
+import { language, t } from '../../../base/texts.ts';
 import { PagedList } from '../../components/paged-list.tsx';
 import { PostRow } from '../../content/posts/post.tsx';
 import { createPaged } from '../../model/pagination.ts';
@@ -17,7 +17,7 @@ interface FoundPostsProps {
 
 export function FoundPosts({ text, channel, empty }: FoundPostsProps) {
   const list = useViewCache(`found posts ${text}`, () =>
-    createPaged(searchPostsQuery, { text, channel: channel ?? null }, ({ node }) => {
+    createPaged(searchPostsQuery, { text, language, channel: channel ?? null }, ({ node }) => {
       const post = expectType(node, 'Post');
       storePost(post);
       return post;
