@@ -1,6 +1,6 @@
-# Stores the event log in EventStoreDB. Nodes still communicate over NATS.
-# docker compose -f docker/compose.yaml -f docker/compose.eventstoredb.yaml up
-# This is a single server, so the log is not replicated. A cluster needs certificates: see https://developers.eventstore.com.
+# Stores the event log in KurrentDB, the successor of EventStoreDB. Nodes still communicate over NATS.
+# docker compose -f docker/compose.yaml -f docker/compose.eventstoredb.yaml up --build
+# This is a single server, so the log is not replicated. A cluster needs certificates: see https://docs.kurrent.io.
 x-log: &log
   environment:
     STARLING_LOG: eventstoredb
@@ -15,17 +15,18 @@ services:
   projections: *log
 
   eventstoredb:
-    image: eventstore/eventstore:24.10
+    # This image is only for amd64. On ARM, use an experimental tag, such as 26.0.3-experimental-arm64-10.0-noble.
+    image: kurrentplatform/kurrentdb:26.0
     restart: unless-stopped
     security_opt: ['no-new-privileges:true']
     cap_drop: [ALL]
     logging: { driver: json-file, options: { max-size: 10m, max-file: '3' } }
     environment:
-      EVENTSTORE_CLUSTER_SIZE: '1'
-      EVENTSTORE_INSECURE: 'true'
-      EVENTSTORE_RUN_PROJECTIONS: None
-      EVENTSTORE_TELEMETRY_OPTOUT: 'true'
-    volumes: ['eventstoredb:/var/lib/eventstore', 'eventstoredb-logs:/var/log/eventstore']
+      KURRENTDB_CLUSTER_SIZE: '1'
+      KURRENTDB_INSECURE: 'true'
+      KURRENTDB_RUN_PROJECTIONS: None
+      KURRENTDB_TELEMETRY_OPTOUT: 'true'
+    volumes: ['eventstoredb:/var/lib/kurrentdb', 'eventstoredb-logs:/var/log/kurrentdb']
     networks: [back]
     ulimits: { nofile: 65536 }
     stop_grace_period: 60s

@@ -11,7 +11,7 @@ x-common: &common
 x-node: &node
   <<: *common
   image: starling:local
-  build: { context: .., dockerfile: docker/Dockerfile }
+  pull_policy: never
   init: true
   read_only: true
   cap_drop: [ALL]
@@ -113,6 +113,8 @@ services:
 
   gateway:
     <<: *node
+    # Only one service builds the image, because parallel builds of the same tag can fail.
+    build: { context: .., dockerfile: docker/Dockerfile }
     command: [start, --roles, gateway]
     environment:
       <<: *database-settings

@@ -134,7 +134,10 @@ export function parseNamedHandles(text: string): Handle[] {
   });
 }
 
-export const parseEventStoreDbUrl = urlParser(/^esdb(\+discover)?:$/, 'expected an EventStoreDB URL: esdb://USER:PASSWORD@HOST:2113');
+export const parseEventStoreDbUrl = urlParser(
+  /^(esdb|kurrentdb)(\+discover)?:$/,
+  'expected an EventStoreDB URL: esdb://USER:PASSWORD@HOST:2113',
+);
 const parseNatsUrl = urlParser(/^(nats|tls):$/, 'expected comma-separated NATS URLs: nats://HOST:4222 or tls://USER:PASSWORD@HOST:4222');
 
 export function parseNatsUrls(text: string): string[] {

@@ -82,6 +82,30 @@ describe('an append to EventStoreDB', () => {
     expect(versionsOf(await readAll(log))).toEqual(found === 'there' ? [0, 1, 2] : [0]);
   });
 
+  it('reports a conflict only once reads show its cause, so that a retry can succeed', async () => {
+    const [winner, loser] = [await open(), await open()];
+    let finishReplication = () => {};
+    double.replicate = () => new Promise<void>((resolve) => (finishReplication = resolve));
+    onTestFinished(() => finishReplication());
+    const won = winner.append(stream, 'no-stream', commitOf(2));
+    await eventually(() => double.store.streams.has(`starling.${stream}`), 'the server has written the append');
+    expect(await loser.head(stream)).toBe('no-stream');
+    const { reads } = double.calls;
+    const lost = loser.append(stream, 'no-stream', commitOf(1)).catch(async (error: unknown) => [error, await loser.head(stream)]);
+    await eventually(() => double.calls.reads > reads, 'the loser has read the unchanged stream');
+    finishReplication();
+    expect(await lost).toEqual([expect.any(WrongExpectedVersion), await won]);
+  });
+
+  it('succeeds beside more subscriptions and reads than one connection allows', async () => {
+    const log = await open();
+    const subscriptions = Array.from({ length: 150 }, () => subscribe(log));
+    await eventually(() => double.calls.subscriptions === subscriptions.length, 'the server has every subscription');
+    const head = await log.append(stream, 'no-stream', commitOf(1));
+    expect(await Promise.all(Array.from({ length: 700 }, () => log.head(stream)))).toEqual(Array(700).fill(head));
+    await eventually(() => subscriptions.every(({ seen }) => seen.length === 1), 'every subscription has the commit');
+  });
+
   it('that is still queued when the server times out fails without being written', async () => {
     const clock = createManualClock();
     const log = await open({ clock });
@@ -167,7 +191,7 @@ describe('an append to EventStoreDB', () => {
   it.each<[string, AppendFault, RegExp]>([
     ['is not the leader', refusals.notLeader('10.0.0.7', 2113), /not the leader \(the leader is 10\.0\.0\.7:2113\): list all nodes/],
     ['is read-only and has no leader', refusals.noLeader(), /read-only and has no leader: start the other nodes/],
-    ['denies write access', refusals.accessDenied(), /denied access: allow this user to read \$all, and to read and write/],
+    ['denies write access', refusals.accessDenied(), /denied access: .*allow this user to read \$all, and to read and write/],
     ['has a lower append size limit', refusals.tooLarge(1000), /appends to 1000 bytes: set its MaxAppendSize to 1048576/],
     ['has a lower event size limit', refusals.eventTooLarge(1000), /events to 1000 bytes: set its MaxAppendEventSize to 524288/],
     ['is not ready', refusals.notReady(), /not ready yet, or too busy/],
@@ -213,18 +237,12 @@ describe('an append to EventStoreDB', () => {
     expect([double.calls.appends, leader.calls.appends]).toEqual([0, 2]);
   });
 
-  it('recognizes the wrong-version error of older servers', async () => {
-    const log = await open();
-    double.appendFaults.push('older-refusal');
-    await expect(log.append(stream, 'no-stream', commitOf(1))).rejects.toThrow(WrongExpectedVersion);
-  });
-
   it('never uses BatchAppend, and gives every event a unique id', async () => {
     const log = await open();
     await log.append(stream, 'no-stream', commitOf(2));
     double.offersBatchAppend = false;
     await log.append(other, 'no-stream', commitOf(2));
-    expect(double.calls).toMatchObject({ appends: 3, batchAppends: 0, features: 0 });
+    expect(double.calls).toMatchObject({ appends: 3, batchAppends: 0, features: 1 });
     expect(new Set(double.store.all.map(({ id }) => id)).size).toBe(double.store.all.length);
   });
 
@@ -380,15 +398,6 @@ describe('a read from EventStoreDB', () => {
     await expect(log.subscribe(inside, controller.signal)[Symbol.asyncIterator]().next()).rejects.toThrow(LogCorrupt);
   });
 
-  it('finds no commit inside a record on a server before 24.2, which reports only an error', async () => {
-    const log = await open();
-    const { position } = await log.append(stream, 'no-stream', commitOf(1));
-    double.namesInvalidPositions = false;
-    expect(
-      await log.commitAt({ ...position, commit: position.commit - 1 }).finally(() => (double.namesInvalidPositions = true)),
-    ).toBeUndefined();
-  });
-
   it('goes to the leader', async () => {
     const log = await open();
     double.refusesLeaderCalls = refusals.notReady();
@@ -444,11 +453,14 @@ describe('a log in EventStoreDB', () => {
   });
 
   it('rejects a server that is too old, and a user who cannot read $all', async () => {
-    double.positionsInStreams = false;
-    await expect(open()).rejects.toThrow(/use version 22\.6 or later/);
-    double.positionsInStreams = true;
+    for (const version of ['22.10.5', '24.6.0']) {
+      double.version = version;
+      await expect(open()).rejects.toThrow(`version ${version}: upgrade it to 24.10 or later`);
+    }
+    double.version = '26.0.3';
+    await open({ url: double.url.replace('esdb', 'kurrentdb') });
     double.readFault = refusals.accessDenied();
-    await expect(open()).rejects.toThrow(/allow this user to read \$all/);
+    await expect(open()).rejects.toThrow(/not sent with tls=false, and allow this user to read \$all/);
   });
 
   it('leaks nothing when it is closed with operations in flight', async () => {

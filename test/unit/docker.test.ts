@@ -64,7 +64,7 @@ const engines = [
   ['eventstoredb', withOverride()],
 ] as const;
 const starlingServices = ({ services }: Compose): [string, Service][] =>
-  Object.entries(services).filter(([, { build }]) => build !== undefined);
+  Object.entries(services).filter(([, { image }]) => image === 'starling:local');
 
 const example = Object.fromEntries([...text('.env.example').matchAll(/^([A-Z_]+)=(.*)$/gm)].map((match) => [match[1]!, match[2]!]));
 const variable = /\$\{([A-Z_]+)(?::([-?])([^{}]*))?\}/g;
@@ -187,10 +187,13 @@ describe.each(engines)('the cluster with %s', (engine, compose) => {
       for (const needed of Object.keys(needs ?? {})) expect(compose.services, name).toHaveProperty(needed);
   });
 
+  it('builds our image once', () => {
+    const files = services.flatMap(([, { build }]) => (build ? join(folder, build.context, build.dockerfile) : []));
+    expect(files).toEqual([join(folder, 'Dockerfile')]);
+  });
+
   it.each(starlingServices(compose))('%s runs our image with reduced privileges and a valid configuration', (_, service) => {
-    const file = join(folder, service.build!.context, service.build!.dockerfile);
-    expect(file).toBe(join(folder, 'Dockerfile'));
-    expect(service).toMatchObject({ init: true, read_only: true, cap_drop: ['ALL'] });
+    expect(service).toMatchObject({ pull_policy: 'never', init: true, read_only: true, cap_drop: ['ALL'] });
     expect(service.user).toBeUndefined();
     expect(Number.parseInt(service.stop_grace_period ?? '', 10) * 1_000).toBeGreaterThan(limits.stopTimeoutMs);
 

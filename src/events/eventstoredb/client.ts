@@ -2,13 +2,14 @@ import type { Readable } from 'node:stream';
 import {
   BACKWARDS,
   END,
-  EventStoreDBClient,
+  type EventStoreDBClient,
   FORWARDS,
   jsonEvent,
   NO_STREAM,
   START,
   streamNameFilter,
   StreamNotFoundError,
+  WrongExpectedVersionError,
   type AllStreamResolvedEvent,
   type Direction,
   type ResolvedEvent,
@@ -17,8 +18,9 @@ import { settlesWithin, type Clock } from '../../platform/clock.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
 import { AppendOutcomeUnknown, LogUnavailable } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
-import { readChunks, eventsBufferedMax } from './chunks.ts';
+import { readChunks, readLast, eventsBufferedMax } from './chunks.ts';
 import { toAppendError, toReadError } from './failures.ts';
+import { openConnections } from './connections.ts';
 
 /**
  * While the server skips events that do not match a subscription's filter, it reports its progress every 32 pages of 32 events.
@@ -34,18 +36,10 @@ export const idleMs = 10_000;
  */
 export const responseTimeoutMs = 5_000;
 
-/** Keepalive settings for in-flight calls. Together they detect an unresponsive server within five seconds. */
-const pingIntervalMs = 2_000;
-const pingTimeoutMs = 3_000;
-
-/** The timeout for asking one node who the leader is. The client often starts with the node that has just failed. */
-const gossipTimeoutSeconds = 2;
-
-/**
- * The server allows 100 concurrent calls per connection, including reads and subscriptions. Further appends are queued here rather than in
- * the client, where it would be impossible to tell whether a timed-out append was ever sent.
- */
+/** Further appends are queued here rather than in the client, where it would be impossible to tell whether a timed-out one was ever sent. */
 export const concurrentAppendsMax = 50;
+
+const replicationPollMsMax = 100;
 
 /** An event as EventStoreDB returns it. */
 export interface EsdbEvent {
@@ -75,7 +69,7 @@ interface ReadOptions {
 export interface EsdbClient {
   /**
    * Appends events atomically, and returns the revision and position of the last one.
-   * @throws {WrongExpectedVersion}
+   * @throws {WrongExpectedVersion} once reads show the conflicting events.
    * @throws {AppendOutcomeUnknown}
    * @throws {LogUnavailable}
    */
@@ -100,13 +94,9 @@ export interface EsdbClient {
    * `onIdle` may throw to end it.
    */
   subscribeToAll(after: number | undefined, prefix: string, signal: AbortSignal, onIdle: () => Promise<void>): AsyncGenerator<EsdbEvent[]>;
+  /** @throws {LogUnavailable} */
+  serverVersion(): Promise<string>;
   close(): Promise<void>;
-}
-
-/** Private members of the vendor's client. Each use has a test that fails if a new version changes them. */
-interface Internals {
-  supports: () => Promise<boolean>;
-  getChannel(): Promise<{ close(): void }>;
 }
 
 /** The client returns Node streams, although its types do not say so. */
@@ -118,17 +108,14 @@ const toLeader = { requiresLeader: true };
 // The client pipes events through a Transform. Buffer on its readable side, because events on the writable side cannot be consumed yet.
 const buffered = { objectMode: true, readableHighWaterMark: eventsBufferedMax, writableHighWaterMark: 16 };
 
+const failOnTimeout = () => Promise.reject(new LogUnavailable(`EventStoreDB did not respond within ${responseTimeoutMs} ms`));
+
 /**
- * Wraps the vendor's client, which only this file and failures.ts import.
+ * Wraps the vendor's client.
  * @throws {LogUnavailable} if the URL is invalid.
  */
 export function openEsdbClient(url: string, clock: Clock): EsdbClient {
-  const client = connect(url);
-  const internals = client as unknown as Internals;
-  // Disable BatchAppend, which the client would use for all appends if the server supports it. That call has no deadline, fails when any
-  // other client in the process loses its connection, and crashes the process with a TypeError if a response arrives afterwards. Individual
-  // append calls have none of these problems.
-  internals.supports = async () => false;
+  const connections = openConnections(url, concurrentAppendsMax);
 
   async function* readEvents(source: unknown, signal: AbortSignal | undefined, ms: number, onIdle: () => Promise<void>) {
     const options = { clock, signal, idleMs: ms, onIdle };
@@ -136,8 +123,9 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
       yield chunk.flatMap(({ event }) => (event === undefined ? [] : [toEsdbEvent(event)]));
   }
 
-  async function* read(source: CancelableStream): AsyncGenerator<EsdbEvent[]> {
-    const failOnTimeout = () => Promise.reject(new LogUnavailable(`EventStoreDB did not respond within ${responseTimeoutMs} ms`));
+  async function* read(start: (client: EventStoreDBClient) => unknown): AsyncGenerator<EsdbEvent[]> {
+    const { client, release } = connections.acquire();
+    const source = start(client) as CancelableStream;
     try {
       yield* readEvents(source, undefined, responseTimeoutMs, failOnTimeout);
     } catch (error) {
@@ -145,15 +133,20 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
     } finally {
       // If the reader exits early, the call would otherwise keep running on the server.
       void source.cancel().catch(() => {});
+      release();
     }
   }
 
   async function send(...[stream, after, events]: Parameters<EsdbClient['append']>): ReturnType<EsdbClient['append']> {
-    const sent = client.appendToStream(stream, events.map(jsonEvent as (event: NewEsdbEvent) => ReturnType<typeof jsonEvent>), {
-      expectedRevision: after === 'no-stream' ? NO_STREAM : BigInt(after),
-      deadline: responseTimeoutMs,
-      ...toLeader,
-    });
+    const sent = connections.forAppends.appendToStream(
+      stream,
+      events.map(jsonEvent as (event: NewEsdbEvent) => ReturnType<typeof jsonEvent>),
+      {
+        expectedRevision: after === 'no-stream' ? NO_STREAM : BigInt(after),
+        deadline: responseTimeoutMs,
+        ...toLeader,
+      },
+    );
     try {
       if (!(await settlesWithin(responseTimeoutMs, sent, clock)))
         throw new AppendOutcomeUnknown(`EventStoreDB did not respond within ${responseTimeoutMs} ms`);
@@ -161,8 +154,30 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
       if (position === undefined) throw new AppendOutcomeUnknown('EventStoreDB did not return the position of the append');
       return { revision: Number(nextExpectedRevision), position: safePosition(position.commit) };
     } catch (error) {
+      if (error instanceof WrongExpectedVersionError && typeof error.actualVersion === 'bigint')
+        await waitUntilReadable(stream, Number(error.actualVersion));
       throw toAppendError(error, stream as StreamName);
     }
+  }
+
+  function readStream(stream: string, { from, backwards, count }: ReadOptions): AsyncGenerator<EsdbEvent[]> {
+    const fromRevision = from !== undefined ? BigInt(from) : backwards ? END : START;
+    return read((client) => client.readStream(stream, { fromRevision, ...toReadOptions(backwards, count) }, buffered));
+  }
+
+  /**
+   * The server compares an expected version with events that are not replicated yet, which reads omit. A writer that reloaded its stream at
+   * once would find it unchanged, and conflict again.
+   * @throws {LogUnavailable}
+   */
+  async function waitUntilReadable(stream: string, revision: number): Promise<void> {
+    const deadline = clock.monotonicMs() + responseTimeoutMs;
+    for (let pauseMs = 1; clock.monotonicMs() < deadline; pauseMs = Math.min(2 * pauseMs, replicationPollMsMax)) {
+      const last = await readLast(readStream(stream, { backwards: true, count: 1 }));
+      if ((last?.revision ?? -1) >= revision) return;
+      await clock.sleep(pauseMs);
+    }
+    throw new LogUnavailable(`EventStoreDB has not replicated an earlier append to ${stream}: check that most of its nodes are running`);
   }
 
   const appendSlots = new Semaphore(concurrentAppendsMax);
@@ -175,13 +190,10 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
         throw new LogUnavailable('EventStoreDB is too slow or not responding: the append was not sent');
       });
     },
-    readStream(stream, { from, backwards, count }) {
-      const fromRevision = from !== undefined ? BigInt(from) : backwards ? END : START;
-      return read(client.readStream(stream, { fromRevision, ...toReadOptions(backwards, count) }, buffered) as unknown as CancelableStream);
-    },
+    readStream,
     readAll({ from, backwards, count }) {
       const fromPosition = from !== undefined ? toEsdbPosition(from) : backwards ? END : START;
-      return read(client.readAll({ fromPosition, ...toReadOptions(backwards, count) }, buffered) as unknown as CancelableStream);
+      return read((client) => client.readAll({ fromPosition, ...toReadOptions(backwards, count) }, buffered));
     },
     async *subscribeToAll(after, prefix, signal, onIdle) {
       // While the server skips other applications' events, checkpoints are the only sign that the subscription is alive. It is not safe to
@@ -191,6 +203,7 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
       const checkpointReached = () => void (checkpoints += 1);
       const filter = streamNameFilter({ prefixes: [prefix], checkpointInterval: checkpointPages, checkpointReached });
       const fromPosition = after === undefined ? START : toEsdbPosition(after);
+      const { client, release } = connections.acquire();
       const subscription = client.subscribeToAll({ fromPosition, filter, ...toLeader }, buffered);
       const onNoEvents = async () => {
         if (checkpoints === checkpointsBefore) await onIdle();
@@ -203,49 +216,15 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
       } finally {
         // If the reader exits early, the subscription would otherwise stay open on the server.
         void subscription.unsubscribe().catch(() => {});
+        release();
       }
     },
-    async close() {
-      await client.dispose();
-      // `dispose` ends the calls but leaves the connection open. Do not await this: the client may be in a slow leader discovery.
-      void internals.getChannel().then(
-        (channel) => channel.close(),
-        () => {},
-      );
+    async serverVersion() {
+      const version = connections.serverVersion().catch((error: unknown) => Promise.reject(toReadError(error)));
+      return (await settlesWithin(responseTimeoutMs, version, clock)) ? version : failOnTimeout();
     },
+    close: () => connections.close(),
   };
-}
-
-function connect(url: string): EventStoreDBClient {
-  // This setting can make a rejected append look successful.
-  if (/throwonappendfailure/i.test(url.replaceAll(/[_-]/g, ''))) {
-    throw new LogUnavailable('the EventStoreDB URL must not set throwOnAppendFailure: remove that parameter');
-  }
-  // Suppress the client's console warning about keepalive intervals below ten seconds.
-  const { warn } = console;
-  console.warn = () => {};
-  try {
-    return EventStoreDBClient.connectionString(withTimeouts(url));
-  } catch {
-    // The client's error message quotes the URL, which may contain a password.
-    throw new LogUnavailable(
-      'the EventStoreDB URL is invalid: use esdb://user:password@host:2113, and add ?tls=false for a server without TLS',
-    );
-  } finally {
-    console.warn = warn;
-  }
-}
-
-/** Adds shorter timeouts to the URL, unless it already sets them. */
-function withTimeouts(url: string): string {
-  const settings = {
-    keepAliveInterval: pingIntervalMs,
-    keepAliveTimeout: pingTimeoutMs,
-    gossipTimeout: gossipTimeoutSeconds,
-  };
-  const missing = Object.entries(settings).filter(([name]) => !url.toLowerCase().includes(name.toLowerCase()));
-  const query = missing.map(([name, value]) => `${name}=${value}`).join('&');
-  return query === '' ? url : `${url.trim().replace(/\/+$/, '')}${url.includes('?') ? '&' : '?'}${query}`;
 }
 
 function toReadOptions(backwards = false, count?: number) {
@@ -255,19 +234,15 @@ function toReadOptions(backwards = false, count?: number) {
 
 function toEsdbEvent(event: NonNullable<(ResolvedEvent | AllStreamResolvedEvent)['event']>): EsdbEvent {
   const { streamId, revision, position, data, metadata } = event;
-  return { stream: streamId, revision: Number(revision), position: safePosition(position?.commit ?? unknownPosition), data, metadata };
+  return { stream: streamId, revision: Number(revision), position: safePosition(position?.commit), data, metadata };
 }
 
 function toEsdbPosition(position: number): { commit: bigint; prepare: bigint } {
   return { commit: BigInt(position), prepare: BigInt(position) };
 }
 
-/** What servers before 22.6 return instead of a position when a stream is read. */
-const unknownPosition = 2n ** 64n - 1n;
-
-function safePosition(position: bigint): number {
-  if (position === unknownPosition)
-    throw new LogUnavailable('this EventStoreDB does not return positions when reading a stream: use version 22.6 or later');
+function safePosition(position: bigint | undefined): number {
+  if (position === undefined) throw new LogUnavailable('EventStoreDB did not return the position of an event');
   // This would take a log of nine petabytes.
   if (position > BigInt(Number.MAX_SAFE_INTEGER)) throw new LogUnavailable(`position ${position} of EventStoreDB is too large`);
   return Number(position);

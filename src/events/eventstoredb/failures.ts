@@ -12,9 +12,6 @@ import type { StreamName } from '../ids.ts';
 /** No record starts at the position, so this log never issued it. */
 export class InvalidPosition extends LogCorrupt {}
 
-/** Servers before 24.2 give this response both to an invalid position and to a failure of their own. */
-export class UnexplainedReadFailure extends LogUnavailable {}
-
 /** The first text is the server's response to a read, and the second its response to a subscription. */
 const invalidPosition = /ReadAllResult: InvalidPosition|read from an invalid position/;
 
@@ -37,7 +34,7 @@ export function toReadError(error: unknown): Error {
       cause: error,
     });
   if (/ReadAllResult: Error/.test(messageOf(error)))
-    return new UnexplainedReadFailure(`EventStoreDB could not read the log: ${messageOf(error)}`, { cause: error });
+    return new LogUnavailable(`EventStoreDB could not read the log: ${messageOf(error)}`, { cause: error });
   return toDefiniteError(error) ?? new LogUnavailable(`the connection to EventStoreDB failed: ${messageOf(error)}`, { cause: error });
 }
 
@@ -60,8 +57,10 @@ function toDefiniteError(error: unknown): LogUnavailable | LogCorrupt | undefine
       'this EventStoreDB node is read-only and has no leader: start the other nodes of its cluster, or connect to a node that is not a read-only replica',
     );
   }
-  if (error instanceof AccessDeniedError) {
-    return unavailable("EventStoreDB denied access: allow this user to read $all, and to read and write Starling's streams");
+  if (error instanceof AccessDeniedError || message.includes('UNAUTHENTICATED')) {
+    return unavailable(
+      "EventStoreDB denied access: check the password, which is not sent with tls=false, and allow this user to read $all, and to read and write Starling's streams",
+    );
   }
   if (error instanceof MaxAppendSizeExceededError) {
     return unavailable(

@@ -14,7 +14,7 @@ const spaceLengthMax = 32;
 const spacePattern = new RegExp(`^[a-z0-9_]{1,${spaceLengthMax}}$`);
 
 /**
- * Opens a log in EventStoreDB 22.6 or later. Streams and events map one to one, and an append is a single write.
+ * Opens a log in EventStoreDB 24.10 or later, or in its successor KurrentDB. Streams and events map one to one, and an append is a single write.
  * Durability depends on the server's configuration. At best, an append is on the disks of a majority of its nodes.
  * @throws {LogUnavailable} with a suggested fix if the server cannot be used.
  * @throws {LogCorrupt}
@@ -58,11 +58,19 @@ async function withClient<T>({ url, space, clock }: EventStoreDbLogOptions, open
   try {
     // Fail now if the user cannot read $all. Otherwise appends would work while the projections stall.
     await readLast(client.readAll({ backwards: true, count: 1 }));
+    checkVersion(await client.serverVersion());
     return await open(client);
   } catch (error) {
     await client.close();
     throw error;
   }
+}
+
+/** In some older versions, a failure can leave half of an append in the log, which would stop every projection. */
+function checkVersion(version: string): void {
+  const [major = 0, minor = 0] = version.split('.').map(Number);
+  if (major > 24 || (major === 24 && minor >= 10)) return;
+  throw new LogUnavailable(`EventStoreDB has version ${version}: upgrade it to 24.10 or later, or to KurrentDB`);
 }
 
 function identityStream(space: string): string {

@@ -21,7 +21,7 @@ import { createStreamHeads } from './heads.ts';
 import type { EventStoreDbLogOptions } from './options.ts';
 import { subscribeToCommits } from './subscription.ts';
 import { createLogEndFinder } from './tail.ts';
-import { InvalidPosition, UnexplainedReadFailure } from './failures.ts';
+import { InvalidPosition } from './failures.ts';
 
 /** Implements `EventLog` on EventStoreDB. */
 export function createStoredLog(
@@ -76,15 +76,12 @@ export function createStoredLog(
     return events;
   }
 
-  /** An unexplained failure means an invalid position only if it repeats while the server can read elsewhere. */
-  async function eventAt(from: number, isRepeated = false): Promise<EsdbEvent | undefined> {
+  async function eventAt(from: number): Promise<EsdbEvent | undefined> {
     try {
       return await readLast(client.readAll({ from, count: 1 }));
     } catch (error) {
-      if (error instanceof InvalidPosition || (error instanceof UnexplainedReadFailure && isRepeated)) return undefined;
-      if (!(error instanceof UnexplainedReadFailure)) throw error;
-      await readLast(client.readAll({ backwards: true, count: 1 }));
-      return eventAt(from, true);
+      if (error instanceof InvalidPosition) return undefined;
+      throw error;
     }
   }
 

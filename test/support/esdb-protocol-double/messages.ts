@@ -52,21 +52,16 @@ export function appendResponse(outcome: AppendOutcome, expected: Expected): Inst
   return response.setWrongExpectedVersion(wrong);
 }
 
-const noPosition = '18446744073709551615';
-
-// Services/Transport/Grpc/Enumerators.cs, ConvertToRecordedEvent. Since 22.6 (Data/ResolvedEvent.cs), stream reads include each event's
-// position. With `positioned` false, this sends the maximum 64-bit value, as earlier versions did.
-export function eventResponse(event: StoredEvent, positioned: boolean): InstanceType<typeof ReadResp> {
-  const position = positioned ? String(event.position) : noPosition;
+// Services/Transport/Grpc/Enumerators.cs, ConvertToRecordedEvent.
+export function eventResponse(event: StoredEvent): InstanceType<typeof ReadResp> {
+  const position = String(event.position);
   const recorded = new ReadResp.ReadEvent.RecordedEvent();
   recorded.setId(new shared.UUID().setString(event.id));
   recorded.setStreamIdentifier(identifierOf(event.stream));
   recorded.setStreamRevision(String(event.revision)).setCommitPosition(position).setPreparePosition(position);
   recorded.getMetadataMap().set('type', event.type).set('content-type', event.contentType).set('created', '17637000000000000');
   recorded.setData(event.data).setCustomMetadata(event.metadata);
-  const read = new ReadResp.ReadEvent().setEvent(recorded);
-  if (positioned) read.setCommitPosition(position);
-  else read.setNoPosition(new shared.Empty());
+  const read = new ReadResp.ReadEvent().setEvent(recorded).setCommitPosition(position);
   return new ReadResp().setEvent(read);
 }
 
@@ -84,7 +79,6 @@ export const refusals = {
     }),
   // Services/Storage/StorageReaderWorker.All.cs answers InvalidPosition. Only the enumerators of subscriptions have a case for that result.
   invalidReadPosition: () => refusal(grpc.status.UNKNOWN, 'Unexpected ReadAllResult: InvalidPosition >> no record starts here'),
-  failedRead: () => refusal(grpc.status.UNKNOWN, 'Unexpected ReadAllResult: Error'),
   invalidSubscriptionPosition: () => refusal(grpc.status.INVALID_ARGUMENT, 'Trying to read from an invalid position.'),
   noLeader: () => refusal(grpc.status.UNKNOWN, 'No leader info available in response'),
   notReady: () => refusal(grpc.status.UNAVAILABLE, 'Server Is Not Ready'),
@@ -101,13 +95,6 @@ export const refusals = {
     refusal(grpc.status.INVALID_ARGUMENT, `Event with Id: 1, Size: ${bytes + 1}, exceeds Maximum Append Event Size of ${bytes}.`, {
       exception: 'maximum-append-event-size-exceeded',
       'maximum-append-event-size': String(bytes),
-    }),
-  wrongExpectedVersion: (stream: string, expected: number, actual: number) =>
-    refusal(grpc.status.FAILED_PRECONDITION, 'Append failed due to WrongExpectedVersion.', {
-      exception: 'wrong-expected-version',
-      'stream-name': stream,
-      'expected-version': String(expected),
-      'actual-version': String(actual),
     }),
   deleted: (stream: string) =>
     refusal(grpc.status.FAILED_PRECONDITION, `Event stream '${stream}' is deleted.`, {

@@ -7,10 +7,6 @@ import type { Store, StoredEvent } from './store.ts';
 type ReadCall = ServerWritableStream<ReadReq, ReadResp>;
 
 export interface ReadingOptions {
-  /** Servers before 22.6 omit positions from stream reads. */
-  readonly positionsInStreams: boolean;
-  /** Servers before 24.2 report an invalid position like any other failure. */
-  readonly namesInvalidPositions: boolean;
   /** Returns true while subscriptions should stall without losing their connection. */
   silent(): boolean;
 }
@@ -24,7 +20,6 @@ export async function handleRead(call: ReadCall, store: Store, options: ReadingO
   if (request === undefined) throw new Error('a read must have options');
   const position = request.getAll()?.getPosition();
   if (position && store.isInsideRecord(Number(position.getCommitPosition()))) {
-    if (!options.namesInvalidPositions) return void call.emit('error', refusals.failedRead());
     return void call.emit('error', request.hasSubscription() ? refusals.invalidSubscriptionPosition() : refusals.invalidReadPosition());
   }
   if (request.hasSubscription()) return subscribeToAll(call, request, store, options);
@@ -40,15 +35,16 @@ export async function handleRead(call: ReadCall, store: Store, options: ReadingO
     for (const event of events) {
       if (left <= 0 || call.cancelled) break;
       left -= 1;
-      await write(call, eventResponse(event, stream === undefined || options.positionsInStreams));
+      await write(call, eventResponse(event));
     }
   }
   call.end();
 }
 
 function eventsOfStream(stream: ReadReq.Options.StreamOptions, store: Store, backwards: boolean): StoredEvent[] | undefined {
-  const events = store.streams.get(nameOf(stream.getStreamIdentifier()));
-  if (events === undefined) return undefined;
+  const end = store.readableEnd;
+  const events = store.streams.get(nameOf(stream.getStreamIdentifier()))?.filter(({ position }) => position < end);
+  if (!events?.length) return undefined;
   if (backwards) return events.slice(0, stream.hasRevision() ? Number(stream.getRevision()) + 1 : undefined).toReversed();
   // A read starts at the revision.
   return stream.hasEnd() ? [] : events.slice(stream.hasRevision() ? Number(stream.getRevision()) : 0);
@@ -58,8 +54,9 @@ function eventsOfStream(stream: ReadReq.Options.StreamOptions, store: Store, bac
 function eventsOfAll(request: ReadReq.Options, store: Store, backwards: boolean): StoredEvent[] {
   const from = request.getAll();
   const at = from?.hasPosition() ? store.indexAt(Number(from.getPosition()?.getCommitPosition())) : undefined;
-  if (backwards) return store.all.slice(0, at ?? (from?.hasStart() ? 0 : undefined)).toReversed();
-  return store.all.slice(at ?? (from?.hasEnd() ? store.all.length : 0));
+  const end = store.indexAt(store.readableEnd);
+  if (backwards) return store.all.slice(0, Math.min(end, at ?? (from?.hasStart() ? 0 : end))).toReversed();
+  return store.all.slice(at ?? (from?.hasEnd() ? end : 0), end);
 }
 
 // Services/Transport/Enumerators/Enumerator.AllSubscriptionFiltered.cs: the start position is exclusive. The server sends a confirmation,
@@ -78,7 +75,7 @@ async function subscribeToAll(call: ReadCall, request: ReadReq.Options, store: S
   call.on('cancelled', () => wake());
   while (!call.cancelled) {
     const event = options.silent() ? undefined : store.all[next];
-    if (event === undefined) {
+    if (event === undefined || event.position >= store.readableEnd) {
       if (!caughtUp) {
         await checkpoint(call, store.all[next - 1]);
         await write(call, new streams.ReadResp().setCaughtUp(new streams.ReadResp.CaughtUp()));
@@ -93,7 +90,7 @@ async function subscribeToAll(call: ReadCall, request: ReadReq.Options, store: S
     }
     next += 1;
     considered += 1;
-    if (prefixes.length === 0 || prefixes.some((prefix) => event.stream.startsWith(prefix))) await write(call, eventResponse(event, true));
+    if (prefixes.length === 0 || prefixes.some((prefix) => event.stream.startsWith(prefix))) await write(call, eventResponse(event));
     if (considered % checkpointEvery === 0) await checkpoint(call, event);
   }
   stopListening();

@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import type { ServerDuplexStream, ServerReadableStream, ServerUnaryCall, ServerWritableStream, sendUnaryData } from '@grpc/grpc-js';
 import type { ClusterInfo } from '@eventstore/db-client/generated/gossip_pb.js';
 import type { SupportedMethods } from '@eventstore/db-client/generated/serverfeatures_pb.js';
@@ -14,9 +15,9 @@ import { Store, type ProposedEvent } from './store.ts';
  * - `unanswered`: written, but no response.
  * - `late`: written when `release` is called.
  * - `broken-off`: written, and then all connections are closed.
- * - `no-position`, `begun-anew` and `older-refusal`: unusual responses, described in `injectFault`.
+ * - `no-position` and `begun-anew`: unusual responses, described in `injectFault`.
  */
-export type AppendFault = 'lost' | 'unanswered' | 'late' | 'broken-off' | 'no-position' | 'begun-anew' | 'older-refusal' | Refusal;
+export type AppendFault = 'lost' | 'unanswered' | 'late' | 'broken-off' | 'no-position' | 'begun-anew' | Refusal;
 
 export interface EsdbDouble {
   readonly url: string;
@@ -33,8 +34,9 @@ export interface EsdbDouble {
   readFault: Refusal | 'unanswered' | undefined;
   silentSubscriptions: boolean;
   offersBatchAppend: boolean;
-  positionsInStreams: boolean;
-  namesInvalidPositions: boolean;
+  version: string;
+  /** Resolves when an append has been replicated. */
+  replicate: () => Promise<unknown>;
   /** An error for every call that requires the leader, which includes all of our adapter's calls. */
   refusesLeaderCalls: Refusal | undefined;
   /** The leader that gossip reports. Defaults to this server. */
@@ -54,6 +56,9 @@ export interface EsdbDouble {
 
 // ClusterNodeOptions.cs, MaxAppendSize: 1 MiB unless configured.
 const appendBytesMax = 1024 * 1024;
+
+// The default of Kestrel, the server's HTTP/2 implementation.
+const callsPerConnectionMax = 100;
 
 /**
  * Starts a test double that implements the part of EventStoreDB's protocol that the adapter uses, and can inject faults that a real server
@@ -78,8 +83,8 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
     readFault: undefined,
     silentSubscriptions: false,
     offersBatchAppend: true,
-    positionsInStreams: true,
-    namesInvalidPositions: true,
+    version: '24.10.0',
+    replicate: () => setTimeout(1),
     refusesLeaderCalls: undefined,
     leader: undefined,
     silentGossip: false,
@@ -103,7 +108,7 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
   return double;
 
   function newServer() {
-    const created = new grpc.Server();
+    const created = new grpc.Server({ 'grpc.max_concurrent_streams': callsPerConnectionMax });
     created.addService(StreamsService, {
       append,
       read: (call: ServerWritableStream<ReadReq, ReadResp>) => void read(call),
@@ -131,12 +136,15 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
       if (complete === undefined || call.cancelled) return;
       const refused = leaderRefusal(call);
       if (refused) return respond(refused);
-      // Services/Transport/Grpc/Streams.Append.cs: the size is checked before anything is written.
-      const bytes = events.reduce((sum, { type, data, metadata }) => sum + type.length + data.length + metadata.length, 0);
+      // Services/Transport/Grpc/Streams.Append.cs: the size is checked before anything is written. A type counts in UTF-16.
+      const bytes = events.reduce((sum, { type, data, metadata }) => sum + 2 * type.length + data.length + metadata.length, 0);
       if (bytes > appendBytesMax) return respond(refusals.tooLarge(appendBytesMax));
       const write = () => appendResponse(store.append(complete.stream, complete.expected, events), complete.expected);
       const fault = double.appendFaults.shift() ?? double.always;
-      if (fault === undefined) return respond(null, write());
+      if (fault === undefined)
+        return void store
+          .appendReplicated(double.replicate, complete.stream, complete.expected, events)
+          .then((outcome) => respond(null, appendResponse(outcome, complete.expected)));
       if (typeof fault === 'object') return respond(fault);
       injectFault(fault, write, respond);
     });
@@ -166,9 +174,6 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
         response.getSuccess()?.setCurrentRevision('99');
         return respond(null, response);
       }
-      case 'older-refusal':
-        // Services/Transport/Grpc/RpcExceptions.cs, WrongExpectedVersion: before 20.10, this was a gRPC error.
-        return respond(refusals.wrongExpectedVersion('a stream', 1, 2));
     }
   }
 
@@ -181,7 +186,7 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
     call.on('cancelled', () => openReads.delete(call));
     call.on('finish', () => openReads.delete(call));
     if (refused === 'unanswered') return;
-    await handleRead(call, store, { ...double, silent: () => double.silentSubscriptions });
+    await handleRead(call, store, { silent: () => double.silentSubscriptions });
   }
 
   // Services/VNode/ClusterVNodeController.cs, HandleAsNonLeader: a call that requires the leader is redirected, and nothing is written.
@@ -200,7 +205,7 @@ export async function startEsdbDouble(store = new Store()): Promise<EsdbDouble> 
     const methods = (double.offersBatchAppend ? ['append', 'batchappend', 'read'] : ['append', 'read']).map((name) =>
       new features.SupportedMethod().setServiceName('event_store.client.streams.streams').setMethodName(name),
     );
-    respond(null, new features.SupportedMethods().setEventStoreServerVersion('0.0.0').setMethodsList(methods));
+    respond(null, new features.SupportedMethods().setEventStoreServerVersion(double.version).setMethodsList(methods));
   }
 
   // Services/Transport/Grpc/Gossip.Read.cs: the members with their states, from which the client picks the leader.

@@ -25,11 +25,15 @@ export type AppendOutcome =
 /** The overhead per record. The value is arbitrary, and only makes the positions non-consecutive. */
 const recordBytes = 150;
 
+/** A server with a long history, whose positions do not fit into 32 bits. */
+const firstPosition = 3e12;
+
 export class Store {
   readonly all: StoredEvent[] = [];
   readonly streams = new Map<string, StoredEvent[]>();
-  /** The offset of the next record. A real log starts with a system record. */
-  #end = recordBytes;
+  /** The offset of the next record. */
+  #end = firstPosition;
+  readonly #replicating = new Set<{ readonly from: number }>();
   readonly #appended = new Set<() => void>();
 
   // Services/Storage/ReaderIndex/IndexWriter.cs, CheckCommit: the expected version must be the current one. An older version succeeds
@@ -59,6 +63,24 @@ export class Store {
     const last = existing.at(-1);
     for (const wake of this.#appended) wake();
     return { kind: 'appended', revision: existing.length - 1, position: last?.position ?? 0 };
+  }
+
+  // Services/Storage/StorageWriterService.cs and ReaderIndex/AllReader.cs: a write counts for version checks at once, but reads omit it and
+  // everything after it until it is replicated. Only a success waits for that.
+  async appendReplicated(replicate: () => Promise<unknown>, ...write: Parameters<Store['append']>): Promise<AppendOutcome> {
+    const pending = { from: this.#end };
+    const outcome = this.append(...write);
+    if (outcome.kind !== 'appended') return outcome;
+    this.#replicating.add(pending);
+    await replicate();
+    for (const earlier of this.#replicating) if (earlier.from <= pending.from) this.#replicating.delete(earlier);
+    for (const wake of this.#appended) wake();
+    return outcome;
+  }
+
+  get readableEnd(): number {
+    const [oldest] = this.#replicating;
+    return oldest?.from ?? this.#end;
   }
 
   // TransactionLog/Chunks/TFChunkReader.cs and TFChunk/TFChunkReadSide.cs: a read past the end finds nothing. Before the end, the bytes at
