@@ -37,8 +37,15 @@ export async function findWordForms(db: Queryable, words: readonly string[], lan
     values: [JSON.stringify(candidates)],
   });
   return longest
-    .map((word) => [...new Set([word, ...arabicFormsOf(word), ...found.filter((row) => row.word === word).map(({ form }) => form)])])
+    .map((word) => [...new Set([word, ...arabicFormsOf(word), ...unstemmedPluralsOf(word), ...found.filter((row) => row.word === word).map(({ form }) => form)])])
     .filter((forms) => forms.length > 1);
+}
+
+/** The English stemmer leaves a final "us" alone, and so separates "menu" from "menus" and "bus" from "buses". */
+function unstemmedPluralsOf(word: string): string[] {
+  const [, inU] = /^([a-z]{3,}u)s?$/.exec(word) ?? [];
+  const [, inUs] = /^([a-z]+us)(?:es)?$/.exec(word) ?? [];
+  return [...(inU ? [inU, `${inU}s`] : []), ...(inUs ? [inUs, `${inUs}es`] : [])];
 }
 
 /** If `doubles` is set, an ending can double the last letter, as in "running". */

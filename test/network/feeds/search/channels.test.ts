@@ -236,7 +236,7 @@ test("only followers and the channel's members can collect a private account's p
   await follower.act('follow', `handle: "${ann.handle}"`);
   await post(ann, 'Sculling');
   expect(await search(visitor(), `from:${ann.handle}`)).toEqual(['Sculling']);
-  expect(await ann.act('updateProfile', 'locked: true')).toBe('ok');
+  await ann.app.patch('accounts/update_credentials', { locked: true });
   for (const where of ['includeChannels: true', `channel: "${id}"`]) {
     for (const reader of [visitor(), outsider]) expect(await search(reader, `from:${ann.handle}`, where)).toEqual([]);
     for (const reader of [ann, ben, follower]) expect(await search(reader, `from:${ann.handle}`, where)).toEqual(['Sculling']);

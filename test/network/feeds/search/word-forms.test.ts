@@ -12,7 +12,7 @@ async function find(user: Member, text: string, options: string): Promise<string
 }
 
 test.for([
-  ['en', 'fee fees, meeting meetings, party parties, box boxes, run running, vote voted voting, bus buses'],
+  ['en', 'fee fees, meeting meetings, party parties, box boxes, run running, vote voted voting, bus buses, menu menus'],
   ['de', 'Haus Häuser Häusern, Sitzung Sitzungen, Beitrag Beiträge, Auto Autos'],
   ['es-MX', 'cuota cuotas, reunión reuniones, socio socias, votación votaciones'],
   ['fr', 'réunion réunions, bateau bateaux, journal journaux, année années, vélo vélos'],
