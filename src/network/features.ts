@@ -85,6 +85,8 @@ export { federationFeature } from './federation/feature.ts';
 export { remoteActorsFeature } from './federation/stores/actors/feature.ts';
 export { budgetsFeature } from './federation/stores/budgets/feature.ts';
 export { domainsFeature } from './federation/stores/domains/feature.ts';
+export { remoteCutoffsFeature } from './federation/stores/cutoffs/feature.ts';
+export { remoteReturnsFeature } from './federation/stores/returns/feature.ts';
 export { remoteExpiryFeature } from './federation/stores/expiry/feature.ts';
 export { backfillFeature } from './federation/activities/fetches/feature.ts';
 export { federatedGroupsFeature } from './federation/activities/groups/feature.ts';

@@ -9,6 +9,7 @@ import { startTaskWorker } from './delivery/tasks/worker.ts';
 import { recordProgress } from './delivery/outbox/progress.ts';
 import { scheduleRechecks } from './activities/agreement/recheck.ts';
 import { withdrawLongSuspensions } from './activities/suspensions/withdraw.ts';
+import { enforceCutoffs } from './activities/agreement/cutoffs.ts';
 
 export const steps: CreateSteps<Collected> = async (services) => {
   await noteFederationOn(services);
@@ -41,6 +42,13 @@ export const jobs = federationJobs((services) => [
     firstMs: 10_000,
     failure: 'could not withdraw long suspensions from other servers; retrying',
     run: () => withdrawLongSuspensions(services),
+  },
+  {
+    name: 'restriction of older remote posts',
+    sends: false,
+    intervalMs: 15_000,
+    failure: 'could not restrict the older posts of remote authors; retrying',
+    run: (signal) => enforceCutoffs(services, services.clock.now(), signal),
   },
   {
     name: 'federation tasks',

@@ -11,7 +11,7 @@ import { restorePostTask } from './activities/fetches/restore.ts';
 import { groupReplyPublisher } from './activities/groups/reply-publisher.ts';
 import { forwardPublisher } from './activities/posts/forwarding.ts';
 import { completeNoteTask, syncPostTask } from './activities/fetches/tasks.ts';
-import { catchUpAccountTask, catchUpWhenRestored } from './inbox/restored-accounts.ts';
+import { catchUpAccountTask, catchUpMemberTask, catchUpWhenRestored } from './inbox/restored-accounts.ts';
 import { relationPublisher } from './delivery/ledger/publisher.ts';
 import { listImportTask } from './activities/list-import/task.ts';
 import { messagePublisher } from './activities/messages/publisher.ts';
@@ -100,6 +100,7 @@ export const tasks: readonly Task<unknown>[] = [
   sendTotalsTask,
   checkInboxTask,
   catchUpAccountTask,
+  catchUpMemberTask,
   previewTask,
   endFollowsTask,
   recheckAccountTask,

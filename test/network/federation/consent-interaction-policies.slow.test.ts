@@ -157,7 +157,7 @@ test('neither a migrated repost nor its removal is sent', async () => {
   expect(JSON.stringify(peer.received)).not.toContain(note['id']);
 });
 
-test('a migrated post is not sent, but its update is, with a date, unless it is in a channel', async () => {
+test('a migrated post is neither sent nor in the outbox, but its update is sent, with a date, unless it is in a channel', async () => {
   async function migrate(...all: object[]): Promise<unknown> {
     const request = { method: 'POST', headers: { authorization: `Bearer ${serverKey}` }, body: toJsonLines(all) };
     const result = await (await fetch(`${system.origin}/migrate?update`, request)).json();
@@ -168,6 +168,7 @@ test('a migrated post is not sent, but its update is, with a date, unless it is 
   await migrate(rows.user('cook', { handle: 'cook' }), rows.channel('club', 'INVITATION'));
   await send(peer.user('taster'), 'Follow', `${system.origin}/users/cook`);
   expect(await migrate(...posts('Borscht with salt'))).toMatchObject({ created: 2 });
+  expect(await (await peer.user('taster').get(`${system.origin}/users/cook/outbox`)).json()).toMatchObject({ orderedItems: [] });
   expect(await migrate(...posts('Borscht with dill'))).toMatchObject({ updated: 2 });
   expect(peer.received.filter((activity) => JSON.stringify(activity).includes('Borscht'))).toMatchObject([
     { type: 'Update', object: { content: '<p>Borscht with dill</p>', published: rows.day(1), updated: expect.any(String) } },

@@ -31,11 +31,12 @@ async function startGroup(name: string) {
 
 test('a group stays one thread on both servers after a member is added', async () => {
   const { id, lastNote, reply, lastMessage } = await startGroup('bob');
-  const first = lastNote();
+  await reply('Thanks', ada, ben);
+  const { remote } = await lastMessage(ada);
   await ada.act('addGroupMembers', `id: "${id}", handles: ["cyd"]`);
   await ada.act('sendMessage', `conversationId: "${id}", text: "Cyd is here"`);
   await system.settled();
-  expect(lastNote()).toMatchObject({ inReplyTo: first['id'], to: expect.arrayContaining([uriOf(cyd)]) });
+  expect(lastNote()).toMatchObject({ inReplyTo: remote.uri, to: expect.arrayContaining([uriOf(cyd)]) });
   await reply('Hello, all', ada, ben, cyd);
   expect(await lastMessage(cyd)).toEqual({ text: 'Hello, all', remote: { uri: expect.stringContaining(peer.origin) } });
 });

@@ -18,6 +18,7 @@ const exemptions = {
   'content/threads/export.ts': 'the URLs of replies that the user has hidden',
   'federation/activities/documents/missing.ts': 'chooses the status for a post that the reader cannot see, and returns no content',
   'federation/activities/documents/reply-policy.ts': 'ids and rules; it omits the mentions of a restricted first post',
+  'federation/stores/cutoffs/queries.ts': 'finds posts to restrict, and shows nothing to a viewer',
   'federation/stores/expiry/queries.ts': 'finds posts to delete, and shows nothing to a viewer',
   'federation/activities/fetches/backfill/thread.ts': 'finds posts to fetch again from their own servers, and shows nothing to a viewer',
   'federation/activities/groups/feature.ts': 'deletes the groups of posts that are gone',

@@ -78,6 +78,15 @@ export class Authenticator {
   }
 
   /**
+   * Like `authenticate`, for an account on a suspended server. It fetches nothing, and so needs a stored key.
+   * @throws {ActivityRefused}
+   */
+  async identifySuspended({ database, clock }: FederatingServices, request: PeerRequest, uri: string): Promise<Sender | undefined> {
+    const [signature, known] = [parseSignature(request, clock.now()), await findActor(database, uri)];
+    return known && this.#matches(signature, known.keys) ? { uri, known } : undefined;
+  }
+
+  /**
    * Returns the known user who signed a GET, or null. It fetches nothing: an unknown actor could see only what everyone can, and two servers
    * that verify each other's requests for keys would wait forever.
    * @throws {ActivityRefused}

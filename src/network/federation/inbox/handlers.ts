@@ -1,5 +1,5 @@
 import type { ActivityHandler } from '../stores/actors/incoming.ts';
-import { handleActorDelete } from '../stores/actors/handlers.ts';
+import { handleActorDelete, handleActorRestore } from '../stores/actors/handlers.ts';
 import { undoHandler, reversibleHandler } from '../delivery/ledger/reversible.ts';
 import { follow, handleFollow } from '../activities/relationships/followers.ts';
 import { handleVote } from '../activities/posts/poll-votes.ts';
@@ -15,6 +15,7 @@ import { handleFollowAnswer } from '../activities/relationships/following.ts';
 import { handleMove } from '../activities/moves/incoming.ts';
 import { handleAuthorizationDelete, handleQuoteAnswer, handleQuoteRequest } from '../activities/quotes/handlers.ts';
 import { handleInteractionAnswer } from '../activities/interactions/answers.ts';
+import { noteUnfollow } from '../activities/relationships/withdrawn-follows.ts';
 
 export const reversibles = [follow, block, like, announce];
 
@@ -32,7 +33,9 @@ export const activityHandlers: readonly (readonly [type: string, handler: Activi
   ['Block', reversibleHandler(block)],
   ['Move', handleMove],
   ['Undo', handleBan],
+  ['Undo', handleActorRestore],
   ['Undo', handleUndoDelete],
+  ['Undo', noteUnfollow],
   ['Undo', undoHandler(reversibles)],
   // A vote is addressed like a direct message, so it is tried first.
   ['Create', handleVote],

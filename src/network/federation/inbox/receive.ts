@@ -4,7 +4,7 @@ import type { CommandId } from '../../../events/ids.ts';
 import type { RemoteActor } from '../stores/actors/actor.ts';
 import { findActor } from '../stores/actors/queries.ts';
 import { storeActor } from '../stores/actors/store.ts';
-import { hasType, haveSameOrigin, parseDocument, uriOf } from '../protocol/document.ts';
+import { hasType, haveSameOrigin, hostOf, parseDocument, uriOf, type Document } from '../protocol/document.ts';
 import type { FederatingServices } from '../server/services.ts';
 import type { PeerRequest, Sender } from './authenticator.ts';
 import { activityHandlers } from './handlers.ts';
@@ -49,8 +49,14 @@ export async function receiveActivity(
     return 'unverified';
   }
 
-  const sender = await authenticator.authenticate(services, request, actorUri).catch(refuseUnverified);
   const isRetraction = isRetractionOrAnswer(activity, body.length);
+  // Most servers do not repeat what was refused, so a block or a retraction counts although the response below is still status 403.
+  if (isRetraction && hasType(activity, 'Block', 'Undo', 'Reject', 'Delete') && !services.federation.domains.allows(hostOf(actorUri))) {
+    const suspended = await authenticator.identifySuspended(services, request, actorUri).catch(refuseUnverified);
+    if (suspended) await dispatch(services, await chargeActivity(services, suspended, body.length, true), suspended, activity, body);
+  }
+
+  const sender = await authenticator.authenticate(services, request, actorUri).catch(refuseUnverified);
   const charged = await chargeActivity(services, sender, body.length, isRetraction);
   if (weight > 0 && !isRetraction) authenticator.unverified.add(subnet, -weight);
   if (sender.uri !== actorUri) {
@@ -61,10 +67,20 @@ export async function receiveActivity(
     throw new ActivityRefused(403, "The activity's id belongs to another server.");
 
   await checkFollowerDigest(services, request, sender.known);
-  const commandId = hash('sha256', body, 'base64url').slice(0, 22) as CommandId;
-  const incoming: Incoming = { services: charged, activity, actorUri, commandId, ...describeSender(services, sender) };
-  for (const [type, handle] of activityHandlers) if (hasType(activity, type) && (await handle(incoming))) break;
+  await dispatch(services, charged, sender, activity, body);
   return 'accepted';
+}
+
+async function dispatch(
+  services: FederatingServices,
+  charged: FederatingServices,
+  sender: Sender,
+  activity: Document,
+  body: Buffer,
+): Promise<void> {
+  const commandId = hash('sha256', body, 'base64url').slice(0, 22) as CommandId;
+  const incoming: Incoming = { services: charged, activity, actorUri: sender.uri, commandId, ...describeSender(services, sender) };
+  for (const [type, handle] of activityHandlers) if (hasType(activity, type) && (await handle(incoming))) break;
 }
 
 function describeSender(services: FederatingServices, sender: Sender): Pick<Incoming, 'known' | 'followersUri' | 'ensureActor'> {

@@ -8,6 +8,7 @@ import type { Trigger } from '../delivery/outbox/publisher.ts';
 import { remoteContext } from '../server/services.ts';
 import { enqueueTasks, type Task } from '../delivery/tasks/task.ts';
 import { reversibles } from './handlers.ts';
+import { applyKeptBlocks } from '../stores/returns/kept-blocks.ts';
 
 /** A suspended account accepts no commands, so what its user undid and whom they blocked in the meantime is applied afterwards. */
 export const catchUpAccountTask: Task<UserId> = {
@@ -24,9 +25,15 @@ export const catchUpAccountTask: Task<UserId> = {
   },
 };
 
+/** Someone whom a member had blocked or muted may have returned as a new account during the member's suspension. */
+export const catchUpMemberTask: Task<UserId> = {
+  name: 'catch up member',
+  run: (services, userId) => applyKeptBlocks(services, 'member_id', userId),
+};
+
 export const catchUpWhenRestored: Trigger = ({ event, user }, services) =>
   event.type === 'AccountRestored'
-    ? findActorById(services.database, user).then(
-        (actor) => actor && enqueueTasks(services, catchUpAccountTask, [{ input: user, host: user, userId: user }]),
+    ? findActorById(services.database, user).then((actor) =>
+        enqueueTasks(services, actor ? catchUpAccountTask : catchUpMemberTask, [{ input: user, host: user, userId: user }]),
       )
     : undefined;

@@ -18,6 +18,7 @@ import type { Trigger } from '../../delivery/outbox/publisher.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { isInactive } from '../../../visibility/accounts-sql.ts';
+import { recheckActorTask } from '../profiles/updates.ts';
 
 // Other servers do not repeat what this site has refused, missed or forgotten. It therefore asks them for the current state.
 
@@ -90,9 +91,10 @@ export const recheckWhenRestored: Trigger = ({ event, user: userId }, services) 
       )
     : undefined;
 
+const hasContent = `exists (select from ${live}.remote_objects where author_id = user_id)`;
 const isFollowed = `exists (select from ${live}.follows where followee = user_id union all select from ${live}.follow_requests where followee = user_id)`;
 
-/** After a gap, it contacts all servers and checks all accounts. Otherwise each server and each followed account has its turn once a week. */
+/** After a gap, it contacts all servers and checks all accounts. Otherwise each server and each account has its turn once a week. */
 export async function scheduleRechecks(services: FederatingServices): Promise<void> {
   const { database, logId, clock } = services;
   if (services.membersOnly.isOn) return;
@@ -109,17 +111,14 @@ export async function scheduleRechecks(services: FederatingServices): Promise<vo
   if (due.hadGap) {
     await sendSignsOfLife(services, () => true, hourMs);
     const after = due.hasForgotten && services.settings.current(rewinds).length > 0 ? 'rewind' : 'gap';
-    const isKept = `${isFollowed} or exists (select from ${live}.remote_objects where author_id = user_id)`;
-    await enqueueForAccounts(services, isKept, recheckAccountTask, (userId): Recheck => ({ userId, after }));
+    await enqueueForAccounts(services, `${isFollowed} or ${hasContent}`, recheckAccountTask, (userId): Recheck => ({ userId, after }));
   } else {
     // A site that only others could not reach has seen no gap.
     await sendSignsOfLife(services, (server) => crc32(server) % hoursPerWeek === hour, hoursPerWeek * hourMs);
-    await enqueueForAccounts(
-      services,
-      `get_byte(uuid_send(user_id), 15) % ${hoursPerWeek} = ${hour} and ${isFollowed}`,
-      checkFollowersTask,
-      (id) => id,
-    );
+    const hasTurn = `get_byte(uuid_send(user_id), 15) % ${hoursPerWeek} = ${hour}`;
+    await enqueueForAccounts(services, `${hasTurn} and ${isFollowed}`, checkFollowersTask, (id) => id);
+    // An author who hides their posts tells only the servers of their followers.
+    await enqueueForAccounts(services, `${hasTurn} and ${hasContent}`, recheckActorTask, (subject) => ({ subject, minute: 0 }));
   }
   await database.query({ text: 'update starling.federation_checkpoints set active_at = now() where log_id = $1', values: [logId] });
 }

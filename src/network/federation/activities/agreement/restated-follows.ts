@@ -10,9 +10,10 @@ import type { FederatingServices } from '../../server/services.ts';
 
 const followsOf = `(select * from ${live}.follows union all select * from ${live}.follow_requests) pair where followee = $1`;
 
-/** Sends the Follow of each local follower again. It is for a server that cannot be asked whom it counts. */
-export async function restateFollows(services: FederatingServices, followee: UserId): Promise<void> {
-  const followers = await services.database.query<{ follower: UserId }>({ text: `select follower from ${followsOf}`, values: [followee] });
+/** Sends the Follow of each local follower again, or `only` that of one. It is for a server that cannot be asked whom it counts. */
+export async function restateFollows(services: FederatingServices, followee: UserId, only?: UserId): Promise<void> {
+  const text = `select follower from ${followsOf} and follower = coalesce($2, follower)`;
+  const followers = await services.database.query<{ follower: UserId }>({ text, values: [followee, only ?? null] });
   const common = { job: followee, topic: `Follow ${followee}`, to: [followee], isState: true };
   await enqueueActivities(services, restatedFollowPublisher, ...followers.map(({ follower }) => ({ ...common, sender: follower })));
 }

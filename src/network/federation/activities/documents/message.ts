@@ -1,26 +1,29 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { positionParameter } from '../../../../events/position.ts';
 import { toIsoTime } from '../../../../platform/iso-time.ts';
-import type { Queryable } from '../../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { isLocalOnly } from '../../../identity/privacy/reach.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
 import type { MessageId } from '../../../messaging/direct-messages/events.ts';
 import { findMessage, type MessageRow } from '../../../messaging/direct-messages/queries/messages.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { writeContent } from './content.ts';
-import { keptLocal } from '../../stores/objects/kept-local.ts';
-import { findObjectUri } from '../../stores/objects/queries.ts';
 import type { Document } from '../../protocol/document.ts';
 import { objectUri } from '../../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';
 
-/** Writes a local user's direct message, if `reader` has it. It is addressed to those who received it. */
-export async function writeMessage(services: FederatingServices, reader: UserId, id: MessageId): Promise<Document | undefined> {
+/** Writes a local user's direct message, if `reader` has it. It is addressed to those who received it. `host` is the server that gets it. */
+export async function writeMessage(
+  services: FederatingServices,
+  reader: UserId,
+  id: MessageId,
+  host: string,
+): Promise<Document | undefined> {
   const message = await findMessage(services, reader, id);
   if (message === undefined || message.remote || message.change || (await isLocalOnly(services, message.sender.id))) return undefined;
   const { users } = contextFor(services, null).loaders;
-  const addressees = await Promise.all((await findRecipients(services.database, id)).map((user) => users.load(user)));
-  const parentId = message.inReplyTo ?? (await findPrevious(services.database, message));
+  const recipients = await findRecipients(services.database, id);
+  const addressees = await Promise.all(recipients.map((user) => users.load(user)));
   return {
     ...(await writeContent(services, {
       ...message,
@@ -30,7 +33,7 @@ export async function writeMessage(services: FederatingServices, reader: UserId,
     })),
     id: objectUri(services.federation.origin, id),
     published: toIsoTime(message.createdAt),
-    inReplyTo: parentId && (await findObjectUri(services, parentId)),
+    inReplyTo: await findParentUri(services.database, message, recipients, host),
   };
 }
 
@@ -39,11 +42,22 @@ export async function findRecipients(db: Queryable, id: MessageId): Promise<User
   return (await db.query<{ user_id: UserId }>({ name: 'federated-recipients', text, values: [id] })).map((row) => row.user_id);
 }
 
-/** Other servers show a conversation as a thread, so each message replies to the one before it. Changes of a group are not sent. */
-async function findPrevious(db: Queryable, { sender, conversationId, position }: MessageRow): Promise<MessageId | undefined> {
-  const text = `select message_id from ${live}.deliveries where user_id = $1 and conversation = $2 and place < $3
-    and not ${keptLocal('deliveries.message_id')}
-    and exists (select from ${live}.messages where id = message_id and change is null offset 0) order by place desc limit 1`;
-  return (await db.query<{ message_id: MessageId }>({ text, values: [sender.id, conversationId, positionParameter(position)] }))[0]
-    ?.message_id;
+/** The earlier messages among which a parent is sought. */
+const lookBackMax = 200;
+
+/**
+ * Other servers show a conversation as a thread. Misskey drops a message whose parent it lacks, and shows a message to its parent's author. The
+ * parent is therefore something that a recipient on that server wrote: what the sender replied to, or else the latest such message.
+ */
+async function findParentUri(db: Queryable, message: MessageRow, recipients: readonly UserId[], host: string): Promise<string | undefined> {
+  const { sender, conversationId, position, inReplyTo } = message;
+  const [parent] = await db.query<{ uri: string }>({
+    text: `select object.uri from (select $4::uuid as id, $3::bigint as place union all (select message_id, place from ${live}.deliveries
+        where user_id = $1 and conversation = $2 and place < $3 order by place desc limit ${lookBackMax})) candidate,
+      lateral (select uri, author_id from ${live}.remote_objects where id = candidate.id offset 0) object
+      where author_id in (select user_id from ${live}.remote_actors where user_id = any($5::uuid[]) and server = $6)
+      order by candidate.place desc limit 1`,
+    values: [sender.id, conversationId, positionParameter(position), inReplyTo, plainArray(recipients), host],
+  });
+  return parent?.uri;
 }

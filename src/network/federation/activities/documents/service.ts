@@ -21,6 +21,7 @@ import { findActorById } from '../../stores/actors/queries.ts';
 import { watchFormerFollowers } from '../../delivery/outbox/audience.ts';
 import { hostOf, type Document } from '../../protocol/document.ts';
 import { isCustomAudience } from '../../../model/values/audience.ts';
+import { isImported } from '../../delivery/outbox/publisher.ts';
 
 /** What other servers can fetch. `gone` means status 410, `hidden` 403, `held` 503 and undefined 404. */
 export type Served = Document | 'gone' | 'hidden' | 'held' | undefined;
@@ -65,7 +66,7 @@ export async function getCollection(
 /** Some servers show a new follower the outbox, so it has nothing imported and nothing from before federation. */
 async function listRecentPosts(services: FederatingServices, user: UserRow): Promise<PostRow[]> {
   const { edges } = await getUserTimeline(contextFor(services, null), user.id, { first: outboxSize, reposts: false });
-  return edges.map(({ node }) => node).filter(({ history, position }) => !history && position.commit > services.federation.firstCommit);
+  return edges.map(({ node }) => node).filter((post) => !isImported(post) && post.position.commit > services.federation.firstCommit);
 }
 
 /** `reader` is the remote user who signed the request. */
@@ -74,7 +75,8 @@ export async function getObject(services: FederatingServices, id: string, reader
   if (postId === undefined) return undefined;
   const post = await findPost(postId, contextFor(services, reader));
   if (post === undefined) {
-    const message = reader && (await writeMessage(services, reader, parseMessageId(id)!));
+    const actor = reader && (await findActorById(services.database, reader));
+    const message = actor && (await writeMessage(services, actor.userId, parseMessageId(id)!, hostOf(actor.uri)));
     return message ?? explainMissingPost(services.database, postId);
   }
   if (post.remote || isCustomAudience(post.restrictedTo) || (await isLocalOnly(services, post.author.id))) return undefined;

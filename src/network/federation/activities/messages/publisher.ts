@@ -15,6 +15,7 @@ interface MessageJob {
 /** Other servers have no groups: they get a group's messages, but not its name or the changes of its members. */
 export const messagePublisher: Publisher<MessageJob> = {
   name: 'message',
+  variesByHost: true,
   collect({ event, user: sender, time }, { database }) {
     if (event.type === 'MessageSent' && !event.change && isWrittenHere(event.messageId, time))
       return findRecipients(database, event.messageId).then((to) => ({
@@ -35,12 +36,12 @@ export const messagePublisher: Publisher<MessageJob> = {
       isRetraction: true,
     }));
   },
-  async write({ type, messageId }, { services, context }) {
+  async write({ type, messageId }, { services, context, host }) {
     if (type === 'Delete') {
       const id = await findObjectUri(services, messageId);
       return id === undefined ? undefined : { activity: { type, object: { id, type: 'Tombstone' } } };
     }
-    const note = await writeMessage(services, viewerOf(context), messageId);
+    const note = await writeMessage(services, viewerOf(context), messageId, host);
     return note && { activity: wrap(type, note) };
   },
 };

@@ -13,6 +13,7 @@ import { isLocalUri } from '../../protocol/local-uris.ts';
 import { remoteContext, type FederatingServices } from '../../server/services.ts';
 import { ignoreFetchFailure } from '../../delivery/tasks/task.ts';
 import type { Note } from '../../protocol/vocabulary/note.ts';
+import { findActor } from '../../stores/actors/queries.ts';
 
 const othersMax = limits.conversationPeopleMax - 1;
 
@@ -37,6 +38,7 @@ async function deliver(services: FederatingServices, context: Context, note: Not
   const { language: _language, ...details } = note.details;
   const locals = (await findLocalAddressees(services, note)).map(({ handle }) => handle);
   const parent = note.parentUri === undefined ? undefined : await findObject(services, note.parentUri);
+  const mentioned = await Promise.all((note.mentionedAtHome ?? []).map((uri) => findActor(services.database, uri)));
   const idOf = (copy: string): string =>
     remoteObjectId(viewerOf(context), `${details.remote.uri} ${details.remote.updatedAt ?? 0} ${copy}`);
   const isStored = (copy: string): boolean => stored.some(({ id }) => id === idOf(copy));
@@ -46,6 +48,7 @@ async function deliver(services: FederatingServices, context: Context, note: Not
       messageId: parseMessageId(idOf(copy))!,
       text: note.text,
       isReply: note.parentUri !== undefined && copy === '',
+      mentioned: mentioned.flatMap((actor) => actor?.userId ?? []),
       ...(parent && { inReplyTo: parent.id }),
     });
   // A duplicate must take the same path as the original, even if a block has begun or ended since.

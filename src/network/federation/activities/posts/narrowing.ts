@@ -4,9 +4,18 @@ import type { PostRow } from '../../../model/rows/post-row.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { findRemoteObjects } from '../../stores/objects/queries.ts';
 import type { Note } from '../../protocol/vocabulary/note.ts';
+import { coveredFrom, type Cutoffs } from '../../protocol/vocabulary/cutoffs.ts';
 
 // The audience of a post never changes here, but some servers let its author narrow it. The copy then ends as if it had expired, and the new
 // version is stored as a post or a message of its own. `context` is that of the author.
+
+/** Returns the note with the audience that its author's cutoffs leave it, or undefined if they hide it. A direct message is always delivered. */
+export function applyCutoffs(note: Note, cutoffs: Cutoffs | null, now: number): Note | undefined {
+  if (cutoffs === null || note.audience === 'direct') return note;
+  const covers = (cutoff: number | null): boolean => coveredFrom(cutoff, note.details.remote.publishedAt!) <= now;
+  if (covers(cutoffs.hidden)) return undefined;
+  return covers(cutoffs.followersOnly) ? { ...note, audience: 'followers' } : note;
+}
 
 /** Ends the post if `note` is a version of it for fewer readers, and not an older one. Returns whether it did. */
 export async function endIfNarrowed(context: Context, post: PostRow, { audience, details }: Note): Promise<boolean> {

@@ -2,7 +2,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { newlyMentioned } from '../../../content/edits/events.ts';
 import { wrap } from '../documents/content.ts';
 import { writePost } from '../documents/post.ts';
-import { isWrittenHere, type Outgoing, type Publisher } from '../../delivery/outbox/publisher.ts';
+import { isImported, isWrittenHere, type Outgoing, type Publisher } from '../../delivery/outbox/publisher.ts';
 import { publicCollection } from '../../protocol/document.ts';
 import { objectUri } from '../../protocol/local-uris.ts';
 import { readAudience } from '../../protocol/vocabulary/audience.ts';
@@ -80,11 +80,7 @@ export function postRefresh(sender: UserId, postId: PostId): Outgoing<PostJob> {
 }
 
 /** Only an edit sends such a post. A retraction must also reach the copies from before a pause or a restore. */
-async function predatesFederation(
-  services: FederatingServices,
-  { id, createdAt, history, migratedId, position }: PostRow,
-  isRetraction: boolean,
-): Promise<boolean> {
+async function predatesFederation(services: FederatingServices, post: PostRow, isRetraction: boolean): Promise<boolean> {
   const since = Math.max(services.federation.firstCommit, isRetraction ? 0 : await readQuietUntil(services));
-  return (history ?? migratedId) !== undefined || !isWrittenHere(id, createdAt) || position.commit <= since;
+  return isImported(post) || post.position.commit <= since;
 }

@@ -21,7 +21,7 @@ import { findLocalAddressees, findMentions } from '../../stores/actors/mentions.
 import type { PostId } from '../../../model/values/post-id.ts';
 import { hasExpired } from '../../stores/expiry/queries.ts';
 import { forwardDeletion } from './forwarding.ts';
-import { endFormerPost, endIfNarrowed, hasBecomeMessage } from './narrowing.ts';
+import { applyCutoffs, endFormerPost, endIfNarrowed, hasBecomeMessage } from './narrowing.ts';
 import { updateRemotePoll } from './poll.ts';
 import { linkQuote, textWithQuote } from './quote.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
@@ -40,11 +40,12 @@ export type Arrival = 'delivered' | 'fetched';
 export async function storeNote(
   services: FederatingServices,
   author: RemoteActor,
-  note: Note,
+  received: Note,
   arrival: Arrival,
 ): Promise<EditOutcome | undefined> {
+  const note = applyCutoffs(received, author.cutoffs, services.clock.now());
+  if (author.isSuspended || note === undefined) return undefined;
   const object = { actorUri: author.uri, uri: note.details.remote.uri };
-  if (author.isSuspended) return undefined;
   if (!(await isRetracted(services.database, object))) {
     const named = withAddressDomain(note, author.handle);
     if (note.audience === 'direct') {

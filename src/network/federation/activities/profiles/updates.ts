@@ -16,7 +16,7 @@ export const handleActorUpdate: ActivityHandler = async ({ services, activity, a
   if (known === undefined) return true;
   const [embedded = {}, now] = [documentOf(activity['object']), services.clock.now()];
   const isComplete = embedded['id'] === actorUri && Boolean(readActor(embedded, now)?.actor.keys.length);
-  await (isComplete ? storeActor(services, embedded, readUpdate(activity, embedded, now)) : refreshActor(services, known));
+  await (isComplete ? storeActor(services, embedded, { update: readUpdate(activity, embedded, now) }) : refreshActor(services, known));
   await recheckActor(services, known);
   return true;
 };

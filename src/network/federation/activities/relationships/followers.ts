@@ -13,6 +13,7 @@ import type { Outgoing, Publisher } from '../../delivery/outbox/publisher.ts';
 import { uriOf, withoutFragment } from '../../protocol/document.ts';
 import { parseActorUri } from '../../protocol/local-uris.ts';
 import { findFederatedUserByUri } from '../../server/local-users.ts';
+import { isFollowWithdrawn } from './withdrawn-follows.ts';
 
 // Remote users who follow local ones.
 
@@ -21,6 +22,7 @@ export const follow: Reversible = {
   types: ['Follow'],
   isExclusive: true,
   findTarget: async ({ federation }, uri) => parseActorUri(federation.origin, uri),
+  isWithdrawn: isFollowWithdrawn,
   set: (context, handle, isOn) => (isOn ? followUser : unfollowUser)(context, { handle }),
 };
 

@@ -9,11 +9,13 @@ import { followChange, relationPublisher } from '../../delivery/ledger/publisher
 import { isAbout, isRetracted, retractAll } from '../../delivery/ledger/queries.ts';
 import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';
 import type { Trigger } from '../../delivery/outbox/publisher.ts';
-import { documentOf, hasType, uriOf } from '../../protocol/document.ts';
+import { documentOf, hasType, haveSameOrigin, uriOf } from '../../protocol/document.ts';
 import { parseActorUri } from '../../protocol/local-uris.ts';
 import { contextFor, remoteContext, type FederatingServices } from '../../server/services.ts';
 import { enqueueTasks, type Task } from '../../delivery/tasks/task.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
+import { claimEcho } from '../../delivery/ledger/echoes.ts';
+import { restateFollows } from '../agreement/restated-follows.ts';
 
 // Local users who follow remote ones. Every remote account is locked here, so a follow is a request until its server accepts it.
 
@@ -33,8 +35,14 @@ export const handleFollowAnswer: ActivityHandler = async ({ services, activity, 
   // Servers also accept and reject likes, reposts and quotes by their id.
   if (!embedded?.['type'] && !(uri && (await isAbout(database, { actorUri, uri }, subject)))) return false;
 
-  // A late answer to a follow that has ended says nothing about a newer one, unless the account accepts everyone.
   const isAccepted = hasType(activity, 'Accept');
+  if (!isAccepted && uri && haveSameOrigin(uri, known.uri) && (await claimEcho(database, subject, commandId))) {
+    // The server may have handled a newer Follow before the Undo, and then no longer has it.
+    await restateFollows(services, known.userId, subject.userId);
+    return true;
+  }
+
+  // A late answer to a follow that has ended says nothing about a newer one, unless the account accepts everyone.
   const isLate = uri !== undefined && (await isRetracted(database, { actorUri, uri }));
   if (isLate && isAccepted && (await isAbout(database, { actorUri, uri }, subject)))
     await undoIfEnded(services, subject.userId, known.userId);

@@ -2,6 +2,9 @@ import { live } from '../../../model/sql/live-schema.ts';
 import type { ReportId } from '../../../model/values/report-id.ts';
 import type { Publisher } from '../../delivery/outbox/publisher.ts';
 
+/** A report from a Mastodon app is stored with its category and the numbers of this site's rules, which are meant for its own moderators. */
+const categoryPrefix = /^(?:spam|legal|violation|other)(?:, rule \w+)*: /;
+
 /** The server's own actor forwards a report, so that the other server does not learn who filed it. */
 export const reportPublisher: Publisher<ReportId> = {
   name: 'report',
@@ -12,6 +15,10 @@ export const reportPublisher: Publisher<ReportId> = {
         left join ${live}.remote_objects object on object.id = post_id where reports.id = $1`,
       values: [reportId],
     });
-    return report && { activity: { type: 'Flag', content: report.reason, object: [report.account, report.post ?? []].flat() } };
+    return (
+      report && {
+        activity: { type: 'Flag', content: report.reason.replace(categoryPrefix, ''), object: [report.account, report.post ?? []].flat() },
+      }
+    );
   },
 };

@@ -12,6 +12,7 @@ import { uriOfUser } from '../../server/local-users.ts';
 import { activityUri } from '../../protocol/local-uris.ts';
 import { activityKey, type Outgoing, type Publisher } from '../outbox/publisher.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
+import { expectEcho } from './echoes.ts';
 
 interface RelationJob {
   readonly type: 'Follow' | 'Block' | 'Like';
@@ -75,6 +76,7 @@ export const relationPublisher: Publisher<RelationJob> = {
     if (!isOn) {
       if (isEstablished || (earlier === undefined && (ifSent || isPrivateBlock))) return undefined;
       await expireAll(database, subject);
+      if (type === 'Follow') await expectEcho(database, { actorUri: actor, uri: earlier ?? id }, subject);
       // GoToSocial refuses an Undo whose object has no id.
       return { activity: { ...common, type: 'Undo', object: { id: earlier ?? `${id}/object`, type, actor, object } } };
     }

@@ -119,6 +119,12 @@ export async function expireAll(db: Queryable, subject: Subject): Promise<void> 
   await db.query({ text, values: valuesOf(subject) });
 }
 
+/** What a suspended account undoes is applied only when the suspension ends, which can take longer than a retraction is usually kept. */
+export async function prolongRetractions(db: Queryable, subject: Subject): Promise<void> {
+  const text = `update ${ledger} set expires_at = now() + interval '1 year' where ${ofSubject} and undone_by is not null`;
+  await db.query({ text, values: valuesOf(subject) });
+}
+
 export async function isAbout(db: Queryable, activity: ActivityRef, subject: Subject): Promise<boolean> {
   const text = `select from ${ledger} where ${ofSubject} and actor = $4 and activity = $5`;
   return (await db.query({ text, values: [...valuesOf(subject), ...keyOf(activity)] })).length > 0;

@@ -9,6 +9,7 @@ import {
   findActivityUri,
   isRetracted,
   markApplied,
+  prolongRetractions,
   recordActivity,
   recordRetraction,
   restoreMistaken,
@@ -25,6 +26,8 @@ export interface Reversible {
   readonly isExclusive?: true;
   /** Returns the handle or post id that an activity's `object` refers to. */
   findTarget(services: FederatingServices, objectUri: string): Promise<string | undefined>;
+  /** Whether an Undo that names another id has overtaken the activity. */
+  isWithdrawn?(services: FederatingServices, performed: Performed): Promise<boolean>;
   /** Calls a use case. It must be safe to repeat. */
   set(context: Context, target: string, isOn: boolean): Promise<unknown>;
 }
@@ -42,16 +45,14 @@ export function identify({ activity, actorUri, commandId }: Incoming): Pick<Perf
 }
 
 /** Applies an activity, unless it is a duplicate or its Undo has overtaken it. */
-export async function perform(
-  services: FederatingServices,
-  reversible: Reversible,
-  { actor, uri, published, target }: Performed,
-): Promise<void> {
+export async function perform(services: FederatingServices, reversible: Reversible, performed: Performed): Promise<void> {
+  const { actor, uri, published, target } = performed;
   const [activity, subject] = [
     { actorUri: actor.uri, uri },
     { userId: actor.userId, kind: reversible.kind, target },
   ];
   if (!(await recordActivity(services.database, activity, subject, published))) return;
+  if (await reversible.isWithdrawn?.(services, performed)) await recordRetraction(services.database, activity, 'fetch');
   if (!(await isRetracted(services.database, activity))) await reversible.set(remoteContext(services, subject), target, true);
   await endIfUndone(services, reversible, subject);
   await markApplied(services.database, activity);
@@ -86,6 +87,7 @@ export function undoHandler(reversibles: readonly Reversible[]): ActivityHandler
     const isKnown = recorded.target !== null;
     const receivedAt = isKnown && published === undefined ? recorded.receivedAt : recorded.undoneAt;
     if (reversible.isExclusive || !isKnown) await retractAll(database, subject, commandId, { published, receivedAt });
+    if (actor.isSuspended) await prolongRetractions(database, subject);
     await endIfUndone(services, reversible, subject);
     return true;
   };

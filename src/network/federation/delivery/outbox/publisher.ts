@@ -3,6 +3,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Context } from '../../../model/context.ts';
 import { clockSkewMsMax, idTimestamp, type PostId } from '../../../model/values/post-id.ts';
+import type { PostRow } from '../../../model/rows/post-row.ts';
 import type { Document } from '../../protocol/document.ts';
 import type { FederatingServices } from '../../server/services.ts';
 import type { MessageId } from '../../../messaging/direct-messages/events.ts';
@@ -13,6 +14,8 @@ import { shortHash } from '../../stores/actors/commands.ts';
 export interface Publisher<Job> {
   /** Stored in the queue. */
   readonly name: string;
+  /** The activity is written for each server, instead of once for all. */
+  readonly variesByHost?: true;
   /** Runs after the read model has applied the event. It sees the events of local and remote users, and may see one twice. */
   collect(logged: Logged, services: FederatingServices): MaybePromise<Outgoing<Job> | readonly Outgoing<Job>[] | undefined>;
   /**
@@ -66,6 +69,8 @@ export interface Writing {
   readonly context: Context;
   /** The sender's URI. */
   readonly actor: string;
+  /** The receiving server. Use it only with `variesByHost`. */
+  readonly host: string;
   /** The default id of the activity, which is the same in every attempt. */
   readonly id: string;
   readonly place: number;
@@ -103,6 +108,10 @@ export type Trigger = (logged: Logged, services: FederatingServices) => Promise<
 
 /** The id of an imported or remote post carries an older time than its commit. */
 export const isWrittenHere = (id: string, committedAt: number): boolean => committedAt - idTimestamp(id as PostId) < clockSkewMsMax;
+
+export function isImported({ id, createdAt, history, migratedId }: PostRow): boolean {
+  return (history ?? migratedId) !== undefined || !isWrittenHere(id, createdAt);
+}
 
 /** For the activities that describe their sender's account. */
 export const profileTopic = 'profile';

@@ -39,7 +39,7 @@ export function createWriter(
   }
 
   async function write(pending: Pending, key: string): Promise<Prepared | undefined> {
-    const { sender, job, place, time, isRetraction } = pending;
+    const { sender, host, job, place, time, isRetraction } = pending;
     const publisher = publishers.find(({ name }) => name === pending.publisher);
     if (publisher === undefined) throw new Error('a newer node has queued this activity');
     // A read model that is being rebuilt would make the content look deleted, or bring back what was.
@@ -51,6 +51,7 @@ export function createWriter(
       services,
       context: contextFor(services, sender),
       actor,
+      host,
       id,
       place,
       time,
@@ -64,8 +65,9 @@ export function createWriter(
 
   return (pending) => {
     const [key, now] = [activityKey(pending), services.clock.monotonicMs()];
-    let cached = cache.get(key);
-    if (cached === undefined || now - cached.at > cachedMs) cache.set(key, (cached = { at: now, prepared: write(pending, key) }));
+    const cacheKey = publishers.find(({ name }) => name === pending.publisher)?.variesByHost ? `${key} ${pending.host}` : key;
+    let cached = cache.get(cacheKey);
+    if (cached === undefined || now - cached.at > cachedMs) cache.set(cacheKey, (cached = { at: now, prepared: write(pending, key) }));
     return cached.prepared;
   };
 }

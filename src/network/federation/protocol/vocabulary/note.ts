@@ -21,6 +21,8 @@ export interface Note {
   readonly details: Pick<PostDetails, 'contentWarning' | 'sensitive' | 'language' | 'media'> & { readonly remote: RemoteContent };
   /** The actors whom it mentions and may be shown to. For a direct message, these are its recipients. */
   readonly addressees: readonly string[];
+  /** The actors on its own server whom a direct message mentions. Misskey does not address those, whether or not they receive it. */
+  readonly mentionedAtHome?: readonly string[];
   readonly parentUri: string | undefined;
   readonly quotedUri: string | undefined;
   readonly quotePolicy: QuotePolicy;
@@ -70,6 +72,7 @@ export function readNote(document: Document, { origin, followersUri, now }: Read
     text: isVisible(text) || media.length > 0 ? text : remote.url,
     details: { ...readOptions(document), ...(media.length > 0 && { media }), remote },
     addressees: readAddressees(document, audience).filter((each) => each !== authorUri),
+    ...(audience === 'direct' && { mentionedAtHome: readMentioned(document).filter((each) => haveSameOrigin(each, uri)) }),
     parentUri: uriOf(document['inReplyTo']),
     quotedUri: uriOf(document['quote'] ?? document['quoteUrl'] ?? document['quoteUri'] ?? document['_misskey_quote']),
     quotePolicy: readQuotePolicy(document, followersUri),
@@ -96,11 +99,14 @@ function readOrigin(document: Document, uri: string, now: number): RemoteContent
   };
 }
 
+const firstUris = (values: readonly unknown[]): string[] => [...new Set(urisOf(values.slice(0, limits.remoteMentionsMax)))];
+
+const readMentioned = (document: Document): string[] => firstUris(tagsOf(document, 'Mention').map(({ href }) => href));
+
 /** A mention gives access to a restricted post, so it counts there only if the user is also addressed. */
 function readAddressees(document: Document, audience: Audience): string[] {
-  const firstUris = (values: readonly unknown[]): string[] => [...new Set(urisOf(values.slice(0, limits.remoteMentionsMax)))];
   const addressed = firstUris([...listOf(document['to']), ...listOf(document['cc'])]);
   if (audience === 'direct') return addressed;
-  const mentioned = firstUris(tagsOf(document, 'Mention').map(({ href }) => href));
+  const mentioned = readMentioned(document);
   return audience === 'followers' ? mentioned.filter((each) => addressed.includes(each)) : mentioned;
 }

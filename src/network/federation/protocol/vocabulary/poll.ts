@@ -16,6 +16,12 @@ const countMax = 1e9;
 
 const readCount = (value: unknown): number => (Number.isInteger(value) ? Math.min(Math.max(value as number, 0), countMax) : 0);
 
+/** A vote must repeat the option exactly, so the spaces around it stay. */
+function cleanOption(name: unknown): string {
+  const clean = cleanText(name, optionLengthMax);
+  return typeof name === 'string' && name.length <= optionLengthMax && name.trim() === clean ? name : clean;
+}
+
 export function readPoll(document: Document, now: number): RemotePoll | undefined {
   const multiple = documentsOf(document['anyOf']);
   const options = multiple.length > 0 ? multiple : documentsOf(document['oneOf']);
@@ -25,7 +31,7 @@ export function readPoll(document: Document, now: number): RemotePoll | undefine
   const closedAt = document['closed'] === true ? now : readTime(document['closed']);
   return {
     poll: {
-      options: options.map(({ name, content }) => cleanText(readOptionName(name ?? content, document['id']), optionLengthMax)),
+      options: options.map(({ name, content }) => cleanOption(readOptionName(name ?? content, document['id']))),
       endsAt: Math.min(readTime(document['endTime']) ?? endlessPollTime, closedAt ?? endlessPollTime),
       ...(multiple.length > 0 && { multiple: true }),
     },

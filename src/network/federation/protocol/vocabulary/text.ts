@@ -31,6 +31,28 @@ export function readHtml(value: unknown, lengthMax: number, options: HtmlOptions
   return cleanText(htmlToText(html, { qualifyMentions: true, ...options }), lengthMax);
 }
 
+/** For a property that some servers send as HTML, and others as plain text. */
+export function readTextOrHtml(value: unknown, lengthMax: number): string {
+  const text = stringOf(value) ?? '';
+  if (!text.includes('<')) return cleanText(decodeEntities(text), lengthMax);
+  return isMarkup(text) ? readHtml(text, lengthMax) : cleanText(text, lengthMax);
+}
+
+/** What a formatter can produce. */
+const pairedTags = /^(?:p|a|span|bdi|b|i|u|s|em|strong|del|ins|mark|small|sup|sub|code|pre|blockquote|div|ul|ol|li|h[1-6])$/;
+const singleTags = /^(?:br|hr|img)$/;
+
+/** In HTML, every "<" starts a known tag, and every element is closed. */
+function isMarkup(text: string): boolean {
+  let open = 0;
+  for (const part of text.toLowerCase().split('<').slice(1)) {
+    const [, slash, name = ''] = /^(\/?)([a-z]+\d?)(?:\s[^>]*|\/)?>/.exec(part) ?? [];
+    if (pairedTags.test(name)) open += slash ? -1 : 1;
+    else if (!singleTags.test(name)) return false;
+  }
+  return open === 0;
+}
+
 const namedCharacters: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'", nbsp: '\u00a0' };
 
 /** Undoes HTML escaping in text that may never have been escaped. Unlike a parser, it leaves `this&nothing` alone. */

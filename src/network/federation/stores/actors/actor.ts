@@ -1,6 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { Handle } from '../../../../platform/handle.ts';
 import type { PublicKey } from '../../protocol/keys.ts';
+import type { Cutoffs } from '../../protocol/vocabulary/cutoffs.ts';
 
 /** What the protocol needs to know about a remote user. */
 export interface RemoteActor {
@@ -19,6 +20,7 @@ export interface RemoteActor {
   /** As in `RemoteProfile`. */
   readonly address: string | null;
   readonly lastUpdate: ActorUpdate | null;
+  readonly cutoffs: Cutoffs | null;
 }
 
 /** A signed Update that has changed an account. Both times are in milliseconds since the epoch. */

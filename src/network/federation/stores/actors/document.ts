@@ -8,7 +8,7 @@ import type { ActorDetails } from './events.ts';
 import { documentOf, documentsOf, hasType, haveSameOrigin, hostOf, uriOf, urisOf, type Document } from '../../protocol/document.ts';
 import { readKeys } from '../../protocol/keys.ts';
 import { readEmojis, readImage } from '../../protocol/vocabulary/images.ts';
-import { cleanLine, readHtml, readPageUrl, readTime } from '../../protocol/vocabulary/text.ts';
+import { cleanLine, readHtml, readPageUrl, readTextOrHtml, readTime } from '../../protocol/vocabulary/text.ts';
 
 export interface ActorDocument {
   /** `name@host` on the actor's own host. */
@@ -68,21 +68,23 @@ export function readActor(document: Document, now: number): ActorDocument | unde
   };
 }
 
-/** `indexable` is from FEP-5feb, and the other two properties are GoToSocial's. */
+/** `indexable` is from FEP-5feb, and the others are GoToSocial's and Misskey's. A value that is not understood hides the posts. */
 function readChoices(document: Document): Pick<RemoteProfile, 'indexable' | 'hiddenFromVisitors'> {
+  const isSet = (name: string): boolean => (document[name] ?? false) !== false;
   return {
     ...(document['indexable'] === true && { indexable: true }),
-    ...(document['hidesCcPublicFromUnauthedWeb'] === true && { hiddenFromVisitors: 'unlisted' }),
-    ...(document['hidesToPublicFromUnauthedWeb'] === true && { hiddenFromVisitors: 'all' }),
+    ...(isSet('hidesCcPublicFromUnauthedWeb') && { hiddenFromVisitors: 'unlisted' }),
+    ...(['hidesToPublicFromUnauthedWeb', '_misskey_requireSigninToViewContents'].some(isSet) && { hiddenFromVisitors: 'all' }),
   };
 }
 
+/** Misskey sends a value as plain text, unless it is a link. */
 function readFields(document: Document): ProfileField[] {
   return documentsOf(document['attachment'])
     .filter((each) => hasType(each, 'PropertyValue'))
     .slice(0, limits.remoteProfileFieldsMax)
     .map(({ name, value }) => ({
       name: cleanLine(name, limits.profileFieldGraphemesMax),
-      value: readHtml(value, limits.profileFieldBytesMax),
+      value: readTextOrHtml(value, limits.profileFieldBytesMax),
     }));
 }

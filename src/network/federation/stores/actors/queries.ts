@@ -8,7 +8,8 @@ import { shortHash } from './commands.ts';
 
 const selectActors = `select user_id as "userId", handle, uri, inbox, shared_inbox as "sharedInbox", followers_uri as "followersUri",
     featured_uri as "featuredUri", keys::json, ${isInactive('users.id')} as "isSuspended",
-    is_suspended_at_home as "isSuspendedAtHome", current_address as address, last_update::json as "lastUpdate"
+    is_suspended_at_home as "isSuspendedAtHome", current_address as address, last_update::json as "lastUpdate",
+    (select cutoffs from starling.federation_cutoffs stated where stated.user_id = users.id)
   from ${live}.remote_actors join ${live}.users on users.id = user_id`;
 
 const actorByUri = sharedLookup<RemoteActor, 'hash'>(

@@ -1,4 +1,3 @@
-import { hasCode } from '../../../../gateway/errors.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { addressOfHandle } from '../../../../text/addresses.ts';
 import type { Document } from '../../protocol/document.ts';
@@ -8,6 +7,7 @@ import type { RemoteActor } from './actor.ts';
 import { findActor } from './queries.ts';
 import { storeActor } from './store.ts';
 import { lookUpAddress } from './webfinger.ts';
+import { keepBlocks } from '../returns/kept-blocks.ts';
 
 /**
  * Returns the actor's account, and fetches the actor only if it is unknown or its profile has expired.
@@ -45,11 +45,8 @@ export async function refreshActor(services: FederatingServices, actor: RemoteAc
   }
 }
 
-export async function deleteActor(services: FederatingServices, { userId, isSuspended }: RemoteActor): Promise<void> {
-  try {
-    await sendCommand(contextFor(services, userId), { type: 'DeleteAccount', ...(isSuspended && { byOperator: true }) }, null);
-  } catch (error) {
-    const isAlreadyDeleted = hasCode(error, 'UNAUTHENTICATED');
-    if (!isAlreadyDeleted) throw error;
-  }
+/** Deletes an account as its own server has, whether or not it is suspended here. Unlike an operator's deletion, this lets the actor return. */
+export async function deleteActor(services: FederatingServices, { userId }: RemoteActor): Promise<void> {
+  await keepBlocks(services, userId);
+  await sendCommand(contextFor(services, userId), { type: 'DeleteSuspendedAccount' }, null);
 }

@@ -1,13 +1,8 @@
 import { userIdOf } from '../../../../events/ids.ts';
-import type { Position } from '../../../../events/position.ts';
-import { hasCode } from '../../../../gateway/errors.ts';
-import { sendCommand } from '../../../../gateway/send-command.ts';
-import type { Handle } from '../../../../platform/handle.ts';
 import { waitForPosition, waitForLogTail } from '../../../model/read-your-writes.ts';
 import { hasType, hostOf, type Document } from '../../protocol/document.ts';
 import { FetchFailed } from '../../protocol/fetch-failed.ts';
-import type { MinuteCounter } from '../../server/minute-counter.ts';
-import { contextFor, type FederatingServices } from '../../server/services.ts';
+import type { FederatingServices } from '../../server/services.ts';
 import { readActor, type ActorDocument } from './document.ts';
 import type { ActorUpdate, RemoteActor } from './actor.ts';
 import { findActor, findActorById } from './queries.ts';
@@ -16,23 +11,26 @@ import { addressOfHandle, hostOfHandle } from '../../../../text/addresses.ts';
 import { applyMeasure } from '../domains/enforce.ts';
 import type { DomainMeasure } from '../domains/events.ts';
 import { remoteCacheMs } from '../../protocol/caches.ts';
+import { readCutoffs } from '../../protocol/vocabulary/cutoffs.ts';
+import { saveCutoffs } from '../cutoffs/queries.ts';
+import { createAccount, deleted, updateAccount } from './accounts.ts';
 
-declare module '../../server/services.ts' {
-  interface Federation {
-    /** By host. */
-    readonly newAccounts: MinuteCounter;
-  }
+interface StoreOptions {
+  /** Set if the document was part of a signed Update, and not fetched. */
+  readonly update?: ActorUpdate;
+  /** The actor has undone its deletion, and the document was fetched afterwards. */
+  readonly isRestored?: true;
 }
-
-/** The accounts that can have used one address. */
-const namesakesMax = 20;
 
 /**
  * Creates or updates the account of an actor whose document came from its own server, and waits until the read model has it.
- * @param update Set if the document was part of a signed Update, and not fetched.
  * @throws {FetchFailed}
  */
-export async function storeActor(services: FederatingServices, document: Document, update?: ActorUpdate): Promise<RemoteActor> {
+export async function storeActor(
+  services: FederatingServices,
+  document: Document,
+  { update, isRestored }: StoreOptions = {},
+): Promise<RemoteActor> {
   if (hasType(document, 'Tombstone')) throw deleted();
   const read = readActor(document, services.clock.now());
   if (read === undefined) throw new FetchFailed('refused', 'the document is not an actor with an inbox on its own server');
@@ -40,9 +38,12 @@ export async function storeActor(services: FederatingServices, document: Documen
   const known = await findActor(services.database, uri);
   if (known && !update && mayBeStale(known, read, services.clock.now())) return known;
 
-  const handles = known ? [known.handle] : await proposeHandles(services, read);
-  const { handle, position } = await sendToFirstFree(services, handles, await complete(services, read, known, update));
+  const completed = await complete(services, read, known, update);
+  const { handle, position } = await (known ? updateAccount(services, known, completed) : createAccount(services, completed, isRestored));
   const [userId, measure] = [userIdOf(handle, services.namespace), domainMeasureOf(services, { uri, handle })];
+  // A fetched document may come from a cache, and that of a suspended account is empty.
+  const statedAt = update ? (update.sentAt ?? update.receivedAt) : services.clock.now() - remoteCacheMs;
+  if (!read.isSuspended) await saveCutoffs(services.database, userId, readCutoffs(document), statedAt);
   const affectsMeasure = measure !== 'none' || read.isSuspended || known?.isSuspended;
   if (affectsMeasure) await applyMeasure(services, userId, measure);
   await (affectsMeasure ? waitForLogTail(services) : waitForPosition(services, ['network'], position));
@@ -78,32 +79,4 @@ async function findNewAddress({ federation }: FederatingServices, known: RemoteA
   const hasSameName = (other: string): boolean => other.split('@')[0] === address.split('@')[0];
   if (hasSameName(addressOfHandle(known.handle))) return null;
   return known.address && hasSameName(known.address) ? known.address : findPreferredAddress(federation.client, known.uri, address);
-}
-
-const deleted = (): FetchFailed => new FetchFailed('gone', 'the account was deleted');
-
-async function proposeHandles({ federation }: FederatingServices, { actor, address }: ActorDocument): Promise<Handle[]> {
-  const host = hostOf(actor.shown.uri);
-  if (federation.newAccounts.isExhausted(host)) throw new FetchFailed('unavailable', `too many new accounts came from ${host}`);
-  federation.newAccounts.add(host);
-  const preferred = await findPreferredAddress(federation.client, actor.shown.uri, address);
-  return Array.from({ length: namesakesMax }, (_, index) =>
-    index === 0 ? preferred : (preferred.replace('@', `~${index + 1}@`) as Handle),
-  );
-}
-
-async function sendToFirstFree(
-  services: FederatingServices,
-  handles: readonly Handle[],
-  { actor, profile, isSuspended }: ActorDocument,
-): Promise<{ handle: Handle; position: Position }> {
-  for (const handle of handles) {
-    const context = contextFor(services, userIdOf(handle, services.namespace));
-    const command = { type: 'StoreRemoteActor', handle, actor, profile, ...(isSuspended && { isSuspended }) } as const;
-    const reply = await sendCommand(context, command, null).catch((error: unknown) => {
-      throw hasCode(error, 'UNAUTHENTICATED') ? deleted() : error;
-    });
-    if (reply.accepted) return { handle, position: reply.position };
-  }
-  throw new FetchFailed('refused', 'too many accounts have used this address');
 }

@@ -1,3 +1,4 @@
+import type { UserId } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { parseUserInput } from '../../../model/lookups.ts';
@@ -11,10 +12,12 @@ import type { ConversationId, MessageId } from '../events.ts';
  * Other servers know a conversation only by its recipients, which no longer identify a group after someone has joined or left. A reply
  * therefore continues its parent's group if it addresses all current members, and otherwise only former ones. If the parent is deleted or has
  * not arrived, the sender's newest groups are tried.
+ * @param mentioned Users on the sender's server, who count as addressed only if they are members.
  */
 export async function findContinuedGroup(
   context: Context,
   to: readonly string[],
+  mentioned: readonly UserId[],
   inReplyTo: string | undefined,
 ): Promise<ConversationRow | undefined> {
   // Without a parent, nothing ties a reply to one person to a group.
@@ -23,7 +26,7 @@ export async function findContinuedGroup(
   const addressed = to.flatMap((handle) => parseUserInput(handle, context.services) ?? []);
   for (const id of await findCandidates(context, inReplyTo)) {
     const conversation = await getConversation(context, { id });
-    if (!conversation?.group || !conversation.reachable.every((user) => addressed.includes(user))) continue;
+    if (!conversation?.group || !conversation.reachable.every((user) => addressed.includes(user) || mentioned.includes(user))) continue;
     const members = new Set([...conversation.otherIds, ...(await findFormerMembers(database, id))]);
     // A reply to one former member alone is meant for them.
     const isToGroup = addressed.length > 1 || conversation.otherIds.includes(addressed[0]!);

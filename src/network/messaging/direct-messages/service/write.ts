@@ -86,14 +86,19 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
 export async function receiveMessage(
   context: Context,
   to: readonly string[],
-  { isReply, ...message }: Omit<MessageSent, 'type' | 'to'> & { readonly isReply: boolean },
+  {
+    isReply,
+    mentioned,
+    ...message
+  }: Omit<MessageSent, 'type' | 'to'> & { readonly isReply: boolean; readonly mentioned: readonly UserId[] },
 ): Promise<Result> {
-  const group = isReply ? await findContinuedGroup(context, to, message.inReplyTo) : undefined;
+  const group = isReply ? await findContinuedGroup(context, to, mentioned, message.inReplyTo) : undefined;
   // The sender cannot know that everyone else has left.
   if (group && !canWrite(group)) return { ok: true };
   const conversation = group ?? (await findDestination(context, { to }));
   if (conversation === undefined) return fail('user-not-found', 'to');
-  const addressees = findAddressees(context, conversation, { shownMembers: to });
+  const named = new Set([...findAddressees(context, conversation, { shownMembers: to }), ...mentioned]);
+  const addressees = conversation.otherIds.filter((user) => named.has(user));
   const command: SendMessage = {
     ...message,
     type: 'SendMessage',
