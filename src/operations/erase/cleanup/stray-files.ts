@@ -9,7 +9,7 @@ import { livenessSocketName } from '../../../projections/postgres/embedded/orpha
 
 /** Backups, exports, import files and reports, and renamed copies of Starling's own folders. */
 const possibleCopy =
-  /\.(?:zip|gz|tgz|tar|ndjson|jsonl|csv|tsv|sql|dump)$|\.partial-\d+$|^(?:backup|export)|^(?:log|postgres|media|snapshots)[._-]/;
+  /\.(?:zip|gz|tgz|tar|ndjson|jsonl|csv|tsv|sql|dump)$|\.partial(?:-\d+)?$|^(?:backup|export)|^(?:log|postgres|media|snapshots)[._-]/;
 const postgresEntries = new Set(['cluster', 'socket', 'libraries', livenessSocketName]);
 
 /**
