@@ -15,7 +15,7 @@ export interface MigrationTotals {
   readonly rejected: number;
 }
 
-export interface MigrateOptions extends RetryOptions {
+export interface MigrateOptions<Row = MigrationRow> extends RetryOptions {
   /** Also changes and deletes what earlier rows created, unless it was changed in Starling. */
   readonly update?: boolean | undefined;
   /** Adds new posts as history, which does not enter home timelines or subscriptions. */
@@ -23,7 +23,7 @@ export interface MigrateOptions extends RetryOptions {
   /** Writes nothing, and rejects each row that is `missing` or `different`. */
   readonly compare?: boolean | undefined;
   /** Called for each row that Starling does not accept. The migration continues unless this throws. */
-  readonly onRejected?: ((row: MigrationRow, reason: { readonly code: string; readonly message: string }) => unknown) | undefined;
+  readonly onRejected?: ((row: Row, reason: { readonly code: string; readonly message: string }) => unknown) | undefined;
   /** Called after each batch. */
   readonly onProgress?: ((totals: MigrationTotals) => void) | undefined;
   /** Aborting rejects with the signal's reason. Start again to continue. */

@@ -1,7 +1,17 @@
 type Data = Record<string, unknown>;
 
-/** An item of the notification feed. Ignore kinds that you do not know, because later versions add more. */
-export interface FeedNotification {
+/** The kinds that only a call with `includeChannels` returns. */
+export type ChannelNotificationKind =
+  | 'CHANNEL_INVITATION'
+  | 'CHANNEL_INVITATION_ACCEPTED'
+  | 'CHANNEL_INVITATION_DECLINED'
+  | 'CHANNEL_REQUEST'
+  | 'CHANNEL_REQUEST_APPROVED'
+  | 'CHANNEL_REQUEST_DECLINED'
+  | 'CHANNEL_POST_REMOVED';
+
+/** An item of the notification feed. With `includeChannels`, it is a `FeedNotification<ChannelNotificationKind>`. */
+export interface FeedNotification<OptionalKind extends string = never> {
   /** Identifies the item, and is a cursor for `after`. */
   readonly id: string;
   readonly kind:
@@ -18,13 +28,7 @@ export interface FeedNotification {
     | 'POST'
     | 'RECORD'
     | 'MESSAGE'
-    | 'CHANNEL_INVITATION'
-    | 'CHANNEL_INVITATION_ACCEPTED'
-    | 'CHANNEL_INVITATION_DECLINED'
-    | 'CHANNEL_REQUEST'
-    | 'CHANNEL_REQUEST_APPROVED'
-    | 'CHANNEL_REQUEST_DECLINED'
-    | 'CHANNEL_POST_REMOVED';
+    | OptionalKind;
   /** When it happened, in ISO 8601 format. */
   readonly time: string;
   /** Pass it as `atLeast` to a query that must reflect the notification. */

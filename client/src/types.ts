@@ -1,8 +1,8 @@
 import type { StarlingError } from './error.ts';
 import type { FeedEvent } from './events.ts';
 import type { MigrateOptions, MigrationTotals } from './migrate.ts';
-import type { MigrationRow } from './migration-rows.ts';
-import type { FeedNotification } from './notifications.ts';
+import type { MigrationRow, RejectedRow, RowOfType } from './migration-rows.ts';
+import type { ChannelNotificationKind, FeedNotification } from './notifications.ts';
 
 /** Returns a user's token, or null if nobody is logged in. It is called on first use, and again when Starling rejects the token. */
 export type TokenProvider = () => string | null | Promise<string | null>;
@@ -106,9 +106,9 @@ export interface EventsOptions<Type> extends FeedOptions {
   readonly user?: string | undefined;
 }
 
-export interface NotificationsOptions extends FeedOptions {
+export interface NotificationsOptions<IncludeChannels extends boolean = boolean> extends FeedOptions {
   /** Also reads the kinds that begin with `CHANNEL_`. */
-  readonly includeChannels?: boolean | undefined;
+  readonly includeChannels?: IncludeChannels | undefined;
 }
 
 export interface FeedOptions {
@@ -165,9 +165,14 @@ export interface ServerClient extends Client {
     options?: EventsOptions<Type>,
   ): AsyncIterableIterator<Extract<FeedEvent, { readonly type: Type }>>;
   /** Reads every user's notifications in order, with blocks, mutes and filters applied. */
-  notifications(options?: NotificationsOptions): AsyncIterableIterator<FeedNotification>;
+  notifications<IncludeChannels extends boolean = false>(
+    options?: NotificationsOptions<IncludeChannels>,
+  ): AsyncIterableIterator<FeedNotification<IncludeChannels extends true ? ChannelNotificationKind : never>>;
   /** Imports your existing data. Pass the users first, and the posts oldest first. It is safe to repeat, also after an error. */
-  migrate(rows: Iterable<MigrationRow> | AsyncIterable<MigrationRow>, options?: MigrateOptions): Promise<MigrationTotals>;
+  migrate<Type extends MigrationRow['type'] = MigrationRow['type']>(
+    rows: Iterable<RowOfType<Type>> | AsyncIterable<RowOfType<Type>>,
+    options?: NoInfer<MigrateOptions<RejectedRow<Type>>>,
+  ): Promise<MigrationTotals>;
 }
 
 export interface CreateClient {
