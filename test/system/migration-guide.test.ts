@@ -62,8 +62,13 @@ test.skipIf(!hasPsql)("the guide's steps take a product from its own tables to S
   await sql(`insert into posts values (7, 1, null, null, null, 'Brown the butter first.', now(), now())`);
   await client.asUser('1').request(inLanguage('graphql')[0]!.code);
   await runStep(3);
-  await writeFile(join(cwd, 'old-posts.jsonl'), toJsonLines([post('Old', '1', 1)]));
+  await sql(`insert into likes values (3, 4, now(), now())`);
+  await shell(inLanguage('sh')[2]!.code);
+  await sql('delete from likes where user_id = 3');
   await runStep(4);
+  await runStep(5);
+  await writeFile(join(cwd, 'old-posts.jsonl'), toJsonLines([post('Old', '1', 1)]));
+  await runStep(6);
 
   const read = (id: string) =>
     client

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { freshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
-import { day, post as postRow, user, valuesOf } from '../support/migration.ts';
+import { channel, day, deleted, member, post as postRow, user, valuesOf } from '../support/migration.ts';
 import { createClient } from '../../client/src/node.ts';
 import { toJsonLines } from '../support/product.ts';
 import { serverKey } from '../support/server-api.ts';
@@ -40,14 +40,18 @@ test('a migration continues after kill -9, and writes each row once', async () =
 
   let starling = await start();
   onTestFinished(async () => void (await starling.stop(), await endOrphans(data)));
-  const interrupted = migrate();
+  const report = ['--report', `${path}.csv`];
+  const interrupted = migrate(...report);
   const hasBegun = async () => (await gql(starling.url, '{ postByExternalId(externalId: 100) { id } }', {}, serverKey)).postByExternalId;
   await eventually(hasBegun, 'the migration has written some posts', 60_000);
   await starling.kill();
   expect((await interrupted).exitCode).toBe(1);
 
   starling = await start();
-  expect(await migrate()).toEqual({ exitCode: 0, output: expect.stringMatching(/Imported [1-9][\d,]* rows .*\nSkipped [1-9][\d,]* rows/) });
+  expect(await migrate(...report)).toEqual({
+    exitCode: 0,
+    output: expect.stringMatching(/Imported [1-9][\d,]* rows .*\nSkipped [1-9][\d,]* rows/),
+  });
   const events = await fetch(`${starling.url}/events?limit=5000`, { headers: { authorization: `Bearer ${serverKey}` } });
   const { events: all, next } = (await events.json()) as { events: { type: string }[]; next: string };
   const rest = await fetch(`${starling.url}/events?limit=5000&after=${next}`, { headers: { authorization: `Bearer ${serverKey}` } });
@@ -109,6 +113,35 @@ test('a dry run finds an id with two contents, and a missing parent', async () =
   await writeFile(path, toJsonLines([{ type: 'user', id: 1 }, post, post, { ...post, text: 'Two' }, { ...post, id: 2, inReplyTo: 3 }]));
   const { output } = await runStarling(['import', '--rows', path, '--dry-run']);
   expect(output).toContain(
-    '2 possible problems:\n  line 4: The post "1" has other content in line 2.\n  line 5: The post "3" is not in the file',
+    '2 possible problems:\n  line 4: The post "1" has other content in line 2, which takes precedence.\n  line 5: The post "3" is not in the file',
   );
+});
+
+test('contradictory rows are named with both lines, by a dry run and before a pass writes', async () => {
+  const [data, path] = [await freshData('empty'), join(await tempDir('rows'), 'rows.jsonl')];
+  const record = { type: 'record', user: 'a', collection: 'notes', key: 'one' };
+  await writeFile(
+    path,
+    toJsonLines([
+      member('a', 'club', { role: 'MANAGER', createdAt: day(1) }),
+      member('a', 'club', { createdAt: day(2) }),
+      { type: 'block', blocker: 'a', blocked: 'b' },
+      { type: 'follow', follower: 'b', followee: 'a' },
+      record,
+      deleted(record),
+      deleted(member('b', 'club', { createdAt: day(1), updatedAt: day(2) })),
+      member('b', 'club', { createdAt: day(3) }),
+      channel('club', 'OPEN'),
+      user('a'),
+      user('b'),
+    ]),
+  );
+  const named = `:
+  line 2: The same membership has other content in line 1, which takes precedence.
+  line 4: The block in line 3 ends this follow.
+  line 5: The same record is deleted in line 6, which takes precedence.
+`;
+  const run = (...more: string[]) => runStarling(['import', '--rows', path, '--data', data, '--update', ...more]);
+  expect((await run('--dry-run')).output).toContain(`3 possible problems${named}`);
+  expect(await run()).toEqual({ exitCode: 1, output: expect.stringMatching(`^The file has 3 contradictions${named}`) });
 });

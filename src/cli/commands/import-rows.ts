@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { migrationSwitches } from '../../network/integration/migration/batch.ts';
@@ -15,21 +16,23 @@ import { systemClock } from '../../platform/clock.ts';
 
 /** `starling import --rows`. It exits with 1 if a row was rejected or a comparison found a difference, so that a script notices. */
 export async function importRows(given: Arguments, context: CommandContext, config: Config, isNewSystem: boolean): Promise<number> {
-  const { rows: file, report } = given.text;
+  const { rows: file, report, deletions } = given.text;
   const path = resolve(file!);
   const print = (lines: readonly string[]) => lines.forEach((line) => context.terminal.print(line));
 
   const isComparison = given.switches.has('compare');
   const other = isComparison && ['update', 'history', 'dry-run'].find((name) => given.switches.has(name));
   if (other) throw new UsageError(`--compare cannot be combined with --${other}`);
-  async function preview() {
+  if (deletions && report && resolve(deletions) === resolve(report)) throw new UsageError('--deletions and --report need different files');
+  const mode = isComparison || given.switches.has('update') ? 'update' : 'create';
+  async function preview(checksReferences: boolean) {
     const spill = createSpill([tmpdir()]);
     const reading = { spill, signal: context.interrupts.signal, report: () => undefined };
-    return previewMigration(path, systemClock.now(), reading).finally(() => spill.close());
+    return previewMigration(path, { now: systemClock.now(), mode, checksReferences }, reading).finally(() => spill.close());
   }
 
   if (given.switches.has('dry-run')) {
-    const { rows, problemCount, problems } = await preview();
+    const { rows, problemCount, problems } = await preview(true);
     const counts = Object.entries(rows).map(([kind, count]) => counted(count, kind));
     print([
       `Would import ${counts.slice(0, -1).join(', ')} and ${counts.at(-1)}.`,
@@ -39,16 +42,19 @@ export async function importRows(given: Arguments, context: CommandContext, conf
     return 0;
   }
 
-  // Starting a node creates the data directory, which an import that cannot succeed should not leave behind.
+  if (await canReadTwice(path)) {
+    const { problemCount, problems } = await preview(false);
+    if (problemCount > 0) print([`The file has ${counted(problemCount, 'contradiction')}:`, ...describeRejected(problems, problemCount)]);
+  }
+
+  // Starting a node creates the data directory, which a comparison should not leave behind.
   async function beforeTemporaryNode(): Promise<void> {
-    if (!isNewSystem) return;
-    if (isComparison && config.logEngine === 'lmdb')
+    if (isNewSystem && isComparison && config.logEngine === 'lmdb')
       throw new UsageError(`${config.dataDirectory} has nothing to compare with: check --data`);
-    await preview();
   }
   // A node of an earlier release refuses these arguments, even if they are false.
   const switches = Object.fromEntries(migrationSwitches.filter((name) => given.switches.has(name)).map((name) => [name, true]));
-  const args = { rows: path, report: report && resolve(report), ...switches };
+  const args = { rows: path, report: report && resolve(report), deletions: deletions && resolve(deletions), ...switches };
   const summary = await context.doOperation(migrateOperation, args, { config, roles: ['actors', 'projections'], beforeTemporaryNode });
   const { rejected, rejectedCount } = summary;
   print([...(isComparison ? describeComparison(summary) : describeImport(summary)), ...describeRejected(rejected, rejectedCount)]);
@@ -56,14 +62,31 @@ export async function importRows(given: Arguments, context: CommandContext, conf
     const counts = Object.entries(summary.countsByCode).map(([code, count]) => `${count.toLocaleString('en')} ${code}`);
     print([`By code: ${counts.join(', ')}.`, ...(report ? [] : ['To list them all, run the import again with --report FILE.'])]);
   }
+  print(describeDeletions(summary, deletions));
   return rejectedCount > 0 ? 1 : 0;
+}
+
+/** A pipe cannot. Reading a missing file reports that. */
+const canReadTwice = (path: string): Promise<boolean> =>
+  stat(path).then(
+    (file) => file.isFile() || file.isDirectory(),
+    () => true,
+  );
+
+function describeDeletions({ deletionCount, countsByCode }: MigrationSummary, file: string | undefined): string[] {
+  if (file === undefined) return deletionCount > 0 ? ['To get the rows that delete what only Starling has, add --deletions FILE.'] : [];
+  const others = (countsByCode['extra'] ?? 0) - deletionCount;
+  return [
+    deletionCount > 0 && `Wrote ${counted(deletionCount, 'deletion')} to ${file}. Check the file, and then import it with --update.`,
+    others > 0 && `${file} leaves out ${counted(others, 'post')} that no row has named, and that may be newer than your export.`,
+  ].filter((line) => line !== false);
 }
 
 function describeImport({ created, updated, unchanged, rejectedCount, elapsedMs }: MigrationSummary & { elapsedMs: number }): string[] {
   return [
     `Imported ${counted(created, 'row')} in ${(elapsedMs / 1_000).toFixed(1)} s.`,
     updated > 0 && `Applied ${counted(updated, 'change')} to what existed.`,
-    unchanged > 0 && `Skipped ${counted(unchanged, 'row')} that ${unchanged === 1 ? 'was' : 'were'} imported before.`,
+    unchanged > 0 && `Skipped ${counted(unchanged, 'row')} that needed no change, or belonged to something deleted.`,
     rejectedCount > 0 && `Rejected ${counted(rejectedCount, 'row')}:`,
   ].filter((line) => line !== false);
 }

@@ -35,6 +35,10 @@ export const spec: CommandSpec = {
     update: { description: 'with --rows: also change and delete what earlier rows created, unless it was changed in Starling' },
     history: { description: 'with --rows: add new posts as history, which does not enter home timelines or subscriptions' },
     compare: { description: 'with --rows: write nothing, list the differences, and exit with code 1 if there are any' },
+    deletions: {
+      placeholder: 'FILE',
+      description: 'with --compare: write the rows that delete what your file no longer has to this new file',
+    },
     author: { placeholder: 'HANDLE', description: 'author of the posts, if the file names no author or you want a different handle' },
     'followers-only': {
       description: "make an archive's account private and all its posts followers-only; use this for protected tweets",
@@ -108,11 +112,13 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     throw new UsageError(`--posts-format: "${postsFormat}" is neither ${postsFormats.join(' nor ')}`);
   const isDryRun = given.switches.has('dry-run');
   if (isDryRun && given.text['report'] !== undefined) throw new UsageError('--dry-run writes no file: omit --report');
+  if (given.text['deletions'] !== undefined && !given.switches.has('compare'))
+    throw new UsageError('--deletions works only with --compare');
   const config = readConfig(given.flags);
   if (rows !== undefined) {
     const isGiven = (name: string) => given.text[name] !== undefined || given.switches.has(name);
     const other = Object.keys(spec.options!).find(
-      (name) => isGiven(name) && !['rows', 'dry-run', 'report', ...migrationSwitches].includes(name),
+      (name) => isGiven(name) && !['rows', 'dry-run', 'report', 'deletions', ...migrationSwitches].includes(name),
     );
     if (other !== undefined) throw new UsageError(`--rows cannot be combined with --${other}`);
     return importRows(given, context, config, await isEmpty(config.dataDirectory));

@@ -25,14 +25,22 @@ export class ExtraRows {
   }
 
   /** Examines only the types that the file has, so that each type can have its own file. */
-  async find(services: MigrationServices, take: (extra: readonly Rejected[]) => Promise<void>): Promise<void> {
+  async find(
+    services: MigrationServices,
+    take: (extra: readonly Rejected[], deletions: readonly object[]) => Promise<void>,
+  ): Promise<void> {
     await this.#addStored(services);
     const candidates: { readonly type: RowType }[] = [];
     async function flush(): Promise<void> {
       const entries = await findRowEntries(services, candidates.splice(0));
       // Users can follow and like in Starling alone, but only the product gives a post an external id.
       const extra = [...entries].filter(([{ type }, { version }]) => type === 'post' || version !== null);
-      await take(extra.map(([row]) => ({ line: 0, code: 'extra', message: `Only Starling has ${identityOf(row)}` })));
+      // A post that no row has named came from `createPost`, and may simply be newer than the file.
+      const deletions = extra.flatMap(([row, { version }]) => (version === null ? [] : { ...row, deleted: true }));
+      await take(
+        extra.map(([row]) => ({ line: 0, code: 'extra', message: `Only Starling has ${identityOf(row)}` })),
+        deletions,
+      );
     }
     await this.#sorter.drain('looking for what the file lacks', (identity) => {
       let isInFile = false;

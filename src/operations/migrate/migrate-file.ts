@@ -1,21 +1,27 @@
 import { limits } from '../../config/limits.ts';
 import { migrateRows } from '../../network/integration/migration/migrate.ts';
 import type { MigrationResult, Rejected } from '../../network/integration/migration/outcome.ts';
+import { chooseRow, groupByIdentity } from '../../network/integration/migration/rows/duplicates.ts';
 import { rowTypes, type MigrationRow } from '../../network/integration/migration/rows/types.ts';
 import type { Pass } from '../../network/integration/migration/batch.ts';
 import { createSorter, type SortContext, type Sorter } from '../sort/sorter.ts';
 import { ExtraRows } from './extra-rows.ts';
 import { examplesMax, readRows } from './read-rows.ts';
+import { RowGroups } from './row-groups.ts';
 
 export interface MigrationSummary extends MigrationResult {
   /** `rejected` has only the first few. */
   readonly rejectedCount: number;
+  /** The `extra` entries that came from rows. */
+  readonly deletionCount: number;
   readonly countsByCode: Readonly<Record<string, number>>;
 }
 
 interface MigrationContext extends SortContext {
   /** Receives all rejected rows, a few at a time. */
   onRejected?(rejected: readonly Rejected[]): Promise<void>;
+  /** In a comparison, this receives the JSON Lines that delete the `extra` entries, a few at a time. */
+  readonly writeDeletions?: ((lines: string) => Promise<void>) | undefined;
 }
 
 /** This many replies that lack their parent join each next batch, so that they follow it closely instead of ending up on top of timelines. */
@@ -26,12 +32,14 @@ const carriedMax = 250;
  * @throws {ImportFileError}, and the errors of `migrateRows`.
  */
 export async function migrateFile(pass: Pass, path: string, context: MigrationContext): Promise<MigrationSummary> {
-  let queue = new RowQueue(context);
+  const groups = new RowGroups(context);
   const extra = pass.mode === 'compare' ? new ExtraRows(context) : undefined;
   await readRows(path, pass.services.clock.now(), context, (row) => {
-    queue.add(row);
+    groups.add(row);
     extra?.add(row);
   });
+  let queue = new RowQueue(pass, context);
+  await groups.drain((group) => queue.add(group));
   const total = queue.size;
   const summary = {
     created: 0,
@@ -39,6 +47,7 @@ export async function migrateFile(pass: Pass, path: string, context: MigrationCo
     unchanged: 0,
     rejected: [] as Rejected[],
     rejectedCount: 0,
+    deletionCount: 0,
     countsByCode: {} as Record<string, number>,
   };
   function report(): void {
@@ -53,24 +62,28 @@ export async function migrateFile(pass: Pass, path: string, context: MigrationCo
   }
   // A reply can be dated before its parent. Rows that lack a post are therefore tried again, for as long as that helps.
   for (let isLastRound = false; queue.size > 0;) {
-    const [deferred, createdBefore] = [new RowQueue(context), summary.created];
-    let carried: MigrationRow[] = [];
+    const [deferred, createdBefore] = [new RowQueue(pass, context), summary.created];
+    let carried: MigrationRow[][] = [];
     await queue.drain(async (next) => {
       report();
-      const rows = [...carried, ...next];
+      const rows = [...carried.flat(), ...next];
       const result = await migrateRows(pass, rows);
       for (const name of ['created', 'updated', 'unchanged'] as const) summary[name] += result[name];
       const waits = new Set(result.rejected.flatMap(({ code, line }) => (code === 'post-not-found' && !isLastRound ? line : [])));
       await addRejected(result.rejected.filter(({ line }) => !waits.has(line)));
-      const waiting = rows.filter(({ line }) => waits.has(line));
+      const waiting = groupByIdentity(rows.filter(({ line }) => waits.has(line)));
       carried = next.at(-1)!.type === 'post' || next.at(-1)!.type === 'repost' ? waiting.splice(-carriedMax) : [];
-      for (const row of waiting) deferred.add(row);
+      for (const group of waiting) deferred.add(group);
     });
-    for (const row of carried) deferred.add(row);
+    for (const group of carried) deferred.add(group);
     [queue, isLastRound] = [deferred, summary.created === createdBefore];
   }
   report();
-  await extra?.find(pass.services, addRejected);
+  await extra?.find(pass.services, async (rejected, deletions) => {
+    await addRejected(rejected);
+    await context.writeDeletions?.(deletions.map((row) => `${JSON.stringify(row)}\n`).join(''));
+    summary.deletionCount += deletions.length;
+  });
   return summary;
 }
 
@@ -80,18 +93,22 @@ const rankOf = ({ type, deleted }: MigrationRow): number => rowTypes.indexOf(typ
 /** Returns rows in batches, in the order in which they must be written. */
 class RowQueue {
   size = 0;
-  readonly #sorter: Sorter<MigrationRow>;
+  readonly #sorter: Sorter<readonly MigrationRow[]>;
+  readonly #mode: Pass['mode'];
   readonly #signal: AbortSignal;
 
-  constructor(context: SortContext) {
+  constructor({ mode }: Pass, context: SortContext) {
+    this.#mode = mode;
     this.#sorter = createSorter({ ...context, report: () => undefined });
     this.#signal = context.signal;
   }
 
-  add(row: MigrationRow): void {
+  /** The rows about one thing share a batch, so that only one of them is written. */
+  add(group: readonly MigrationRow[]): void {
+    const row = chooseRow(group, this.#mode);
     const key = [rankOf(row), row.createdAt ?? 0, row.line].map((part) => String(part).padStart(14, '0'));
-    this.#sorter.add(key.join(), 0, row);
-    this.size += 1;
+    this.#sorter.add(key.join(), 0, group);
+    this.size += group.length;
   }
 
   async drain(write: (rows: readonly MigrationRow[]) => Promise<void>): Promise<void> {
@@ -103,9 +120,9 @@ class RowQueue {
       await write(batch.splice(0));
     };
     await this.#sorter.drain('sorting', () => ({
-      take(row) {
-        batch.push(row);
-        if (row.type === 'post') characters += row.text.length;
+      take(group) {
+        batch.push(...group);
+        for (const row of group) if (row.type === 'post') characters += row.text.length;
       },
       end: () => (batch.length >= limits.migrationRowsMax || characters >= limits.migrationBytesMax ? flush() : undefined),
     }));

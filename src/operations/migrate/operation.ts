@@ -5,6 +5,7 @@ import { toOptions } from '../../network/integration/migration/batch.ts';
 import type { Rejected } from '../../network/integration/migration/outcome.ts';
 import { readSiteKey } from '../../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../../platform/site-key.ts';
+import { withOutputFile } from '../import/output-file.ts';
 import { withReport } from '../import/report-file.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { booleanArg, defineOperation, invalidArgument, optional, pathArg, requireReadSide } from '../runtime/operation.ts';
@@ -17,8 +18,8 @@ const toReportItem = (rejected: Rejected) => ({ what: rejected.code, count: 1, i
 
 export const migrateOperation = defineOperation(
   'migrate',
-  { rows: pathArg, report: optional(pathArg), update: booleanArg, history: booleanArg, compare: booleanArg },
-  async (node, { rows, report, ...switches }, context) => {
+  { rows: pathArg, report: optional(pathArg), deletions: optional(pathArg), update: booleanArg, history: booleanArg, compare: booleanArg },
+  async (node, { rows, report, deletions, ...switches }, context) => {
     const options = toOptions(switches);
     if (options === undefined) throw invalidArgument('compare', 'cannot be combined with "update" or "history"');
     const { log, clock, random } = node;
@@ -42,11 +43,14 @@ export const migrateOperation = defineOperation(
     const spill = createSpill([tmpdir(), node.directory.path]);
     try {
       const summary = await withReport(report, (write) =>
-        migrateFile({ services, ...options }, rows, {
-          ...context,
-          spill,
-          onRejected: async (rejected) => write?.(rejected.map(toReportItem)),
-        }),
+        withOutputFile(deletions, '--deletions', (writeDeletions) =>
+          migrateFile({ services, ...options }, rows, {
+            ...context,
+            spill,
+            writeDeletions,
+            onRejected: async (rejected) => write?.(rejected.map(toReportItem)),
+          }),
+        ),
       );
       await waitUntilProjected(node, context);
       return { ...summary, elapsedMs: clock.monotonicMs() - startedAt };

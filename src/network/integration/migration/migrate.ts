@@ -59,8 +59,9 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
   await apply(pending('block'), planBlocks(batch));
   await apply(pending('follow'), planFollows(batch));
   await apply(pending('membership'), planMemberships(batch));
-  await apply(pending('post').filter(isGone), planDeletedPosts(batch));
-  await apply(pending('post', 'repost'), planPosts(batch));
+  const gone = pending('post').filter(isGone);
+  await apply(gone, planDeletedPosts(batch));
+  await apply(pending('post', 'repost'), planPosts(batch, new Map(gone.flatMap((row) => (row.deleted ? [[row.id, row]] : [])))));
   await apply(pending('like'), planLikes(batch));
   await apply(pending('record'), planRecords(batch));
   return summarize(outcomes);

@@ -4,7 +4,8 @@ import { recordPosts } from './ledger/posts.ts';
 import { findOutdatedRows, findRowEntries, isOutdated, recordRows } from './ledger/rows.ts';
 import { changedInStarling, type Outcome, type Refusal } from './outcome.ts';
 import type { Change, Plan, Planner } from './plans/plan.ts';
-import { grantsAccess, identityOf, isFinal, isPastPeriod, versionOf } from './rows/identity.ts';
+import { chooseRow, contradicts, describeContradiction, groupByIdentity } from './rows/duplicates.ts';
+import { grantsAccess, isFinal, isPastPeriod } from './rows/identity.ts';
 import type { MigrationRow } from './rows/types.ts';
 import { forEachAtOnce, sendWrites, type WriteResult } from './send.ts';
 
@@ -33,11 +34,10 @@ export async function reconcile<Row extends MigrationRow>(
     return new Map([...(await planner(rows))].map(([row, plan]) => [row, superseded.has(row) ? 'unchanged' : toFinding(plan)]));
   }
 
-  const chosen = chooseRows(pass, all);
-  const isChosen = new Set(chosen.values());
+  const groups = new Map(groupByIdentity(all).map((group) => [chooseRow(group, pass.mode), group]));
   const ignored = new Set<Row>();
-  for (let pending = rows.filter((row) => isChosen.has(row)); pending.length > 0; pending = pending.filter((row) => !outcomes.has(row))) {
-    const changes = await planRound(pass, pending, planner, outcomes);
+  for (let pending = rows.filter((row) => groups.has(row)); pending.length > 0; pending = pending.filter((row) => !outcomes.has(row))) {
+    const changes = await planRound(pass, pending, groups, planner, outcomes);
     for (const [row, result] of await write(pass, changes)) {
       if (result === 'skipped') continue;
       if (result !== 'ignored') outcomes.set(row, result);
@@ -46,43 +46,42 @@ export async function reconcile<Row extends MigrationRow>(
     }
   }
 
-  const others = rows.filter((row) => !isChosen.has(row));
-  for (const [row, plan] of others.length > 0 ? await planner(others) : []) {
-    const ofChosen = outcomes.get(chosen.get(identityOf(row))!)!;
-    outcomes.set(row, isChange(plan) ? (plan.isMissing && typeof ofChosen === 'object' ? ofChosen : ignore(pass, row, plan)) : plan);
+  const others = new Map(
+    [...groups].flatMap(([chosen, group]) => group.flatMap((row) => (row === chosen ? [] : [[row, chosen] as const]))),
+  );
+  for (const [row, plan] of others.size > 0 ? await planner([...others.keys()]) : []) {
+    const chosen = others.get(row)!;
+    const ofChosen = outcomes.get(chosen)!;
+    if (!isChange(plan)) outcomes.set(row, plan);
+    else if (plan.isMissing && typeof ofChosen === 'object') outcomes.set(row, ofChosen);
+    else outcomes.set(row, contradicts(row, chosen) ? overrule(pass, plan, chosen) : ignore(pass, row, plan));
   }
   return outcomes;
 }
 
-/** Of several rows about one thing, only one is written: the newest or, of those with an id and without `update`, the first that reveals least. */
-function chooseRows<Row extends MigrationRow>({ mode }: Pass, rows: readonly Row[]): Map<string, Row> {
-  function rankOf(row: MigrationRow): number {
-    if (isFinal(row)) return Infinity;
-    if (mode === 'update' || !('id' in row)) return versionOf(row) ?? Number.MAX_VALUE;
-    return Number(('locked' in row && row.locked === true) || ('access' in row && row.access !== 'OPEN'));
-  }
-  const chosen = new Map<string, Row>();
-  for (const row of mode === 'update' ? rows.toReversed() : rows) {
-    const identity = identityOf(row);
-    if (!chosen.has(identity) || rankOf(row) > rankOf(chosen.get(identity)!)) chosen.set(identity, row);
-  }
-  return chosen;
-}
-
 /** Returns the changes to write, and adds the other rows to `outcomes`. */
-async function planRound<Row extends MigrationRow>(pass: Pass, rows: readonly Row[], planner: Planner<Row>, outcomes: Map<Row, Outcome>) {
+async function planRound<Row extends MigrationRow>(
+  pass: Pass,
+  rows: readonly Row[],
+  groups: ReadonlyMap<Row, readonly Row[]>,
+  planner: Planner<Row>,
+  outcomes: Map<Row, Outcome>,
+) {
   const [plans, entries] = await Promise.all([planner(rows), findRowEntries(pass.services, rows)]);
   const changes = new Map<Row, Change>();
   const current: Row[] = [];
   for (const [row, plan] of plans) {
-    const isOld = isOutdated(row, entries.get(row)!);
+    // A role that takes precedence over a newer row also does so if an earlier pass has written that row.
+    const isOld = (row.type === 'membership' ? groups.get(row)! : [row]).every((each) => isOutdated(each, entries.get(row)!));
     if (!isChange(plan)) outcomes.set(row, plan);
     else if (isOld) outcomes.set(row, ignore(pass, row, plan));
     else if (entries.get(row)!.isHeld && grantsAccess(row)) outcomes.set(row, refuse(pass, plan, changedInStarling));
     else if (!plan.isMissing && pass.mode === 'create') outcomes.set(row, refuse(pass, plan, needsUpdate));
     else if (plan.refusal && !plan.writes?.length) outcomes.set(row, refuse(pass, plan, plan.refusal));
     else changes.set(row, plan);
-    if (!isOld && (plan === 'unchanged' || isChange(plan) || row.updatedAt !== undefined)) current.push(row);
+    // Even if it cannot return, the rows that depend on it must no longer count as deleted with it.
+    const isRestored = 'id' in row && !row.deleted && entries.get(row)!.isDeleted;
+    if (!isOld && (plan === 'unchanged' || isChange(plan) || row.updatedAt !== undefined || isRestored)) current.push(row);
   }
   // This comes first, so that no interruption lets an older row override these. The same rows can still be repeated.
   await recordRows(pass.services, current, entries);
@@ -116,6 +115,11 @@ async function write<Row>({ services }: Pass, changes: ReadonlyMap<Row, Change>)
 function refuse({ mode }: Pass, change: Change, refusal: Refusal): Outcome {
   if (mode === 'update') return explain(change, refusal);
   return change.isMissing ? 'unchanged' : explain(change, { ...(change.refusal ?? needsUpdate), code: 'conflict' });
+}
+
+function overrule({ mode }: Pass, change: Change, chosen: MigrationRow): Outcome {
+  if (mode === 'create' && change.isMissing && !isFinal(chosen)) return 'unchanged';
+  return explain(change, { code: mode === 'update' ? 'outdated' : 'conflict', message: describeContradiction(chosen) });
 }
 
 const ignore = (pass: Pass, row: MigrationRow, change: Change): Outcome =>

@@ -34,7 +34,7 @@ async function recover(point: string, ...options: string[]) {
 test('a recovery undoes a bad migration, and keeps what earlier rows have deleted', async () => {
   const firstCommit = (await logLength()) + 1;
   const gone = [user('gone'), post('gone', 'ada', 1)];
-  await send([user('ada'), ...gone.map((row) => deleted(row))]);
+  await send([user('ada'), ...gone.map((row) => deleted(row, { updatedAt: day(5) }))]);
   const { position } = await send([post('first', 'ada', 1)]);
   const good = [user('bo'), channel('club', 'OPEN'), member('ada', 'club', { createdAt: day(1) }), post('second', 'ada', 2)];
   const bad = [...gone, ...good].map((row) => deleted(row, { updatedAt: day(9) }));
@@ -45,8 +45,8 @@ test('a recovery undoes a bad migration, and keeps what earlier rows have delete
   const copy = await recover(position);
   expect(copy.output).toContain('begin the next migration with a complete, current export');
   expect(await copy.send([...good, post('third', 'ada', 3)])).toMatchObject({ created: 5, rejected: [] });
-  const revived = gone.map((row) => ({ ...row, updatedAt: day(10) }));
-  expect(await copy.codes(revived, 'update')).toEqual(['account-deleted', 'post-deleted']);
+  const older = gone.map((row) => ({ ...row, updatedAt: day(4) }));
+  expect(await copy.codes(older, 'update')).toEqual(['outdated', 'outdated']);
 });
 
 test('migrating again after a recovery lets nobody back in who was shut out after the point', async () => {

@@ -35,22 +35,24 @@ function relationsOf(name: string) {
   return { base, relations, all: (code: string) => relations.map(() => code) };
 }
 
-test('the command finds every type that the file lacks, but not what users added in Starling', async () => {
+test('the command finds every type that the file lacks, and its deletions spare what users added in Starling', async () => {
   const [stays, goes] = [relationsOf('stays'), relationsOf('goes')].map(({ base, relations }) => [...base, ...relations]);
   await send([...stays!, ...goes!]);
   await act((await product.customer()).externalId, 'like', `id: "${(await find('stays', 'id')).id}"`);
   const rows = join(await tempDir('rows'), 'rows.jsonl');
   await writeFile(rows, toJsonLines(stays!));
-  const compare = () => product.system.runOperation({ job: 'migrate', arguments: { rows, compare: true } }, quietOperation);
-  const { rejected, countsByCode } = (await compare()) as { rejected: { message: string }[]; countsByCode: object };
-  expect(countsByCode).toEqual({ extra: goes!.length });
-  expect(
-    await codes(
-      rejected.map(({ message }) => deleted(JSON.parse(message.slice(message.indexOf('{'))))),
-      'update',
-    ),
-  ).toEqual([]);
-  expect(await compare()).toMatchObject({ unchanged: stays!.length, rejectedCount: 0 });
+  await act('stays', 'createPost', 'text: "After the export", externalId: "newer"');
+  const run = (args: object) => product.system.runOperation({ job: 'migrate', arguments: { ...args } }, quietOperation);
+  const deletions = `${rows}.deletions`;
+  expect(await run({ rows, deletions, compare: true })).toMatchObject({
+    countsByCode: { extra: goes!.length + 1 },
+    deletionCount: goes!.length,
+  });
+  expect(await run({ rows: deletions, update: true })).toMatchObject({ rejected: [] });
+  expect(await run({ rows, compare: true })).toMatchObject({
+    unchanged: stays!.length,
+    rejected: [{ code: 'extra', message: 'Only Starling has {"type":"post","id":"newer"}' }],
+  });
 });
 
 test('relations end and begin again, and an older row never overrides a newer one', async () => {
@@ -111,6 +113,7 @@ test('a follow returns after a block that rows began and ended', async () => {
   ];
   await send([user('b1'), user('b2'), ...follows]);
   expect(await send([block, ...follows])).toMatchObject({ created: 1, unchanged: 2 });
+  expect(await codes([block, ...follows], 'compare')).toEqual(['missing', 'missing']);
   expect(await send([deleted(block), ...follows], 'update')).toMatchObject({ created: 2, updated: 1 });
   expect(await codes(follows, 'compare')).toEqual([]);
 });

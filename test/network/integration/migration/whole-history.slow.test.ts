@@ -118,7 +118,6 @@ test('replies stay in their thread below deleted posts and the posts of deleted 
     ...['leaf', 'next'].map((text) => ({ deleted: false, post: { text, threadId: id } })),
   ]);
   expect(await codes(rows, 'compare')).toEqual([]);
-  expect(await codes([user('ghost'), post('removed', 't', 2)], 'update')).toEqual(['account-deleted', 'post-deleted']);
 });
 
 test('a reply inherits the audience through whatever was deleted above it', async () => {

@@ -11,7 +11,7 @@ export interface PostEntry {
   readonly postId: PostId;
   /** Null if it is unknown who could read the post. */
   readonly isRestricted: boolean | null;
-  /** The product deleted the post before Starling received it, so the log knows nothing of its channel and its parent. */
+  /** The product deleted the post before Starling received it. This ends when the log gets a post with `postId`. */
   readonly isPlaceholder?: boolean;
   readonly channelId?: UserId | null;
   readonly parentKey?: string | null;
@@ -21,8 +21,10 @@ export interface RecordedPost extends Required<PostEntry> {
   /** Null for a placeholder. */
   readonly authorId: UserId | null;
   readonly isDeleted: boolean;
-  /** The placeholder has its place below its parent. */
-  readonly isLinked: boolean;
+  /** The placeholder's place below its parent, once the log has it. */
+  readonly link: { readonly parentId: PostId; readonly isRestricted: boolean } | null;
+  /** The log has replies to the placeholder. */
+  readonly hasReplies: boolean;
   /** The product has given the post a narrower audience than it has here. */
   readonly isNarrowed: boolean;
 }
@@ -35,9 +37,12 @@ export async function findRecordedPosts({ database }: LedgerServices, keys: read
     text: `with recursive recorded as (
         select found.* from unnest($1::text[]) as wanted (key), ${selectEntry('wanted.key')}
         union select found.* from recorded, ${selectEntry('recorded.parent_key')})
-      select key, post_id as "postId", is_restricted as "isRestricted", is_placeholder is true as "isPlaceholder", parent_key as "parentKey",
+      select key, post_id as "postId", is_restricted as "isRestricted", owner_id is null as "isPlaceholder",
+        case when owner_id is null then parent_key end as "parentKey",
         coalesce(entry.channel_id, recorded.channel_id) as "channelId", owner_id as "authorId", is_deleted is not false as "isDeleted",
-        is_placeholder is true and exists (select from ${live}.thread_links link where link.post_id = recorded.post_id offset 0) as "isLinked",
+        case when owner_id is null then (select json_build_object('parentId', parent_id, 'isRestricted', closed)
+          from ${live}.thread_links link where link.post_id = recorded.post_id) end as link,
+        owner_id is null and exists (select from ${live}.thread_links link where link.parent_id = recorded.post_id offset 0) as "hasReplies",
         is_narrowed is true as "isNarrowed"
       from recorded left join lateral (select owner_id, channel_id, ended is not null or ${isDeleted('entries.owner_id')} as is_deleted
         from ${live}.entries where entries.post_id = recorded.post_id and not reposted limit 1) entry on true

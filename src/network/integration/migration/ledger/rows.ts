@@ -64,7 +64,7 @@ export async function recordRows<Row extends Omit<Common, 'line'>>(
   const changed = rows.flatMap((row) => {
     const { key, version, isDeleted } = entries.get(row)!;
     // The date of something with an id says nothing about its version, and a product may correct it.
-    const next = { version: ('id' in row ? row.updatedAt : versionOf(row)) ?? 0, isDeleted: row.deleted ?? (isDeleted && 'id' in row) };
+    const next = { version: ('id' in row ? row.updatedAt : versionOf(row)) ?? 0, isDeleted: row.deleted === true };
     return version === null || next.version > version || next.isDeleted !== isDeleted ? { key, ...next } : [];
   });
   if (changed.length === 0) return;
@@ -83,7 +83,14 @@ export async function recordInvalidRows(services: LedgerServices, invalid: Inval
   const rows = (['user', 'channel'] as const).flatMap((type) =>
     [...invalid[type]].map(([id, updatedAt]) => ({ type, id, updatedAt, createdAt: undefined })),
   );
-  await recordRows(services, rows, await findRowEntries(services, rows));
+  // An invalid row does not take back a deletion.
+  const entries = new Map(
+    [...(await findRowEntries(services, rows))].map(([row, entry]) => [
+      { ...row, ...(entry.isDeleted && { deleted: true as const }) },
+      entry,
+    ]),
+  );
+  await recordRows(services, [...entries.keys()], entries);
 }
 
 /** `isHeld` is by the channel's external id. */

@@ -1,7 +1,8 @@
 import type { UserId } from '../../../../events/ids.ts';
+import { isDeleted } from '../../../identity/external-users/queries.ts';
 import { externalChannelId } from '../../../model/values/channel.ts';
 import type { Channels, Pass } from '../batch.ts';
-import { findEntriesById, findOutdatedRows, findRowEntries, recordHeldChannels } from '../ledger/rows.ts';
+import { findEntriesById, findOutdatedRows, recordHeldChannels } from '../ledger/rows.ts';
 import { named } from '../outcome.ts';
 import { findKnownChannels, hasOwnPosts, type KnownChannel } from '../queries.ts';
 import type { InvalidRows } from '../rows/invalid-rows.ts';
@@ -12,17 +13,14 @@ import { differing, missing, remaining, type Plan, type Planner } from './plan.t
 export function planChannels(pass: Pass): Planner<ChannelRow> {
   const { services } = pass;
   return async (rows) => {
-    const [channels, entries] = await Promise.all([
-      findKnownChannels(
-        services.database,
-        rows.map(({ id }) => id),
-      ),
-      findRowEntries(services, rows),
-    ]);
+    const channels = await findKnownChannels(
+      services.database,
+      rows.map(({ id }) => id),
+    );
     const plans = new Map<ChannelRow, Plan>();
     for (const row of rows) {
       const channel = channels.get(row.id);
-      if (channel === undefined) plans.set(row, planAbsent(pass, row, entries.get(row)!.isDeleted));
+      if (channel === undefined) plans.set(row, await planAbsent(pass, row));
       else plans.set(row, await (row.deleted ? planDeletion : planUpdate)(pass, row, channel));
     }
     return plans;
@@ -48,7 +46,7 @@ export async function resolveChannels(
     'channel',
     [...new Set(referenced)].filter((id) => !channels.has(id)),
   );
-  return { channels, deletedChannels: new Set([...absent].flatMap(([id, { isDeleted }]) => (isDeleted ? id : []))) };
+  return { channels, deletedChannels: new Set([...absent].flatMap(([id, entry]) => (entry.isDeleted ? id : []))) };
 }
 
 /** Returns the id for a channel that exists, or that a row has deleted. */
@@ -56,17 +54,14 @@ export function channelIdOf({ channels, deletedChannels, services }: Pass & Chan
   return deletedChannels.has(externalId) ? externalChannelId(externalId, services.namespace) : channels.get(externalId)?.channelId;
 }
 
-function planAbsent(
-  { services }: Pass,
-  { id, name, description, access, posting = 'MEMBERS', deleted }: ChannelRow,
-  wasDeleted: boolean,
-): Plan {
-  const actor = named('channel', id);
+async function planAbsent({ services }: Pass, { id, name, description, access, posting = 'MEMBERS', deleted }: ChannelRow): Promise<Plan> {
+  const [actor, channelId] = [named('channel', id), externalChannelId(id, services.namespace)];
   if (deleted) return 'unchanged';
-  if (wasDeleted) return { code: 'channel-not-found', message: `The ${actor} was deleted, and a migration does not bring it back.` };
+  if (await isDeleted(services.database, channelId))
+    return { code: 'channel-not-found', message: `The ${actor} was deleted, and a migration does not bring it back.` };
   const profile = { name: name!, ...(description && { bio: description }) };
   const command = { type: 'CreateChannel', profile, access: access!, posting, externalId: id } as const;
-  return missing(actor, { writes: [{ userId: externalChannelId(id, services.namespace), actor, command }] });
+  return missing(actor, { writes: [{ userId: channelId, actor, command }] });
 }
 
 async function planDeletion({ services }: Pass, { id }: ChannelRow, { channelId }: KnownChannel): Promise<Plan> {

@@ -1,11 +1,9 @@
-import { deriveTimedId } from '../../../../events/ids.ts';
-import { undatedPostTime, type PostId } from '../../../model/values/post-id.ts';
 import type { Batch } from '../batch.ts';
-import type { PostEntry } from '../ledger/posts.ts';
 import { changedInStarling, named, notFound } from '../outcome.ts';
 import type { PostRow } from '../rows/types.ts';
 import { channelIdOf } from './channels.ts';
 import { recordNarrowedPosts } from './narrowed-posts.ts';
+import { placeholderFor } from './placeholders.ts';
 import { differing, missing, remaining, type Plan, type Planner } from './plan.ts';
 import { lookUpPosts, targetOf, type PostLookup } from './post-lookup.ts';
 
@@ -35,21 +33,17 @@ function planDeletion(batch: Batch, row: PostRow, posts: PostLookup): Plan {
   const channelId = channel === undefined ? null : channelIdOf(batch, channel);
   if (channelId === undefined) return notFound('channel', channel!);
   // A later row can add what an earlier one did not say, but cannot widen the audience.
-  const facts = {
+  const postEntry = {
+    ...placeholderFor(row, posts),
     isRestricted: known?.isRestricted || (wasRestricted(batch, row) ?? known?.isRestricted ?? null),
     channelId: channelId ?? known?.channelId ?? null,
     parentKey: inReplyTo === undefined ? (known?.parentKey ?? null) : posts.keyOf(inReplyTo),
   };
-  const isKnown = (['isRestricted', 'channelId', 'parentKey'] as const).every((name) => known?.[name] === facts[name]);
-  return isKnown ? 'unchanged' : missing(what, { postEntry: { ...placeholderFor(posts.keyOf(row.id)), ...facts } });
+  const isKnown = (['postId', 'isRestricted', 'channelId', 'parentKey'] as const).every((name) => known?.[name] === postEntry[name]);
+  return isKnown ? 'unchanged' : missing(what, { postEntry });
 }
 
 function wasRestricted({ users, deletedUsers }: Batch, { visibility, author = '' }: PostRow): boolean | undefined {
   if (visibility !== undefined) return visibility === 'FOLLOWERS';
   return users.get(author)?.row ? undefined : (users.get(author) ?? deletedUsers.get(author))?.isPrivate;
-}
-
-/** Replies store this id, so its derivation must never change. */
-export function placeholderFor(key: string): Pick<PostEntry, 'key' | 'postId' | 'isPlaceholder'> {
-  return { key, postId: deriveTimedId(undatedPostTime, Buffer.from(key, 'hex')) as PostId, isPlaceholder: true };
 }

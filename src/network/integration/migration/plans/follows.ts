@@ -5,6 +5,8 @@ import type { Write } from '../waves.ts';
 import { findFollowStates, type FollowState } from './follow-states.ts';
 import { checkUsers, missing, originalTimeOf, remaining, type Plan, type Planner } from './plan.ts';
 
+const endedByBlock = { code: 'conflict', message: 'One of them blocks the other. Leave this row out, or end the block.' } as const;
+
 export function planFollows(batch: Batch): Planner<FollowRow> {
   const { services, users } = batch;
   return async (rows) => {
@@ -31,7 +33,8 @@ function planFollow(batch: Batch, row: FollowRow, { follow, request, blocks, isB
     return follow || request === 'migration'
       ? remaining(what, { writes: [{ userId, actor, command: { ...command, ends: true } }] })
       : 'unchanged';
-  if (follow || blocks || isBlocked) return 'unchanged';
+  if (follow) return 'unchanged';
+  if (blocks || isBlocked) return batch.mode === 'compare' ? missing(what, { refusal: endedByBlock }) : 'unchanged';
   // The row stands for one approval, so a former follower who asks again needs a new one.
   if ((request === 'user' && wasAccepted) || endedBy === 'user') return missing(what, { refusal: changedInStarling });
   const order = { list: followeeId, time: row.createdAt ?? 0 };

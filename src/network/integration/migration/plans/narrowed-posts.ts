@@ -5,6 +5,7 @@ import type { PostId } from '../../../model/values/post-id.ts';
 import type { Batch } from '../batch.ts';
 import { findOutdatedRows } from '../ledger/rows.ts';
 import type { PostRow } from '../rows/types.ts';
+import { channelIdOf } from './channels.ts';
 import { targetOf, type PostLookup, type Target } from './post-lookup.ts';
 
 // A product can make a post private or move it to another channel, which Starling cannot. Whatever is written below it from then on must not
@@ -29,9 +30,9 @@ export async function recordNarrowedPosts(batch: Batch, rows: readonly PostRow[]
   });
 }
 
-function isNarrower({ channels, users }: Batch, { channel, visibility, author = '' }: PostRow, post: Target): boolean {
-  if (channel !== undefined) return channels.get(channel)?.channelId !== post.channelId;
-  return !post.isRestricted && (visibility ? visibility === 'FOLLOWERS' : users.get(author)?.isPrivateInProduct === true);
+function isNarrower(batch: Batch, { channel, visibility, author = '' }: PostRow, post: Target): boolean {
+  if (channel !== undefined) return channelIdOf(batch, channel) !== post.channelId;
+  return !post.isRestricted && (visibility ? visibility === 'FOLLOWERS' : batch.users.get(author)?.isPrivateInProduct === true);
 }
 
 /** Returns the targets that are narrowed, or are below a post that is, and their narrowed ancestors. */

@@ -5,11 +5,10 @@ import { externalPostId } from '../../../content/posts/external-ids.ts';
 import type { Author, Batch } from '../batch.ts';
 import { named, notFound, type Refusal } from '../outcome.ts';
 import type { PostRow } from '../rows/types.ts';
-import type { Write } from '../waves.ts';
 import { channelIdOf } from './channels.ts';
-import { placeholderFor } from './deleted-posts.ts';
+import { fitsPlaceholder, linkPlaceholders, placeholderFor } from './placeholders.ts';
 import { missing, type Plan } from './plan.ts';
-import { keysAbove, type PostLookup, type Target } from './post-lookup.ts';
+import { targetOf, targetsAbove, type PostLookup, type Target } from './post-lookup.ts';
 import { checkAuthorsRow, checkReaders, type Readers } from './readers.ts';
 
 /** The author of every placeholder. No account has this id. */
@@ -19,29 +18,34 @@ const nobody = '00000000-0000-5000-8000-000000000000' as UserId;
 export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, readers: Readers): Plan {
   const author = batch.users.get(row.author!);
   if (author === undefined) return notFound('user', row.author!);
-  const keys = row.inReplyTo === undefined ? [] : keysAbove(posts, posts.keyOf(row.inReplyTo));
-  const above = keys.flatMap((key) => posts.targets.get(key) ?? []);
+  const [placeholder, above] = [targetOf(posts, row.id), targetsAbove(posts, row.inReplyTo)];
   const audience = checkAuthorsRow(row, author) ?? checkAncestors(row, above) ?? findAudience(batch, row, author, above);
   if ('code' in audience) return audience;
 
   const { channelId, isRestricted } = audience;
   const [key, what, channel] = [posts.keyOf(row.id), named('post', row.id), channelId && readers.channels.get(channelId)];
+  const refusal = checkReaders(readers, row, audience, above.at(-1)?.postId);
+  if (refusal) return refusal;
   if (channel === undefined) {
+    if (placeholder?.channelId === channelId) return 'unchanged';
     // The channel is deleted. The placeholder tells that to the post's replies and likes.
-    const postEntry = { ...placeholderFor(key), ...audience };
+    const postEntry = { ...placeholderFor(row, posts), ...audience };
     posts.targets.set(key, { ...postEntry, authorId: null, isDeleted: true });
     return batch.mode === 'compare' ? 'unchanged' : missing(what, { postEntry });
   }
-  const refusal = checkReaders(readers, row, audience, above.at(-1)?.postId);
-  if (refusal) return refusal;
   if (channel?.reference.open && row.visibility === 'FOLLOWERS')
     return unclear('Everyone can read an open channel, so a post in it cannot be for FOLLOWERS.');
 
   const sender = { userId: author.userId, actor: named('user', row.author!), order: { list: 'timelines', time: row.createdAt! } };
-  const links = linkPlaceholders(posts, keys, sender, channelId !== null);
-  const parent = keys.length > 0 ? posts.targets.get(keys[0]!) : undefined;
+  const links = linkPlaceholders(posts, row, sender, channelId !== null);
+  const parent = row.inReplyTo === undefined ? undefined : targetOf(posts, row.inReplyTo);
+  // If the write of a restored post fails, its entry must still describe the placeholder.
+  const postEntry =
+    placeholder && fitsPlaceholder(placeholder, row, audience, parent?.postId)
+      ? { ...placeholderFor(row, posts), ...audience, parentKey: placeholder.parentKey ?? null }
+      : { key, postId: externalPostId(author.userId, row.id, row.createdAt!), isRestricted };
   const post = {
-    postId: externalPostId(author.userId, row.id, row.createdAt!),
+    postId: postEntry.postId,
     text: row.text,
     details: { ...row.details, ...mentionsOf(batch, row), migratedId: row.id },
     closed: isRestricted,
@@ -51,7 +55,7 @@ export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, reade
   const command = batch.asHistory ? ({ type: 'ImportPost', ...post, history: {} } as const) : ({ type: 'CreatePost', ...post } as const);
   const write = { ...sender, command, after: parent?.write };
   posts.targets.set(key, { postId: post.postId, authorId: author.userId, ...audience, write });
-  return missing(what, { writes: [...links, write], postEntry: { key, postId: post.postId, isRestricted } });
+  return missing(what, { writes: [...links, write], postEntry });
 }
 
 export function mentionsOf({ users }: Batch, { text, mentions: ids }: PostRow): Pick<PostDetails, 'mentions'> {
@@ -68,7 +72,6 @@ function checkAncestors({ inReplyTo }: PostRow, above: readonly Target[]): Refus
   return above.at(-1)!.parentKey ? { code: 'post-not-found', message } : undefined;
 }
 
-/** `above` has the parent and, if that is a placeholder, the posts that it inherits from. */
 function findAudience(
   batch: Batch,
   { channel, visibility, inReplyTo }: PostRow,
@@ -91,19 +94,3 @@ function findAudience(
 }
 
 const unclear = (message: string): Refusal => ({ code: 'audience-unclear', message });
-
-/** A placeholder enters its thread with the first reply below it. `keys` lead upward. */
-function linkPlaceholders({ targets }: PostLookup, keys: readonly string[], sender: Omit<Write, 'command'>, isInChannel: boolean): Write[] {
-  const writes: Write[] = [];
-  let isRestricted = isInChannel;
-  for (const key of keys.toReversed()) {
-    const target = targets.get(key)!;
-    isRestricted ||= target.isRestricted === true;
-    if (!target.parentKey || target.isLinked) continue;
-    const parent = targets.get(target.parentKey)!;
-    const command = { type: 'LinkDeletedReply', postId: target.postId, parentId: parent.postId, isRestricted } as const;
-    writes.push({ ...sender, command, after: parent.write });
-    targets.set(key, { ...target, isLinked: true, write: writes.at(-1) });
-  }
-  return writes;
-}

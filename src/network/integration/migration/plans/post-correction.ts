@@ -7,12 +7,12 @@ import type { KnownPost } from '../queries.ts';
 import type { PostRow } from '../rows/types.ts';
 import { mentionsOf } from './new-post.ts';
 import { differing, isSameData, namesOf, type Plan } from './plan.ts';
-import { targetOf, type PostLookup } from './post-lookup.ts';
+import { targetOf, targetsAbove, type PostLookup } from './post-lookup.ts';
 import { checkAuthorsRow, checkReaders, type Readers } from './readers.ts';
 
 /** If the audience differs, the new text may not be meant for the post's readers, so nothing is corrected. */
 export function planCorrection(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, readers: Readers): Plan {
-  const [fixed, content] = [compareFixedFields(batch, row, post, posts), compareContent(batch, row, post)];
+  const [fixed, content] = [compareFixedFields(batch, row, post, posts, readers), compareContent(batch, row, post)];
   const [what, fields] = [named('post', row.id), [...fixed, ...content]];
   if (fields.length === 0) return 'unchanged';
   if (fixed.length > 0) return differing(what, fields, { refusal: cannotChange(fixed) });
@@ -37,7 +37,8 @@ export function planCorrection(batch: Batch, row: PostRow, post: KnownPost, post
   return differing(what, fields, { writes: [{ userId: post.authorId, actor: named('user', row.author!), command }] });
 }
 
-function compareFixedFields({ users, channels, mode }: Batch, row: PostRow, post: KnownPost, posts: PostLookup): string[] {
+function compareFixedFields(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, readers: Readers): string[] {
+  const { users, mode } = batch;
   const author = users.get(row.author!);
   const parentId = row.inReplyTo === undefined ? null : targetOf(posts, row.inReplyTo)?.postId;
   const visibility = row.visibility ?? (mode !== 'create' && author?.isPrivateInProduct ? 'FOLLOWERS' : post.visibility);
@@ -48,12 +49,18 @@ function compareFixedFields({ users, channels, mode }: Batch, row: PostRow, post
     // Each system has its own time for a post that was written to both.
     createdAt: post.isMigrated && idTimestamp(post.postId) !== row.createdAt,
     inReplyTo: isParentKnown ? post.parentId !== parentId : post.parentId === null,
-    channel:
-      row.channel === undefined
-        ? row.inReplyTo === undefined && post.channelId !== null
-        : channels.get(row.channel)?.channelId !== post.channelId,
+    channel: hasMoved(batch, row, post, posts, readers),
     visibility: post.channelId === null ? visibility !== post.visibility : post.isInOpenChannel && row.visibility === 'FOLLOWERS',
   });
+}
+
+function hasMoved({ channels, mode }: Batch, row: PostRow, post: KnownPost, posts: PostLookup, { belowNarrowed }: Readers): boolean {
+  if (row.channel !== undefined) return channels.get(row.channel)?.channelId !== post.channelId;
+  if (row.inReplyTo === undefined) return post.channelId !== null;
+  // A reply moves with its thread. If the posts above it are deleted, no other row would report that.
+  return targetsAbove(posts, row.inReplyTo).some(
+    ({ postId, channelId }) => channelId !== null && (channelId !== post.channelId || (mode === 'compare' && belowNarrowed.has(postId))),
+  );
 }
 
 /** Without `update` or `compare`, the last three fields count only as far as they did for rows of release 0.4.0. */

@@ -7,7 +7,7 @@ import { findKnownPosts, type KnownPost } from '../queries.ts';
 import type { Write } from '../waves.ts';
 
 /** A post that rows can refer to. It exists, was deleted, or is about to be written. */
-export interface Target extends Partial<Pick<RecordedPost, 'isDeleted' | 'isPlaceholder' | 'isLinked' | 'parentKey'>> {
+export interface Target extends Partial<Pick<RecordedPost, 'isDeleted' | 'isPlaceholder' | 'link' | 'hasReplies' | 'parentKey'>> {
   readonly postId: PostId;
   readonly authorId: UserId | null;
   readonly channelId: UserId | null;
@@ -56,4 +56,9 @@ export function keysAbove({ targets }: PostLookup, key: string): string[] {
   const keys = new Set([key]);
   for (const each of keys) keys.add(targets.get(each)?.parentKey ?? each);
   return [...keys];
+}
+
+/** The parent of a row's post and, if that is a placeholder, the posts that it inherits from. */
+export function targetsAbove(posts: PostLookup, inReplyTo: string | undefined): Target[] {
+  return inReplyTo === undefined ? [] : keysAbove(posts, posts.keyOf(inReplyTo)).flatMap((key) => posts.targets.get(key) ?? []);
 }

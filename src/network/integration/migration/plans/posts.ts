@@ -1,13 +1,16 @@
 import type { Batch } from '../batch.ts';
+import { findOutdatedRows } from '../ledger/rows.ts';
 import { named } from '../outcome.ts';
+import { describeContradiction } from '../rows/duplicates.ts';
 import type { PostRow, RepostRow } from '../rows/types.ts';
+import { channelIdOf } from './channels.ts';
 import { findBelowNarrowed, recordNarrowedPosts } from './narrowed-posts.ts';
 import { planNewPost } from './new-post.ts';
 import { missing, type Plan, type Planner } from './plan.ts';
 import { planCorrection } from './post-correction.ts';
-import { keysAbove, lookUpPosts, targetOf, type PostLookup } from './post-lookup.ts';
+import { keysAbove, lookUpPosts, targetOf, targetsAbove, type PostLookup } from './post-lookup.ts';
 import { findReactions, planReaction } from './reactions.ts';
-import { findPostChannels } from './readers.ts';
+import { findPostChannels, type Readers } from './readers.ts';
 import { checkFollowers } from './unapproved-followers.ts';
 
 type Row = PostRow | RepostRow;
@@ -17,8 +20,8 @@ const deleted = {
   message: 'It was deleted, and a migration does not bring it back. Use a new id for another post.',
 } as const;
 
-/** For reposts, and for posts that are not deleted. */
-export function planPosts(batch: Batch): Planner<Row> {
+/** For reposts, and for posts that are not deleted. `deletions` has the batch's deleted posts by id. */
+export function planPosts(batch: Batch, deletions: ReadonlyMap<string, PostRow>): Planner<Row> {
   return async (rows) => {
     const posts = await lookUpPosts(
       batch,
@@ -26,12 +29,16 @@ export function planPosts(batch: Batch): Planner<Row> {
     );
     const postRows = rows.filter((row) => row.type === 'post');
     await recordNarrowedPosts(batch, postRows, posts);
-    const [channels, belowNarrowed, unapproved] = await Promise.all([
+    const [channels, belowNarrowed, unapproved, stale] = await Promise.all([
       findPostChannels(batch, posts),
       findBelowNarrowed(batch, posts),
       checkFollowers(
         batch,
         postRows.map(({ author }) => author!),
+      ),
+      findOutdatedRows(
+        batch.services,
+        postRows.filter(({ id }) => targetOf(posts, id)?.isPlaceholder),
       ),
     ]);
     const readers = { channels, belowNarrowed, unapproved };
@@ -44,14 +51,28 @@ export function planPosts(batch: Batch): Planner<Row> {
     function plan(row: Row): Plan {
       if (row.type === 'repost') return planReaction(batch, row, targetOf(posts, row.post), reposts.has(row));
       const [post, known] = [posts.existing.get(row.id), targetOf(posts, row.id)];
-      // The posts of a deleted channel went with it.
-      if (known?.channelId && !channels.has(known.channelId)) return 'unchanged';
-      if (post) return planCorrection(batch, row, post, posts, readers);
-      if (known?.isDeleted && batch.users.has(row.author!)) return missing(named('post', row.id), { refusal: deleted });
+      if (known && !known.isPlaceholder) {
+        if (known.channelId && !channels.has(known.channelId)) return planOfDeletedChannel(batch, row, posts, readers);
+        if (post) return planCorrection(batch, row, post, posts, readers);
+        if (known.isDeleted && batch.users.has(row.author!)) return missing(named('post', row.id), { refusal: deleted });
+      }
+      if (deletions.has(row.id))
+        return missing(named('post', row.id), { refusal: { ...deleted, message: describeContradiction(deletions.get(row.id)!) } });
+      // A post that will not be written must stay a placeholder for the replies in this batch.
+      if (stale.has(row)) return missing(named('post', row.id), {});
       return planNewPost(batch, row, posts, readers);
     }
     return parentsFirst(rows, posts).map((row) => [row, plan(row)]);
   };
+}
+
+/** A post that went with its channel agrees with its row only if the row has it in a deleted channel too. */
+function planOfDeletedChannel(batch: Batch, row: PostRow, posts: PostLookup, { channels, belowNarrowed }: Readers): Plan {
+  const above = row.channel === undefined ? targetsAbove(posts, row.inReplyTo) : [];
+  const channelId = row.channel === undefined ? above.find((each) => each.channelId)?.channelId : channelIdOf(batch, row.channel);
+  if (channelId && !channels.has(channelId) && !above.some(({ postId }) => belowNarrowed.has(postId))) return 'unchanged';
+  const message = `The ${named('post', row.id)} was deleted with its channel, but your rows do not have it in a deleted channel. Send it and its replies under new ids, or as deleted.`;
+  return { code: 'post-deleted', message };
 }
 
 /** Keeps the order, except that a row which is dated before the post that it needs comes right after that post. */
@@ -67,7 +88,7 @@ function parentsFirst(rows: readonly Row[], posts: PostLookup): Row[] {
   }
   for (const row of rows) {
     const needed = row.type === 'post' ? row.inReplyTo : row.post;
-    const queue = waitingFor.get(needed && keysAbove(posts, posts.keyOf(needed)).at(-1));
+    const queue = waitingFor.get(needed && keysAbove(posts, posts.keyOf(needed)).find((key) => waitingFor.has(key)));
     if (queue) queue.push(row);
     else add(row);
   }

@@ -5,8 +5,7 @@ import { isDeleted } from '../../../identity/external-users/queries.ts';
 import { assign, type Assigner } from '../../../identity/external-users/service/assign.ts';
 import { isHandleReserved } from '../../../identity/external-users/service/users.ts';
 import type { MigrationServices, Pass } from '../batch.ts';
-import { findRowEntries } from '../ledger/rows.ts';
-import { findUserEntries, recordUsers } from '../ledger/users.ts';
+import { findUserEntries, recordUsers, type UserEntry } from '../ledger/users.ts';
 import { named, type Outcome, type Refusal } from '../outcome.ts';
 import { countOpenMigratedPosts, findKnownUsers, type KnownUser } from '../queries.ts';
 import type { UserRow } from '../rows/types.ts';
@@ -18,16 +17,12 @@ export function planUsers(pass: Pass): Planner<UserRow> {
   const { services } = pass;
   return async (rows) => {
     const ids = rows.map(({ id }) => id);
-    const [users, accounts, entries] = await Promise.all([
-      findKnownUsers(services.database, ids),
-      findUserEntries(services, ids),
-      findRowEntries(services, rows),
-    ]);
+    const [users, accounts] = await Promise.all([findKnownUsers(services.database, ids), findUserEntries(services, ids)]);
     const plans = new Map<UserRow, Plan>();
     for (const row of rows) {
       const [user, wasDeleted] = [users.get(row.id), accounts.get(row.id)?.wasDeleted === true];
       const isOfFormerAccount = wasDeleted && (row.updatedAt ?? 0) < (user?.createdAt ?? 0);
-      if (user === undefined) plans.set(row, planAbsent(services, row, wasDeleted || entries.get(row)!.isDeleted));
+      if (user === undefined) plans.set(row, planAbsent(services, row, accounts.get(row.id)));
       else if (row.deleted) plans.set(row, isOfFormerAccount ? 'unchanged' : await planDeletion(pass, row, user));
       // The date of a second account tells its rows from those of the first, so it stays.
       else plans.set(row, await planProfile(pass, wasDeleted ? { ...row, createdAt: undefined } : row, user, isOfFormerAccount));
@@ -36,11 +31,13 @@ export function planUsers(pass: Pass): Planner<UserRow> {
   };
 }
 
-function planAbsent(services: MigrationServices, row: UserRow, wasDeleted: boolean): Plan {
+function planAbsent(services: MigrationServices, row: UserRow, entry: UserEntry | undefined): Plan {
   if (row.deleted) return 'unchanged';
-  if (wasDeleted)
+  if (entry?.wasDeleted)
     return { code: 'account-deleted', message: `The ${named('user', row.id)} was deleted, and a migration does not bring them back.` };
-  return missing(named('user', row.id), { run: () => createUser(services, row) });
+  // An earlier row, such as a deleted one, may have said that the account is private.
+  const locked = row.locked ?? entry?.isPrivate === true;
+  return missing(named('user', row.id), { run: () => createUser(services, { ...row, locked }) });
 }
 
 async function planDeletion({ services, mode }: Pass, { id }: UserRow, { userId }: KnownUser): Promise<Plan> {

@@ -26,7 +26,7 @@ export function versionOf(row: Omit<Common, 'line'>): number | undefined {
   return 4 * time + (isNewPeriod ? 2 : 0) + (row.deleted ? 1 : 0);
 }
 
-/** A user, a channel or a post never returns. Anything else can end and begin again. */
+/** A user, a channel or a post that Starling has stored never returns. Anything else can end and begin again. */
 export const isFinal = (row: MigrationRow): boolean => row.deleted === true && 'id' in row;
 
 /** Such a row can let a user read private posts. */

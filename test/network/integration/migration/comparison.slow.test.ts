@@ -1,0 +1,146 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { limits } from '../../../../src/config/limits.ts';
+import { seededRandom } from '../../../../src/platform/random.ts';
+import { channel, day, deleted, member, migrationOf, post, user } from '../../../support/migration.ts';
+import { verifyWithModel } from '../../../support/model/verify-with-model.ts';
+import { quietOperation } from '../../../support/moderated-site.ts';
+import { toJsonLines, useProduct } from '../../../support/product.ts';
+import { seedsToRun } from '../../../support/seeds.ts';
+import { tempDir } from '../../../support/temp-dir.ts';
+
+const product = useProduct();
+const { send, codes, as, find, findChannel } = migrationOf(product);
+
+async function agreeOn(rows: readonly object[]): Promise<void> {
+  for (const query of ['update', 'compare']) expect((await send(rows, query)).rejected).toEqual([]);
+}
+
+test('posts that were moved out of a deleted channel are reported until they have new ids', async () => {
+  const thread = (id: string, club: string) => [post(id, 'm', 1, { channel: club }), post(`re ${id}`, 'm', 2, { inReplyTo: id })];
+  await send([user('m'), channel('a', 'OPEN'), channel('b', 'OPEN'), ...thread('moved', 'a'), ...thread('left', 'a')]);
+  const rest = [deleted(channel('a', 'OPEN')), ...thread('left', 'a')];
+  const merged = [...rest, ...thread('moved', 'b'), post('late', 'm', 3, { inReplyTo: 're moved' })];
+  expect(await codes(merged, 'update')).toEqual(['post-deleted', 'post-deleted', 'audience-unclear']);
+  expect(await codes(merged, 'compare')).toEqual(['missing', 'missing', 'missing']);
+  await agreeOn([...rest, ...thread('new', 'b')]);
+
+  await product.server.request(`mutation { deleteChannel(input: { id: "${(await findChannel('b', 'id')).id}" }) { position } }`);
+  expect(await codes(thread('new', 'b').slice(0, 1), 'compare'), 'only Starling has deleted this channel').toEqual(['missing']);
+});
+
+test.for(['user', 'channel', 'root', 'reply'] as const)('a %s that was only ever sent as deleted returns with its thread', async (id) => {
+  const rows = {
+    user: user(id),
+    other: user('other'),
+    channel: channel(id, 'OPEN'),
+    root: post(`${id} 1`, id, 1, { channel: id }),
+    reply: post(`${id} 2`, id, 2, { inReplyTo: `${id} 1` }),
+    leaf: post(`${id} 3`, 'other', 3, { inReplyTo: `${id} 2` }),
+    like: { type: 'like', user: 'other', post: `${id} 2` },
+  };
+  const version = (number: number, isDeleted = false) =>
+    Object.values({ ...rows, [id]: { ...rows[id], updatedAt: day(number), deleted: isDeleted } });
+  const read = () =>
+    find(rows.leaf.id, 'inReplyTo { createdAt likeCount replyCount inReplyTo { replyCount linesBelow { post { text } } } }');
+  await agreeOn(version(5, true));
+  const hidden = await read();
+  expect(await codes(version(4), 'update')).toEqual(['outdated']);
+  expect(await codes([...version(5, true), ...version(5)], 'update'), 'a deletion in the same request wins').toHaveLength(1);
+  expect(await read()).toEqual(hidden);
+
+  await agreeOn(version(5));
+  const linesBelow = [rows.reply, rows.leaf].map(({ text }) => ({ post: { text } }));
+  expect(await read()).toEqual({ inReplyTo: { createdAt: day(2), likeCount: 1, replyCount: 1, inReplyTo: { replyCount: 1, linesBelow } } });
+
+  await agreeOn(version(6, true));
+  expect(await send(version(7), 'update'), 'now Starling has stored and deleted it').toMatchObject({ created: 0 });
+  expect(await codes(version(7), 'compare')).toContain('missing');
+});
+
+test('replies are reported if their restored parent had no date as a deleted row', async () => {
+  const reply = post('below undated', 'u', 2, { inReplyTo: 'undated' });
+  await agreeOn([user('u'), deleted({ type: 'post', id: 'undated', author: 'u' }), reply]);
+  expect(await send([post('undated', 'u', 1), reply], 'update')).toMatchObject({ created: 1, rejected: [{ line: 2, code: 'conflict' }] });
+  expect(await find('undated', 'createdAt')).toEqual({ createdAt: day(1) });
+});
+
+test('a restored account is private if its deleted row said so', async () => {
+  await agreeOn([deleted(user('shy', { locked: true }))]);
+  await agreeOn([user('shy')]);
+  expect(await as('shy', '{ viewer { locked } }')).toEqual({ viewer: { locked: true } });
+});
+
+test("a ban and a manager's role win within a file, also across batches and after a pass that lacked them", async () => {
+  const members = ['host', 'troll'].map((id) => member(id, 'club', { createdAt: day(3) }));
+  await send([user('host'), user('troll'), user('filler'), channel('club', 'INVITATION'), ...members]);
+  const { id } = await findChannel('club', 'id');
+  const roles = [
+    member('host', 'club', { role: 'MANAGER', createdAt: day(1) }),
+    member('troll', 'club', { role: 'BANNED', createdAt: day(1) }),
+  ];
+  const filler = Array.from({ length: limits.migrationRowsMax }, (_, index) =>
+    deleted(member('filler', `c${index}`, { createdAt: day(2) })),
+  );
+  const rows = join(await tempDir('rows'), 'rows.jsonl');
+  await writeFile(rows, toJsonLines([...roles, ...members, ...filler]));
+  expect(await product.system.runOperation({ job: 'migrate', arguments: { rows, update: true } }, quietOperation)).toMatchObject({
+    updated: 2,
+    rejected: [1, 2].map((line) => ({ line: line + 2, code: 'outdated', message: expect.stringContaining(`in line ${line},`) })),
+  });
+  expect(await codes(roles, 'compare')).toEqual([]);
+  await send([roles[0]!, { ...roles[0], role: 'MEMBER', updatedAt: day(4) }], 'update');
+  expect(await as('host', `{ channel(id: "${id}") { viewerRole } }`), 'a later version of the same row').toEqual({
+    channel: { viewerRole: 'MEMBER' },
+  });
+});
+
+test.for(seedsToRun(6))(
+  'while a product deletes, restores and moves things, each post matches or its thread is reported (seed %i)',
+  async (seed) => {
+    const random = seededRandom(seed);
+    const below = (count: number) => random.bytes(1)[0]! % count;
+    const pick = <Item>(items: readonly Item[]) => items[below(items.length)]!;
+    const create = (count: number) => Array.from({ length: count }, (_, index) => ({ id: `${seed}-${index}`, deleted: below(4) === 0 }));
+    const [users, clubs] = [create(4), create(4)];
+    type Thing = (typeof users)[number];
+    type Post = Thing & { text: string; author: Thing; club: Thing; parent: Post | undefined };
+    const posts: Post[] = [];
+    for (const thing of create(20))
+      posts.push({ ...thing, text: 'First', author: pick(users), club: pick(clubs), parent: below(3) ? pick(posts) : undefined });
+    const clubOf = ({ parent, club }: Post): Thing => (parent ? clubOf(parent) : club);
+
+    for (let pass = 0; pass < 5; pass++) {
+      const rows = [
+        ...posts.map(({ id, author, parent, club, ...rest }, index) =>
+          post(id, author.id, index + 1, { ...rest, ...(parent ? { inReplyTo: parent.id } : { channel: club.id }) }),
+        ),
+        ...users.map((each) => user(each.id, each)),
+        ...clubs.map((each) => channel(each.id, 'OPEN', each)),
+      ];
+      await send(rows, 'update');
+      const named = new Set(
+        (await send(rows, 'compare')).rejected.map(({ line }: { line: number }) => [...posts, ...users, ...clubs][line - 1]),
+      );
+      // A reply's row does not name its channel, so the difference may be reported further up.
+      const isNamed = (each: Post): boolean =>
+        named.has(each) || (each.parent !== undefined && (isNamed(each.parent) || named.has(clubOf(each))));
+      for (const each of posts) {
+        const isLive = !each.deleted && !each.author.deleted && !clubOf(each).deleted;
+        const found = await find(each.id, 'text channel { name }');
+        if (!isNamed(each))
+          expect(found, `post ${each.id} in pass ${pass}`).toEqual(isLive ? { text: each.text, channel: { name: clubOf(each).id } } : null);
+        else expect(pass, 'a first pass leaves no difference').toBeGreaterThan(0);
+      }
+      for (const thing of [pick([...users, ...clubs]), pick(clubs), pick(posts), pick(posts)]) thing.deleted = !thing.deleted;
+      pick(posts.filter(({ parent }) => !parent)).club = pick(clubs);
+      pick(posts).text = `After pass ${pass}`;
+    }
+  },
+);
+
+test('the read models match the log afterwards', async () => {
+  const { log, readSide } = product.system.node;
+  expect(await verifyWithModel(log, readSide!.database)).toEqual([]);
+});
