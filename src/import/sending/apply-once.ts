@@ -6,7 +6,8 @@ import { LogUnavailable, type EventLog } from '../../events/event-log.ts';
 import { userStreamOf, type CommandId, type UserId } from '../../events/ids.ts';
 import { lastPositionOf, type Position } from '../../events/position.ts';
 import { isImportCommandId } from '../authors.ts';
-import { shutOutBy, subjectOf, UndoneSubjects } from './undone.ts';
+import { followsEndedBy, isShutOut } from '../../network/graph/follows/ended.ts';
+import { subjectOf, UndoneSubjects } from './undone.ts';
 
 // An import's command ids derive from its content, but an actor forgets them after a day. A later import would then repeat a follow, a like
 // or a block that the user has undone. The log keeps every command id, so the import looks them up there. The log also shows what
@@ -106,7 +107,7 @@ async function readShutOut(log: Pick<EventLog, 'read' | 'id'>, user: UserId): Pr
   let found: Map<UserId, Position> | undefined;
   for await (const commits of log.read(userStreamOf(user)))
     for (const commit of commits)
-      for (const other of commit.events.flatMap((event) => shutOutBy(event) ?? []))
-        (found ??= new Map()).set(other, lastPositionOf(log.id, commit));
+      for (const { otherId } of commit.events.flatMap(followsEndedBy).filter(isShutOut))
+        (found ??= new Map()).set(otherId, lastPositionOf(log.id, commit));
   return found;
 }

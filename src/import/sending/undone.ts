@@ -4,6 +4,7 @@ import type { DomainEvent } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import { toPattern } from '../../network/graph/filters/patterns.ts';
 import { toTagKey } from '../../network/graph/followed-tags/events.ts';
+import { followsEndedBy, type EndedFollow } from '../../network/graph/follows/ended.ts';
 import { profileParts } from '../../network/identity/accounts/events.ts';
 import { messageTime } from '../../network/messaging/direct-messages/events.ts';
 import { idTimestamp, type PostId } from '../../network/model/values/post-id.ts';
@@ -52,9 +53,10 @@ export function subjectOf(command: Command): string | undefined {
   }
 }
 
-/** Returns the user whose follow of the stream's owner the event ends. */
-export function shutOutBy(event: DomainEvent): UserId | undefined {
-  return event.type === 'FollowerRemoved' ? event.followerId : event.type === 'UserBlocked' ? event.blockedId : undefined;
+function subjectsOfEndedFollow({ otherId, direction, cause }: EndedFollow): string[] {
+  // A block that is still in force keeps a follow from taking effect.
+  if (cause === 'block') return [];
+  return direction === 'incoming' ? [`follower ${otherId}`] : [`follow ${otherId}`, `options ${otherId}`];
 }
 
 /** Collects from a user's stream the subjects that an import must leave as they are. */
@@ -66,7 +68,9 @@ export class UndoneSubjects {
   apply({ events, time, metadata }: RecordedCommit): void {
     const isImported = metadata !== undefined && isImportCommandId(metadata.commandId);
     for (const event of events) {
-      if (!isImported) for (const subject of this.#settledBy(event, time)) this.subjects.add(subject);
+      if (!isImported)
+        for (const subject of [...followsEndedBy(event).flatMap(subjectsOfEndedFollow), ...this.#settledBy(event, time)])
+          this.subjects.add(subject);
       if (event.type === 'ListCreated' || event.type === 'ListRenamed') this.#listTitles.set(event.listId, event.title);
       else if (event.type === 'UserMuted') this.#muteEnds.delete(event.mutedId);
       else if (event.type === 'MuteTimed') this.#muteEnds.set(event.mutedId, event.until);
@@ -77,15 +81,10 @@ export class UndoneSubjects {
 
   #settledBy(event: DomainEvent, time: number): string[] {
     switch (event.type) {
-      case 'UserUnfollowed':
-        return [`follow ${event.followeeId}`, `options ${event.followeeId}`];
       case 'FollowOptionChosen':
         return [`options ${event.followeeId}`];
-      case 'FollowerRemoved':
-        return [`follower ${event.followerId}`];
       case 'UserUnblocked':
-        // The block has ended the follows in both directions.
-        return ['block', 'follow', 'options', 'follower'].map((kind) => `${kind} ${event.blockedId}`);
+        return [`block ${event.blockedId}`];
       case 'UserUnmuted':
         // A mute that has expired was not taken back.
         return time >= (this.#muteEnds.get(event.mutedId) ?? Infinity) ? [] : [`mute ${event.mutedId}`];

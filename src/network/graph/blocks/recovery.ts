@@ -1,5 +1,7 @@
+import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { findStricter, switchedBy, type AnyEvent, type Restriction } from '../../model/declarations/undo-rule.ts';
+import { followsEndedBy, isShutOut } from '../follows/ended.ts';
 
 const otherOf = (event: AnyEvent) => (event['blockedId'] ?? event['followerId'] ?? event['mutedId']) as UserId;
 
@@ -17,9 +19,9 @@ export const keepShutOut: Restriction = {
     const removed = new Set<UserId>();
     for (const event of undone) {
       if (event.type === 'FollowerAccepted') removed.delete(otherOf(event));
-      if (event.type === 'FollowerRemoved') removed.add(otherOf(event));
-      // A block ends a follow even if it is lifted again.
-      if (event.type === 'UserBlocked' && !blocked.has(otherOf(event))) removed.add(otherOf(event));
+      // A block that is carried over needs no removal, but one that was lifted again does.
+      for (const { otherId, cause } of followsEndedBy(event as DomainEvent).filter(isShutOut))
+        if (cause === 'removal' || !blocked.has(otherId)) removed.add(otherId);
     }
     const removals = [...removed].map((followerId) => ({ type: 'FollowerRemoved', followerId }));
     return [...removals, ...blocks].filter((event) => others.hasAccount(otherOf(event)));

@@ -1,7 +1,9 @@
-import type { UserId } from '../../../events/ids.ts';
+import type { DomainEvent } from '../../../events/event-types.ts';
+import type { EventContext } from '../../../projections/tables/table.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { isChannel } from '../../model/values/channel.ts';
+import { followsEndedBy, toFollow } from './ended.ts';
 
 /**
  * Current follows, which include the memberships of channels. A block removes follows in both directions and prevents new ones. For pending follows, see
@@ -38,11 +40,11 @@ export const follows = readModelTable({
     'exists (select from schema.blocks where (blocker, blocked) = (new.follower, new.followee))',
   ],
   removedBy: {
-    UserUnfollowed: ({ followeeId }, { user }) => ({ follower: user, followee: followeeId }),
-    FollowerRemoved: ({ followerId }, { user }) => ({ follower: followerId, followee: user }),
-    UserBlocked: ({ blockedId }, { user }) => between(user, blockedId),
+    UserUnfollowed: toEndedRows,
+    FollowerRemoved: toEndedRows,
+    UserBlocked: toEndedRows,
     // Removes follows that were recorded during the block, in case they are applied in the same batch as the unblock.
-    UserUnblocked: ({ blockedId }, { user }) => between(user, blockedId),
+    UserUnblocked: toEndedRows,
   },
   countedIn: {
     'users.follower_count': 'followee',
@@ -53,9 +55,6 @@ export const follows = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-function between(one: UserId, other: UserId) {
-  return [
-    { follower: one, followee: other },
-    { follower: other, followee: one },
-  ];
+function toEndedRows(event: DomainEvent, { user }: EventContext) {
+  return followsEndedBy(event).map((ended) => toFollow(user, ended));
 }

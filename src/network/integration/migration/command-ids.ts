@@ -8,3 +8,6 @@ const prefix = 'rows:';
 export const newMigrationCommandId = (random: Random): CommandId => `${prefix}${newCommandId(random)}` as CommandId;
 
 export const isMigrated = ({ metadata }: Pick<RecordedCommit, 'metadata'>): boolean => metadata?.commandId.startsWith(prefix) === true;
+
+/** Whether a row, rather than a user, caused a commit whose other events do not show that. */
+export const isWrittenByRow = ({ events }: Pick<RecordedCommit, 'events'>): boolean => events.some(({ type }) => type === 'RowMigrated');

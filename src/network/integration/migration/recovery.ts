@@ -1,7 +1,9 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import { streamOwner, type UserId } from '../../../events/ids.ts';
+import { followsEndedBy, isShutOut, toFollow } from '../../graph/follows/ended.ts';
 import type { EndedBy } from '../../model/declarations/recovery.ts';
 import { isChannelId } from '../../model/values/channel.ts';
+import { isWrittenByRow } from './command-ids.ts';
 import type { KeySecrets } from './ledger/keys.ts';
 import { rowKeyOf } from './ledger/rows.ts';
 
@@ -20,13 +22,14 @@ export class EndedAccess {
     if (owner === undefined) return;
     for (const event of events) if (event.type === 'ExternalIdLinked') this.#externalIds.set(owner, event.externalId);
     if (!isCarriedOver) return;
-    const by = events.some(({ type }) => type === 'RowMigrated') ? 'migration' : 'user';
-    const end = (followee: UserId, follower: UserId) =>
-      this.#ended.set(followee, (this.#ended.get(followee) ?? new Map()).set(follower, by));
+    const by = isWrittenByRow({ events }) ? 'migration' : 'user';
     for (const event of events) {
-      if (event.type === 'FollowerRemoved') end(owner, event.followerId);
-      if (event.type === 'UserUnfollowed' && by === 'migration') end(event.followeeId, owner);
-      if (event.type === 'UserBlocked') end(owner, event.blockedId);
+      for (const ended of followsEndedBy(event)) {
+        // Users who left lost nothing against their will, but a row's unfollow may stand for a removal.
+        if (!isShutOut(ended) && !(ended.cause === 'unfollow' && by === 'migration')) continue;
+        const { follower, followee } = toFollow(owner, ended);
+        this.#ended.set(followee, (this.#ended.get(followee) ?? new Map()).set(follower, by));
+      }
       if (event.type === 'FollowerAccepted' && isChannelId(owner)) this.#ended.get(owner)?.delete(event.followerId);
     }
   }

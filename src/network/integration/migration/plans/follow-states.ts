@@ -1,8 +1,10 @@
 import { streamOwner, type UserId } from '../../../../events/ids.ts';
 import { unpackPosition } from '../../../../events/position.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
+import { followsEndedBy, toFollow } from '../../../graph/follows/ended.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import type { MigrationServices } from '../batch.ts';
+import { isWrittenByRow } from '../command-ids.ts';
 import { findByPair } from '../queries.ts';
 import { forEachAtOnce } from '../send.ts';
 
@@ -59,14 +61,13 @@ async function findEndedFollows({ database, evidenceLog }: MigrationServices, fo
   await forEachAtOnce(rows, async ({ place }) => {
     const commit = await evidenceLog.commitAt(unpackPosition(evidenceLog.id, place));
     if (commit === undefined) return;
-    const owner = streamOwner(commit.stream);
-    const origin = commit.events.some(({ type }) => type === 'RowMigrated') ? 'migration' : 'user';
-    const pairs = commit.events.flatMap((event) => {
-      if (event.type === 'FollowerRemoved') return `${event.followerId} ${owner}`;
-      // A block that is still in force keeps a follow from taking effect.
-      return event.type === 'UserUnblocked' ? [`${event.blockedId} ${owner}`, `${owner} ${event.blockedId}`] : [];
-    });
-    for (const pair of pairs) if (ended.get(pair) !== 'user') ended.set(pair, origin);
+    for (const follow of commit.events.flatMap(followsEndedBy)) {
+      // The follower's actor knows of an unfollow, and a block that is still in force keeps a follow from taking effect.
+      if (follow.cause === 'unfollow' || follow.cause === 'block') continue;
+      const { follower, followee } = toFollow(streamOwner(commit.stream)!, follow);
+      const pair = `${follower} ${followee}`;
+      if (ended.get(pair) !== 'user') ended.set(pair, isWrittenByRow(commit) ? 'migration' : 'user');
+    }
   });
   return ended;
 }

@@ -3,6 +3,7 @@ import { userStreamOf, type UserId } from '../../../../events/ids.ts';
 import { isRedacted } from '../../../../events/redaction.ts';
 import { externalIdOf } from '../../../content/posts/details.ts';
 import type { MigrationServices } from '../batch.ts';
+import { isWrittenByRow } from '../command-ids.ts';
 import { profileEvents } from '../commands/state.ts';
 import type { Refusal } from '../outcome.ts';
 
@@ -26,7 +27,7 @@ export async function readOwnChanges({ evidenceLog }: MigrationServices, userId:
   for await (const commits of evidenceLog.read(userStreamOf(userId))) {
     for (const commit of commits) {
       const { events } = commit;
-      const isOwn = !events.some(({ type }) => type === 'RowMigrated' || type === 'ExternalIdLinked');
+      const isOwn = !isWrittenByRow(commit) && !events.some(({ type }) => type === 'ExternalIdLinked');
       for (const event of events) {
         if (profileEvents.some((type) => type === event.type)) changes.version += 1;
         changes.hasWritten ||= event.type === 'MessageSent' || (event.type === 'PostCreated' && !externalIdOf(event.details));
