@@ -2,9 +2,9 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
+import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { channel, day, deleted, member, migrationOf, post, user } from '../../../support/migration.ts';
-import { verifyWithModel } from '../../../support/model/verify-with-model.ts';
 import { quietOperation } from '../../../support/moderated-site.ts';
 import { toJsonLines, useProduct } from '../../../support/product.ts';
 import { seedsToRun } from '../../../support/seeds.ts';
@@ -64,6 +64,16 @@ test('replies are reported if their restored parent had no date as a deleted row
   await agreeOn([user('u'), deleted({ type: 'post', id: 'undated', author: 'u' }), reply]);
   expect(await send([post('undated', 'u', 1), reply], 'update')).toMatchObject({ created: 1, rejected: [{ line: 2, code: 'conflict' }] });
   expect(await find('undated', 'createdAt')).toEqual({ createdAt: day(1) });
+});
+
+test('a thread that has moved is reported even if its upper posts are deleted', async () => {
+  const root = (club: string) => deleted(post('top', 't', 1, { channel: club }));
+  const [middle, leaf] = [post('middle', 't', 2, { inReplyTo: 'top' }), post('bottom', 't', 3, { inReplyTo: 'middle' })];
+  await agreeOn([user('t'), channel('from', 'OPEN'), channel('to', 'APPROVAL'), root('from'), middle, leaf]);
+  for (const between of [middle, deleted(middle)]) {
+    await send([root('to'), between, leaf], 'update');
+    expect(await codes([root('to'), between, leaf], 'compare')).toEqual(['different']);
+  }
 });
 
 test('a restored account is private if its deleted row said so', async () => {
@@ -142,5 +152,6 @@ test.for(seedsToRun(6))(
 
 test('the read models match the log afterwards', async () => {
   const { log, readSide } = product.system.node;
-  expect(await verifyWithModel(log, readSide!.database)).toEqual([]);
+  const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 10, seed: 1 } }, quietOperation);
+  expect(faults.filter(({ count }) => count > 0)).toEqual([]);
 });

@@ -23,7 +23,7 @@ export interface RecordedPost extends Required<PostEntry> {
   readonly isDeleted: boolean;
   /** The placeholder's place below its parent, once the log has it. */
   readonly link: { readonly parentId: PostId; readonly isRestricted: boolean } | null;
-  /** The log has replies to the placeholder. */
+  /** It is deleted, and the log has replies to it. */
   readonly hasReplies: boolean;
   /** The product has given the post a narrower audience than it has here. */
   readonly isNarrowed: boolean;
@@ -42,7 +42,7 @@ export async function findRecordedPosts({ database }: LedgerServices, keys: read
         coalesce(entry.channel_id, recorded.channel_id) as "channelId", owner_id as "authorId", is_deleted is not false as "isDeleted",
         case when owner_id is null then (select json_build_object('parentId', parent_id, 'isRestricted', closed)
           from ${live}.thread_links link where link.post_id = recorded.post_id) end as link,
-        owner_id is null and exists (select from ${live}.thread_links link where link.parent_id = recorded.post_id offset 0) as "hasReplies",
+        is_deleted is not false and exists (select from ${live}.thread_links link where link.parent_id = recorded.post_id offset 0) as "hasReplies",
         is_narrowed is true as "isNarrowed"
       from recorded left join lateral (select owner_id, channel_id, ended is not null or ${isDeleted('entries.owner_id')} as is_deleted
         from ${live}.entries where entries.post_id = recorded.post_id and not reposted limit 1) entry on true

@@ -5,7 +5,9 @@ import { channelIdOf } from './channels.ts';
 import { recordNarrowedPosts } from './narrowed-posts.ts';
 import { placeholderFor } from './placeholders.ts';
 import { differing, missing, remaining, type Plan, type Planner } from './plan.ts';
-import { lookUpPosts, targetOf, type PostLookup } from './post-lookup.ts';
+import { lookUpPosts, targetOf, targetsAbove, type PostLookup, type Target } from './post-lookup.ts';
+
+const moved = { code: 'conflict', message: 'Its thread has moved. Send it and the replies below it under new ids.' } as const;
 
 /** For the rows of deleted posts, and of the posts of deleted users. One that Starling never had becomes a placeholder in the ledger. */
 export function planDeletedPosts(batch: Batch): Planner<PostRow> {
@@ -27,7 +29,9 @@ function planDeletion(batch: Batch, row: PostRow, posts: PostLookup): Plan {
     return remaining(what, {
       writes: [{ userId: post.authorId, actor: `author of ${what}`, command: { type: 'DeleteUneditedPost', postId: post.postId } }],
     });
-  if (batch.mode === 'compare' || (known && !known.isPlaceholder)) return 'unchanged';
+  if (batch.mode === 'compare')
+    return known && hidesMove(row, known, posts) ? differing(what, ['channel'], { refusal: moved }) : 'unchanged';
+  if (known && !known.isPlaceholder) return 'unchanged';
 
   const { channel, inReplyTo } = row;
   const channelId = channel === undefined ? null : channelIdOf(batch, channel);
@@ -41,6 +45,15 @@ function planDeletion(batch: Batch, row: PostRow, posts: PostLookup): Plan {
   };
   const isKnown = (['postId', 'isRestricted', 'channelId', 'parentKey'] as const).every((name) => known?.[name] === postEntry[name]);
   return isKnown ? 'unchanged' : missing(what, { postEntry });
+}
+
+/** The replies to a stored post inherit its channel, so their own rows do not show that the thread has moved. */
+function hidesMove({ inReplyTo }: PostRow, { isPlaceholder, hasReplies, channelId }: Target, posts: PostLookup): boolean {
+  return (
+    !isPlaceholder &&
+    hasReplies === true &&
+    targetsAbove(posts, inReplyTo).some((above) => above.channelId && above.channelId !== channelId)
+  );
 }
 
 function wasRestricted({ users, deletedUsers }: Batch, { visibility, author = '' }: PostRow): boolean | undefined {
