@@ -79,7 +79,7 @@ describe.skipIf((await findBrowser()) === undefined).each(['en', 'ar'] as const)
     });
 
     test('someone opens a link, logs in, comes back to it and joins', async () => {
-      const club = await openClub('INVITATION', 'description: "Minutes and money"');
+      const club = await openClub('INVITATION', `description: "Minutes and money${'\\nA rule that every member keeps.'.repeat(40)}"`);
       await club.post(club.manager, 'The roof will cost 900.');
       const manager = await open(club.manager, `/channels/${club.id}?people=invited`);
       await button(manager, t('channelLinks.title')).click();
@@ -96,6 +96,7 @@ describe.skipIf((await findBrowser()) === undefined).each(['en', 'ar'] as const)
       await inspect(guest, `link-join-${locale}`, '.channel-joining form');
       await button(guest, t('channels.join')).click();
       await guest.getByText('The roof will cost 900.').waitFor();
+      await guest.locator('.channel-card .folded').waitFor();
 
       await button(manager, t('invitations.revoke')).click();
       await manager.locator('.channel-links code').waitFor({ state: 'detached' });

@@ -125,7 +125,9 @@ export const contentLimits = {
   nameBytesMax: 1_024,
   /** Graphemes in a bio. */
   bioGraphemesMax: 500,
-  /** Size of a bio in UTF-8. */
+  /** Graphemes in a channel's description, which has room for a community's rules. */
+  channelDescriptionGraphemesMax: 5_000,
+  /** Size of a bio or a channel's description in UTF-8. */
   bioBytesMax: 8 * 1024,
   /** Fields in a profile. Mastodon apps have room for this many. */
   profileFieldsMax: 4,

@@ -16,9 +16,10 @@ const forbiddenInName = /[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u2069]/u;
 export function parseBio(text: string, field: 'bio' | 'description' = 'bio'): string {
   checkStorable(text, field);
   const bio = text.trim();
-  if (Buffer.byteLength(bio) > limits.bioBytesMax || hasMoreGraphemes(bio, limits.bioGraphemesMax)) {
+  const max = field === 'bio' ? limits.bioGraphemesMax : limits.channelDescriptionGraphemesMax;
+  if (Buffer.byteLength(bio) > limits.bioBytesMax || hasMoreGraphemes(bio, max)) {
     const id = field === 'bio' ? 'error.bioTooLong' : 'error.channelDescriptionTooLong';
-    throw badUserInput(lengthMessage(id, { max: limits.bioGraphemesMax, bytes: limits.bioBytesMax }, bio));
+    throw badUserInput(lengthMessage(id, { max, bytes: limits.bioBytesMax }, bio));
   }
   return bio;
 }

@@ -25,10 +25,14 @@ test('only the users whom the operator chooses can create channels', async () =>
   expect([await create(user), await user.act('createChannel', 'name: " " access: OPEN')]).toEqual(['ok', 'BAD_USER_INPUT']);
 });
 
-test('a description that is too long is called a description', async () => {
-  const input = `name: "Club" description: "${'x'.repeat(501)}" access: OPEN`;
-  const creation = (await join()).ask(`mutation { createChannel(input: { ${input} }) { channel { id } } }`);
-  await expect(creation).rejects.toThrow('The description can have at most 500 characters.');
+test("a description has room for a community's rules, and one that is too long is called a description", async () => {
+  const founder = await join();
+  const create = (length: number) =>
+    founder.ask(
+      `mutation { createChannel(input: { name: "Club" description: "${'x'.repeat(length)}" access: OPEN }) { channel { description } } }`,
+    );
+  expect(await create(5_000)).toEqual({ createChannel: { channel: { description: 'x'.repeat(5_000) } } });
+  await expect(create(5_001)).rejects.toThrow(/The description can have at most 5,?000 characters/);
 });
 
 test('repeating a creation returns the same channel, and two users can use the same key', async () => {

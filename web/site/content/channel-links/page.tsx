@@ -3,6 +3,7 @@ import { rich, t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { Form } from '../../../ui/form.tsx';
 import { Empty } from '../../components/empty.tsx';
+import { LongText } from '../../components/long-text.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { Query } from '../../components/query.tsx';
 import { UserHandle } from '../../components/user-handle.tsx';
@@ -55,9 +56,9 @@ function Invitation({ code, link }: InvitationProps) {
         </div>
       </header>
       {description && (
-        <p class="post-text" dir="auto">
-          {description}
-        </p>
+        <div>
+          <LongText key={description} text={description} />
+        </div>
       )}
       <div class="channel-joining">
         <b>{inviter ? rich('channelLinks.invitedBy', { name: inviter }) : t('channels.youAreInvited')}</b>

@@ -89,7 +89,7 @@ function Editor({ channel, submit, onSave }: EditorProps) {
       </label>
       <label class="field">
         <span>{t('channels.description')}</span>
-        <textarea class="input" name="description" dir="auto" rows={2} defaultValue={channel?.description} />
+        <textarea class="input" name="description" dir="auto" rows={4} defaultValue={channel?.description} />
       </label>
       {channel?.access !== 'OPEN' && <AccessField current={channel?.access} />}
       <label class="check">

@@ -4,8 +4,8 @@ import { rich, t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Empty } from '../../components/empty.tsx';
+import { LongText } from '../../components/long-text.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
-import { RichText } from '../../components/rich-text.tsx';
 import { UserHandle } from '../../components/user-handle.tsx';
 import { viewer } from '../../model/viewer.ts';
 import { route } from '../../navigation/router.ts';
@@ -77,9 +77,9 @@ function Card(props: ChannelProps) {
         </div>
       </header>
       {description && (
-        <p class="post-text" dir="auto">
-          <RichText text={description} />
-        </p>
+        <div>
+          <LongText key={description} text={description} />
+        </div>
       )}
       {isActive && posting === 'MANAGERS' && <small>{t('channels.managersPost')}</small>}
       {isActive && !hasManager && <small>{t('channels.noManager')}</small>}
