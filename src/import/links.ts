@@ -56,7 +56,8 @@ export function parseLinks(row: Row, columns: LinkColumns): Links | string {
 
 /** Parses a post id. Placeholders such as "null" and "NA" yield undefined. */
 export function parseFileId(cell: string | undefined): string | undefined {
-  const id = plainNumber(cell?.trim() ?? '');
+  // A Japanese or Chinese keyboard types full-width digits.
+  const id = plainNumber(cell?.trim().normalize('NFKC') ?? '');
   return /^(?:|0|-1|null|none|nan|na)$/i.test(id) || isMissing(id) ? undefined : id;
 }
 

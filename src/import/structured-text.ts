@@ -23,6 +23,7 @@ export function rejectStructuredText(path: string, text: string): void {
   if (codeName.test(path) || codeBeginning.test(text) || sqlDump.test(text))
     reject(undefined, 'this looks like code or markup: save the posts as CSV or JSON');
   const filled = lines.filter((line) => line.trim() !== '');
+  if (filled.length === 0) return;
   if (jsonName.test(path) || areMost(filled, (line) => jsonField.test(line)) || areNamedFields(filled))
     reject(undefined, 'this looks like records, but is not valid JSON: save the posts as CSV or JSON');
   const header = lines.findIndex((line) => looksLikeHeader(line, line === filled[0]));

@@ -1,4 +1,5 @@
 import { normalizeName } from '../../text/cells.ts';
+import { counted } from '../../text/counted.ts';
 import { findGeneralMark } from '../../text/row-marks.ts';
 import type { PostsTable } from '../posts-file.ts';
 import { isBlank, type Row } from '../text/rows.ts';
@@ -25,7 +26,7 @@ export function checkGuardCells(row: Row, { layout: { header = [] }, guards = []
   if (lost === undefined) return undefined;
   const column = header[lost]!.trim();
   const pair = quote(`${column}=`);
-  return `the row has ${row.length} cells instead of ${header.length}, and no value for ${quote(column)}. Correct the row, or add --keep-values ${pair} to publish such rows, or --skip-values ${pair} to skip them`;
+  return `the row has ${counted(row.length, 'cell')} instead of ${header.length}, and no value for ${quote(column)}. Correct the row, or add --keep-values ${pair} to publish such rows, or --skip-values ${pair} to skip them`;
 }
 
 /** Recognizes the header of an appended table with other columns, whose marks would go unnoticed. */

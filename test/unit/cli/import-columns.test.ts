@@ -343,3 +343,8 @@ test.for([undefined, 'timestamp'])('tweets.csv may have ascending ids within a s
     'four',
   ]);
 });
+
+test('an id may be typed in full-width digits, and a file of JSON lines may be empty', async () => {
+  expect((await check({ 'posts.csv': 'id,author,text,reply_to\n1,ann,one,\n2,ben,two,１\n' })).posts[1]!.replyTo).toBe('1');
+  expect((await check({ 'posts.jsonl': '' })).posts).toEqual([]);
+});
