@@ -82,7 +82,12 @@ test('GraphiQL loads only from the gateway, and runs queries and subscriptions',
   browser = await startBrowser(chromium);
   const { page } = browser;
   const user = userOf(page);
+  await page.resize(1280, 800);
   await user.open(`${starling.url}/graphiql`);
+  const { width, clientWidth } = await page.evaluate<{ width: number; clientWidth: number }>(
+    "document.querySelector('.graphiql-query-editor .CodeMirror').CodeMirror.getScrollInfo()",
+  );
+  expect(width, 'the width of the instructions').toBeLessThanOrEqual(clientWidth);
   await user.write('{ publicTimeline(first: 1) { edges { node { text author { handle } } } } }');
   // Each click clears the result pane, so check it first.
   const hasResponse = async () => {
