@@ -5,25 +5,28 @@ import type { Town } from './town.ts';
 
 // Posts with pictures, a video and a link card, all by users whom `june_moves` follows. The texts were written by a language model.
 
-type MediaScene = (town: Town, studio: Studio) => Promise<void>;
+export type MediaScene = (town: Town, studio: Studio) => Promise<void>;
+
+const inChoir = withPictures(
+  'tom_tides',
+  'Our only audience on Thursday. He left during the second verse. #Rehearsal',
+  { seal: 'A gray seal beside the boat shed' },
+  'choir',
+);
+const inNotices = withPictures(
+  'jonkeeper',
+  'Berths four to six are free for visiting boats this weekend.',
+  { harbour: 'Sailing boats in the harbour' },
+  'notices',
+);
 
 export const mediaScenes: readonly MediaScene[] = [
-  withPictures(
-    'tom_tides',
-    'Our only audience on Thursday. He left during the second verse. #Rehearsal',
-    { seal: 'A gray seal beside the boat shed' },
-    'choir',
-  ),
+  inChoir,
   withPictures('marlow_bakery', 'Eight left. Seven, once I have checked the quality. #MarketDay', {
     rolls: 'Eight cinnamon rolls on a dark baking tray',
   }),
   linkCard,
-  withPictures(
-    'jonkeeper',
-    'Berths four to six are free for visiting boats this weekend.',
-    { harbour: 'Sailing boats in the harbour' },
-    'notices',
-  ),
+  inNotices,
   video,
   withPictures('ferryline', 'Seen from the deck today: the harbour, and our least punctual passenger. #SealWatch', {
     harbour: 'Three sailing boats in front of a row of colorful houses',
@@ -33,6 +36,9 @@ export const mediaScenes: readonly MediaScene[] = [
     murmuration: 'A ribbon of starlings in the evening sky above a pier',
   }),
 ];
+
+/** A channel gets no other new posts, so a repetition there would follow its original directly. */
+export const repeatedMediaScenes = mediaScenes.filter((scene) => scene !== inChoir && scene !== inNotices);
 
 export const mediaAuthors: readonly Person[] = ['marlow_bakery', 'jonkeeper', 'felix_films', 'ferryline', 'saltmarsh_birds'];
 

@@ -2,7 +2,7 @@ import type { Logger } from '../../platform/logger.ts';
 import type { Random } from '../../platform/random.ts';
 import type { Examples } from './examples.ts';
 import { handles, people } from './people.ts';
-import { mediaAuthors, mediaScenes } from './media-scenes.ts';
+import { mediaAuthors, type MediaScene, mediaScenes, repeatedMediaScenes } from './media-scenes.ts';
 import { scenes } from './scenes.ts';
 import { seedThreads, liveThreads } from './threads.ts';
 import type { Studio } from './studio.ts';
@@ -19,7 +19,7 @@ const actionIntervalMs = 2_000;
 /** The simulation stops after about half a day, so that a forgotten demo cannot fill the disk. */
 const threadsMax = 3_500;
 
-/** One post with media follows this many threads, so that the newest pages always have some. */
+/** One post with media follows this many threads, so that the newest pages have some. */
 const threadsPerMediaScene = 8;
 
 /** Creates the profiles, follows and posts at the first start. */
@@ -74,15 +74,27 @@ export async function simulateActivity(
     await pause();
   }
   const report = (error: unknown) => logger.debug({ error: String(error) }, 'demo thread ended early');
-  async function postMedia(index: number): Promise<void> {
-    if (studio && !signal.aborted) await mediaScenes[index % mediaScenes.length]!(town, studio).catch(report);
+  async function postMedia(scene: MediaScene): Promise<void> {
+    if (studio && !signal.aborted) await scene(town, studio).catch(report);
   }
 
-  // Media takes a few seconds to encode, so it is posted after the start.
-  if (isNew) for (const index of mediaScenes.keys()) await postMedia(index);
+  // Media takes a few seconds to encode, so it is posted after the start. Meanwhile, users only like posts, which keeps the media on the
+  // first page.
+  let isEncoding = isNew && studio !== undefined;
+  async function postFirstMedia(): Promise<void> {
+    for (const scene of mediaScenes) await postMedia(scene);
+    isEncoding = false;
+  }
+  async function likeMeanwhile(): Promise<void> {
+    while (isEncoding && !signal.aborted) await pause().then(() => town.react('LikePost'));
+  }
+  if (isEncoding) await Promise.all([postFirstMedia(), likeMeanwhile().catch(report)]);
   for (let count = 1; count <= threadsMax && !signal.aborted; count += 1) {
     await town.postThread(all[(count - 1) % all.length]!, actBetweenPosts).catch(report);
-    if (count % threadsPerMediaScene === 0) await postMedia(count / threadsPerMediaScene - 1);
+    const turn = count / threadsPerMediaScene;
+    // The first round is left out, because its pictures may just have been posted.
+    if (Number.isInteger(turn) && turn >= repeatedMediaScenes.length)
+      await postMedia(repeatedMediaScenes[turn % repeatedMediaScenes.length]!);
   }
 }
 

@@ -2,6 +2,10 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
 import { startDemo } from '../../../src/operations/demo/demo.ts';
 import { handles } from '../../../src/operations/demo/people.ts';
+import { simulateActivity } from '../../../src/operations/demo/simulation.ts';
+import type { Studio } from '../../../src/operations/demo/studio.ts';
+import type { Town } from '../../../src/operations/demo/town.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { newCommandId, parseHandle, userIdOf } from '../../../src/events/ids.ts';
 import { hashPassword } from '../../../src/gateway/sessions/passwords.ts';
@@ -71,4 +75,28 @@ test('the demo can be added to the users of the previous demo, unless a real use
   await taken.register('lukas_b', 'a password of his own');
   expect((await free.seedDemo(Infinity)).welcome.join()).toContain('Created the demo');
   expect((await taken.seedDemo(Infinity)).welcome.join()).toContain('has no effect');
+});
+
+test('the demo never repeats a picture in a channel, and elsewhere only after 40 threads', async () => {
+  let threads = 0;
+  const postedAt = new Map<string, number>();
+  const repeats: { gap: number; channel: unknown }[] = [];
+  const town = {
+    clock: { sleep: async () => undefined },
+    react: async () => undefined,
+    idOf: String,
+    channelIdOf: String,
+    send: async () => true,
+    postThread: async () => void threads++,
+    async say(_: string, text: string, { channel }: { channel?: unknown } = {}) {
+      if (postedAt.has(text)) repeats.push({ gap: threads - postedAt.get(text)!, channel });
+      postedAt.set(text, threads);
+      return { post: {} };
+    },
+  } as unknown as Town;
+  const studio = { picture: async () => ({}), video: async () => ({}) } as unknown as Studio;
+  const options = { studio, isNew: true, random: seededRandom(1), signal: new AbortController().signal, logger: silentLogger };
+  await simulateActivity(town, { follows: [], threads: [] }, options);
+  expect(Math.min(...repeats.map(({ gap }) => gap))).toBe(40);
+  expect(repeats.filter(({ channel }) => channel)).toEqual([]);
 });
