@@ -76,6 +76,32 @@ export function channels(stage: () => Stage): void {
     await chair.getByText('Member', { exact: true }).waitFor();
   });
 
+  test('a new post from the list of members goes to the channel', async () => {
+    const window = await open(users[1], `${new URL(channelUrl).pathname}?people=member`);
+    await window.getByText('@bittern').waitFor();
+    await button(window, 'New post').click();
+    await window.getByRole('dialog').getByText('Hide committee').waitFor();
+    await window.close();
+  });
+
+  test('the list of channels starts with its title and the channels, and reports a lost connection once', async () => {
+    const window = await open(users[1], '/channels');
+    await link(window, /Hide committee/).waitFor();
+    expect(await window.locator('main').innerText()).toMatch(/^Channels\s+Your channels/);
+    expect((await window.locator('h1').boundingBox())!.width).toBeGreaterThan(50);
+    await link(window, /^Home/).click();
+    await post(window, 'The roof').waitFor();
+    await window.route('**/graphql*', (route) => route.abort());
+    await link(window, /^Channels/).click();
+    await window.getByRole('heading', { name: 'Your channels' }).waitFor();
+    expect(await window.getByText('Cannot connect').count()).toBe(1);
+    await window.unrouteAll();
+    await button(window, 'Try again').click();
+    await button(window, 'Create a channel').waitFor();
+    await window.getByText('Cannot connect').waitFor({ state: 'detached' });
+    await window.close();
+  });
+
   test('a draft keeps its channel through a reload, the outbox and a thread, and replies stay in it', async () => {
     await link(treasurer, /^Home/).click();
     await button(treasurer, 'Audience: Public').click();

@@ -6,14 +6,16 @@ import { siteUrl } from '../../base/urls.ts';
 const shortNameLengthMax = 20;
 
 /** The site's logo and name, as a link to Home. */
-export function Brand() {
+export function Brand({ hidesName = false }: { readonly hidesName?: boolean }) {
   const isLong = site.name.length > shortNameLengthMax;
   return (
     <a class={isLong ? 'brand long' : 'brand'} href={siteUrl('/')} aria-label={t('nav.brand', { site: site.name })}>
       <img src={logoUrl.value ?? new URL('icon.svg', new URL(siteUrl('/'), location.origin)).href} alt="" width="36" height="36" />
-      <span translate={false} dir="auto">
-        {site.name}
-      </span>
+      {!hidesName && (
+        <span translate={false} dir="auto">
+          {site.name}
+        </span>
+      )}
     </a>
   );
 }

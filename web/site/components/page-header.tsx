@@ -16,6 +16,8 @@ interface PageHeaderProps {
   readonly documentTitle?: string | undefined;
   /** The page is in a phone's navigation bar, which names it. The header then shows the site's logo and name instead. */
   readonly isMain?: boolean;
+  /** A main page then shows its title beside the logo, instead of the site's name. */
+  readonly keepsTitle?: boolean;
   readonly hasBack?: boolean;
   /** Where Back leads if the user opened this page directly. */
   readonly parentPath?: string;
@@ -23,7 +25,15 @@ interface PageHeaderProps {
 }
 
 /** The page header. It also sets the document title. */
-export function PageHeader({ title, documentTitle = title, isMain = false, hasBack = false, parentPath, children }: PageHeaderProps) {
+export function PageHeader({
+  title,
+  documentTitle = title,
+  isMain = false,
+  keepsTitle = false,
+  hasBack = false,
+  parentPath,
+  children,
+}: PageHeaderProps) {
   useTitle(documentTitle);
   const showsBrand = isMain && isPhone.value && viewer.value !== null;
   return (
@@ -33,8 +43,8 @@ export function PageHeader({ title, documentTitle = title, isMain = false, hasBa
           <Icon name="back" />
         </button>
       )}
-      {showsBrand && <Brand />}
-      <h1 dir="auto" class={showsBrand ? 'visually-hidden' : undefined}>
+      {showsBrand && <Brand hidesName={keepsTitle} />}
+      <h1 dir="auto" class={showsBrand && !keepsTitle ? 'visually-hidden' : undefined}>
         {title}
       </h1>
       {children ??

@@ -1,12 +1,12 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import { ApiError } from '../../../base/api.ts';
+import { ApiError, execute } from '../../../base/api.ts';
+import { connection } from '../../../base/live.ts';
 import { t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
-import { Query } from '../../components/query.tsx';
 import { createPagedBy, type Paged } from '../../model/pagination.ts';
 import { offersChannels } from '../../model/unread.ts';
 import { viewer } from '../../model/viewer.ts';
@@ -44,32 +44,50 @@ export function ChannelsOverview() {
   const [sections] = useState(() =>
     (viewer.peek() ? (['INVITED', 'JOINED', 'ALL'] as const) : (['ALL'] as const)).map((name) => ({ name, list: createList(name) })),
   );
-  useEffect(() => {
-    for (const { list } of sections) void (list === joined ? reloadJoined() : list.more());
+  const [mayCreate, setMayCreate] = useState(false);
+  const load = () => {
+    for (const { list } of sections)
+      if (list === joined) void reloadJoined();
+      else if (list.pages.peek().length === 0 || list.state.peek() instanceof ApiError) void list.more();
     void refreshPendingChannels();
-  }, []);
+    // The lists report a failure, and their retry repeats this request.
+    if (viewer.peek())
+      execute(mayCreateChannelsQuery).then(
+        ({ mayCreateChannels }) => setMayCreate(mayCreateChannels),
+        () => undefined,
+      );
+  };
+  useEffect(load, [connection.value === 'lost']);
   const isLoaded = sections.every(({ list }) => list.pages.value.length > 0 || list.state.value instanceof ApiError);
-  const shown = sections.filter(({ list }) => list.state.value !== 'end' || list.pages.value.flat().length > 0);
+  const error = sections.map(({ list }) => list.state.value).find((state) => state instanceof ApiError);
+  const shown = sections.filter(({ list }) => list.pages.value.flat().length > 0 || (list.pages.value.length > 0 && hasMore(list)));
   const isMain = viewer.value !== null && offersChannels();
+  const isNewcomer = isLoaded && !error && !joinedChannels.value?.length;
   return (
     <>
-      <PageHeader title={t('channels.title')} isMain={isMain} hasBack={!isMain} />
-      <div class="channel-intro">
-        <p>{t('channels.intro')}</p>
-        {viewer.value && (
-          <Query query={mayCreateChannelsQuery}>{({ mayCreateChannels }) => <Actions mayCreate={mayCreateChannels} />}</Query>
-        )}
-      </div>
+      <PageHeader title={t('channels.title')} isMain={isMain} keepsTitle hasBack={!isMain} />
+      {isNewcomer && <p class="channel-intro">{t('channels.intro')}</p>}
       {isLoaded ? shown.map(({ name, list }) => <Section key={name} title={viewer.value && titles[name]} list={list} />) : <Spinner />}
-      {shown.length === 0 && <Empty title={t('channels.empty')} />}
+      {isNewcomer && shown.length === 0 && <Empty title={t('channels.empty')} />}
+      {error && (
+        <div class="list-end" role="alert">
+          <p>{error.message}</p>
+          <button class="button" type="button" onClick={load}>
+            {t('common.retry')}
+          </button>
+        </div>
+      )}
+      {viewer.value && isLoaded && <Actions mayCreate={mayCreate} />}
     </>
   );
 }
 
+const hasMore = ({ state }: List): boolean => state.value === 'more' || state.value === 'loading';
+
 function Actions({ mayCreate }: { readonly mayCreate: boolean }) {
   const [isCreating, setCreating] = useState(false);
   return (
-    <div class="channel-buttons">
+    <div class="channel-buttons channel-actions">
       {mayCreate && (
         <button class="button small main" type="button" onClick={() => setCreating(true)}>
           {t('channels.create')}
@@ -94,10 +112,9 @@ function Section({ title, list }: { readonly title: string | null; readonly list
           <Row key={channel.id} channel={channel} />
         ))}
       </ul>
-      {state instanceof ApiError && <p role="alert">{state.message}</p>}
-      {state !== 'end' && (
+      {hasMore(list) && (
         <button class="button small" type="button" aria-disabled={state === 'loading'} onClick={() => void list.more()}>
-          {state instanceof ApiError ? t('common.retry') : t('common.showMore')}
+          {t('common.showMore')}
         </button>
       )}
     </section>

@@ -28,6 +28,10 @@ import { ReportChannelButton } from './report.tsx';
 /** `Posts` renders the timeline, which belongs to a later area. */
 export function ChannelPage({ id, Posts }: { readonly id: string; readonly Posts: ComponentType<ChannelProps> }) {
   const { channel, error, ...actions } = useChannel(id);
+  useEffect(() => {
+    channelInView.value = channel?.viewerMayPost ? toDraftChannel(channel) : undefined;
+    return () => void (channelInView.value = undefined);
+  }, [channel]);
   // The key keeps the form mounted and focused if the channel disappears while the viewer is typing.
   const composer = channel !== undefined && <ChannelComposer key="composer" id={id} channel={channel} />;
   if (!channel)
@@ -108,10 +112,6 @@ function ChannelComposer({ id, channel }: { readonly id: string; readonly channe
   const draft = draftOf(channelDraftKey(id));
   const mayPost = channel?.viewerMayPost === true;
   const target = channel ? toDraftChannel(channel) : draft.channel;
-  useEffect(() => {
-    channelInView.value = mayPost ? target : undefined;
-    return () => void (channelInView.value = undefined);
-  }, [channel]);
   if (!target || (!mayPost && isDraftEmpty(draft))) return null;
   return (
     <div class="home-composer">
