@@ -253,7 +253,9 @@ describe('replay', () => {
     const replay = (...args: string[]) => runStarling(['replay', ...args, '--data', dataDirectory]);
     expect(await replay()).toMatchObject({
       exitCode: 0,
-      output: expect.stringMatching(/network: the rows are equal, swapped[\s\S]*statistics: the rows are equal, swapped/),
+      output: expect.stringMatching(
+        /events\/s\n(?:(?:network|search|statistics): the rows are equal, swapped \([\d,]+ rows in \d+ tables?\)\n){3}/,
+      ),
     });
 
     const database = await openDatabase(
@@ -265,7 +267,7 @@ describe('replay', () => {
     // The tables go to standard output and the rest to standard error, so their order is not defined.
     expect(different).toMatchObject({
       exitCode: 1,
-      output: expect.stringMatching(/network: ROWS DIFFER\n[\s\S]*DIFFERENT users: 74 rows live, 74 rebuilt/),
+      output: expect.stringMatching(/network: ROWS DIFFER \(.*\)\n {2}DIFFERENT users: 74 rows live, 74 rebuilt/),
     });
     expect(different.output).toContain('Nothing was swapped');
     const name = async () => (await gql(node.url, '{ user(handle: "ben") { name } }')).user.name as string;

@@ -71,9 +71,11 @@ function describe(result: ProjectionReplay, count: (value: number) => string): s
     built: 'built; there was nothing to compare with',
     'not-comparable': result.detail ?? 'not comparable',
   }[result.outcome];
-  const tables = result.tables.map(
-    ({ table, liveRows, rebuiltRows, equal }) =>
-      `  ${equal ? 'equal    ' : 'DIFFERENT'} ${table}: ${counted(liveRows, 'row')} live, ${count(rebuiltRows)} rebuilt`,
-  );
-  return [`${result.projection}: ${outcome}${result.swapped ? ', swapped' : ''}`, ...tables];
+  const { tables } = result;
+  const rows = tables.reduce((sum, { rebuiltRows }) => sum + rebuiltRows, 0);
+  const totals = tables.length > 0 ? ` (${counted(rows, 'row')} in ${counted(tables.length, 'table')})` : '';
+  const differences = tables
+    .filter(({ equal }) => !equal)
+    .map(({ table, liveRows, rebuiltRows }) => `  DIFFERENT ${table}: ${counted(liveRows, 'row')} live, ${count(rebuiltRows)} rebuilt`);
+  return [`${result.projection}: ${outcome}${result.swapped ? ', swapped' : ''}${totals}`, ...differences];
 }
