@@ -42,6 +42,7 @@ test('shows an operator the nodes, shard owners and a post trace, behind a proxy
   await page.open(`${proxy.url}/machine-room`);
   await eventually(async () => (await shown()).includes('Only admins'), 'the page denies access', 20_000);
 
+  expect(starling.output()).toContain(`Site       ${proxy.url}/\n`);
   expect(starling.output()).toContain('has no account yet. Create it with: npx starling user create chief');
   const data = join(directory.path, 'data');
   expect(await runScripted(['user', 'create', 'chief', '--data', data], 'correct horse\n')).toMatchObject({ exitCode: 0 });
@@ -55,6 +56,9 @@ test('shows an operator the nodes, shard owners and a post trace, behind a proxy
 
   await gql(starling.url, 'mutation { createPost(input: { text: "<b>Watch</b> me" }) { position } }', {}, token);
   await eventually(async () => /<b>Watch<\/b> me[\s\S]+committed[\s\S]+delivered/.test(await shown()), 'the post is shown', 20_000);
+  // A page that is opened later still has the commands above.
+  await page.evaluate("document.body.textContent = ''; location.reload()");
+  await eventually(async () => /handled per second\s+[1-9]\d* in [\d.]+ (?:sec|min)/.test(await shown()), 'the history is shown', 20_000);
   await upload(starling.url, token);
   expect(await shown()).not.toContain('is unavailable');
   await rename(join(data, 'media'), join(data, 'unmounted'));

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../base/texts.ts';
 import { Chart } from './chart.tsx';
-import { isDisconnected, pictures, accessError, runs, samples, start, state, type Rate } from './metrics.ts';
+import { isDisconnected, pictures, accessError, runs, eventRates, start, state, type Rate } from './metrics.ts';
 import { NodeActivity, Headline, Runs } from './history.tsx';
 import { Nodes } from './nodes.tsx';
 import { PostTrace } from './post-trace.tsx';
@@ -18,7 +18,6 @@ export function Dashboard() {
   if (current === null)
     return <main class="notice">{isDisconnected.value ? <p role="status">{disconnectedText}</p> : <p>{t('dashboard.loading')}</p>}</main>;
   const ofKind = (kind: string): readonly Rate[] => current.rates.filter((rate) => rate.kind === kind);
-  const events = (samples.value.latest.at(-1)?.byType ?? []).toSorted((a, b) => b.perSecond - a.perSecond);
   const alarm = isDisconnected.value ? disconnectedText : pictures.value?.away && t('dashboard.media.alert');
   return (
     <main class="dashboard">
@@ -32,20 +31,25 @@ export function Dashboard() {
       <Chart
         title={t('dashboard.commands')}
         description={t('dashboard.commandsUnit')}
-        read={(each) => each.commandsPerSecond}
+        counts={current.history.commands}
         types={ofKind('commands')}
       />
-      <Chart title={t('dashboard.events')} description={t('dashboard.eventsUnit')} read={(each) => each.eventsPerSecond} types={events} />
+      <Chart
+        title={t('dashboard.events')}
+        description={t('dashboard.eventsUnit')}
+        counts={current.history.events}
+        types={eventRates.value}
+      />
       <Chart
         title={t('dashboard.readModels')}
         description={t('dashboard.readModelsUnit')}
-        read={(each) => each.projectedPerSecond}
+        counts={current.history.projected}
         types={ofKind('projected')}
       />
       <Chart
         title={t('dashboard.subscriptions')}
         description={t('dashboard.subscriptionsUnit')}
-        read={(each) => each.pushedPerSecond}
+        counts={current.history.pushed}
         types={ofKind('pushes')}
       />
       <Nodes nodes={current.nodes} />

@@ -14,6 +14,11 @@ export function formatDuration(ms: number): string {
     : t('dashboard.seconds', { number: decimalFormat.format(ms / 1_000) });
 }
 
+export function formatPeriod(seconds: number): string {
+  const [value, unit] = seconds < 60 ? [seconds, 'second'] : [seconds / 60, 'minute'];
+  return value.toLocaleString(locale, { style: 'unit', unit, maximumFractionDigits: 1 });
+}
+
 export function formatBytes(bytes: number): string {
   const [value, unit] = bytes < 1e9 ? [bytes / 1e6, 'megabyte'] : [bytes / 1e9, 'gigabyte'];
   return value.toLocaleString(locale, { style: 'unit', unit, maximumFractionDigits: value < 10 ? 1 : 0 });

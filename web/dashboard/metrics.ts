@@ -1,4 +1,4 @@
-import { signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import { ApiError, execute } from '../base/api.ts';
 import { subscribe } from '../base/live.ts';
 import {
@@ -12,9 +12,9 @@ import {
   type PictureStatusQuery,
 } from './operations.generated.ts';
 
-// The dashboard's data. Throughput arrives through a subscription, and everything else is polled.
+// The dashboard's data. The rates of event types arrive through a subscription, and everything else is polled.
 
-export type Sample = ThroughputSubscription['throughput'];
+type Sample = ThroughputSubscription['throughput'];
 export type Rate = Sample['byType'][number];
 export type State = SystemStateQuery['machineRoom'];
 export type Node = State['nodes'][number];
@@ -22,11 +22,18 @@ export type Trace = State['posts'][number];
 export type PictureStatus = PictureStatusQuery['machineRoom']['pictures'];
 export type Run = RunsQuery['statistics']['runs']['edges'][number]['node'];
 
-/** Seconds that the charts show. */
-export const secondsShown = 60;
+/** Rates are averages over this many seconds, like those of the server. A single second is mostly empty on a small site. */
+export const secondsAveraged = 10;
 
-/** Recent samples, newest last. `number` counts all samples, and restarts the charts' animation when it changes. */
-export const samples = signal<{ readonly number: number; readonly latest: readonly Sample[] }>({ number: 0, latest: [] });
+const samples = signal<readonly Sample[]>([]);
+
+/** The rate of each event type, highest first. */
+export const eventRates = computed((): Rate[] => {
+  const rates = new Map<string, number>();
+  for (const { type, perSecond } of samples.value.flatMap(({ byType }) => byType))
+    rates.set(type, (rates.get(type) ?? 0) + perSecond / samples.value.length);
+  return [...rates].map(([type, perSecond]) => ({ type, perSecond })).toSorted((a, b) => b.perSecond - a.perSecond);
+});
 export const state = signal<State | null>(null);
 export const runs = signal<readonly Run[]>([]);
 export const pictures = signal<PictureStatus | null>(null);
@@ -38,8 +45,7 @@ export function start(): void {
   subscribe({
     query: throughputSubscription,
     onNext({ throughput: sample }) {
-      const { number, latest } = samples.peek();
-      samples.value = { number: number + 1, latest: [...latest, sample].slice(-secondsShown - 2) };
+      samples.value = [...samples.peek(), sample].slice(-secondsAveraged);
     },
   });
   void poll(1_000, async () => {

@@ -14,6 +14,12 @@ export type SystemStateQuery = {
       readonly commandsPerSecond: number;
     }>;
     readonly rates: ReadonlyArray<{ readonly kind: string; readonly type: string; readonly perSecond: number }>;
+    readonly history: {
+      readonly commands: ReadonlyArray<number>;
+      readonly events: ReadonlyArray<number>;
+      readonly projected: ReadonlyArray<number>;
+      readonly pushed: ReadonlyArray<number>;
+    };
     readonly stages: ReadonlyArray<{
       readonly stage: string;
       readonly medianMs: number | null;
@@ -42,7 +48,7 @@ export type SystemStateQuery = {
   };
 };
 export const systemStateQuery = (
-  "{machineRoom{nodes{id name pid roles phase shards activeActors commandsPerSecond}rates{kind type perSecond}stages{stage medianMs slowMs}projections{name lagEvents rebuilding stoppedBy}replay{done total}happenings{at text messageId messageParameters{name value}}posts{createdAt committedAt projectedAt pushedAt post{id text author{name}}}}}"
+  "{machineRoom{nodes{id name pid roles phase shards activeActors commandsPerSecond}rates{kind type perSecond}history{commands events projected pushed}stages:latestStages{stage medianMs slowMs}projections{name lagEvents rebuilding stoppedBy}replay{done total}happenings{at text messageId messageParameters{name value}}posts{createdAt committedAt projectedAt pushedAt post{id text author{name}}}}}"
 ) as Operation<SystemStateQuery, Record<string, never>>;
 
 export type PictureStatusQuery = {
@@ -79,14 +85,8 @@ export const runsQuery = (
 ) as Operation<RunsQuery, Record<string, never>>;
 
 export type ThroughputSubscription = {
-  readonly throughput: {
-    readonly commandsPerSecond: number;
-    readonly eventsPerSecond: number;
-    readonly projectedPerSecond: number;
-    readonly pushedPerSecond: number;
-    readonly byType: ReadonlyArray<{ readonly type: string; readonly perSecond: number }>;
-  };
+  readonly throughput: { readonly byType: ReadonlyArray<{ readonly type: string; readonly perSecond: number }> };
 };
 export const throughputSubscription = (
-  "subscription{throughput(everyMs:1000){commandsPerSecond eventsPerSecond projectedPerSecond pushedPerSecond byType{type perSecond}}}"
+  "subscription{throughput(everyMs:1000){byType{type perSecond}}}"
 ) as Operation<ThroughputSubscription, Record<string, never>>;

@@ -144,8 +144,8 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
       const lines = [
         '',
         terminal.bold('The cluster is ready'),
-        `  Site       ${address}/  (balancer)`,
-        `  Dashboard  ${address}/machine-room`,
+        `  Site       ${config.publicUrl ?? address}/  (balancer)`,
+        `  Dashboard  ${config.publicUrl ?? address}/machine-room`,
         `  GraphQL    ${address}/graphql  (GraphiQL at ${address}/graphiql)`,
         ...describeFederation(config, directory.inside('gateway-1')),
         `  Gateways   ${gatewayPorts.map((port) => `http://127.0.0.1:${port}`).join('  ')}`,

@@ -92,12 +92,13 @@ function printBanner(
   const ready = `${terminal.bold('Starling is ready')} ${terminal.dim(`(${duration(seconds)})`)}${role}`;
   if (url === undefined) return terminal.print(ready);
   // Passkeys require a host name, not an IP address.
-  const site = url.replace('//127.0.0.1:', '//localhost:');
+  const site = config.publicUrl ?? url.replace('//127.0.0.1:', '//localhost:');
   const authorization = config.backendOnly ? ` -H 'authorization: Bearer SERVER_KEY'` : '';
   const lines = [
     ready,
     '',
     config.backendOnly ? `  Moderation ${site}/moderation` : `  Site       ${site}/`,
+    ...(config.backendOnly ? [] : [`  Dashboard  ${site}/machine-room`]),
     `  GraphiQL   ${url}/graphiql`,
     `  GraphQL    ${url}/graphql  (HTTP and WebSocket)`,
     ...describeFederation(config, directory.path),

@@ -202,6 +202,8 @@ export const apiLimits = {
   throughputEveryMsMin: 100,
   /** Longest interval of the `throughput` subscription. */
   throughputEveryMsMax: 60_000,
+  /** Seconds of throughput that a gateway keeps in memory for the dashboard's charts. */
+  throughputHistorySeconds: 300,
   /** Subscriptions per WebSocket. */
   subscriptionsPerSocketMax: 50,
   /** WebSockets per node. */

@@ -4,6 +4,7 @@ import type { EventType } from '../../events/event-types.ts';
 import type { Metrics } from '../../platform/metrics.ts';
 import type { MeterCounts } from '../../meters/meter-reports.ts';
 import { LiveStream, type LiveItem } from './live-stream.ts';
+import { ThroughputHistory } from './throughput-history.ts';
 
 export interface ThroughputSample {
   /** The end of the window, milliseconds since the epoch. */
@@ -41,6 +42,7 @@ const sliceMsMax = 1_000;
  * reports. Subscribers with the same interval share a timer, which stops when the last one leaves.
  */
 export class Throughput {
+  readonly history: ThroughputHistory;
   readonly #clock: Clock;
   readonly #metrics: Metrics;
   readonly #samplers = new Map<number, Sampler>();
@@ -54,9 +56,11 @@ export class Throughput {
   constructor({ clock, metrics }: { clock: Clock; metrics: Metrics }) {
     this.#clock = clock;
     this.#metrics = metrics;
+    this.history = new ThroughputHistory(clock);
   }
 
   countCommits(commits: readonly RecordedCommit[]): void {
+    const before = this.#events;
     for (const { events } of commits) {
       for (const { type } of events) {
         if (type === 'RunStarted' || type === 'RunEnded') continue;
@@ -64,12 +68,16 @@ export class Throughput {
         this.#byType.set(type, (this.#byType.get(type) ?? 0) + 1);
       }
     }
+    this.history.add('events', this.#events - before);
   }
 
   countReport(report: MeterCounts): void {
     this.#commands += report.commandsAnswered;
     this.#projected += report.eventsProjected;
     this.#pushed += report.entriesPushed;
+    this.history.add('commands', report.commandsAnswered);
+    this.history.add('projected', report.eventsProjected);
+    this.history.add('pushed', report.entriesPushed);
   }
 
   /** Opens a stream that emits a sample every `intervalMs` milliseconds. */

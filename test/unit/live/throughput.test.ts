@@ -87,3 +87,16 @@ test('reports subscription events to the meters in batches, excluding throughput
   expect(reported).toEqual([3]);
   expect(await metrics.text()).toMatch(/pushes_total\{field="homeTimeline"\} 3\n.*pushes_total\{field="throughput"\} 1\n/s);
 });
+
+test('the history has the complete seconds of the last five minutes, although nobody has subscribed', async () => {
+  const clock = createManualClock();
+  const throughput = new Throughput({ clock, metrics: createMetrics() });
+  throughput.countCommits(commits(6, 'PostCreated'));
+  await clock.advance(1_000);
+  throughput.countReport({ commandsAnswered: 1, eventsProjected: 2, entriesPushed: 3 });
+  await clock.advance(1_000);
+  throughput.countCommits(commits(4, 'PostCreated'));
+  expect(throughput.history.read()).toEqual({ commands: [0, 1], events: [6, 0], projected: [0, 2], pushed: [0, 3] });
+  await clock.advance(300_000);
+  expect(throughput.history.read().events).toEqual([4, ...Array.from({ length: 299 }, () => 0)]);
+});

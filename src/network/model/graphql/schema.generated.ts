@@ -1445,6 +1445,8 @@ export interface ObjectTypes {
   MachineRoom: {
     readonly at: number;
     readonly happenings: ReadonlyArray<Source<'Happening'>>;
+    readonly history: Source<'ThroughputHistory'>;
+    readonly latestStages: ReadonlyArray<Source<'StageTime'>>;
     readonly nodes: ReadonlyArray<Source<'MachineNode'>>;
     readonly pictures: Source<'PictureStatus'>;
     readonly posts: ReadonlyArray<Source<'PostTrace'>>;
@@ -2341,6 +2343,12 @@ export interface ObjectTypes {
     readonly post?: Source<'Post'> | null;
     readonly viewerMayHide: boolean;
     readonly viewerMayUnhide: boolean;
+  };
+  ThroughputHistory: {
+    readonly commands: ReadonlyArray<number>;
+    readonly events: ReadonlyArray<number>;
+    readonly projected: ReadonlyArray<number>;
+    readonly pushed: ReadonlyArray<number>;
   };
   ThroughputSample: {
     readonly at: number;

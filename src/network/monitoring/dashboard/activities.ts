@@ -3,6 +3,14 @@ import { activityKinds, stages, type Activity, type ActivityKind, type Stage, ty
 
 /** The sliding window for rates and latencies. */
 const windowMs = 10_000;
+/** The window of `latestTimes`, which has enough samples on a small site too. */
+const longWindowMs = 60_000;
+/** A node reports only changes, so a silent one may be idle or gone. Its totals are kept for this long. */
+const silenceMsMax = 24 * 3_600_000;
+/** A node that has been silent for this long is no longer replaying. */
+const replaySilenceMsMax = 600_000;
+
+const noSamples: StageSums = { count: 0, seconds: 0, bounds: [], within: [] };
 
 /** These types are hidden because, on a small site, the timing of a message can reveal who sent it. */
 const privateTypes = new Set([
@@ -44,12 +52,15 @@ export class Activities {
 
   record(activity: Activity): void {
     const reports = this.#reportsByNode.get(activity.nodeId) ?? [];
-    reports.push({ at: this.#clock.monotonicMs(), activity });
+    const now = this.#clock.monotonicMs();
+    reports.push({ at: now, activity });
+    while (reports.length > 1 && reports[1]!.at <= now - longWindowMs) reports.shift();
     this.#reportsByNode.set(activity.nodeId, reports);
+    for (const [id, each] of this.#reportsByNode) if (each.at(-1)!.at < now - silenceMsMax) this.#reportsByNode.delete(id);
   }
 
   rates(): ActivityRate[] {
-    const spans = this.#spans();
+    const spans = this.#spans(windowMs);
     return activityKinds.flatMap((kind) => {
       const amounts = new Map<string, number>();
       for (const { first, last } of spans) {
@@ -63,35 +74,47 @@ export class Activities {
     });
   }
 
-  times(): StageTime[] {
-    const spans = this.#spans();
-    return stages.map((stage) => {
-      const within = (share: number) =>
-        quantile(
-          share,
-          spans.map(({ first, last }) => [first.times[stage], last.times[stage]] as const),
-        );
-      return { stage, medianMs: within(0.5), slowMs: within(0.95) };
-    });
+  times(lengthMs = windowMs): StageTime[] {
+    const spans = this.#spans(lengthMs);
+    return stages.map((stage) =>
+      toStageTime(
+        stage,
+        spans.map(({ first, last }) => [first.times[stage], last.times[stage]]),
+      ),
+    );
+  }
+
+  /** The latencies of the last minute. For a stage that was idle, they are those since the nodes started. */
+  latestTimes(): StageTime[] {
+    const spans = this.#spans(longWindowMs);
+    const sinceStart = (stage: Stage) =>
+      toStageTime(
+        stage,
+        spans.map(({ last }) => [noSamples, last.times[stage]]),
+      );
+    return this.times(longWindowMs).map((time) => (time.medianMs === null ? sinceStart(time.stage) : time));
   }
 
   /** The replay in progress on any node, or null. */
   replay(): Activity['replay'] {
-    return this.#spans().find(({ last }) => last.replay !== null)?.last.replay ?? null;
+    const since = this.#clock.monotonicMs() - replaySilenceMsMax;
+    const latest = [...this.#reportsByNode.values()].map((reports) => reports.at(-1)!);
+    return latest.find(({ at, activity }) => at > since && activity.replay !== null)?.activity.replay ?? null;
   }
 
   /** Returns each node's first and last report for the window. A node that has stopped reporting contributes nothing. */
-  #spans(): { readonly first: Activity; readonly last: Activity }[] {
-    const since = this.#clock.monotonicMs() - windowMs;
-    return [...this.#reportsByNode].flatMap(([id, reports]) => {
+  #spans(lengthMs: number): { readonly first: Activity; readonly last: Activity }[] {
+    const since = this.#clock.monotonicMs() - lengthMs;
+    return [...this.#reportsByNode.values()].map((reports) => ({
       // The last report before the window is the baseline.
-      while (reports.length > 1 && reports[1]!.at <= since) reports.shift();
-      const [first, last] = [reports[0]!, reports.at(-1)!];
-      // Drop nodes that have left the cluster.
-      if (last.at < since - 60 * windowMs) this.#reportsByNode.delete(id);
-      return [{ first: first.activity, last: last.activity }];
-    });
+      first: (reports.findLast(({ at }) => at <= since) ?? reports[0]!).activity,
+      last: reports.at(-1)!.activity,
+    }));
   }
+}
+
+function toStageTime(stage: Stage, spans: readonly (readonly [StageSums, StageSums])[]): StageTime {
+  return { stage, medianMs: quantile(0.5, spans), slowMs: quantile(0.95, spans) };
 }
 
 /** Estimates a quantile from histograms, interpolating linearly within a bucket. */

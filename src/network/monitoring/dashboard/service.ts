@@ -5,6 +5,7 @@ import { shardCount } from '../../../transport/subjects.ts';
 import { readMediaStatus, type MediaStatus } from './media-status.ts';
 import type { ProjectionStatus } from '../../../projections/runner/statuses.ts';
 import type { Activities, ActivityRate, StageTime } from './activities.ts';
+import type { CountsBySecond } from '../../../gateway/live/throughput-history.ts';
 import type { NodeEvent } from './node-events.ts';
 
 export interface DashboardView {
@@ -12,6 +13,8 @@ export interface DashboardView {
   readonly nodes: readonly Member[];
   readonly rates: readonly ActivityRate[];
   readonly stages: readonly StageTime[];
+  readonly latestStages: readonly StageTime[];
+  readonly history: CountsBySecond;
   readonly replay: ReturnType<Activities['replay']>;
   readonly happenings: readonly NodeEvent[];
   readonly posts: readonly PostTrace[];
@@ -29,7 +32,7 @@ export interface ClusterSummary {
  * @throws FORBIDDEN
  */
 export function getDashboard(context: Context): DashboardView {
-  const { dashboard, operators, clock, cluster } = context.services;
+  const { dashboard, operators, clock, cluster, throughput } = context.services;
   operators.authorize(context.viewerId);
   const { activities, nodeEvents, posts } = dashboard;
   return {
@@ -37,6 +40,8 @@ export function getDashboard(context: Context): DashboardView {
     nodes: cluster.nodes(),
     rates: activities.rates(),
     stages: activities.times(),
+    latestStages: activities.latestTimes(),
+    history: throughput.history.read(),
     replay: activities.replay(),
     happenings: nodeEvents.latest,
     posts: posts.latest,
