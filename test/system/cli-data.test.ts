@@ -254,7 +254,7 @@ describe('replay', () => {
     expect(await replay()).toMatchObject({
       exitCode: 0,
       output: expect.stringMatching(
-        /events\/s\n(?:(?:network|search|statistics): the rows are equal, swapped \([\d,]+ rows in \d+ tables?\)\n){3}/,
+        /events\/s\n(?:(?:network|search|statistics): the rows are equal, swapped\n {2}[\d,]+ rows in \d+ tables\n){3}/,
       ),
     });
 
@@ -267,7 +267,7 @@ describe('replay', () => {
     // The tables go to standard output and the rest to standard error, so their order is not defined.
     expect(different).toMatchObject({
       exitCode: 1,
-      output: expect.stringMatching(/network: ROWS DIFFER \(.*\)\n {2}DIFFERENT users: 74 rows live, 74 rebuilt/),
+      output: expect.stringMatching(/network: ROWS DIFFER\n.*\n {2}DIFFERENT users: 74 rows live, 74 rebuilt/),
     });
     expect(different.output).toContain('Nothing was swapped');
     const name = async () => (await gql(node.url, '{ user(handle: "ben") { name } }')).user.name as string;

@@ -73,9 +73,9 @@ function describe(result: ProjectionReplay, count: (value: number) => string): s
   }[result.outcome];
   const { tables } = result;
   const rows = tables.reduce((sum, { rebuiltRows }) => sum + rebuiltRows, 0);
-  const totals = tables.length > 0 ? ` (${counted(rows, 'row')} in ${counted(tables.length, 'table')})` : '';
+  const totals = tables.length > 0 ? [`  ${counted(rows, 'row')} in ${counted(tables.length, 'table')}`] : [];
   const differences = tables
     .filter(({ equal }) => !equal)
     .map(({ table, liveRows, rebuiltRows }) => `  DIFFERENT ${table}: ${counted(liveRows, 'row')} live, ${count(rebuiltRows)} rebuilt`);
-  return [`${result.projection}: ${outcome}${result.swapped ? ', swapped' : ''}${totals}`, ...differences];
+  return [`${result.projection}: ${outcome}${result.swapped ? ', swapped' : ''}`, ...totals, ...differences];
 }
