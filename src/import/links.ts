@@ -79,3 +79,8 @@ export function misplacedPost(path: string, id: string): ImportFileError {
     `post ${id} appears after a reply to it or a repost of it: sort the file by time, oldest first`,
   );
 }
+
+/** Compares ids numerically. Later posts have greater ids. */
+export function compareIds(one: string, other: string): number {
+  return one.length - other.length || (one < other ? -1 : 1);
+}

@@ -3,7 +3,7 @@ import { limits } from '../config/limits.ts';
 import { importedTextRejection, postTextRejection } from '../network/content/posts/text-rules.ts';
 import type { PostDetails } from '../network/content/posts/details.ts';
 import type { PostId } from '../network/model/values/post-id.ts';
-import { type OnSkipped, type Skipped, skippedItem } from './skipped.ts';
+import { type OnSkipped, type Skipped, skippedItem, tooLongReason } from './skipped.ts';
 import { type LinkColumns, type Links, misplacedPost, parseFileId, parseLinks } from './links.ts';
 import type { ArchivedAccount } from './personal/archived-account.ts';
 import { parseImages, type ImageColumns, type PostImages } from './images/columns.ts';
@@ -19,7 +19,6 @@ import { type FileUser, type Naming, handleOf, parseUser, invalidUserMessage, qu
 import { parseDateCell } from './columns/dates.ts';
 import { checkMarks, excludedReason, type Excluded, type MarkColumn } from './columns/marks.ts';
 import { checkGuardCells, isOtherHeader } from './columns/row-shape.ts';
-import { skipReasons } from './archive/archived-post.ts';
 import { toOldestFirst } from './posts-order.ts';
 import type { SurveyedColumns } from './columns/survey.ts';
 
@@ -164,7 +163,7 @@ async function* withoutExcluded(
     if (post.reposts === undefined) checkAudience(post, lacksAudience);
     if (isTooLong) {
       if (post.id !== undefined) tooLongIds.add(post.id);
-      return skip(row, skipReasons.tooLong, privateIds.has(post.id));
+      return skip(row, tooLongReason, privateIds.has(post.id));
     }
     repostedIds.add(post.reposts);
     if (lacksAudience) parentIds.add(post.replyTo);
@@ -219,7 +218,7 @@ async function* readPostLines(file: PostLines, onSkipped?: OnSkipped): AsyncGene
     for (const [index, text] of lines.entries()) {
       const error = validatePostText(text, file);
       if (error === undefined) posts.push({ text, author: writer });
-      else if (error === skipReasons.tooLong) onSkipped?.(skippedItem(error, `line ${firstLine + index}`));
+      else if (error === tooLongReason) onSkipped?.(skippedItem(error, `line ${firstLine + index}`));
       else if (text.trim() !== '') throw new ImportFileError(path, firstLine + index, error);
     }
     yield posts;
@@ -276,7 +275,7 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
   if (!imagesOnly && isMissingText(cell)) return `"${cell}" is a placeholder for a missing text: remove the rows that have no text`;
   const text = imagesOnly ? '' : paragraphsToText(file.areEscaped ? unescapeHtml(cell) : cell);
   const error = imagesOnly ? undefined : validatePostText(text, file);
-  const isTooLong = error === skipReasons.tooLong;
+  const isTooLong = error === tooLongReason;
   if (error !== undefined && !isTooLong) return error;
   const links = file.links === undefined ? {} : parseLinks(row, file.links);
   if (typeof links === 'string') return links;
@@ -306,10 +305,10 @@ function hasOwnAudience(row: Row, file: PostsTable): boolean {
   return [...visibility, ...flags, ...audienceMarks(row, file).map(({ at }) => at)].some((at) => isFilled(row[at]));
 }
 
-/** Returns `skipReasons.tooLong`, or an error message if the text is not a valid post for another reason. */
+/** Returns `tooLongReason`, or an error message if the text is not a valid post for another reason. */
 function validatePostText(text: string, file: PostLines | PostsTable): string | undefined {
   if (!isStorable(text)) return 'the post contains a NUL character or an incomplete emoji (an unpaired surrogate)';
   const rejection = isHistory(file) ? importedTextRejection(text) : postTextRejection(text, file.postLength);
   if (rejection === undefined) return undefined;
-  return rejection === 'post-empty' ? 'the post has no visible characters' : skipReasons.tooLong;
+  return rejection === 'post-empty' ? 'the post has no visible characters' : tooLongReason;
 }

@@ -11,7 +11,7 @@ import { readBeginning, readFirstLines } from './text/lines.ts';
 import { areEscaped } from './text/markup.ts';
 import { isQuoted } from './text/quoted-lines.ts';
 import { oneColumn } from './text/rows.ts';
-import { type FileUser, type Naming, detectNaming, quote } from './users.ts';
+import { type KnownUsers, type Naming, detectNaming, quote } from './users.ts';
 import { normalizeName } from '../text/cells.ts';
 import { findMarkUnlessIgnored, type MarkColumn } from './columns/marks.ts';
 import { surveyColumns } from './columns/survey.ts';
@@ -32,12 +32,6 @@ export interface PostsOptions extends ArchiveOptions {
   readonly format?: PostsFormat | undefined;
   /** The name of a table's column with the original dates. */
   readonly dateColumn?: string | undefined;
-}
-
-/** The users in the follows file, if there is one. */
-export interface KnownUsers {
-  readonly naming: Naming | undefined;
-  readonly users: readonly FileUser[];
 }
 
 /** @throws {ImportFileError} if the format is ambiguous and `format` is not set. */
@@ -88,7 +82,7 @@ export async function openPosts(
     guards: findGuardColumns(file, marks, reading),
     unclearIfEmpty: findUnclearIfEmpty(file, reading),
     areEscaped: await areEscaped(readTextColumn(file)),
-    areNewestFirst: await areNewestFirst({ ...file, date }),
+    areNewestFirst: await areNewestFirst(file, date?.at),
   };
 }
 

@@ -1,8 +1,12 @@
-import { compareIds } from './archive/archived-post.ts';
 import { suggestDateColumn } from './columns/dates.ts';
-import { type Links, parseFileId } from './links.ts';
-import type { PostsTable } from './posts-file.ts';
-import { readRows } from './text/layout.ts';
+import { compareIds, type LinkColumns, type Links, parseFileId } from './links.ts';
+import { type Layout, readRows } from './text/layout.ts';
+
+interface Table {
+  readonly path: string;
+  readonly layout: Layout;
+  readonly links?: LinkColumns | undefined;
+}
 
 /** A pinned post may be out of order. With random ids, half of the rows are. */
 const misplacedShareMax = 0.1;
@@ -10,10 +14,10 @@ const misplacedShareMax = 0.1;
 const isNumeric = (id: string | undefined): id is string => id !== undefined && /^\d+$/.test(id);
 
 /** Later posts have greater ids, so descending ids mean newest first. Rows with the same date can be in any order. */
-export async function areNewestFirst({ path, layout, links, date }: PostsTable): Promise<boolean> {
+export async function areNewestFirst({ path, layout, links }: Table, dateColumn: number | undefined): Promise<boolean> {
   if (links === undefined) return false;
   const dateName = suggestDateColumn(layout);
-  const dateAt = date?.at ?? layout.header!.findIndex((name) => name.trim() === dateName);
+  const dateAt = dateColumn ?? layout.header!.findIndex((name) => name.trim() === dateName);
   let previous: { readonly id: string; readonly date: string | undefined } | undefined;
   const all = { up: 0, down: 0 };
   const acrossDates = { up: 0, down: 0 };

@@ -7,6 +7,8 @@ export interface Skipped {
   readonly item?: string;
 }
 
+export const tooLongReason = 'posts that are too long';
+
 export type OnSkipped = (skipped: Skipped) => void;
 
 export function skippedItem(what: string, item: string): Skipped {

@@ -1,10 +1,9 @@
-import type { KnownUsers } from './posts-format.ts';
 import { columnKind, countColumnKinds } from './posts-header.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 import { separators } from './text/layout.ts';
 import { detectRecordPath } from './text/records.ts';
 import { firstRows, isBlank, type Row } from './text/rows.ts';
-import { parseUser } from './users.ts';
+import { type KnownUsers, parseUser } from './users.ts';
 
 // Reading each line as a post publishes everything on it. That is the last resort for a file, so it is refused if the file shows signs of a
 // structure that was not understood, and that may mark some of its content as private.

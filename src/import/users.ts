@@ -92,3 +92,9 @@ export function createUserIds(namespace: string): (user: FileUser) => UserId {
 export function quote(text: string): string {
   return JSON.stringify(text.length > 40 ? `${text.slice(0, 40)}…` : text);
 }
+
+/** The users in the follows file, if there is one. */
+export interface KnownUsers {
+  readonly naming: Naming | undefined;
+  readonly users: readonly FileUser[];
+}

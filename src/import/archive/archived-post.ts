@@ -3,7 +3,7 @@ import { limits } from '../../config/limits.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
 import { type Caption, isFocus } from '../../network/model/values/image.ts';
 import { isValidPoll, type Poll } from '../../network/model/values/poll.ts';
-import type { Skipped } from '../skipped.ts';
+import { type Skipped, tooLongReason } from '../skipped.ts';
 import type { AccountData, Origin } from '../personal/archived-account.ts';
 import type { PostImages } from '../images/columns.ts';
 import type { ArchivePost } from '../posts-file.ts';
@@ -35,7 +35,7 @@ export const skipReasons = {
   deleted: 'deleted posts',
   outdated: 'earlier versions of edited tweets',
   mediaOnly: 'posts that are only a picture or video that could not be imported',
-  tooLong: 'posts that are too long',
+  tooLong: tooLongReason,
   unreadable: 'posts with a damaged id, date or text',
 } as const;
 
@@ -105,9 +105,4 @@ export function getRecord(value: unknown, ...path: readonly string[]): JsonRecor
 export function getRecords(value: unknown, name: string): readonly JsonRecord[] {
   const list = getRecord(value)[name];
   return Array.isArray(list) ? list.filter(isRecord) : [];
-}
-
-/** Compares ids numerically. Later posts have greater ids. */
-export function compareIds(one: string, other: string): number {
-  return one.length - other.length || (one < other ? -1 : 1);
 }

@@ -9,7 +9,8 @@ import { hasValidWarning } from '../post-details.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import { type FileUser, handleOf, quote } from '../users.ts';
-import { type Archive, type ArchivedPost, compareIds, asFollowersOnly, skipReasons } from './archived-post.ts';
+import { type Archive, type ArchivedPost, asFollowersOnly, skipReasons } from './archived-post.ts';
+import { compareIds } from '../links.ts';
 
 export interface OwnedArchive extends Archive {
   /** The local user that the archive is imported for. */

@@ -6,16 +6,8 @@ import { type InputFile, pathOf } from '../text/input-file.ts';
 import { readBeginning } from '../text/lines.ts';
 import { unescapeHtml } from '../text/markup.ts';
 import type { JsonRecord } from '../text/records.ts';
-import {
-  type Archive,
-  type ArchivedPost,
-  compareIds,
-  asFollowersOnly,
-  getRecords,
-  skipReasons,
-  getRecord,
-  asString,
-} from './archived-post.ts';
+import { type Archive, type ArchivedPost, asFollowersOnly, getRecords, skipReasons, getRecord, asString } from './archived-post.ts';
+import { compareIds } from '../links.ts';
 import { LongTweets, parseNote } from './long-tweets.ts';
 import { countRecords, type ReadContext, readObject, readAllRecords } from './reading.ts';
 import { parseTweet, tweetUrl, versionsOf } from './tweet.ts';
