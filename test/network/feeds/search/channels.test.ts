@@ -7,6 +7,7 @@ import { password } from '../../../support/lived-in/people.ts';
 import { quietOperation, type Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { textsOf, useClubSite } from '../../content/channels/club-site.ts';
+import { newApp, requestAsApp } from '../../../support/oauth-app.ts';
 
 const { site, join, openClub } = useClubSite();
 
@@ -53,6 +54,8 @@ test('search and hashtag timelines include the channels that the viewer can read
     expect((await app.get('/api/v2/search?q=logbook')).statuses).toHaveLength(count);
     expect(await app.get('timelines/tag/logbook')).toHaveLength(count);
   }
+  const searchOnly = await (await newApp(site.system.urls[0], 'read:search')).logIn(ben.token!);
+  expect((await requestAsApp(site.system.urls[0], 'GET /api/v2/search?q=logbook', searchOnly)).body.statuses).toHaveLength(1);
   for (const filter of ['only_media=true', 'all[]=other']) expect(await ben.app.get(`timelines/tag/logbook?${filter}`)).toEqual([]);
   expect(await (await fetch(new URL('/api/v1/timelines/tag/logbook', site.system.urls[0]))).json()).toHaveLength(1);
 });
