@@ -21,6 +21,7 @@ const routesByFeature: Readonly<Record<string, readonly Parameters<typeof route>
   'featured profiles': ['POST accounts/:id/pin', 'POST accounts/:id/unpin', 'POST accounts/:id/endorse', 'POST accounts/:id/unendorse'],
   'featured hashtags': ['POST featured_tags', 'DELETE featured_tags/:id', 'POST tags/:name/feature', 'POST tags/:name/unfeature'],
   'filtering individual posts. Mute the thread or a word instead': ['POST /api/v2/filters/:id/statuses'],
+  collections: ['POST collections'],
   translations: ['POST statuses/:id/translate'],
   'dismissing suggestions. Mute an account to stop it from being suggested': ['DELETE suggestions/:id'],
 };
