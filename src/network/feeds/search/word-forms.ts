@@ -37,7 +37,14 @@ export async function findWordForms(db: Queryable, words: readonly string[], lan
     values: [JSON.stringify(candidates)],
   });
   return longest
-    .map((word) => [...new Set([word, ...arabicFormsOf(word), ...unstemmedPluralsOf(word), ...found.filter((row) => row.word === word).map(({ form }) => form)])])
+    .map((word) => [
+      ...new Set([
+        word,
+        ...arabicFormsOf(word),
+        ...unstemmedPluralsOf(word),
+        ...found.filter((row) => row.word === word).map(({ form }) => form),
+      ]),
+    ])
     .filter((forms) => forms.length > 1);
 }
 

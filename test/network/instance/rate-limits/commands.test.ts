@@ -131,6 +131,7 @@ test.each([
       'MuteWord',
       'RemoveFollower',
       'UpdateFilter',
+      'WithdrawChannelRequest',
     ],
   ],
   ['follows', ['AdmitByLink', 'FollowUser']],
