@@ -35,7 +35,7 @@ const exemptions = {
   'feeds/directory/queries.ts': 'sorts members by their last post that is not restricted',
   'feeds/email-digests/channel-posts.ts': 'only chooses among the user’s own channels, whose posts are then loaded for that user',
   'feeds/post-states/queries.ts': 'returns ids; the posts are then loaded for each viewer',
-  'feeds/search/match.ts': 'It reads only the position of the newest post.',
+  'feeds/search/match.ts': 'reads only the position of the newest post',
   'feeds/search/queries.ts': 'each index in post-indexes.ts supplies its rule',
   'feeds/search/search-hashtags.ts': 'only public posts have hashtag rows',
   'feeds/suggestions/queries.ts': 'public posts, and those that mention the viewer',

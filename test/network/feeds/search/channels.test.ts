@@ -54,7 +54,7 @@ test('search and hashtag timelines include the channels that the viewer can read
     expect((await app.get('/api/v2/search?q=logbook')).statuses).toHaveLength(count);
     expect(await app.get('timelines/tag/logbook')).toHaveLength(count);
   }
-  const searchOnly = await (await newApp(site.system.urls[0], 'read:search')).logIn(ben.token!);
+  const searchOnly = await (await newApp(site.system.urls[0], 'read:search')).logIn(ben.token);
   expect((await requestAsApp(site.system.urls[0], 'GET /api/v2/search?q=logbook', searchOnly)).body.statuses).toHaveLength(1);
   for (const filter of ['only_media=true', 'all[]=other']) expect(await ben.app.get(`timelines/tag/logbook?${filter}`)).toEqual([]);
   expect(await (await fetch(new URL('/api/v1/timelines/tag/logbook', site.system.urls[0]))).json()).toHaveLength(1);
