@@ -10,8 +10,11 @@ export type ChannelNotificationKind =
   | 'CHANNEL_REQUEST_DECLINED'
   | 'CHANNEL_POST_REMOVED';
 
-/** An item of the notification feed. With `includeChannels`, it is a `FeedNotification<ChannelNotificationKind>`. */
-export interface FeedNotification<OptionalKind extends string = never> {
+/**
+ * An item of the notification feed. By default, the optional kinds are a pattern, so a `Record` by kind may list or omit them. For an exhaustive
+ * `switch`, use `FeedNotification<never>`, or `FeedNotification<ChannelNotificationKind>` with `includeChannels`.
+ */
+export interface FeedNotification<OptionalKind extends string = `CHANNEL_${string}`> {
   /** Identifies the item, and is a cursor for `after`. */
   readonly id: string;
   readonly kind:

@@ -106,9 +106,9 @@ export interface EventsOptions<Type> extends FeedOptions {
   readonly user?: string | undefined;
 }
 
-export interface NotificationsOptions<IncludeChannels extends boolean = boolean> extends FeedOptions {
+export interface NotificationsOptions extends FeedOptions {
   /** Also reads the kinds that begin with `CHANNEL_`. */
-  readonly includeChannels?: IncludeChannels | undefined;
+  readonly includeChannels?: boolean | undefined;
 }
 
 export interface FeedOptions {
@@ -165,9 +165,13 @@ export interface ServerClient extends Client {
     options?: EventsOptions<Type>,
   ): AsyncIterableIterator<Extract<FeedEvent, { readonly type: Type }>>;
   /** Reads every user's notifications in order, with blocks, mutes and filters applied. */
-  notifications<IncludeChannels extends boolean = false>(
-    options?: NotificationsOptions<IncludeChannels>,
-  ): AsyncIterableIterator<FeedNotification<IncludeChannels extends true ? ChannelNotificationKind : never>>;
+  notifications<OtherKind extends string = never>(
+    options?: FeedOptions & { readonly includeChannels?: false | undefined },
+  ): AsyncIterableIterator<FeedNotification<OtherKind>>;
+  // `OtherKind` lets a test double return plain `FeedNotification` items.
+  notifications<OtherKind extends string = never>(
+    options?: NotificationsOptions,
+  ): AsyncIterableIterator<FeedNotification<ChannelNotificationKind | OtherKind>>;
   /** Imports your existing data. Pass the users first, and the posts oldest first. It is safe to repeat, also after an error. */
   migrate<Type extends MigrationRow['type'] = MigrationRow['type']>(
     rows: Iterable<RowOfType<Type>> | AsyncIterable<RowOfType<Type>>,

@@ -12,10 +12,10 @@ const withClient = Object.entries(releases).slice(Object.keys(releases).indexOf(
 
 /** Where 0.4.0 and 0.5.0 contradict each other, so that one of them has to give way. */
 const contradictions: Readonly<Record<string, readonly string[]>> = {
-  // 0.5.0 added types of rows, and the method `watchPosts`.
-  '0.4.0': ['write MigrateOptions', 'read MigrationRow', 'write Client', 'write ServerClient'],
-  // The kinds about channels need `includeChannels`.
-  '0.5.0': ['write FeedNotification', 'write ServerClient'],
+  // 0.5.0 added types of rows, kinds of notifications, and the method `watchPosts`.
+  '0.4.0': ['write MigrateOptions', 'read MigrationRow', 'read FeedNotification', 'write Client', 'write ServerClient'],
+  // No union has exactly the kinds of both releases, so only the items of a call can be exhausted.
+  '0.5.0': ['read FeedNotification'],
 };
 
 describe.for(withClient)('strict TypeScript for the client of %s', ([release, commit]) => {

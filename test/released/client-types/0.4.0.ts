@@ -32,6 +32,12 @@ export async function* readTitles(options: FeedOptions): AsyncGenerator<string> 
   for await (const { kind } of server.notifications(options)) yield titles[kind];
 }
 
+export const titleOf = ({ kind }: FeedNotification): string => titles[kind];
+
+export async function* readExactKinds(): AsyncGenerator<Exclude<FeedNotification['kind'], `CHANNEL_${string}`>> {
+  for await (const { kind } of server.notifications()) yield kind;
+}
+
 function describe(row: MigrationRow): string {
   if (row.type === 'user') return row.name ?? '';
   if (row.type === 'post') return row.author.toString() + new Date(row.createdAt).toISOString();

@@ -16,7 +16,19 @@ export async function* readChannels(options: NotificationsOptions, includeChanne
   for await (const { kind } of server.notifications(options)) yield kind === 'CHANNEL_POST_REMOVED';
 }
 
-export const reasonOf = ({ channel }: FeedNotification) => channel?.reason;
+const titles: Partial<Record<FeedNotification['kind'], string>> = { LIKE: '', CHANNEL_REQUEST: '' };
+const titleOf = ({ kind, channel }: FeedNotification) => (kind === 'CHANNEL_POST_REMOVED' ? channel?.reason : titles[kind]);
+
+export async function* readTitles(item: FeedNotification) {
+  for await (const each of server.notifications({ includeChannels: true })) yield titleOf(each);
+  yield titleOf({ ...item, kind: 'CHANNEL_REQUEST' });
+}
+
+export const double = (items: readonly FeedNotification[]): Pick<ServerClient, 'notifications'> => ({
+  async *notifications(options) {
+    yield* items.filter(({ channel }) => options?.includeChannels === true || !channel);
+  },
+});
 
 const rows: MigrationRow[] = [
   { type: 'channel', id: 1, name: 'Club', access: 'OPEN', description: null },
