@@ -11,6 +11,8 @@ import { releasedFormats } from '../released/formats/released.ts';
 
 /** For each field that a released command has gained since the last release, such as `CreatePost.details.color`, a command that uses only it. */
 const newFields: Readonly<Record<string, Command>> = {
+  'CreatePost.alternateId': { type: 'CreatePost', alternateId: 'a' } as Command,
+  'ImportPost.alternateId': { type: 'ImportPost', alternateId: 'a' } as Command,
   'LikePost.channelId': { type: 'LikePost', channelId: 'a' } as Command,
   'CreateRecord.channelId': { type: 'CreateRecord', channelId: 'a' } as Command,
 };

@@ -35,6 +35,7 @@ export const migrateOperation = defineOperation(
       logId: log.id,
       evidenceLog: log,
       hasEmbeddedLog: node.embeddedLog !== undefined,
+      cluster: { understands: (generation: number) => generation <= node.membership.supportedVersions().events },
       logTail: async () => (await log.tail())?.position,
       commands: throttledCommands(node),
       siteKey: key === undefined ? undefined : createSiteKey(key, random),

@@ -78,7 +78,13 @@ export const postFields = {
   lengthMax: field.integer.optional(),
 };
 
-const createFields = { ...postFields, externalId: field.nonEmptyText.optional() };
+const migratableFields = {
+  ...postFields,
+  /** The other id that a migration can give this post. Nothing is written if the author has deleted a post with it. */
+  alternateId: field.id(parsePostId).optional(),
+};
+
+const createFields = { ...migratableFields, externalId: field.nonEmptyText.optional() };
 
 export type CreatePost = Typed<'CreatePost', typeof createFields>;
 
@@ -86,6 +92,7 @@ export type CreatePost = Typed<'CreatePost', typeof createFields>;
 export const createPost = defineCommand('CreatePost', {
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
+  requiredFormat: ({ alternateId }) => alternateId && 10,
   fields: createFields,
   fingerprint({ text, inReplyTo, details, channel, quotePolicy, externalId }) {
     const baseFields: unknown[] = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
@@ -119,7 +126,8 @@ export const createPost = defineCommand('CreatePost', {
 /** Creates a post from a personal archive: see `PostHistory`. */
 const importPost = defineCommand('ImportPost', {
   format: 7,
-  fields: { ...postFields, history: field.matching(isPostHistory) },
+  requiredFormat: ({ alternateId }) => alternateId && 10,
+  fields: { ...migratableFields, history: field.matching(isPostHistory) },
   isValid: ({ history, inReplyTo }) => !(history.parentUnavailable && inReplyTo),
   fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,
@@ -143,6 +151,7 @@ function decidePost(
     holdsQuote,
     lengthMax,
     externalId,
+    alternateId,
   }: ValuesOf<typeof createFields>,
   state: PostingState,
   history?: PostHistory,
@@ -161,6 +170,7 @@ function decidePost(
   // Such an id is a date and a hash. A second export may have another date for the same post, or none.
   const isDerived = history ?? externalIdOf(details) ?? idTimestamp(postId) === undatedPostTime;
   if (isDerived && state.deletedPosts?.hasWithAnyTime(postId)) return accept();
+  if (alternateId && state.deletedPosts?.hasWithAnyTime(alternateId)) return accept();
   if (refused) return reject('post-rejected');
   const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
   return accept(

@@ -12,6 +12,8 @@ export interface ExternalPosts {
   ): Promise<{ readonly postId: PostId; readonly authorId: UserId | null; readonly isDeleted?: boolean } | undefined>;
   /** Whether a rejected row of the author or the channel may have made it private, so that the post could reach the wrong readers. */
   isHeld(services: NetworkServices, authorId: UserId, channelId: UserId | undefined): Promise<boolean>;
+  /** The id that the post has, apart from its time, if a migration has restored it. */
+  restoredId(services: NetworkServices, externalId: string): PostId;
   /** Call this before the post is written. It has no effect unless the post follows. */
   announce(services: NetworkServices, externalId: string, postId: PostId): Promise<void>;
 }

@@ -16,7 +16,7 @@ export type MigrationServices = Pick<
   | 'siteKey'
   | 'hasEmbeddedLog'
 > &
-  Partial<Pick<NetworkServices, 'operators'>>;
+  Partial<Pick<NetworkServices, 'operators'>> & { readonly cluster: Pick<NetworkServices['cluster'], 'understands'> };
 
 export interface MigrationOptions {
   /** `create` only adds what is missing, `update` also changes and deletes, and `compare` writes nothing. */

@@ -5,6 +5,7 @@ import { keyOf } from './ledger/keys.ts';
 import { recordPosts } from './ledger/posts.ts';
 import { findEntriesById } from './ledger/rows.ts';
 import { findUserEntries } from './ledger/users.ts';
+import { placeholderId } from './plans/placeholders.ts';
 import { lookUpPosts, targetOf } from './plans/post-lookup.ts';
 
 /** Gives the posts of `createPost` and those of rows the same ids. */
@@ -20,6 +21,7 @@ export const externalPosts: ExternalPosts = {
     const entry = (await findUserEntries(services, [owner])).get(owner);
     return entry?.isRejected === true && !entry.wasDeleted;
   },
+  restoredId: (services, externalId) => placeholderId(keyOf(services, 'post', externalId)),
   announce: (services, externalId, postId) =>
     recordPosts(services, [{ key: keyOf(services, 'post', externalId), postId, isRestricted: null }]),
 };

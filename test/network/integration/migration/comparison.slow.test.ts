@@ -59,6 +59,22 @@ test.for(['user', 'channel', 'root', 'reply'] as const)('a %s that was only ever
   expect(await codes(version(7), 'compare')).toContain('missing');
 });
 
+test.for(['before', 'after'])('a post that its author deleted stays deleted if it had a placeholder %s the ledger was lost', async (id) => {
+  const root = post(id, id, 1);
+  const sendHidden = () => agreeOn([user(id), deleted(root), post(`re ${id}`, id, 2, { inReplyTo: id })]);
+  if (id === 'before') await sendHidden();
+  await agreeOn([user(id), root]);
+  await as(id, `mutation { deletePost(input: { id: "${(await find(id, 'id')).id}" }) { position } }`);
+  await product.system.services.database.query({ text: 'truncate starling.migrated_posts, starling.migrated_rows' });
+  if (id === 'after') await sendHidden();
+  for (const row of [root, post(id, id, 3)])
+    for (const query of ['update', 'history']) expect(await send([row], query)).toMatchObject({ created: 0 });
+  const again = as(id, `mutation { createPost(input: { text: "Again", externalId: "${id}" }) { userErrors { code message } } }`);
+  await expect(again).rejects.toMatchObject({ code: 'post-id-taken' });
+  expect(await find(id, 'id')).toBeNull();
+  expect(await codes([root], 'compare')).toEqual(['missing']);
+});
+
 test('replies are reported if their restored parent had no date as a deleted row', async () => {
   const reply = post('below undated', 'u', 2, { inReplyTo: 'undated' });
   await agreeOn([user('u'), deleted({ type: 'post', id: 'undated', author: 'u' }), reply]);

@@ -39,13 +39,16 @@ export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, reade
   const sender = { userId: author.userId, actor: named('user', row.author!), order: { list: 'timelines', time: row.createdAt! } };
   const links = linkPlaceholders(posts, row, sender, channelId !== null);
   const parent = row.inReplyTo === undefined ? undefined : targetOf(posts, row.inReplyTo);
+  const [restored, ownId] = [placeholderFor(row, posts), externalPostId(author.userId, row.id, row.createdAt!)];
+  const isRestored = placeholder && fitsPlaceholder(placeholder, row, audience, parent?.postId);
   // If the write of a restored post fails, its entry must still describe the placeholder.
-  const postEntry =
-    placeholder && fitsPlaceholder(placeholder, row, audience, parent?.postId)
-      ? { ...placeholderFor(row, posts), ...audience, parentKey: placeholder.parentKey ?? null }
-      : { key, postId: externalPostId(author.userId, row.id, row.createdAt!), isRestricted };
+  const postEntry = isRestored
+    ? { ...restored, ...audience, parentKey: placeholder.parentKey ?? null }
+    : { key, postId: ownId, isRestricted };
   const post = {
     postId: postEntry.postId,
+    // If the ledger is lost, only the author's actor knows that the post was deleted, and under which id.
+    ...(batch.services.cluster.understands(8) && { alternateId: isRestored ? ownId : restored.postId }),
     text: row.text,
     details: { ...row.details, ...mentionsOf(batch, row), migratedId: row.id },
     closed: isRestricted,

@@ -12,11 +12,11 @@ import { keysAbove, targetOf, type PostLookup, type Target } from './post-lookup
 export function placeholderFor({ id, createdAt }: PostRow, posts: PostLookup): Pick<PostEntry, 'key' | 'postId' | 'isPlaceholder'> {
   const [key, known] = [posts.keyOf(id), targetOf(posts, id)];
   const isSettled = known && (known.hasReplies || known.link || createdAt === undefined);
-  return { key, postId: isSettled ? known.postId : placeholderId(key, createdAt ?? undatedPostTime), isPlaceholder: true };
+  return { key, postId: isSettled ? known.postId : placeholderId(key, createdAt), isPlaceholder: true };
 }
 
 /** This derivation must never change. */
-const placeholderId = (key: string, time: number): PostId => deriveTimedId(time, Buffer.from(key, 'hex')) as PostId;
+export const placeholderId = (key: string, time = undatedPostTime): PostId => deriveTimedId(time, Buffer.from(key, 'hex')) as PostId;
 
 /** A placeholder enters its thread with the first reply below it. */
 export function linkPlaceholders(posts: PostLookup, { inReplyTo }: PostRow, sender: Omit<Write, 'command'>, isInChannel: boolean): Write[] {
