@@ -161,7 +161,8 @@ test('taking an expired lease from a live node terminates only the connection th
       const lease = await acquireLease({ ...first, database, nodeId: 'second', projection: 'light', version: 1, getReport });
       await lease!.release();
     });
-    await expect(stuck).rejects.toThrow('terminating connection');
+    // The commit may meet the closed socket before the driver has read the server's reason.
+    await expect(stuck).rejects.toThrow('PostgreSQL is not available');
   });
 });
 
