@@ -67,6 +67,26 @@ export function channelCases(stage: () => Stage): void {
     expect(await member.ask(`{ channel(id: "${id}") { status } }`)).toEqual({ channel: { status: 'ACTIVE' } });
   });
 
+  test('a member learns on Home that the staff have deleted their channel, and can dismiss that', async () => {
+    const [url] = stage().system.urls;
+    const [owner, member] = await signUp(url, 'noddy', 'booby');
+    const admin = userClient(url, 'asha', await tokenOf(url, 'asha'));
+    await admin.ask('mutation { setChannelCreators(creators: EVERYONE) { __typename } }');
+    const create = 'mutation { createChannel(input: { name: "Egg market", access: OPEN }) { channel { id } } }';
+    const { id } = (await owner.ask(create)).createChannel.channel;
+    await member.act('joinChannel', `id: "${id}"`);
+    await stage().system.caughtUp();
+    await admin.act('decideChannel', `id: "${id}" measures: [DELETE]`);
+    await stage().system.caughtUp();
+
+    const home = await open(member.token, '/');
+    const notice = home.locator('section', { hasText: 'have deleted the channel' });
+    await notice.getByText('Egg market').waitFor();
+    expect(await axeViolations(home, 'main')).toEqual([]);
+    await notice.getByRole('button').click();
+    await notice.waitFor({ state: 'detached' });
+  });
+
   test('a manager sees the posts of a member whom they have blocked, in the channel and in a thread', async () => {
     const [url] = stage().system.urls;
     const [owner, member] = await signUp(url, 'razorbill', 'guillemot');
