@@ -51,6 +51,7 @@ test('shows an operator the nodes, shard owners and a post trace, behind a proxy
   await page.evaluate(`localStorage.setItem('starling:/sky/:token', ${JSON.stringify(JSON.stringify(token))}); location.reload()`);
   await eventually(async () => /actors-7\s+pid \d+/.test(await shown()), 'the node has its name', 20_000);
   expect(await page.evaluate<number>("document.querySelectorAll('.shards i:not(.free)').length")).toBe(256);
+  expect(await page.evaluate<number>("document.querySelectorAll('.shards .moved').length")).toBe(0);
   const color = "getComputedStyle(document.querySelector('.shards i')).backgroundColor";
   expect(await page.evaluate<string>(color)).toMatch(/^oklch\(/);
 

@@ -25,6 +25,14 @@ function withOffline(nodes: readonly Node[]): (Node & { readonly isOffline: bool
   );
 }
 
+/** The owner of each shard when the page opened, or null once that has changed. */
+const firstOwners = new Map<number, string | undefined | null>();
+
+function hasMoved(shard: number, owner: string | undefined): boolean {
+  firstOwners.set(shard, firstOwners.has(shard) && firstOwners.get(shard) !== owner ? null : owner);
+  return firstOwners.get(shard) === null;
+}
+
 function statusOf({ isOffline, name, roles, activeActors }: Node & { readonly isOffline: boolean }): string {
   if (isOffline) return t('dashboard.nodes.offline');
   if (roles.includes('actors')) return t('dashboard.nodes.actors', { count: activeActors });
@@ -54,11 +62,12 @@ export function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
       <div class="shards" role="img" aria-label={t('dashboard.nodes.shardsAssigned', { served: owners.size, all: shardCount })}>
         {Array.from({ length: shardCount }, (_, shard) => {
           const owner = owners.get(shard);
+          const isMoved = hasMoved(shard, owner);
           // The key includes the owner, so that a reassigned shard replays its animation.
           return (
             <i
               key={`${shard} ${owner}`}
-              class={owner === undefined ? 'free' : ''}
+              class={owner === undefined ? 'free' : isMoved ? 'moved' : ''}
               style={owner === undefined ? {} : { '--hue': hueOf(owner) }}
             />
           );
