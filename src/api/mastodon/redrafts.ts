@@ -37,8 +37,10 @@ export function takeChannelLine(text: string): { readonly text: string; readonly
 
 /** Call this before an app gets the text of the viewer's post, or deletes it. */
 export async function beforeRedraft({ id, place, text, channel, restrictedTo, mentions }: Editable, context: Context): Promise<void> {
-  if (isCustomAudience(restrictedTo) || (restrictedTo && mentions && namesOthers(text, mentions)))
+  if (isCustomAudience(restrictedTo))
     await expectRedraft(context, { id, place, channelId: channel?.id ?? null, visibility: channel?.open ? 'unlisted' : 'private' });
+  else if (restrictedTo && mentions && namesOthers(text, mentions))
+    await expectRedraft(context, { id, place, channelId: null, visibility: 'private', audience: mentions });
 }
 
 /** A text that was written elsewhere can name outsiders, whom an app would add to the audience of its redraft. */
@@ -47,7 +49,7 @@ const namesOthers = (text: string, audience: readonly string[]): boolean => hand
 /** Call this before an app deletes the viewer's message. */
 export async function beforeMessageRedraft({ id, text }: MessageRow, recipients: readonly { readonly acct: string }[], context: Context) {
   const handles = recipients.map(({ acct }) => acct.toLowerCase());
-  if (namesOthers(text, handles)) await expectRedraft(context, { id, channelId: null, visibility: 'direct' });
+  if (namesOthers(text, handles)) await expectRedraft(context, { id, channelId: null, visibility: 'direct', audience: handles });
 }
 
 /** @throws {MastodonError} if the new status is a redraft that has lost its audience. */
@@ -63,7 +65,7 @@ export async function refuseRedraft(
   if (parent && ('sender' in parent || (isCustomAudience(parent.restrictedTo) && visibility !== 'direct'))) return;
   // An app's own copy of a status ends with the link to its channel, which would outweigh a short text.
   const text = draft.text.trimEnd().replace(/\n→ .*$/, '');
-  if (!(await isRedraft(context, { ...draft, text }, visibility, parent !== undefined))) return;
+  if (!(await isRedraft(context, { ...draft, text, handles: handlesIn(draft.text) }, visibility, parent !== undefined))) return;
   const advice = visibility === 'direct' ? '' : ', or keep the line with #post-here if the original was in a channel';
   throw invalid(`This looks like a redraft, but it would reach other people than the original. Send it on the website${advice}.`);
 }

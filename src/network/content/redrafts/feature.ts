@@ -1,11 +1,11 @@
 import { limits } from '../../../config/limits.ts';
 import type { Feature } from '../../model/feature.ts';
 import { keepRows } from '../../model/declarations/recovery.ts';
-import { redraftPlaces, redraftsTable } from './table.ts';
+import { redraftComparisons, redraftsTable } from './table.ts';
 
 export const redraftsFeature: Feature = {
   state: {
-    migrations: [redraftsTable, redraftPlaces],
+    migrations: [redraftsTable, redraftComparisons],
     tables: [
       {
         name: 'starling.redrafts',
@@ -16,7 +16,7 @@ export const redraftsFeature: Feature = {
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
         timers: { expires_at: { lifetimeMsMax: limits.redraftExpectedMs } },
-        onErasure: { skipBecause: 'it contains only ids' },
+        onErasure: { skipBecause: 'it contains only ids and usernames' },
       },
     ],
   },

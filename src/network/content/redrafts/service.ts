@@ -17,6 +17,8 @@ interface Original {
   readonly visibility: string;
   /** The packed position of a scheduled post, which the read model forgets. */
   readonly place?: string | undefined;
+  /** The handles that a redraft may mention, if only its mentions could add readers. */
+  readonly audience?: readonly string[] | undefined;
 }
 
 export interface Content {
@@ -25,24 +27,30 @@ export interface Content {
 }
 
 /** Call this before the app gets the text, and before the deletion. */
-export async function expectRedraft(context: Context, { id, channelId, visibility, place }: Original): Promise<void> {
+export async function expectRedraft(context: Context, { id, channelId, visibility, place, audience }: Original): Promise<void> {
   await context.services.database.query({
-    text: `insert into starling.redrafts values ($1, $2, $3, $4, now() + interval '${limits.redraftExpectedMs} milliseconds', $5)
-      on conflict (user_id, original_id) do update set expires_at = excluded.expires_at, place = excluded.place`,
-    values: [viewerOf(context), id, channelId, visibility, place ?? null],
+    text: `insert into starling.redrafts values ($1, $2, $3, $4, now() + interval '${limits.redraftExpectedMs} milliseconds', $5, $6)
+      on conflict (user_id, original_id) do update set expires_at = excluded.expires_at, place = excluded.place, audience = excluded.audience`,
+    values: [viewerOf(context), id, channelId, visibility, place ?? null, audience ?? null],
   });
 }
 
 /** The redraft of a channel's post can only reply within that channel. */
-export async function isRedraft(context: Context, draft: Content, visibility: string | undefined, isReply: boolean): Promise<boolean> {
+export async function isRedraft(
+  context: Context,
+  draft: Content & { readonly handles: readonly string[] },
+  visibility: string | undefined,
+  isReply: boolean,
+): Promise<boolean> {
   const found = await context.services.database.query<{ place: string | null }>({
     name: 'redrafts',
     text: `select coalesce(place, (select max(place) from ${live}.post_edits where post_id = original_id),
         (select place from ${live}.entries where post_id = original_id and not reposted),
         (select place from ${live}.sent_messages where id = original_id)) as place
       from starling.redrafts where user_id = $1 and expires_at > now() and visibility = coalesce($2, visibility) and (channel_id is null or not $3)
+        and (audience @> $4 and visibility = $2) is not true
       order by expires_at desc limit ${limits.redraftsComparedMax}`,
-    values: [viewerOf(context), visibility ?? null, isReply],
+    values: [viewerOf(context), visibility ?? null, isReply, draft.handles],
   });
   const originals = await Promise.all(found.flatMap(({ place }) => (place === null ? [] : readOwnContent(context, place))));
   const images = new Set(draft.media?.map(({ id }) => id));

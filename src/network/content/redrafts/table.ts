@@ -15,8 +15,8 @@ create table if not exists starling.redrafts (
   primary key (user_id, original_id))`,
 };
 
-export const redraftPlaces: StateTableSql = {
-  name: 'redraft places',
+export const redraftComparisons: StateTableSql = {
+  name: 'comparisons of redrafts',
   schema: 'starling',
-  sql: 'alter table starling.redrafts add column if not exists place bigint',
+  sql: 'alter table starling.redrafts add column if not exists place bigint, add column if not exists audience text[]',
 };

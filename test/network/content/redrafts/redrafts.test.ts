@@ -122,6 +122,9 @@ test('the redraft of a direct message does not go to someone whom it only talks 
   };
   expect(await redraft(`Hello @${ben.handle}`)).toMatch(/^200/);
   expect(await redraft(`Do not tell @${carl.handle}`)).toEqual(refused);
+  const corrected = { status: `@${ben.handle} Do not tell ${carl.handle}`, visibility: 'direct' };
+  expect(await ann.app.refusal('POST', 'statuses', corrected)).toMatch(/^200/);
+  expect(await ann.app.refusal('POST', 'statuses', { status: corrected.status }), 'the default visibility').toEqual(refused);
   expect(await carl.app.get('conversations')).toEqual([]);
 });
 
