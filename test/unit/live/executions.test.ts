@@ -143,6 +143,7 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'Channel.links',
     'Channel.memberCount',
     'Channel.members',
+    'Channel.name',
     'Channel.owner',
     'Channel.picture',
     'Channel.pinnedPosts',
@@ -253,5 +254,5 @@ test('every field that depends on the viewer is marked by its name or by @perVie
 test('only these fields of a channel are the same for every viewer', () => {
   const fields = Object.values(assertObjectType(schema.getType('Channel')).getFields());
   const shared = fields.filter((field) => !dependsOnViewer(field)).map(({ name }) => name);
-  expect(shared.toSorted()).toEqual(['access', 'id', 'isDefault', 'name', 'posting', 'status', 'url']);
+  expect(shared.toSorted()).toEqual(['access', 'id', 'isDefault', 'posting', 'status', 'url']);
 });

@@ -25,6 +25,7 @@ import { toEmojis } from './emoji.ts';
 import { loadChannel } from '../../../network/content/channels/service/access.ts';
 import { type ChannelRow, channelUrl } from '../../../network/model/values/channel.ts';
 import { html } from '../../../platform/html.ts';
+import { getShownName } from '../../../network/content/channels/service/shown-name.ts';
 
 /** Serializes a visible post, or the repost in its `entry`. Returns null if the reposter is inactive. Queries are batched across a page. */
 export function toStatus(row: PostRow, context: Context): Promise<object | null> {
@@ -65,7 +66,7 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     account,
     content:
       (mentions.length === 0 ? plainHtml : textToHtml(post.text, clientInfo.publicUrl, mentioned)) +
-      (channel ? renderChannelLink(channel, context) : '') +
+      (channel ? renderChannelLink({ ...channel, name: await getShownName(context, channel) }, context) : '') +
       (quoted?.line ?? ''),
     reblog: null,
     in_reply_to_id: parent && context.services.numericIds.format(parent.post),

@@ -26,6 +26,7 @@ import { loadChannel, isStaff, mayStartThread } from './service/access.ts';
 import { getExternalId } from '../../identity/external-users/service/read.ts';
 import { isMember } from './role-queries.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import { getShownName } from './service/shown-name.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -78,6 +79,7 @@ export const resolvers = {
   },
   Channel: {
     externalId: ({ id }, _, context) => getExternalId(context, id),
+    name: (channel, _, context) => getShownName(context, channel),
     description: async (channel, _, context) => ((await showsDetails(context, channel)) ? channel.description : ''),
     picture: async (channel, _, context) => (channel.picture && (await showsDetails(context, channel)) ? channel.picture : null),
     url: ({ id }, _, { clientInfo }) => channelUrl(clientInfo.publicUrl, id),

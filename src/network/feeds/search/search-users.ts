@@ -2,7 +2,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import type { PopularityCache } from './popular.ts';
-import { userInitialsSql, userWordsSql, hasProfileWords, profileWordsSql } from './tables.ts';
+import { userInitialsSql, userWordsSql, allUserWordsSql, hasProfileWords, profileWordsSql } from './tables.ts';
 import { blocksDomainOf, isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/rows/user-row.ts';
 import { rankedResultsMax, toRankedResults, selectWithCheckpoint, type RankedResults } from './queries.ts';
@@ -16,6 +16,8 @@ interface UserSearch {
   readonly isLookup?: boolean;
   /** Also finds members by their bios and profile fields, after those who are found by name. */
   readonly includesProfiles?: boolean;
+  /** Also finds the members who have left the directory by the mere beginning of a word. */
+  readonly listsEveryone?: boolean;
 }
 
 /** Up to this many matches are all ranked. */
@@ -46,6 +48,10 @@ const isLookedUp = `$6 and exact and not ${isInactive('found.user_id')} and (
   or ${blocksDomainOf('$2::uuid', 'found.user_id')}
   or exists (select from ${live}.mutes where (muter, muted) = ($2::uuid, found.user_id)))`;
 
+/** Strangers must know a whole word of a hidden member's name, or the alphabet would list them all. `$7` has the words, or is null. */
+const isFindable = `($7::text[] is null or exact or not ${hasChosen('found.user_id', 'notSuggested')}
+  or (select ${allUserWordsSql} && $7 from ${live}.user_words where user_words.user_id = found.user_id))`;
+
 /** `$2` is the viewer, `$3` is the handle, and `$4` has the ids that are already known to match. */
 const ranking = `
   with followed as materialized (select followee from ${live}.follows where follower = $2::uuid)
@@ -54,7 +60,7 @@ const ranking = `
       select ${userColumns}, users.handle = $3 as exact, users.id in (select followee from followed) as known
       from ${live}.users where users.id = any($4::uuid[] || ${preferred}) order by ${rankOrder} offset 0
     ) found where (${isLookedUp}) or (not ${isHidden('$2::uuid', 'found.user_id')}
-      and (known or found.user_id = $2::uuid or not ${isLimited('found.user_id')})) order by ${rankOrder} limit ${rankedResultsMax}
+      and (known or found.user_id = $2::uuid or (not ${isLimited('found.user_id')} and ${isFindable}))) order by ${rankOrder} limit ${rankedResultsMax}
   ) rows on true order by ${rankOrder}`;
 
 /**
@@ -65,7 +71,7 @@ export async function searchUsers(
   db: Queryable,
   logId: LogId,
   viewer: UserId | null,
-  { words, handle, isLookup = false, includesProfiles = false }: UserSearch,
+  { words, handle, isLookup = false, includesProfiles = false, listsEveryone = false }: UserSearch,
   popular: PopularityCache,
 ): Promise<RankedResults<UserRow>> {
   const matches = await findMatches(db, words);
@@ -77,7 +83,7 @@ export async function searchUsers(
     const found = await db.query<{ read_at: string | null } & (UserColumns | { user_id: null })>({
       name: 'found-users',
       text: ranking,
-      values: [prefixQuery(words), viewer, handle ?? '', ...ids, isLookup],
+      values: [prefixQuery(words), viewer, handle ?? '', ...ids, isLookup, listsEveryone ? null : textArray(words)],
     });
     return toRankedResults(logId, found, (columns) => (columns.user_id === null ? [] : [userRow(columns)]));
   };

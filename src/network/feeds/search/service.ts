@@ -65,6 +65,7 @@ export async function searchForUsers(context: Context, input: SearchInput): Prom
     handle: parseAccountInput(text) ?? null,
     isLookup: text.trim().startsWith('@'),
     includesProfiles: input.broad ?? false,
+    listsEveryone: context.hasServerKey,
   };
   return rankedConnection(await searchUsers(database, logId, context.viewerId, search, popular), kind, range, logId);
 }

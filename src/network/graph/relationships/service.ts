@@ -43,13 +43,19 @@ export function hasRelationship({ viewerId, loaders }: Context, otherId: UserId,
 }
 
 const privateLists: readonly UserList[] = ['requests', 'blocked', 'muted'];
+const shownLists: Partial<Record<UserList, 'shownFollowers' | 'shownFollowing'>> = {
+  followers: 'shownFollowers',
+  following: 'shownFollowing',
+};
 
 /** A page of the users related to a user, or to a post that the viewer can see. */
 export function readUserList(context: Context, list: UserList, owner: UserId | PostId, range: PageRange): Promise<Page<RelatedUserRow>> {
   if (privateLists.includes(list) && owner !== viewerOf(context)) throw apiError('FORBIDDEN');
   const { database, logId } = context.services;
+  const isProduct = context.hasServerKey && context.viewerId === null;
+  const shown = isProduct ? list : (shownLists[list] ?? list);
   const read = (owners: readonly (UserId | PostId)[], part: PageRange) =>
-    readUserLists(database, logId, context.viewerId, list, owners, part);
+    readUserLists(database, logId, context.viewerId, shown, owners, part);
   return context.loaders.once(list, () => createPageLoader(read)).load(owner, range);
 }
 

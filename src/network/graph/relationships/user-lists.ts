@@ -9,7 +9,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import { isChannel } from '../../model/values/channel.ts';
 import { isValidInvitation } from '../../visibility/invitations-sql.ts';
 import { isShutOutOfChannel } from '../../visibility/sql.ts';
-import { isInDirectory } from '../../identity/privacy/listing.ts';
+import { isListedFor, isShownFollow } from '../../identity/privacy/listing.ts';
 
 /** The lists of users that belong to a user, a post or a channel. */
 export type UserList = 'followers' | 'following' | 'requests' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted' | 'invited' | 'managers';
@@ -21,8 +21,8 @@ export interface RelatedUserRow {
   readonly position: Position;
 }
 
-/** `listedFollowers` has those followers whom the member directory shows. */
-type ListName = UserList | 'listedFollowers';
+/** The directory's rules apply to all of `listedFollowers`, and to those follows of the `shown` lists that came with an account. */
+type ListName = UserList | 'listedFollowers' | 'shownFollowers' | 'shownFollowing';
 
 /**
  * `ownerColumn` identifies the list's owner, and `$4` is the viewer. Users who have a block with the viewer are omitted, and their follower
@@ -32,12 +32,15 @@ function defineUserList(name: ListName, table: string, ownerColumn: string, user
   const other = `${table}.${userColumn}` as const;
   const defaultFilter = `and not ${isBlocked('$4::uuid', other)}`;
   const profileFilter = `${defaultFilter} and not ${isBlocked('$4::uuid', 'owner.id')}`;
+  const followingFilter = `${profileFilter} and not ${isChannel(other)}`;
   const blockListFilter = `and ${ownerColumn} = $4::uuid and not ${isInactive(other)}`;
   const filters: Partial<Record<ListName, string>> = {
     blocked: blockListFilter,
     followers: profileFilter,
-    listedFollowers: `and ${isInDirectory('$4::uuid', other)}`,
-    following: `${profileFilter} and not ${isChannel(other)}`,
+    listedFollowers: `and ${isListedFor('$4::uuid', other)}`,
+    shownFollowers: `${profileFilter} and ${isShownFollow('$4::uuid')}`,
+    following: followingFilter,
+    shownFollowing: `${followingFilter} and ${isShownFollow('$4::uuid')}`,
     invited: `${defaultFilter} and ${isValidInvitation(table)} is true`,
     likedBy: `${defaultFilter} and not ${isShutOutOfChannel('$4::uuid', 'owner.id')}`,
   };
@@ -54,6 +57,8 @@ const lists: { readonly [Name in ListName]: List } = {
   followers: defineUserList('followers', 'follows', 'followee', 'follower', 'followed_at'),
   listedFollowers: defineUserList('listedFollowers', 'follows', 'followee', 'follower', 'followed_at'),
   following: defineUserList('following', 'follows', 'follower', 'followee', 'followed_at'),
+  shownFollowers: defineUserList('shownFollowers', 'follows', 'followee', 'follower', 'followed_at'),
+  shownFollowing: defineUserList('shownFollowing', 'follows', 'follower', 'followee', 'followed_at'),
   requests: defineUserList('requests', 'follow_requests', 'followee', 'follower', 'followed_at'),
   likedBy: defineUserList('likedBy', 'likes', 'post_id', 'user_id', 'reacted_at'),
   repostedBy: defineUserList('repostedBy', 'reposts', 'post_id', 'user_id', 'reacted_at'),

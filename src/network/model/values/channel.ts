@@ -53,3 +53,6 @@ export function isPostChannel(value: unknown): value is PostChannel {
 }
 
 export const channelUrl = (publicUrl: string, id: UserId): string => `${publicUrl}/channels/${id}`;
+
+/** Stands for a name that the viewer may not learn. */
+export const unknownChannelName = '…';

@@ -47,12 +47,13 @@ export function readChannelReports(db: Queryable, channel: UserId, viewer: UserI
   });
 }
 
-/** Staff can report any channel, so their reports count only if they have been in it, and never for themselves. */
-export async function hasIndependentReport(db: Queryable, channel: UserId, viewer: UserId, staff: readonly UserId[]): Promise<boolean> {
+/** A moderator could report a channel with a second account, so only those count who have been its members or were invited. */
+export async function hasIndependentReport(db: Queryable, channel: UserId, viewer: UserId): Promise<boolean> {
   const found = await db.query({
     text: `select from ${live}.reports where ${isReviewable('$1', '$2')} and reporter_id <> $2 and not ${isInactive('reports.reporter_id')}
-      and (reporter_id <> all($3::uuid[]) or exists (select from ${live}.acceptances where (followee, follower) = ($1, reporter_id))) limit 1`,
-    values: [channel, viewer, staff],
+      and (exists (select from ${live}.acceptances where (followee, follower) = ($1, reporter_id))
+        or exists (select from ${live}.channel_notifications where (recipient, channel_id, kind) = (reporter_id, $1, 'CHANNEL_INVITATION'))) limit 1`,
+    values: [channel, viewer],
   });
   return found.length > 0;
 }

@@ -3,7 +3,7 @@ import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { decideChannel, suspendChannel } from './service/decide.ts';
 import {
   type ChannelCase,
-  describeChannel,
+  describeReportedChannel,
   describeChannelAction,
   getChannelCase,
   listChannelAppeals,
@@ -47,6 +47,6 @@ export const resolvers = {
     channel: (entry, _, context) => describeChannelAction(context, entry),
   },
   OwnReport: {
-    channel: ({ userId, place }, _, context) => describeChannel(context, userId, place),
+    channel: ({ userId, place }, _, context) => describeReportedChannel(context, userId, place),
   },
 } satisfies Resolvers;

@@ -5,7 +5,7 @@ import { gql } from '../../../support/graphql-client.ts';
 import { password } from '../../../support/lived-in/people.ts';
 import type { Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';
-import { textsOf, useClubSite } from '../channels/club-site.ts';
+import { handlesOf, textsOf, useClubSite } from '../channels/club-site.ts';
 
 const { site, openClub } = useClubSite();
 beforeAll(() => site.root.ask('mutation { setSmallCommunity(on: true) { userErrors { code } } }'));
@@ -104,4 +104,35 @@ test('an invitation does not open a private channel again when its issuer become
     expect([await setRole(to, 'MANAGER', from), await setRole(from, 'MEMBER', from)]).toEqual(['ok', 'ok']);
   expect(await (await arrive(code)).joined()).toEqual([]);
   expect(await (await arrive(await invite(manager, id))).joined()).toEqual([id]);
+});
+
+test("the follows and memberships that came with an account follow the directory's rules", async () => {
+  const { id, manager, ann: inviter, ben, read } = await openClub('OPEN');
+  const code = await invite(inviter, id);
+  const [listed, hidden] = [await arrive(code), await arrive(code)];
+  await hidden.act('changePrivacy', 'notSuggested: true');
+  const [visitor, both] = [userClient(site.system.urls[0], 'visitor'), [hidden.handle, listed.handle]];
+  const page = '{ edges { node { handle } } }';
+  async function seenBy(viewer: Pick<Member, 'ask'>) {
+    await site.system.caughtUp();
+    const { members, rolesOf } = await read(viewer, `members ${page} rolesOf(users: ${JSON.stringify(both)}) { user { handle } }`);
+    const listOf = async (handle: string, list: string) =>
+      handlesOf((await viewer.ask(`{ user(handle: "${handle}") { ${list} ${page} } }`)).user[list]);
+    const seen = {
+      members: both.filter((handle) => handlesOf(members).includes(handle)),
+      followers: await listOf(inviter.handle, 'followers'),
+    };
+    expect(rolesOf).toEqual(seen.members.map((handle) => ({ user: { handle } })));
+    for (const handle of both) expect(await listOf(handle, 'following')).toEqual(seen.followers.includes(handle) ? [inviter.handle] : []);
+    return seen;
+  }
+  expect(await seenBy(visitor)).toEqual({ members: [], followers: [] });
+  expect(await seenBy(ben)).toEqual({ members: [listed.handle], followers: [listed.handle] });
+  expect(await seenBy(inviter)).toEqual({ members: [listed.handle], followers: both });
+  expect(await seenBy(manager)).toEqual({ members: both, followers: [listed.handle] });
+  expect(await seenBy(hidden)).toEqual({ members: both, followers: both });
+
+  for (const action of ['leaveChannel', 'joinChannel']) await hidden.act(action, `id: "${id}"`);
+  for (const action of ['unfollow', 'follow']) await hidden.act(action, `handle: "${inviter.handle}"`);
+  expect(await seenBy(visitor), 'now both are her own choice').toEqual({ members: [hidden.handle], followers: [hidden.handle] });
 });

@@ -10,6 +10,8 @@ import type { Member } from '../../../support/moderated-site.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { homeOf, useClubSite } from '../channels/club-site.ts';
 import { createLink, useLink } from './links.ts';
+import { everyInclusion } from '../../../../src/network/feeds/notifications/notification.ts';
+import { readNotifications } from '../../../../src/network/feeds/notifications/queries.ts';
 
 const { site, join, openClub } = useClubSite();
 
@@ -111,8 +113,9 @@ test('withdrawing a request keeps a link valid, but does not renew it for someon
   expect(results).toEqual(['ok', 'channel-link-outdated', 'channel-link-outdated']);
 });
 
-test('those who were shut out do not learn the new name of an unlisted channel from a link or a notification', async () => {
-  const { id, manager, ann, ben, outsider, act, setRole } = await openClub('APPROVAL');
+test('those who were shut out do not learn the new name of an unlisted channel', async () => {
+  const { id, manager, ann, ben, outsider, act, post, setRole } = await openClub('APPROVAL');
+  const [, removed] = [await post(ann, 'Mine'), await post(ben, 'Rude')];
   const { code } = await createLink(manager, id);
   await act(outsider, 'joinChannel');
   for (const [user, role] of [
@@ -124,13 +127,26 @@ test('those who were shut out do not learn the new name of an unlisted channel f
   const seenBy = async (user: Member) =>
     JSON.stringify(
       await user.ask(
-        `{ channelLink(code: "${code}") { name } notifications(includeChannels: true) { edges { node { kind channel { name } } } } }`,
+        `{ channelLink(code: "${code}") { name } notifications(includeChannels: true) { edges { node { kind channel { name } } } }
+          ownChannelPosts { edges { node { channel { name } } } } standing(includeChannels: true) { reports { channel { name } } } }`,
       ),
     );
   await act(manager, 'updateChannel', 'access: INVITATION');
-  expect(await seenBy(outsider)).toContain('CHANNEL_REQUEST_DECLINED');
   await act(manager, 'updateChannel', 'name: "Hideout"');
-  for (const user of [outsider, ann, ben]) expect(await seenBy(user)).not.toContain('Hideout');
+  expect(await manager.act('removeChannelPost', `id: "${removed.id}"`)).toBe('ok');
+  expect(await ann.act('report', `channelId: "${id}" reason: "Unfair"`)).toBe('ok');
+  await site.system.caughtUp();
+  for (const user of [outsider, ann, ben])
+    expect(new Set((await seenBy(user)).match(/(?<="name":")[^"]*/g))).toEqual(new Set(['The <Committee>']));
+  const { database, logId } = site.system.services;
+  const { rows } = await readNotifications(
+    database,
+    logId,
+    directWrites(site.system.node).idOf(ben.handle),
+    { take: 'first', count: 1 },
+    everyInclusion,
+  );
+  expect(rows, 'what a push message is made from').toMatchObject([{ kind: 'CHANNEL_POST_REMOVED', channel: { name: '…' } }]);
   expect(await seenBy(await join())).toContain('Hideout');
 });
 

@@ -151,6 +151,9 @@ test("the member list follows the directory's rules, also after the channel stop
     await club.setDefault(isDefault);
     expect(await seenBy(userClient(site.system.urls[0], 'visitor'))).toEqual([]);
     for (const user of [club.ann, club.outsider]) expect(await seenBy(user)).toEqual(inDirectory);
+    expect(await seenBy(hidden)).toEqual([hidden.handle, ...inDirectory]);
+    const roles = `rolesOf(users: ["${hidden.handle}", "${limited.handle}", "${listed.handle}"]) { user { handle } }`;
+    expect(await club.read(club.ann, roles)).toEqual({ rolesOf: [{ user: { handle: listed.handle } }] });
     for (const user of [club.manager, site.mod, { ask: asServer }])
       expect(await seenBy(user)).toEqual([limited.handle, hidden.handle, ...inDirectory]);
   }

@@ -20,7 +20,7 @@ afterAll(() => system.stop());
 /** Each of these tables matters only if the short statement finds a row in the table under which it is listed. */
 const guardedTables = {
   answer_rules: ['history_dates'],
-  channel_notifications: ['channel_invitations', 'profile_changes'],
+  channel_notifications: ['channel_invitations'],
   filters: ['filter_keywords', 'poll_patterns', 'post_patterns'],
   follow_requests: ['acceptances', 'locks', 'unfollows'],
   interaction_rules: ['interaction_approvals'],

@@ -80,6 +80,16 @@ test('members are found by their bios and profile fields, after those with a mat
   expect(await find(reader, 'courgettes', 'USERS')).toEqual([]);
 });
 
+test('a stranger finds a hidden member only by a whole word of their name', async () => {
+  const [reader, hidden] = [await join(), await join()];
+  await hidden.act('updateProfile', 'name: "Quenby Zéphyr"');
+  await hidden.act('changePrivacy', 'notSuggested: true');
+  for (const text of ['q', '@q', 'quen zeph']) expect(await find(reader, text, 'USERS')).toEqual([]);
+  for (const text of ['zephyr', 'Quenby z', `@${hidden.handle}`]) expect(await find(reader, text, 'USERS')).toEqual([hidden.handle]);
+  await reader.act('follow', `handle: "${hidden.handle}"`);
+  expect(await find(reader, 'q', 'USERS')).toEqual([hidden.handle]);
+});
+
 test('announcements can be searched', async () => {
   const reader = await join();
   for (const text of ['Water is off until March', 'The gate has a new code']) await site.mod.act('publishAnnouncement', `text: "${text}"`);

@@ -25,6 +25,7 @@ test('staff replace the managers of a private channel with a member, and cannot 
   expect([await replaceManagers(manager, id, ben), await logOf(id)]).toEqual(['FORBIDDEN', []]);
   const candidates = async () => handles((await caseOf(site.mod, id, 'candidates { handle }')).candidates);
   expect(await candidates()).toEqual([]);
+  for (const role of ['INVITED', 'NONE']) await manager.act('setChannelRole', `id: "${id}" user: "${outsider.handle}" role: ${role}`);
   await outsider.act('report', `channelId: "${id}" reason: "Spam"`);
   expect(await candidates()).toEqual(handles([manager, ann, ben]));
 
@@ -178,8 +179,10 @@ test('the public list omits a channel while all its managers are limited, suspen
   expect(await isListed()).toBe(true);
 });
 
-test("a report by staff reveals a private channel's members only to other staff, and only if its author has been a member", async () => {
-  const { id, ann } = await openClub('INVITATION');
+test("a report reveals a private channel's members only to other staff, and only if its author has been a member", async () => {
+  const { id, ann, outsider, act } = await openClub('APPROVAL');
+  await act(outsider, 'joinChannel');
+  expect(await report(outsider, id)).toBe('ok');
   const countFor = async (user: typeof ann) => (await caseOf(user, id, 'candidates { handle }')).candidates.length;
   expect(await report(site.mod, id)).toBe('ok');
   expect([await countFor(site.mod), await countFor(site.root)]).toEqual([0, 0]);

@@ -5,8 +5,9 @@ import { parseUserInput } from '../../../model/lookups.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import { isMember, type ChannelRole } from '../role-queries.ts';
-import { getMembership, viewerCanRead } from '../service/read.ts';
+import { chooseMemberList, getMembership, viewerCanRead } from '../service/read.ts';
 import { findRoles } from './queries.ts';
+import { isProduct } from '../service/access.ts';
 
 export interface UserRole {
   readonly user: UserRow;
@@ -14,7 +15,7 @@ export interface UserRole {
 }
 
 /**
- * Describes only users whom the viewer can name, and only to those who can read the channel.
+ * Reveals no member whom the directory's rules hide from the channel's list.
  * @throws BAD_USER_INPUT
  */
 export async function getRolesOf(context: Context, channel: ChannelRow, inputs: readonly string[]): Promise<UserRole[]> {
@@ -23,7 +24,8 @@ export async function getRolesOf(context: Context, channel: ChannelRow, inputs: 
   if (!(await viewerCanRead(context, channel))) return [];
   const isManager = (await getMembership(context, channel)).role === 'MANAGER';
   const ids = new Set(inputs.flatMap((input) => parseUserInput(input, services) ?? []));
-  const found = await findRoles(services.database, channel.id, [...ids], viewerId);
+  const list = await chooseMemberList(context, channel, isManager || isProduct(context));
+  const found = await findRoles(services.database, channel.id, [...ids], viewerId, list);
   const users = await Promise.all(found.map(({ id }) => loaders.users.load(id)));
   return found.flatMap(({ role }, index) =>
     users[index] ? { user: users[index], role: isManager || isMember(role) ? role : 'NONE' } : [],

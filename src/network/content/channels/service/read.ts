@@ -82,7 +82,7 @@ export async function viewerCanRead(context: Context, channel: ChannelRow): Prom
   return canRead(channel, (await getMembership(context, channel)).role);
 }
 
-/** A former member still reaches an unlisted channel through their own posts, and then gets only its name. */
+/** A former member still reaches an unlisted channel through their own posts, and then gets only its former name. */
 export async function showsDetails(context: Context, { id, access }: ChannelRow): Promise<boolean> {
   return access !== 'INVITATION' || (await hasRelationship(context, id, 'follows')) || (await findView(context, id)) !== undefined;
 }
@@ -102,6 +102,12 @@ export async function getInviter(context: Context, channel: ChannelRow): Promise
   return invitedBy && role === 'INVITED' ? context.loaders.users.load(invitedBy) : null;
 }
 
+/** Members of an open channel who did not choose to join are shown under the directory's rules, except to those who moderate it. */
+export async function chooseMemberList(context: Context, channel: ChannelRow, manages: boolean) {
+  if (manages || channel.access !== 'OPEN' || (await isStaff(context))) return 'followers';
+  return wasEverDefault(context.services, channel) ? 'listedFollowers' : 'shownFollowers';
+}
+
 const userLists = { MEMBER: 'followers', MANAGER: 'managers', INVITED: 'invited', REQUESTED: 'requests', BANNED: 'blocked' } as const;
 
 /** @throws BAD_USER_INPUT */
@@ -118,9 +124,8 @@ export async function listMembers(
   const { role } = await getMembership(context, channel);
   const manages = isProduct(context) || (role === 'MANAGER' && channel.status === 'ACTIVE');
   if (!manages && !(isMember(wanted) && canRead(channel, role))) return emptyConnection(context);
-  const isDirectory = wanted === 'MEMBER' && !manages && wasEverDefault(context.services, channel) && !(await isStaff(context));
-  if (isDirectory && (context.viewerId === null || !revealsMembers(context))) return emptyConnection(context);
-  const list = isDirectory ? 'listedFollowers' : userLists[wanted];
+  const list = wanted === 'MEMBER' ? await chooseMemberList(context, channel, manages) : userLists[wanted];
+  if (list === 'listedFollowers' && (context.viewerId === null || !revealsMembers(context))) return emptyConnection(context);
   // Managers read the list as the channel, so that nobody can hide from them with a block.
   const [page] = await readUserLists(database, logId, manages ? channel.id : context.viewerId, list, [channel.id], range);
   return toUserConnection(page!, logId, kind);

@@ -5,20 +5,16 @@ import { live } from '../../../model/sql/live-schema.ts';
 import { doesFollow, isInactive, isLimited, type UserSql } from '../../../visibility/accounts-sql.ts';
 import { channelKinds } from '../notification.ts';
 import { selectWantedKinds, type SourceScope } from '../sources-sql.ts';
+import { unknownChannelName } from '../../../model/values/channel.ts';
 
 const selectInvitation = (channel: string, user: string): string =>
   `select from ${live}.channel_invitations open where (open.channel_id, open.user_id) = (${channel}, ${user}) and ${isValidInvitation('open')}`;
 
 const storedChannelKinds = channelKinds.filter((kind) => kind !== 'CHANNEL_REQUEST');
 
-/** An SQL condition on the row `notice`: it would tell someone who was turned down the new name of a channel that is now unlisted. */
-const revealsName = `(kind = 'CHANNEL_REQUEST_DECLINED' and exists (select from ${live}.channels where id = notice.channel_id and access = 'INVITATION'
-  and exists (select from ${live}.profile_changes change
-    where change.user_id = notice.channel_id and field = 'name' and change.place > notice.place offset 0) offset 0))`;
-
 /** A source like those in sources-sql.ts. */
 export const selectChannelNotifications = (scope: SourceScope): string => `
-  select place, kind, actor, null::uuid, notified_at, not ${isInactive('notice.channel_id')} and not ${revealsName} and (kind <> 'CHANNEL_INVITATION' or exists (
+  select place, kind, actor, null::uuid, notified_at, not ${isInactive('notice.channel_id')} and (kind <> 'CHANNEL_INVITATION' or exists (
     ${selectInvitation('notice.channel_id', 'notice.recipient')} and coalesce(open.invited_by, open.user_id) = notice.actor offset 0)), false
   from (${selectWantedKinds('channel_notifications', storedChannelKinds, scope)}) notice`;
 
@@ -55,8 +51,13 @@ export const requestsFor = (
 export function channelNoticeSql(recipient: UserSql): string {
   const isQuiet = `page.kind = 'CHANNEL_INVITATION' and page.actor <> ${recipient} and not ${doesFollow(recipient, 'page.actor')}
     and not ${wasSmallCommunity(live, 'page.place', 'page.place')}`;
+  // A post can be removed long after its author has left. A push message cannot look up the name that they knew, as `getShownName` does.
+  const revealsName = `page.kind = 'CHANNEL_POST_REMOVED' and access = 'INVITATION' and not ${doesFollow(recipient, 'channels.id')}
+    and exists (select from ${live}.profile_changes change where change.user_id = channels.id and field = 'name' and change.place >
+      (select place from ${live}.channel_departures gone where (gone.channel_id, gone.user_id) = (channels.id, ${recipient})) offset 0)`;
+  const name = `(select case when ${revealsName} then '${unknownChannelName}' else name end from ${live}.channels where id = channel_id)`;
   return `case when starts_with(page.kind, 'CHANNEL_') then (
-    select json_build_object('id', channel_id, 'name', (select name from ${live}.channels where id = channel_id), 'isQuiet', ${isQuiet},
+    select json_build_object('id', channel_id, 'name', ${name}, 'isQuiet', ${isQuiet},
       'removal', case page.kind when 'CHANNEL_POST_REMOVED' then json_build_object('postId', about, 'reason', reason) end)
     from (select channel_id, about, reason from ${live}.channel_notifications notice
         where (notice.recipient, notice.kind, notice.place) = (${recipient}, page.kind, page.place) and notice.kind <> 'CHANNEL_REQUEST'

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { Context } from '../../../model/context.ts';
-import { type ChannelRow, isChannelId } from '../../../model/values/channel.ts';
+import { type ChannelRow, isChannelId, unknownChannelName } from '../../../model/values/channel.ts';
 import { findAppealRejection } from '../../cases/authority.ts';
 import { requireReviewer } from '../../cases/service/access.ts';
 import { type ListInput, parsePageSize } from '../../cases/service/overview.ts';
@@ -18,7 +18,8 @@ import {
   readFormerManagers,
   readManagers,
 } from '../queries.ts';
-import { findStaff } from '../../../identity/roles/roles.ts';
+import { loadChannel } from '../../../content/channels/service/access.ts';
+import { findLossOfAccess } from '../../../content/channels/service/shown-name.ts';
 
 /** Only this file creates one, for staff, so whatever takes it needs no further check. */
 export interface ChannelCase extends ChannelRow {
@@ -43,9 +44,9 @@ export const listManagers = ({ services }: Context, { id }: ChannelCase) => read
 export const listFormerManagers = ({ services }: Context, { id, reviewerId }: ChannelCase) =>
   readFormerManagers(services.database, id, reviewerId);
 
-/** Staff learn the members of a private channel only through someone else's report, as they do its posts. */
+/** Staff learn the members of a private channel only through a report from inside, as they do its posts. */
 export async function listCandidates({ services }: Context, { id, access, reviewerId }: ChannelCase) {
-  const isShown = access === 'OPEN' || (await hasIndependentReport(services.database, id, reviewerId, await findStaff(services)));
+  const isShown = access === 'OPEN' || (await hasIndependentReport(services.database, id, reviewerId));
   return isShown ? readCandidates(services.database, id) : [];
 }
 
@@ -65,8 +66,16 @@ export async function listChannelAppeals({ services }: Context, { id, reviewerId
 }
 
 /** The channel that a report or an entry at this log position is about. Undefined if it is about a user. */
-export async function describeChannel({ services }: Context, id: UserId, place: string) {
+async function describeChannel({ services }: Context, id: UserId, place: string) {
   return isChannelId(id) ? { id, name: await findChannelName(services, id, place) } : undefined;
+}
+
+/** Someone who has lost an unlisted channel can still report it, which must not tell them its new name. */
+export async function describeReportedChannel(context: Context, id: UserId, place: string) {
+  const channel = isChannelId(id) ? await loadChannel(context, id) : null;
+  const lostAt = channel && (await findLossOfAccess(context, channel));
+  if (lostAt === null) return describeChannel(context, id, place);
+  return { id, name: await findChannelName(context.services, id, BigInt(lostAt) < BigInt(place) ? lostAt : place, unknownChannelName) };
 }
 
 export async function describeChannelAction(context: Context, { id, userId, measures, manager }: RecordEntry) {
