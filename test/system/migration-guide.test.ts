@@ -67,8 +67,18 @@ test.skipIf(!hasPsql)("the guide's steps take a product from its own tables to S
   await sql('delete from likes where user_id = 3');
   await runStep(4);
   await runStep(5);
+  await sql(`insert into likes values (3, 4, now(), now())`);
+  for (const index of [4, 5]) expect(await shell(inLanguage('sh')[index]!.code), 'the steps can be repeated').toMatch(/no differences.$/);
+  expect(await shell(inLanguage('sh')[2]!.code, { SINCE: '2999-01-01' })).toContain('Imported 0 rows');
+  await expect(shell('starling import --rows changes.jsonl --compare')).rejects.toThrow('the file has no rows');
+
+  const partial = await shell(`grep -v -e MANAGER -e '"like"' rows.jsonl > part.jsonl
+    starling import --rows part.jsonl --compare --deletions wrong.jsonl || starling import --rows wrong.jsonl --update`);
+  expect(partial).toMatch(/Did not check the likes that .*\nWrote the deletion of 1 membership /);
+  expect(await shell(inLanguage('sh')[6]!.code)).toContain('Imported 1 row');
+  await shell(inLanguage('sh')[3]!.code);
   await writeFile(join(cwd, 'old-posts.jsonl'), toJsonLines([post('Old', '1', 1)]));
-  await runStep(6);
+  await runStep(7);
 
   const read = (id: string) =>
     client

@@ -134,14 +134,20 @@ test('contradictory rows are named with both lines, by a dry run and before a pa
       channel('club', 'OPEN'),
       user('a'),
       user('b'),
+      postRow('p', 'a', 1, { channel: 'club' }),
+      postRow('p', 'a', 1),
     ]),
   );
   const named = `:
   line 2: The same membership has other content in line 1, which takes precedence.
   line 4: The block in line 3 ends this follow.
   line 5: The same record is deleted in line 6, which takes precedence.
+  line 13: Lines 12 and 13 give the post "p" different authors, parents or audiences, so neither is written. Send one row for each id.
 `;
   const run = (...more: string[]) => runStarling(['import', '--rows', path, '--data', data, '--update', ...more]);
-  expect((await run('--dry-run')).output).toContain(`3 possible problems${named}`);
-  expect(await run()).toEqual({ exitCode: 1, output: expect.stringMatching(`^The file has 3 contradictions${named}`) });
+  expect((await run('--dry-run')).output).toContain(`4 possible problems${named}`);
+  expect(await run()).toEqual({
+    exitCode: 1,
+    output: expect.stringMatching(`^checking the file[^]*The file has 4 contradictions${named}[^]*importing`),
+  });
 });

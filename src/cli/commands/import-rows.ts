@@ -10,6 +10,7 @@ import { createSpill } from '../../operations/sort/spill.ts';
 import { counted } from '../../text/counted.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments } from '../terminal/arguments.ts';
+import { createProgressDisplay } from '../terminal/progress.ts';
 import type { CommandContext } from '../command.ts';
 import type { Config } from '../../config/config.ts';
 import { systemClock } from '../../platform/clock.ts';
@@ -24,18 +25,26 @@ export async function importRows(given: Arguments, context: CommandContext, conf
   const other = isComparison && ['update', 'history', 'dry-run'].find((name) => given.switches.has(name));
   if (other) throw new UsageError(`--compare cannot be combined with --${other}`);
   if (deletions && report && resolve(deletions) === resolve(report)) throw new UsageError('--deletions and --report need different files');
-  const mode = isComparison || given.switches.has('update') ? 'update' : 'create';
+  const mode = isComparison ? 'compare' : given.switches.has('update') ? 'update' : 'create';
   async function preview(checksReferences: boolean) {
     const spill = createSpill([tmpdir()]);
-    const reading = { spill, signal: context.interrupts.signal, report: () => undefined };
-    return previewMigration(path, { now: systemClock.now(), mode, checksReferences }, reading).finally(() => spill.close());
+    const progress = createProgressDisplay(context.terminal, systemClock);
+    try {
+      return await previewMigration(
+        path,
+        { now: systemClock.now(), mode, checksReferences },
+        { spill, signal: context.interrupts.signal, report: (step) => progress.show(step) },
+      );
+    } finally {
+      progress.finish();
+      spill.close();
+    }
   }
 
   if (given.switches.has('dry-run')) {
     const { rows, problemCount, problems } = await preview(true);
-    const counts = Object.entries(rows).map(([kind, count]) => counted(count, kind));
     print([
-      `Would import ${counts.slice(0, -1).join(', ')} and ${counts.at(-1)}.`,
+      `Would import ${listCounts(rows)}.`,
       ...(problemCount > 0 ? [`Found ${counted(problemCount, 'possible problem')}:`, ...describeRejected(problems, problemCount)] : []),
       'Nothing was written. A dry run does not check what exists already.',
     ]);
@@ -62,7 +71,7 @@ export async function importRows(given: Arguments, context: CommandContext, conf
     const counts = Object.entries(summary.countsByCode).map(([code, count]) => `${count.toLocaleString('en')} ${code}`);
     print([`By code: ${counts.join(', ')}.`, ...(report ? [] : ['To list them all, run the import again with --report FILE.'])]);
   }
-  print(describeDeletions(summary, deletions));
+  print([...describeUnchecked(summary), ...describeDeletions(summary, deletions)]);
   return rejectedCount > 0 ? 1 : 0;
 }
 
@@ -73,12 +82,24 @@ const canReadTwice = (path: string): Promise<boolean> =>
     () => true,
   );
 
-function describeDeletions({ deletionCount, countsByCode }: MigrationSummary, file: string | undefined): string[] {
+const list = (items: readonly string[]): string => (items.length > 1 ? `${items.slice(0, -1).join(', ')} and ${items.at(-1)}` : items[0]!);
+const listCounts = (counts: Readonly<Record<string, number>>): string =>
+  list(Object.entries(counts).map(([kind, count]) => counted(count, kind)));
+
+function describeUnchecked({ uncheckedTypes = [] }: MigrationSummary): string[] {
+  if (uncheckedTypes.length === 0) return [];
+  return [`Did not check the ${list(uncheckedTypes.map((type) => `${type}s`))} that you migrated earlier, because the file has none.`];
+}
+
+function describeDeletions({ deletionCounts = {}, countsByCode }: MigrationSummary, file: string | undefined): string[] {
+  const deletionCount = Object.values(deletionCounts).reduce((sum, count) => sum + count, 0);
   if (file === undefined) return deletionCount > 0 ? ['To get the rows that delete what only Starling has, add --deletions FILE.'] : [];
   const others = (countsByCode['extra'] ?? 0) - deletionCount;
   return [
-    deletionCount > 0 && `Wrote ${counted(deletionCount, 'deletion')} to ${file}. Check the file, and then import it with --update.`,
-    others > 0 && `${file} leaves out ${counted(others, 'post')} that no row has named, and that may be newer than your export.`,
+    deletionCount > 0 &&
+      `Wrote the deletion of ${listCounts(deletionCounts)} to ${file}. Check the file, and then import it with --update.`,
+    others > 0 &&
+      `${file} leaves out ${counted(others, 'difference')}: it deletes no user or channel that live rows depend on, and no post that only createPost has sent.`,
   ].filter((line) => line !== false);
 }
 

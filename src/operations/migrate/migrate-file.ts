@@ -2,18 +2,20 @@ import { limits } from '../../config/limits.ts';
 import { migrateRows } from '../../network/integration/migration/migrate.ts';
 import type { MigrationResult, Rejected } from '../../network/integration/migration/outcome.ts';
 import { chooseRow, groupByIdentity } from '../../network/integration/migration/rows/duplicates.ts';
-import { rowTypes, type MigrationRow } from '../../network/integration/migration/rows/types.ts';
+import { rowTypes, type MigrationRow, type RowType } from '../../network/integration/migration/rows/types.ts';
 import type { Pass } from '../../network/integration/migration/batch.ts';
 import { createSorter, type SortContext, type Sorter } from '../sort/sorter.ts';
 import { ExtraRows } from './extra-rows.ts';
 import { examplesMax, readRows } from './read-rows.ts';
 import { RowGroups } from './row-groups.ts';
+import { findUncheckedTypes } from './unchecked-types.ts';
 
 export interface MigrationSummary extends MigrationResult {
   /** `rejected` has only the first few. */
   readonly rejectedCount: number;
-  /** The `extra` entries that came from rows. */
-  readonly deletionCount: number;
+  /** In a comparison, this counts the `extra` entries that can be deleted, by type. Bans are counted apart from other memberships. */
+  readonly deletionCounts?: Readonly<Record<string, number>>;
+  readonly uncheckedTypes?: readonly RowType[];
   readonly countsByCode: Readonly<Record<string, number>>;
 }
 
@@ -34,7 +36,7 @@ const carriedMax = 250;
 export async function migrateFile(pass: Pass, path: string, context: MigrationContext): Promise<MigrationSummary> {
   const groups = new RowGroups(context);
   const extra = pass.mode === 'compare' ? new ExtraRows(context) : undefined;
-  await readRows(path, pass.services.clock.now(), context, (row) => {
+  await readRows(path, { now: pass.services.clock.now(), mode: pass.mode }, context, (row) => {
     groups.add(row);
     extra?.add(row);
   });
@@ -47,7 +49,6 @@ export async function migrateFile(pass: Pass, path: string, context: MigrationCo
     unchanged: 0,
     rejected: [] as Rejected[],
     rejectedCount: 0,
-    deletionCount: 0,
     countsByCode: {} as Record<string, number>,
   };
   function report(): void {
@@ -79,12 +80,16 @@ export async function migrateFile(pass: Pass, path: string, context: MigrationCo
     [queue, isLastRound] = [deferred, summary.created === createdBefore];
   }
   report();
-  await extra?.find(pass.services, async (rejected, deletions) => {
-    await addRejected(rejected);
+  if (extra === undefined) return summary;
+  const deletionCounts: Record<string, number> = {};
+  await extra.find(pass.services, async (findings) => {
+    await addRejected(findings.map(({ rejected }) => rejected));
+    const deletions = findings.flatMap(({ deletion }) => deletion ?? []);
     await context.writeDeletions?.(deletions.map((row) => `${JSON.stringify(row)}\n`).join(''));
-    summary.deletionCount += deletions.length;
+    for (const kind of deletions.map(({ type, role }) => (role === 'BANNED' ? 'ban' : type)))
+      deletionCounts[kind] = (deletionCounts[kind] ?? 0) + 1;
   });
-  return summary;
+  return { ...summary, deletionCounts, uncheckedTypes: await findUncheckedTypes(pass.services, extra.types, context.signal) };
 }
 
 /** Deleted posts come before all others, which share one rank with the reposts. */

@@ -1,5 +1,6 @@
 import type { MigrationOptions } from '../../network/integration/migration/batch.ts';
 import type { Rejected } from '../../network/integration/migration/outcome.ts';
+import { findAmbiguity } from '../../network/integration/migration/rows/ambiguity.ts';
 import { chooseRow, contradicts, describeContradiction } from '../../network/integration/migration/rows/duplicates.ts';
 import { referencesOf } from '../../network/integration/migration/rows/identity.ts';
 import type { MigrationRow, RowType } from '../../network/integration/migration/rows/types.ts';
@@ -31,7 +32,7 @@ export async function previewMigration(path: string, options: PreviewOptions, co
   const rows: Partial<Record<RowType | 'deletion', number>> = { user: 0, follow: 0, post: 0, like: 0 };
   const groups = new RowGroups(context);
   const uses: Uses = createSorter(context);
-  await readRows(path, options.now, context, (row) => {
+  await readRows(path, options, context, (row) => {
     const kind = row.deleted ? 'deletion' : row.type;
     rows[kind] = (rows[kind] ?? 0) + 1;
     groups.add(row);
@@ -49,7 +50,9 @@ async function findContradictions(groups: RowGroups, { mode }: PreviewOptions, c
   const pairs = createSorter<'block' | 'follow'>(context);
   await groups.drain((group) => {
     const chosen = chooseRow(group, mode);
-    for (const row of group) if (contradicts(row, chosen)) add(row.line, describeContradiction(chosen));
+    const ambiguity = findAmbiguity(group, mode);
+    if (ambiguity) add(chosen.line, ambiguity.message);
+    else for (const row of group) if (contradicts(row, chosen)) add(row.line, describeContradiction(chosen));
     if (!chosen.deleted && (chosen.type === 'block' || chosen.type === 'follow'))
       pairs.add(JSON.stringify(referencesOf(chosen).user.toSorted()), chosen.line, chosen.type);
   });

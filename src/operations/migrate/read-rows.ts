@@ -1,5 +1,6 @@
 import { ImportFileError } from '../../import/text/import-file-error.ts';
 import { readLines } from '../../import/text/lines.ts';
+import type { MigrationOptions } from '../../network/integration/migration/batch.ts';
 import type { Rejected } from '../../network/integration/migration/outcome.ts';
 import { parseLines } from '../../network/integration/migration/rows/parse.ts';
 import type { MigrationRow } from '../../network/integration/migration/rows/types.ts';
@@ -14,7 +15,7 @@ export const examplesMax = 20;
  */
 export async function readRows(
   path: string,
-  now: number,
+  { now, mode }: Pick<MigrationOptions, 'mode'> & { readonly now: number },
   { signal, report }: OperationContext,
   take: (row: MigrationRow) => void,
 ): Promise<void> {
@@ -28,7 +29,8 @@ export async function readRows(
     invalidCount += invalid.length;
     report({ phase: 'checking the file', done: (done += rows.length), total: 0, unit: 'rows' });
   }
-  if (invalidCount === 0 && done === 0) throw new ImportFileError(path, undefined, 'the file has no rows');
+  // An update may have nothing to catch up on.
+  if (invalidCount === 0 && done === 0 && mode !== 'update') throw new ImportFileError(path, undefined, 'the file has no rows');
   if (invalidCount === 0) return;
   const heading = `nothing was imported, because ${invalidCount === 1 ? 'one line is' : `${invalidCount} lines are`} invalid`;
   throw new ImportFileError(path, undefined, [heading, ...describeRejected(examples, invalidCount)].join('\n'));

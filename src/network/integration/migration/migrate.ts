@@ -3,6 +3,7 @@ import { resolveAuthors } from './authors.ts';
 import type { Authors, Batch, Pass } from './batch.ts';
 import { recordInvalidRows } from './ledger/rows.ts';
 import { named, summarize, type MigrationResult, type Outcome, type Refusal } from './outcome.ts';
+import { refuseAmbiguousPosts } from './plans/ambiguous-posts.ts';
 import { planChannels, resolveChannels } from './plans/channels.ts';
 import { planDeletedPosts } from './plans/deleted-posts.ts';
 import { planBlocks, planFollows } from './plans/follows.ts';
@@ -59,6 +60,7 @@ export async function migrateRows(pass: Pass, rows: readonly MigrationRow[], inv
   await apply(pending('block'), planBlocks(batch));
   await apply(pending('follow'), planFollows(batch));
   await apply(pending('membership'), planMemberships(batch));
+  for (const [row, refusal] of await refuseAmbiguousPosts(batch, pending('post'))) outcomes.set(row, refusal);
   const gone = pending('post').filter(isGone);
   await apply(gone, planDeletedPosts(batch));
   await apply(pending('post', 'repost'), planPosts(batch, new Map(gone.flatMap((row) => (row.deleted ? [[row.id, row]] : [])))));

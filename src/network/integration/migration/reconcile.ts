@@ -49,7 +49,7 @@ export async function reconcile<Row extends MigrationRow>(
   const others = new Map(
     [...groups].flatMap(([chosen, group]) => group.flatMap((row) => (row === chosen ? [] : [[row, chosen] as const]))),
   );
-  for (const [row, plan] of others.size > 0 ? await planner([...others.keys()]) : []) {
+  for (const [row, plan] of others.size > 0 ? await planner([...others.keys()], { areOverruled: true }) : []) {
     const chosen = others.get(row)!;
     const ofChosen = outcomes.get(chosen)!;
     if (!isChange(plan)) outcomes.set(row, plan);

@@ -1,7 +1,8 @@
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
+import type { MigrationSummary } from '../../../../src/operations/migrate/migrate-file.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { channel, day, deleted, member, migrationOf, post, user } from '../../../support/migration.ts';
@@ -16,6 +17,127 @@ const { send, codes, as, find, findChannel } = migrationOf(product);
 async function agreeOn(rows: readonly object[]): Promise<void> {
   for (const query of ['update', 'compare']) expect((await send(rows, query)).rejected).toEqual([]);
 }
+
+/** Compares as the command does. `gone` has the deletions that contain `prefix`, which leaves out those for other tests' rows. */
+async function compareFile(all: readonly object[], prefix: string) {
+  const rows = join(await tempDir('rows'), 'rows.jsonl');
+  const deletions = `${rows}.deletions`;
+  await writeFile(rows, toJsonLines(all));
+  const summary = await product.system.runOperation({ job: 'migrate', arguments: { rows, deletions, compare: true } }, quietOperation);
+  return {
+    ...(summary as MigrationSummary),
+    gone: (await readFile(deletions, 'utf8')).split('\n').filter((line) => line.includes(`"${prefix}`)),
+  };
+}
+
+test('a user or channel that live rows depend on is deleted only by its own row, which a comparison then needs', async () => {
+  const owners = [user('dep author'), channel('dep club', 'OPEN')];
+  const root = post('dep root', 'dep', 1, { channel: 'dep club' });
+  const rest = [
+    post('dep post', 'dep author', 1),
+    post('dep reply', 'dep', 2, { inReplyTo: root.id }),
+    user('dep'),
+    channel('dep', 'OPEN'),
+  ];
+  await agreeOn([...owners, root, ...rest]);
+  await as('dep', `mutation { like(input: { id: "${(await find(root.id, 'id')).id}" }) { position } }`);
+  expect((await compareFile([user('dep')], 'dep')).uncheckedTypes, 'no row has brought a like').toEqual(['channel', 'post']);
+  expect(await compareFile(rest, 'dep')).toMatchObject({
+    rejected: [0, 2, 1].map((line) => ({ line, code: 'extra' })),
+    gone: ['{"type":"post","id":"dep root","deleted":true}'],
+  });
+  const deletions = owners.map((row) => deleted(row));
+  await agreeOn(deletions);
+  expect((await compareFile([...rest, root], 'dep')).rejected).toMatchObject([5, 1].map((line) => ({ line, code: 'missing' })));
+  for (const rows of [[...rest, root, ...deletions], rest.slice(2)]) expect((await compareFile(rows, 'dep')).rejected).toEqual([]);
+});
+
+test.for(['dated', 'undated'])('a deletions file shows roles, can be repaired, and then ends no %s row again', async (id) => {
+  const [a, b, c] = [`${id} a`, `${id} b`, `${id} c`];
+  const relationsOf = (name: string, role: string) => [
+    member(name, id, { role }),
+    { type: 'block', blocker: name, blocked: `${id} foe` },
+    { type: 'follow', follower: name, followee: id },
+    { type: 'like', user: name, post: a },
+  ];
+  const partial = [
+    ...[a, b, c, id, `${id} foe`].map((name) => user(name)),
+    channel(id, 'INVITATION'),
+    post(a, id, 1),
+    ...relationsOf(a, 'MEMBER'),
+  ];
+  const lost = (dates: object) =>
+    [...relationsOf(b, 'MANAGER'), ...relationsOf(c, 'BANNED')].map((row) => ({ ...row, ...(id === 'dated' && dates) }));
+  await agreeOn([...partial, ...lost({ createdAt: day(1) })]);
+  for (const number of [2, 3]) {
+    const { gone, deletionCounts } = await compareFile(partial, id);
+    expect(gone.flatMap((line) => JSON.parse(line).role ?? [])).toEqual(['MANAGER', 'BANNED']);
+    expect(deletionCounts).toHaveProperty('ban');
+    expect(await send(gone, 'update')).toMatchObject({ updated: 8, rejected: [] });
+    expect(await send(gone, 'update')).toMatchObject({ unchanged: 8 });
+    await agreeOn(lost({ createdAt: day(1), updatedAt: day(number) }));
+    expect(await codes(gone, 'update')).toEqual(gone.map(() => 'outdated'));
+  }
+});
+
+test.for([
+  ['', 'first'],
+  ['', 'last'],
+  ['update', 'first'],
+  ['update', 'last'],
+] as const)('contradictory rows publish nothing (option "%s", narrower row %s)', async ([query, place]) => {
+  const id = (name: string) => `${name} ${query} ${place}`;
+  const [author, locked, club, fan] = [id('author'), id('locked'), id('club'), id('fan')];
+  const follow = { type: 'follow', follower: fan, followee: locked };
+  const differences = [{ channel: club }, { visibility: 'FOLLOWERS' }, { author: locked }, { inReplyTo: club }];
+  const posts = differences.map((_, index) => post(id(`twice ${index}`), author, 3));
+  const root = post(id('root'), author, 1);
+  const pairs = [
+    [user(locked, { locked: true }), user(locked, { locked: false })],
+    [channel(club, 'INVITATION'), channel(club, 'OPEN')],
+    [deleted(follow), follow],
+    [{ ...root, channel: club }, deleted(root)],
+    ...posts.map((row, index) => [{ ...row, ...differences[index], createdAt: day(2) }, row]),
+  ];
+  const others = [post(locked, locked, 1), post(club, author, 1, { channel: club }), post(id('reply'), author, 2, { inReplyTo: root.id })];
+  await send(
+    [user(author), user(fan), ...pairs.flatMap((pair): object[] => (place === 'first' ? pair : pair.toReversed())), ...others],
+    query,
+  );
+  for (const row of [...posts, ...others]) expect(await find(row.id, 'text', fan)).toBeNull();
+  expect(await find(posts[1]!.id, 'visibility', author)).toEqual({ visibility: 'FOLLOWERS' });
+  await agreeOn([{ ...posts[0], channel: club }]);
+});
+
+test.for([{ visibility: 'FOLLOWERS' }, { channel: 'inner' }])(
+  'a second row with %j holds back new replies to a public post',
+  async (audience) => {
+    const root = post(JSON.stringify(audience), 'w', 1);
+    await agreeOn([user('w'), channel('inner', 'INVITATION'), root]);
+    await send([{ ...root, ...audience }, root], 'update');
+    const reply = post(`re ${root.id}`, 'w', 2, { inReplyTo: root.id });
+    expect(await codes([reply], 'update')).toEqual(['audience-unclear']);
+    const versions = [
+      { ...root, updatedAt: day(3) },
+      { ...root, ...audience, updatedAt: day(2) },
+    ];
+    expect(await codes([...versions, reply], 'update'), 'a later version decides').toEqual(['outdated']);
+  },
+);
+
+test('a deletion spares another post with its id, but not one whose author was anonymized', async () => {
+  const [review, second] = [post('9', 'critic', 1), post('10', 'critic', 1)];
+  const comment = deleted(post('9', 'guest', 2, { updatedAt: day(9) }));
+  await agreeOn([user('critic'), user('guest'), review, second]);
+  for (const rows of [[comment], [review, comment], [review, deleted(post('9', 'critic', 2))], [review, deleted(post('9', 'guest', 1))]]) {
+    expect(await codes(rows, 'update')).toEqual(rows.map(() => 'conflict'));
+    expect(await codes(rows, 'compare')).toEqual(rows.map(() => 'different'));
+  }
+  await agreeOn([{ ...review, text: 'Still here', updatedAt: day(3) }]);
+  const anonymized = [review, second].map((row) => deleted(row, { author: 'ghost', updatedAt: day(4) }));
+  expect(await send([second, ...anonymized], 'update')).toMatchObject({ updated: 2 });
+  expect([await find('9', 'id'), await find('10', 'id')]).toEqual([null, null]);
+});
 
 test('posts that were moved out of a deleted channel are reported until they have new ids', async () => {
   const thread = (id: string, club: string) => [post(id, 'm', 1, { channel: club }), post(`re ${id}`, 'm', 2, { inReplyTo: id })];

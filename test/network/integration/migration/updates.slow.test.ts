@@ -46,7 +46,8 @@ test('the command finds every type that the file lacks, and its deletions spare 
   const deletions = `${rows}.deletions`;
   expect(await run({ rows, deletions, compare: true })).toMatchObject({
     countsByCode: { extra: goes!.length + 1 },
-    deletionCount: goes!.length,
+    deletionCounts: { user: 3, channel: 2, post: 1, follow: 1, block: 1, membership: 2, like: 1, repost: 1, record: 1 },
+    uncheckedTypes: [],
   });
   expect(await run({ rows: deletions, update: true })).toMatchObject({ rejected: [] });
   expect(await run({ rows, compare: true })).toMatchObject({

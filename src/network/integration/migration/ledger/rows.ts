@@ -45,9 +45,9 @@ export async function findEntriesById(
 
 export function isOutdated(row: MigrationRow, { version, isDeleted }: RowEntry): boolean {
   if (version === null || isFinal(row)) return false;
-  // A deletion may have had no time of its own, so only a later row undoes it.
-  const isRevival = isDeleted && !row.deleted && !('id' in row);
-  return (versionOf(row) ?? Infinity) < version + Number(isRevival);
+  // The row that ended it or began it again may have had no time of its own, so only a later row undoes that.
+  const isReversal = isDeleted !== (row.deleted === true) && !('id' in row);
+  return (versionOf(row) ?? Infinity) < version + Number(isReversal);
 }
 
 export async function findOutdatedRows<Row extends MigrationRow>(services: LedgerServices, rows: readonly Row[]): Promise<Set<Row>> {

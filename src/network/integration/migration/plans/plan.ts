@@ -9,8 +9,11 @@ import type { Write } from '../waves.ts';
 /** What a row needs. A `Refusal` says why something that is missing cannot be created. */
 export type Plan = 'unchanged' | Refusal | Change;
 
-/** Compares rows with the read model, and returns their plans in the order in which they must be written. It sends no commands. */
-export type Planner<Row> = (rows: readonly Row[]) => Promise<Iterable<readonly [Row, Plan]>>;
+/**
+ * Compares rows with the read model, and returns their plans in the order in which they must be written. It sends no commands.
+ * `areOverruled` says that other rows were chosen in their place.
+ */
+export type Planner<Row> = (rows: readonly Row[], options?: { readonly areOverruled: boolean }) => Promise<Iterable<readonly [Row, Plan]>>;
 
 export interface Change {
   /** Starling lacks it, so it is written without `update` too. */

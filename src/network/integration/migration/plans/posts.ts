@@ -22,13 +22,13 @@ const deleted = {
 
 /** For reposts, and for posts that are not deleted. `deletions` has the batch's deleted posts by id. */
 export function planPosts(batch: Batch, deletions: ReadonlyMap<string, PostRow>): Planner<Row> {
-  return async (rows) => {
+  return async (rows, options) => {
     const posts = await lookUpPosts(
       batch,
       rows.flatMap((row) => (row.type === 'post' ? [row.id, row.inReplyTo ?? row.id] : row.post)),
     );
     const postRows = rows.filter((row) => row.type === 'post');
-    await recordNarrowedPosts(batch, postRows, posts);
+    if (!options?.areOverruled) await recordNarrowedPosts(batch, postRows, posts);
     const [channels, belowNarrowed, unapproved, stale] = await Promise.all([
       findPostChannels(batch, posts),
       findBelowNarrowed(batch, posts),

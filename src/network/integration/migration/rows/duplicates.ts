@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { MigrationOptions } from '../batch.ts';
-import { identityOf, isFinal, isPastPeriod, versionOf } from './identity.ts';
+import { grantsAccess, identityOf, isFinal, isPastPeriod, versionOf } from './identity.ts';
 import type { MigrationRow } from './types.ts';
 
-// A file or a request can have several rows about one thing. Only one of them is written.
+// A file or a request can have several rows about one thing. At most one of them is written.
 
 export function groupByIdentity<Row extends MigrationRow>(rows: readonly Row[]): Row[][] {
   const groups = new Map<string, Row[]>();
@@ -14,19 +14,27 @@ export function groupByIdentity<Row extends MigrationRow>(rows: readonly Row[]):
   return [...groups.values()];
 }
 
-/** Returns the newest row or, of those with an id and without `update`, the first that reveals least. A ban or a manager's role can be older. */
+/** Returns the newest row or, where the dates do not decide, the one that reveals least. A ban or a manager's role can be older. */
 export function chooseRow<Row extends MigrationRow>(rows: readonly Row[], mode: MigrationOptions['mode']): Row {
   if (rows.length === 1) return rows[0]!;
-  function rankOf(row: MigrationRow): number {
-    if (isFinal(row)) return Infinity;
-    if (mode !== 'create' || !('id' in row)) return versionOf(row) ?? Number.MAX_VALUE;
-    return Number(('locked' in row && row.locked === true) || ('access' in row && row.access !== 'OPEN'));
+  const ordered = mode === 'create' ? rows : rows.toReversed();
+  if ('id' in rows[0]!) {
+    const candidates = currentRows(rows.some(isFinal) ? ordered.filter(isFinal) : ordered, mode);
+    return candidates.toSorted((a, b) => narrowestFirst(a, b) || (mode === 'create' ? 0 : newestFirst(a, b)))[0]!;
   }
-  const ranked = (mode === 'create' ? rows : rows.toReversed()).toSorted((a, b) => rankOf(b) - rankOf(a) || 0);
+  const ranked = ordered.toSorted((a, b) => newestFirst(a, b) || narrowestFirst(a, b));
   // Products keep members, managers and bans in separate tables, whose dates do not say which of them counts.
   const ban = ranked.find((row) => hasRole(row, 'BANNED') && !rows.some((other) => other.deleted && isLaterVersion(other, row)));
   const manager = ranked.find((row) => hasRole(row, 'MANAGER') && !rows.some((other) => isLaterVersion(other, row)));
   return ban ?? (hasRole(ranked[0]!, 'MEMBER') ? manager : undefined) ?? ranked[0]!;
+}
+
+/** For rows with an id. In an update, a row replaces those with an earlier `updatedAt`, unless they are evidently about another post. */
+export function currentRows<Row extends MigrationRow>(rows: readonly Row[], mode: MigrationOptions['mode']): readonly Row[] {
+  const replaces = (later: MigrationRow, row: MigrationRow) =>
+    (later.updatedAt ?? 0) > (row.updatedAt ?? Infinity) &&
+    (later.type !== 'post' || row.type !== 'post' || later.author === row.author || later.createdAt === row.createdAt);
+  return mode === 'create' ? rows : rows.filter((row) => !rows.some((other) => replaces(other, row)));
 }
 
 /** Whether a row says something else than the one that was chosen in its place. An earlier period does not. */
@@ -42,10 +50,20 @@ export function describeContradiction(chosen: MigrationRow): string {
   return `The ${what} ${chosen.deleted ? 'is deleted' : 'has other content'} in line ${chosen.line}, which takes precedence.`;
 }
 
+const newestFirst = (a: MigrationRow, b: MigrationRow): number => (versionOf(b) ?? Number.MAX_VALUE) - (versionOf(a) ?? Number.MAX_VALUE);
+const narrowestFirst = (a: MigrationRow, b: MigrationRow): number => opennessOf(a) - opennessOf(b);
+
+function opennessOf(row: MigrationRow): number {
+  if (row.type === 'user') return [true, undefined, false].indexOf(row.locked);
+  if (row.type === 'channel') return ['INVITATION', 'APPROVAL', undefined, 'OPEN'].indexOf(row.access);
+  if (row.type === 'post') return ['FOLLOWERS', undefined, 'UNLISTED', 'PUBLIC'].indexOf(row.visibility);
+  return Number(row.type === 'block' ? row.deleted === true : grantsAccess(row));
+}
+
 const hasRole = (row: MigrationRow, role: string): boolean => row.type === 'membership' && !row.deleted && row.role === role;
 
 /** Both come from one row of the product's tables, which has changed in between. */
-function isLaterVersion({ createdAt, updatedAt, deleted }: MigrationRow, earlier: MigrationRow): boolean {
+export function isLaterVersion({ createdAt, updatedAt, deleted }: MigrationRow, earlier: MigrationRow): boolean {
   const isSameOrigin = createdAt === earlier.createdAt || (deleted === true && createdAt === undefined);
   return isSameOrigin && (updatedAt ?? 0) > (earlier.updatedAt ?? earlier.createdAt ?? Infinity);
 }

@@ -26,6 +26,9 @@ export function versionOf(row: Omit<Common, 'line'>): number | undefined {
   return 4 * time + (isNewPeriod ? 2 : 0) + (row.deleted ? 1 : 0);
 }
 
+/** The earliest `updatedAt` with which a deleted row that has neither an id nor `createdAt` is newer than `version`. */
+export const endTimeAfter = (version: number): number => Math.floor((version + 1) / 4);
+
 /** A user, a channel or a post that Starling has stored never returns. Anything else can end and begin again. */
 export const isFinal = (row: MigrationRow): boolean => row.deleted === true && 'id' in row;
 
