@@ -1,7 +1,7 @@
 import { ImportFileError } from './text/import-file-error.ts';
 import { isMissing } from '../text/cells.ts';
 import type { Row } from './text/rows.ts';
-import { isRounded, plainNumber, roundedNumberMessage } from './users.ts';
+import { isRounded, plainNumber, quote, roundedNumberMessage } from './users.ts';
 
 // Exports and research data sets give each post an id, which replies, reposts and quotes refer to.
 
@@ -69,6 +69,21 @@ export function createOrderCheck(path: string): (links: Links) => void {
     if (id !== undefined && forwardReferences.has(id)) throw misplacedPost(path, id);
     for (const other of [replyTo, reposts]) if (other !== undefined && !seen.has(other)) forwardReferences.add(other);
     if (id !== undefined) seen.add(id);
+  };
+}
+
+/** Rejects a file whose rows disagree about who may read a post, because their order does not show which one is current. */
+export function createRepeatedIdCheck(path: string): (id: string | undefined, audience: string) => void {
+  const audiences = new Map<string, string>();
+  return (id, audience) => {
+    if (id === undefined) return;
+    if ((audiences.get(id) ?? audience) !== audience)
+      throw new ImportFileError(
+        path,
+        undefined,
+        `the rows with the id ${quote(id)} disagree about whether the post is public: remove the outdated row, or give different posts different ids`,
+      );
+    audiences.set(id, audience);
   };
 }
 

@@ -4,7 +4,7 @@ import { importedTextRejection, postTextRejection } from '../network/content/pos
 import type { PostDetails } from '../network/content/posts/details.ts';
 import type { PostId } from '../network/model/values/post-id.ts';
 import { type OnSkipped, type Skipped, skippedItem, tooLongReason } from './skipped.ts';
-import { type LinkColumns, type Links, misplacedPost, parseFileId, parseLinks } from './links.ts';
+import { createRepeatedIdCheck, type LinkColumns, type Links, misplacedPost, parseFileId, parseLinks } from './links.ts';
 import type { ArchivedAccount } from './personal/archived-account.ts';
 import { parseImages, type ImageColumns, type PostImages } from './images/columns.ts';
 import { type DetailColumns, isFilled, parseDetailCells } from './post-details.ts';
@@ -18,7 +18,8 @@ import { isBlank, oneColumn, type Row } from './text/rows.ts';
 import { type FileUser, type Naming, handleOf, parseUser, invalidUserMessage, quote } from './users.ts';
 import { parseDateCell } from './columns/dates.ts';
 import { checkMarks, excludedReason, type Excluded, type MarkColumn } from './columns/marks.ts';
-import { checkGuardCells, isOtherHeader } from './columns/row-shape.ts';
+import { checkQuoting } from './columns/misread-rows.ts';
+import { checkGuardCells, isOtherHeader, isRowCount } from './columns/row-shape.ts';
 import { toOldestFirst } from './posts-order.ts';
 import type { SurveyedColumns } from './columns/survey.ts';
 
@@ -86,6 +87,8 @@ export interface PostsTable extends TextFile {
   readonly unclearIfEmpty?: string | undefined;
   /** The column with the original dates, and the latest date that it may contain. The posts then become history. */
   readonly date?: { readonly at: number; readonly now: number } | undefined;
+  /** The operator has said that the file is properly quoted, with --posts-format table. */
+  readonly isQuotingTrusted?: boolean;
   /** The texts are HTML-escaped, with "&amp;" for "&". */
   readonly areEscaped: boolean;
   /** Networks usually export in this order. Such a file is imported in reverse. */
@@ -145,6 +148,7 @@ async function* withoutExcluded(
   /** The posts that earlier rows have relied on being public. */
   const [repostedIds, parentIds] = [new Set<string | undefined>(), new Set<string | undefined>()];
   const checkAudience = createAudienceCheck(file);
+  const checkRepeatedId = createRepeatedIdCheck(file.path);
   function skip({ id, line }: TableRow, what: string, isPrivate: boolean): [] {
     if (id !== undefined && (repostedIds.has(id) || (isPrivate && parentIds.has(id)))) throw misplacedPost(file.path, id);
     if (id !== undefined) excludedIds.add(id);
@@ -153,6 +157,7 @@ async function* withoutExcluded(
     return [];
   }
   function screen(row: TableRow): Post | [] {
+    checkRepeatedId(row.id, 'excludedBy' in row ? 'excluded' : (row.details?.visibility ?? 'public'));
     if ('excludedBy' in row) return skip(row, excludedReason('posts', row.excludedBy), row.isPrivate);
     const { lacksAudience = false, isTooLong, ...post } = row;
     if (tooLongIds.has(post.reposts)) return skip(row, 'reposts of posts that are too long', false);
@@ -243,7 +248,7 @@ async function* readPostRows(file: PostsTable): AsyncGenerator<readonly TableRow
 /** Returns the post, an error message, or undefined for a row to skip. */
 function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
   const { layout, naming, writer } = file;
-  if (isBlank(row)) return undefined;
+  if (isBlank(row) || isRowCount(row, file)) return undefined;
   if (isRepeatedHeader(row, layout.header)) return checkRepeatedHeader(row, layout.header!);
   if (isOtherHeader(row, file)) return 'a second header has other columns: import the two tables separately';
   // A single word can be a real post, so it counts as a repeated header only if it matches exactly.
@@ -251,7 +256,10 @@ function parseRow(row: Row, file: PostsTable): TableRow | string | undefined {
   const width = (file.surveyed ?? file).layout.header?.length ?? 1;
   if (!isBlank(row.slice(width)))
     return `the row has ${row.length} cells instead of ${width}: put quotation marks around any text that contains the separator`;
-  const marked = checkMarks(row, file.surveyed?.marks);
+  const marked = checkQuoting(row, file) ?? checkMarks(row, file.surveyed?.marks);
+  // No choice of values would make a post of such a row, so the other messages would mislead.
+  if (typeof marked !== 'object' && row.length <= Math.max(file.author ?? 0, Math.min(file.text, file.images?.names ?? Infinity)))
+    return 'the row ends before its author or its text: complete it, or remove it';
   if (typeof marked === 'string') return marked;
   if (marked) {
     const id = parseFileId(row[file.links?.id ?? -1]);

@@ -14,11 +14,12 @@ import { oneColumn } from './text/rows.ts';
 import { type KnownUsers, type Naming, detectNaming, quote } from './users.ts';
 import { normalizeName } from '../text/cells.ts';
 import { findMarkUnlessIgnored, type MarkColumn } from './columns/marks.ts';
+import { readConventions } from './columns/conventions.ts';
 import { surveyColumns } from './columns/survey.ts';
 import { findGuardColumns } from './columns/row-shape.ts';
 import { areNewestFirst } from './posts-order.ts';
 import { authorNames, fallbackAuthorNames, findPostsHeader, handleNames, textColumn } from './posts-header.ts';
-import { isTableName, rejectHeaderlessTable, rejectStructuredText } from './structured-text.ts';
+import { findPadding, isTableName, rejectHeaderlessTable, rejectMarkedLines, rejectStructuredText } from './structured-text.ts';
 import { systemClock } from '../platform/clock.ts';
 
 // Detects the format of a posts file: one literal post per line, a table with optionally quoted cells, or an archive. A table is recognized
@@ -72,8 +73,9 @@ export async function openPosts(
     ...Object.values<number>(links),
     ...Object.values<readonly number[]>(details).flat(),
   ];
-  const surveyed = await surveyColumns(path, (images ?? file).layout, used, reading);
-  const marks = [...surveyed.marks, ...(date ? findDateMark(file.layout.header![date.at]!, date.at, reading) : [])];
+  const context = { ...reading, conventions: await readConventions(path, file.layout, reading.signal) };
+  const surveyed = await surveyColumns(path, (images ?? file).layout, used, context);
+  const marks = [...surveyed.marks, ...(date ? findDateMark(file.layout.header![date.at]!, date.at, context) : [])];
   return {
     ...file,
     images,
@@ -81,6 +83,7 @@ export async function openPosts(
     surveyed: { ...surveyed, marks },
     guards: findGuardColumns(file, marks, reading),
     unclearIfEmpty: findUnclearIfEmpty(file, reading),
+    isQuotingTrusted: format === 'table',
     areEscaped: await areEscaped(readTextColumn(file)),
     areNewestFirst: await areNewestFirst(file, date?.at),
   };
@@ -118,14 +121,19 @@ async function openTexts(path: string, format: PostsFormat | undefined, known: K
   const text = await readFirstLines(path);
   const found = findPostsHeader(text);
   // A single column is whole lines too, and its header may be the title of a wider table.
-  if (found === undefined || (found.separator === oneColumn && format === undefined)) rejectStructuredText(path, text);
+  if (found === undefined || (found.separator === oneColumn && format === undefined)) {
+    rejectStructuredText(path, text);
+    await rejectMarkedLines(path, format === undefined && isTableName(path));
+  }
   if (found !== undefined) return toPostsTable(path, found, known.naming);
-  if (format === undefined) rejectHeaderlessTable(path, text, known);
+  const padding = findPadding(path, text);
+  const isUndecided = format === undefined && padding === undefined;
+  if (isUndecided) rejectHeaderlessTable(path, text, known);
   const [first = ''] = text.split('\n', 1);
   if (isTableName(path) && authorNames.includes(columnName(first)))
     throw new ImportFileError(path, 1, `has only the column "${first.trim()}": put the posts in a column named "text"`);
-  if (format === undefined && !(await isQuoted(path, isTableName(path)))) return { path, format: 'lines', ...noWriter };
-  const layout: Layout = { separator: oneColumn, rowsAbove: 0, header: undefined, first: undefined };
+  if (isUndecided && !(await isQuoted(path, isTableName(path)))) return { path, format: 'lines', ...noWriter };
+  const layout: Layout = { separator: padding ?? oneColumn, rowsAbove: 0, header: undefined, first: undefined };
   return {
     path,
     format: 'table',

@@ -14,16 +14,18 @@ const restricted =
   'private|secret|confidential|direct(?: ?message)?|dm|private message|whisper|internal|restricted|non ?public|(?:friends|members|me|local|mutuals|staff|admins?|moderators?|mods|team|subscribers|supporters) ?only|only me';
 const unfinished = 'draft|auto draft|pending|unapproved|scheduled|spam';
 
-const excludingName = new RegExp(`^${subject}(?:${removed}|${restricted}|${unfinished})(?: flag)?$`);
+const excludingName = new RegExp(`^${subject}(?:${removed}|${restricted}|${unfinished}|del|(?:do not|don'?t) publish)(?: flag)?$`);
 const excludingEventName = new RegExp(`^${subject}(?:(?:${removed}|deletion|delete) ?(?:at|on|date|time|by(?: id)?)|date (?:${removed}))$`);
-const includingName = new RegExp(`^${subject}(?:public|visible|published|approved|accepted|active|federated)(?: flag)?$`);
+const includingName = new RegExp(
+  `^${subject}(?:public|visible|(?:(?:ok |ready )?to |should )?publish|published|approved|accepted|active|federated)(?: flag)?$`,
+);
 const includingEventName = /^(?:published|approved|accepted) (?:at|on)$/;
 const audienceName = /^(?:privacy|audience|access)(?: (?:level|setting|type))?$/;
 const statusName = /^(?:(?:post|follow|moderation|review|approval|publication|publish) )?(?:status|state)$/;
 const suspiciousWord =
   /\b(?:private|privacy|protected|visibility|audience|secret|confidential|hidden|draft|deleted|deletion|removed|followers only|recipients?|receivers?|circle)\b/;
 const suspiciousName =
-  /^(?:post password|limited(?: scope)?|(?:user|author) (?:is )?locked|(?:is )?scheduled (?:at|for)|visible (?:to|user ids)|shared with)$/;
+  /^(?:privat|privée?|privad[oa]|post password|limited(?: scope)?|(?:user|author) (?:is )?locked|(?:is )?scheduled (?:at|for)|visible (?:to|user ids)|shared with)$/;
 const audienceWord = new RegExp(String.raw`\b(?:${restricted}|public|privacy|audience|access|scope)\b`);
 /** These describe other posts, or are totals. */
 const harmlessName = /^(?:retweeted|quoted?|reblog|renote|reply)\b|\b(?:count|total)$/;
@@ -43,7 +45,7 @@ const suspiciousValue = new RegExp(
 
 /** Returns undefined if the name does not suggest that the column keeps rows from the public. */
 export function findMark(column: string): Mark | undefined {
-  const name = normalizeName(column.slice(0, 200));
+  const name = markName(column);
   if (excludingName.test(name)) return (cell) => toVerdict(isEmpty(cell) || not(parseFlagOrDate(cell)));
   if (excludingEventName.test(name)) return (cell) => (isUnset(cell) ? 'keep' : isPlaceholderDate(cell) ? 'unclear' : 'skip');
   if (includingName.test(name)) return (cell) => toVerdict(parseFlagOrDate(cell));
@@ -73,6 +75,23 @@ export function findAddressMark(column: string, verdict: Verdict = 'unclear'): M
 export function concernsAudience(nameOrValue: string): boolean {
   return audienceWord.test(normalizeName(nameOrValue.slice(0, 200))) || findAddressMark(nameOrValue) !== undefined;
 }
+
+export const isStatusName = (column: string): boolean => statusName.test(markName(column));
+
+/** Whether a cell says that its row is not public, whichever column it is in. */
+export function isRestrictingWord(cell: string): boolean {
+  return (
+    cell.length <= 40 && [excludingValue, /^(?:followers(?: only)?|unlisted|protected)$/].some((words) => words.test(normalizeName(cell)))
+  );
+}
+
+/** Nothing says what a column without a name means, so a flag in it is unclear. Numbers are usually row numbers. */
+export const judgeUnnamed: Mark = (cell) => (isFlagWord(cell) || judgeGeneral(cell) !== 'keep' ? 'unclear' : 'keep');
+
+const isFlagWord = (cell: string): boolean => /^x$/i.test(cell.trim()) || (parseBoolean(cell) !== undefined && !/\d/.test(cell));
+
+/** People name columns as in "Publish?" and "Public (y/n)". */
+const markName = (column: string): string => normalizeName(column.slice(0, 200).replaceAll(/\?|\((?:y|yes)\/no?\)|[:*]\s*$/gi, ''));
 
 function judgeStatus(cell: string): Verdict {
   if (isEmpty(cell) || includingValue.test(normalizeName(cell))) return 'keep';

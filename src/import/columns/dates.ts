@@ -12,7 +12,8 @@ export function parseDateCell(cell: string, now: number): number | string {
   return time > now ? `the date ${quote(cell)} is in the future` : time;
 }
 
-function parseTime(text: string): number {
+/** Returns NaN unless the text is an unambiguous date. */
+export function parseTime(text: string): number {
   const [, whole, fraction = '0'] = /^(\d{9,10}|\d{12,13})(?:[.,](\d+))?$/.exec(text) ?? [];
   if (whole !== undefined) return Math.round(Number(`${whole}.${fraction}`) * (whole.length > 10 ? 1 : 1_000));
   if (twitterDate.test(text)) return Date.parse(text);
@@ -21,13 +22,6 @@ function parseTime(text: string): number {
   if (day === undefined || new Date(day).getUTCDate() !== Number(day.slice(8))) return NaN;
   return Date.parse(`${day}T${time}${/^[+-]/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : 'Z'}`);
 }
-
-/** A time without a zone may be local, and so up to 14 hours ahead of UTC. */
-const zoneOffsetMsMax = 14 * 3_600_000;
-
-export const isFutureDate = (cell: string, now: number): boolean => parseTime(cell.trim()) > now + zoneOffsetMsMax;
-
-export const isPublicationDateName = (column: string): boolean => /^published(?: (?:at|on))?$/.test(normalizeName(column));
 
 /** Returns the column that probably has the dates of the posts. */
 export function suggestDateColumn({ header = [], first }: Pick<Layout, 'header' | 'first'>): string | undefined {

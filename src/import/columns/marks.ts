@@ -1,11 +1,13 @@
 import { systemClock } from '../../platform/clock.ts';
 import { findAddressMark, findGeneralMark, findMark, type Mark, type Verdict } from '../../text/row-marks.ts';
+import { isFilled } from '../post-details.ts';
 import type { InputFile } from '../text/input-file.ts';
 import type { Row } from '../text/rows.ts';
 import { quote } from '../users.ts';
 import type { ChosenValues } from './chosen-values.ts';
-import { isFutureDate, isPublicationDateName } from './dates.ts';
+import type { Convention } from './conventions.ts';
 import type { IgnoredParts } from './ignored.ts';
+import { createPublicationMark, isPublicationDateName } from './publication-dates.ts';
 
 export interface ColumnContext {
   readonly ignored: IgnoredParts;
@@ -14,6 +16,7 @@ export interface ColumnContext {
   readonly chosenValues?: ChosenValues;
   /** What becomes of a row that names a channel, a group or a recipient. By default, it is unclear. */
   readonly ifAddressed?: Verdict;
+  readonly conventions?: ReadonlyMap<string, Convention>;
 }
 
 /** A column that can mark a row as private or deleted. */
@@ -46,25 +49,24 @@ function describeUnclearCell(column: string, cell: string): string {
     pair.includes('…') || pair.includes(',')
       ? 'Remove the rows that must not be imported'
       : `Add --skip-values ${pair} to skip such rows, or --keep-values ${pair} to import them`;
-  return `the column ${quote(column)} may mark this row as private or deleted, but ${quote(cell)} is unclear there. ${choice}. If the column marks nothing, add --ignore-columns ${quote(column)}`;
+  const dates = isPublicationDateName(column) && /\d/.test(cell) ? ' Write dates as in 2019-03-04.' : '';
+  return `the column ${quote(column)} may mark this row as private or deleted, but ${quote(cell)} is unclear there.${dates} ${choice}. If the column marks nothing, add --ignore-columns ${quote(column)}`;
 }
 
 export const excludedReason = (kind: string, column: string): string => `${kind} that the column ${quote(column)} excludes`;
 
 /** Returns undefined for a column that is no mark, or that the operator has chosen to ignore. */
-export function findMarkUnlessIgnored(name: string, { ignoreColumns = [], chosenValues, ifAddressed }: ColumnContext): Mark | undefined {
-  const isIgnored = ignoreColumns.some((each) => each.toLowerCase() === name.trim().toLowerCase());
-  const mark = isIgnored
-    ? undefined
-    : withoutScheduled(name, findMark(name) ?? findGeneralMark(name) ?? findAddressMark(name, ifAddressed));
-  return chosenValues?.applyTo(name, mark) ?? mark;
+export function findMarkUnlessIgnored(name: string, context: ColumnContext, fallback?: Mark): Mark | undefined {
+  const isIgnored = context.ignoreColumns?.some((each) => each.toLowerCase() === name.trim().toLowerCase());
+  const mark = isIgnored ? undefined : (findColumnMark(name, context) ?? fallback);
+  return context.chosenValues?.applyTo(name, mark) ?? mark;
 }
 
-/** A row whose date of publication lies ahead has not been published. */
-function withoutScheduled(name: string, mark: Mark | undefined): Mark | undefined {
-  if (mark === undefined || !isPublicationDateName(name)) return mark;
-  const now = systemClock.now();
-  return (cell) => (isFutureDate(cell, now) ? 'skip' : mark(cell));
+function findColumnMark(name: string, { ifAddressed, conventions }: ColumnContext): Mark | undefined {
+  const mark = findMark(name) ?? findGeneralMark(name) ?? findAddressMark(name, ifAddressed);
+  const convention = conventions?.get(name.trim());
+  if (convention === 'states-published') return mark && ((cell) => (isFilled(cell) ? mark(cell) : 'unclear'));
+  return isPublicationDateName(name) ? createPublicationMark(mark, systemClock.now(), convention) : mark;
 }
 
 /** Returns the mark of a column that the caller does not read. It reports the column as ignored if it is none, or probably none. */

@@ -23,7 +23,7 @@ export function findGuardColumns({ layout, details }: Table, marks: readonly Mar
   // A column such as `deleted_at` is empty in every ordinary row, and one such as `type` rarely marks anything.
   const flags = marks.filter(({ name }) => !/ (?:at|on|date|time|by)$/.test(normalizeName(name)) && !findGeneralMark(name));
   return [...(details?.visibility ?? []), ...(details?.protected ?? []), ...flags.map(({ at }) => at)].filter(
-    (at) => !chosenValues?.isKept(layout.header![at]!, ''),
+    (at) => layout.header![at]!.trim() !== '' && !chosenValues?.isKept(layout.header![at]!, ''),
   );
 }
 
@@ -35,6 +35,11 @@ export function checkGuardCells(row: Row, { layout: { header = [] }, guards = []
   const column = header[lost]!.trim();
   const pair = quote(`${column}=`);
   return `the row has ${counted(row.length, 'cell')} instead of ${header.length}, and no value for ${quote(column)}. Correct the row, or add --keep-values ${pair} to publish such rows, or --skip-values ${pair} to skip them`;
+}
+
+/** Recognizes the count that a database client prints below its rows. */
+export function isRowCount(row: Row, { layout: { header, records } }: Table): boolean {
+  return header !== undefined && records === undefined && row.length === 1 && /^\(\d+ rows?(?: affected)?\)$/.test(row[0]!.trim());
 }
 
 /** Recognizes the header of an appended table with other columns, whose marks would go unnoticed. */

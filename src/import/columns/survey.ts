@@ -1,3 +1,4 @@
+import { judgeUnnamed } from '../../text/row-marks.ts';
 import type { ReadContext } from '../archive/reading.ts';
 import type { Layout } from '../text/layout.ts';
 import { fieldNamesOf } from '../text/record-rows.ts';
@@ -42,9 +43,10 @@ export async function surveyColumns(
     return mark ? { name: name.trim(), at, mark } : [];
   });
   for (const { name, at } of others) {
-    const mark = name === '' ? undefined : accountFor(name, path, reading);
-    if (mark) marks.push({ name, mark, at: at < 0 ? header.push(name) - 1 : at });
-    else if (name === '' && layout.first?.[at]?.trim()) reading.ignored.add(path, 'columns', [`number ${at + 1}`]);
+    const label = name || `number ${at + 1}`;
+    const mark = name === '' ? findMarkUnlessIgnored(label, reading, judgeUnnamed) : accountFor(name, path, reading);
+    if (mark) marks.push({ name: label, mark, at: at < 0 ? header.push(name) - 1 : at });
+    if (name === '' && layout.first?.[at]?.trim()) reading.ignored.add(path, 'columns', [label]);
   }
   return { layout: { ...layout, header }, marks };
 }

@@ -85,7 +85,11 @@ function endOfRows(block: string): number {
 }
 
 function unclosed(file: InputFile, line: number): ImportFileError {
-  return new ImportFileError(file, line, 'a quoted cell starts here but is never closed');
+  return new ImportFileError(
+    file,
+    line,
+    'a quoted cell starts here but is never closed: if the quotation mark belongs to a text, double it and put that text in quotation marks',
+  );
 }
 
 const countQuotes = (text: string): number => count(text, '"');

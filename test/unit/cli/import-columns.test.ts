@@ -1,11 +1,13 @@
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { previewLines } from '../../../src/cli/output/import-summary.ts';
 import { previewImport } from '../../../src/import/import-network.ts';
 import { parseImportArguments } from '../../../src/operations/import/operation.ts';
 import { checkFiles, type ImportFiles } from '../../../src/import/check-files.ts';
 import { parseDateCell } from '../../../src/import/columns/dates.ts';
+import { createPublicationMark } from '../../../src/import/columns/publication-dates.ts';
 import { readPosts } from '../../../src/import/posts-file.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import { findMark } from '../../../src/text/row-marks.ts';
 import { outbox, statusUrl, tweet, twitterFile, writeFolder, type Files } from '../../support/archives.ts';
 
@@ -184,6 +186,10 @@ test('tweets that were deleted or in a Community are skipped, whichever file has
 test.for([
   ['isPrivate', 'FALSE', 'keep'],
   ['is_private', 'maybe', 'unclear'],
+  ['Publish?', 'no', 'skip'],
+  ['Public (Y/N)', 'N', 'skip'],
+  ['Privat', 'WAHR', 'unclear'],
+  ['do_not_publish', '1', 'skip'],
   ['public', '0', 'skip'],
   ['public', '', 'unclear'],
   ['published_at', '', 'skip'],
@@ -233,6 +239,7 @@ describe('a file with a private row', () => {
       'trimmed tabs': table.replaceAll(',', '\t'),
       'spaces after its commas': table.replaceAll(',', ', '),
       'a title that is a column name': `Posts\n\n${table}`,
+      'the row count of psql': `${table.replaceAll(',', ' | ')}(3 rows)\n`,
       'a padded title': `Posts,,,,\n${table}`,
       'a title with a comma': `Exported on May 1, 2024\n\n${table}`,
     }),
@@ -256,18 +263,53 @@ describe('a file with a private row', () => {
     ['an unnamed last column', 'id,text\n1,First light,false\n2,For my eyes only,true\n', '3 cells instead of 2'],
     ['a second table', 'author,text,likes\nann,Hi,1\nauthor,text,private\ncho,Secret,1\n', ':3: a second header'],
     ['a line break outside quotation marks', 'text,is_private\nFor my\neyes only,true\n', 'no value for "is_private"'],
-    ['a comma outside quotation marks', 'text,lang,private,note\nFor me, only,,true,\n', 'no value for "private"'],
+    ['a comma outside quotation marks', 'text,lang,private,note\nFor me,only,,true,\n', 'no value for "private"'],
     ['a repost above it', 'id,text,private,repost_of\nb,RT Secret,false,a\na,Secret,true,\n', 'post a appears after'],
     ['a reply above it', 'id,text,private,reply_to\nb,Really?,,a\na,Secret,true,\n', 'post a appears after'],
     ['JSON without its beginning', record.slice(4), 'not valid JSON'],
     ['JSON in a log', `12:00 INFO ${record}`.repeat(2), 'not valid JSON'],
     ['JSON in strings', JSON.stringify(record), 'not valid JSON'],
+    ['trimmed rows and an unknown text column', 'Entry,Private\nOne\nTwo\nSecret,yes\nThree\n', '2 columns without'],
+    ['trimmed rows and no header', `${'Hello\n'.repeat(300)}Secret\tprivate\n`, ':301: "private" looks like a cell'],
+    ['trimmed rows and a flag', 'One\n"Two\nlines"\n"Secret, this",TRUE\nThree\n', ':4: "TRUE" looks like a cell'],
+    ['a row that deletes an earlier one', 'id,text,deleted\n2,Secret,0\n2,Secret,1\n', 'the id "2" disagree'],
+    ['two audiences for a post', 'id,author,text,visibility\n2,ann,Psst,followers\n2,ann,Psst,public\n', 'the id "2" disagree'],
+    ['a total below it', 'author,text,is_private\nann,Hi,0\nTotal: 1\n', ':3: the row ends before its author or its text'],
+    ['front matter', '---\ntitle: Plan\ndraft: true\n---\nSecret\n', 'code or markup'],
     ['YAML', '- text: For my eyes only\n  private: true\n', 'looks like records'],
     ['SQL', "-- dump\nINSERT INTO posts VALUES (3, 'For my eyes only', 1);\n", 'code or markup'],
     ['XML', '<posts>\n<post private="1">For my eyes only</post>\n</posts>\n', 'code or markup'],
   ])('stops the import if it has %s', async ([, content, message]) => {
     await expect(read(content)).rejects.toThrow(message);
     await expect(read(content, { postsFormat: 'table' })).rejects.toThrow(message);
+  });
+
+  test.for([
+    'author,text,is_private\nann,"Never,false\ncho,Secret,true\nben,It is 27",false',
+    'author\ttext\tis_private\nann\t"Secret\ttrue\nben\tIt is 27"\tfalse',
+    'text,deleted_at\n"Never\nWell, a secret,2020-01-01\nIt is 27"',
+    'visibility,text\npublic,"Never\ndirect,A secret of 27"',
+    'author,text,published_at\nann,"Never,2020-01-01\ncho,Secret,\nben,It is 27",2020-01-02',
+    'text,published_at\n"Never,2020-01-01\nSecret\nIt is 27",2020-01-02',
+    'author,text,channel_id\nann,"Never,\ncho,Secret,staff\nben,It is 27",',
+    'author,text\nann,"Never\ncho,Hello\nben,It is 27"',
+    'author,text,is_private,notes\ncho,Secret well, no,true',
+  ])('stops the import until the operator confirms the quoting of %j', async (content) => {
+    await expect(read(content)).rejects.toThrow(/:2: .*quotation marks.*--posts-format table/);
+    expect((await read(content, { postsFormat: 'table' })).texts).toHaveLength(1);
+  });
+
+  test.for([
+    ['text,\nHi,\nSecret,private', 'number 2=private'],
+    ['author,text,\nann,Hi\ncho,Secret,TRUE', 'number 3=TRUE'],
+    ['text,status\nSecret,\nHi,published', 'status='],
+    ['text,published_at\nHi,25/12/2020\nSecret,TBD', 'published_at=TBD'],
+    ['text,approved_at\nHi,2020-12-25\nSecret,not yet', 'approved_at=not yet'],
+    ['text,publish_date\nHi,2020-12-25\nLater,12/25/2999\nSecret,', 'publish_date='],
+  ] as const)('asks about %j, and follows the choice for %s', async ([content, pair]) => {
+    await expect(read(content)).rejects.toThrow(`--skip-values "${pair}"`);
+    expect((await read(content, { skipValues: pair })).texts).toEqual(['Hi']);
+    expect((await read(content, { keepValues: pair })).texts).toContain('Secret');
   });
 
   test('stops the import if its title could be the header of a single column', async () => {
@@ -296,6 +338,45 @@ test.for([
   ['Note: bring boots', 'Update: it rains', 'https://example.org/?id=1&user=2'],
 ])('a plain list of posts can start with %j', async (lines) => {
   expect((await check({ 'posts.txt': lines.join('\n') }, parseImportArguments({ author: 'ann' }))).texts).toEqual(lines);
+});
+
+test.for<[string, string, string[]]>([
+  ['empty columns and no header', 'Hello,,\n"Nice, really",,\n', ['Hello', 'Nice, really']],
+  ['a status only for drafts', 'text,status\nHello,\nSecret,draft\n', ['Hello']],
+  ['row numbers without a name', ',text\n0,One\n1,Two\n', ['One', 'Two']],
+  ['repeated rows that agree', 'id,text,deleted\n1,Secret,1\n1,Secret,1\n2,Hello,0\n', ['Hello']],
+  ['a space before a flag', 'text,private,likes\nOne,no,1\nTwo, no,7\n', ['One', 'Two']],
+  ['an HTML entity', 'One\nAt AT&amp;T\n', ['One', 'At AT&amp;T']],
+  ['spaces between its cells', '"lang" "text"\n"en" "Good day\nto you"\n', ['Good day\nto you']],
+  ['a quoted list of words', 'One\n"public,private,draft"\n', ['One', 'public,private,draft']],
+  ...['Well, yes\nSad, true\nOh, no', 'eggs,milk\ntea,jam', '1,000 thanks\n\nto you'].map((text): [string, string, string[]] => [
+    `the post ${JSON.stringify(text)}`,
+    `text,is_private\n"${text}",false\n`,
+    [text],
+  ]),
+])('a table may have %s', async ([, content, texts]) => {
+  expect((await check({ 'posts.csv': content }, parseImportArguments({ author: 'ann' }))).texts).toEqual(texts);
+});
+
+describe('a date of publication', () => {
+  const now = Date.UTC(2024, 5, 15);
+
+  test.for([
+    ['keep', ['25/12/2020 10:00', '12/25/20 10:00 AM', '3.4.2024', '2024/6/1', '2020年12月25日', '20201225', '44190.5', '25-Dec-20']],
+    ['keep', ['May 3, 2024', 'Fri, 25 Dec 2020 10:00:00 GMT', 'Fri Dec 25 10:00:00 UTC 2020', '25. Dezember 2020', 'true']],
+    ['skip', ['25/12/2030 10:00', '12/25/30', '25.06.2024', 'July 3, 2024', '47842', '2030/1/1']],
+    ['unclear', ['TBD', 'not yet', '-', 'Q3 2020', '03/11/2024', '99/99/2020', '0001-01-01T00:00:00Z']],
+  ] as const)('means "%s" if it is one of %j', ([verdict, cells]) => {
+    for (const cell of cells) expect(createPublicationMark(undefined, now, undefined)(cell), cell).toBe(verdict);
+  });
+
+  test('has its day and month in the same order as the rest of its column', async ({ onTestFinished }) => {
+    const clock = vi.spyOn(systemClock, 'now').mockReturnValue(now);
+    onTestFinished(() => clock.mockRestore());
+    const read = (other: string) => check({ 'posts.csv': `author,text,published_at\nann,One,03/11/2024\nann,Two,${other}\n` });
+    expect((await read('03/25/2024')).texts).toEqual(['One', 'Two']);
+    expect((await read('25/03/2024')).texts).toEqual(['Two']);
+  });
 });
 
 describe('a text that is too long', () => {

@@ -1,0 +1,26 @@
+import { isStatusName } from '../../text/row-marks.ts';
+import { type Layout, readRows } from '../text/layout.ts';
+import { type DateOrder, detectDateOrder, isPublicationDateName } from './publication-dates.ts';
+
+/** What a whole column shows about the meaning of its cells. An empty status is ordinary only if no other row says "published". */
+export type Convention = DateOrder | 'states-published';
+
+/**
+ * Returns the convention of each column that follows exactly one, by the column's name.
+ * @throws {ImportFileError}
+ */
+export async function readConventions(path: string, layout: Layout, signal: AbortSignal): Promise<Map<string, Convention>> {
+  const columns = (layout.header ?? []).flatMap((name, at) => {
+    const detect = isStatusName(name) ? detectPublished : isPublicationDateName(name) ? detectDateOrder : undefined;
+    return detect ? { name: name.trim(), at, detect, found: new Set<Convention>() } : [];
+  });
+  if (columns.length === 0) return new Map();
+  for await (const { rows } of readRows(path, layout)) {
+    signal.throwIfAborted();
+    for (const { at, detect, found } of columns) for (const each of rows.flatMap((row) => detect(row[at] ?? '') ?? [])) found.add(each);
+  }
+  return new Map(columns.filter(({ found }) => found.size === 1).map(({ name, found }) => [name, [...found][0]!]));
+}
+
+const detectPublished = (cell: string): Convention | undefined =>
+  /^(?:publish(?:ed)?|posted|live|online|visible|active|approved|accepted)$/i.test(cell.trim()) ? 'states-published' : undefined;
