@@ -197,6 +197,12 @@ test.for(['before', 'after'])('a post that its author deleted stays deleted if i
   expect(await codes([root], 'compare')).toEqual(['missing']);
 });
 
+test('a followers-only post is not written for a user whom only one of its rows mentions', async () => {
+  const rows = [[], ['reader']].map((mentions) => post('aside', 'writer', 1, { visibility: 'FOLLOWERS', mentions }));
+  expect(await codes([user('writer'), user('reader'), ...rows], 'update')).toEqual(['conflict', 'conflict']);
+  expect(await find('aside', 'id')).toBeNull();
+});
+
 test('replies are reported if their restored parent had no date as a deleted row', async () => {
   const reply = post('below undated', 'u', 2, { inReplyTo: 'undated' });
   await agreeOn([user('u'), deleted({ type: 'post', id: 'undated', author: 'u' }), reply]);

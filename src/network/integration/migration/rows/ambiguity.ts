@@ -42,5 +42,7 @@ function mayRevealMore(row: PostRow, other: PostRow): boolean {
   const statesNoAudience = (each: PostRow) => each.visibility === undefined && origins.every((name) => each[name] === undefined);
   if (statesNoAudience(row) || statesNoAudience(other)) return false;
   if (origins.some((name) => row[name] !== other[name])) return true;
+  // A mention can give its user access.
+  if (!row.deleted && other.visibility !== 'PUBLIC' && row.mentions.some((id) => !other.mentions.includes(id))) return true;
   return row.visibility !== other.visibility && row.visibility !== 'FOLLOWERS' && other.visibility !== 'PUBLIC';
 }
