@@ -5,7 +5,7 @@ import type { StateTableSql } from '../../../projections/migrate-schema.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { findChannelName } from '../evidence/profiles.ts';
+import { findChannelName } from '../../content/channels/former-name.ts';
 
 // The read model drops a deleted channel's memberships, so they are copied first. A copy is a notice only once the decision is recorded.
 

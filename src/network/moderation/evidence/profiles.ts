@@ -39,16 +39,6 @@ export function readDecidedProfiles(
   return readProfiles(sources, moments, [userId, limits.pageSizeDefault, id, now]);
 }
 
-/** The name of a channel just before a log position. If that name has been erased, it is `fallback` or the present one. */
-export async function findChannelName(sources: EvidenceServices, id: UserId, place: string, fallback?: string): Promise<string> {
-  const [found] = await sources.database.query<{ name: string; changed: string | null }>({
-    text: `select name, (select max(place) from ${live}.profile_changes change where user_id = $1 and field = 'name' and change.place < $2) as changed
-      from ${live}.channels where id = $1`,
-    values: [id, place],
-  });
-  return (found?.changed && (await rebuildProfile(sources, [found.changed])).name) || (fallback ?? found?.name ?? '');
-}
-
 /** `moments` is a query for log positions. `values` begin with the user and the maximum number of versions. */
 export async function readProfiles(sources: EvidenceServices, moments: string, values: readonly unknown[]): Promise<ReportedProfile[]> {
   const versions = await sources.database.query<{ places: string[] }>({

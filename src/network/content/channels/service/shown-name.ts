@@ -3,7 +3,7 @@ import { hasRelationship } from '../../../graph/relationships/service.ts';
 import type { Context } from '../../../model/context.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { type ChannelRow, unknownChannelName } from '../../../model/values/channel.ts';
-import { findChannelName } from '../../../moderation/evidence/profiles.ts';
+import { findChannelName } from '../former-name.ts';
 import { findView } from './access.ts';
 
 /** People who have lost an unlisted channel still reach it through their posts and notifications, but must not learn its later names. */

@@ -5,7 +5,7 @@ import { findAppealRejection } from '../../cases/authority.ts';
 import { requireReviewer } from '../../cases/service/access.ts';
 import { type ListInput, parsePageSize } from '../../cases/service/overview.ts';
 import type { ChannelMeasure } from '../../decisions/events.ts';
-import { findChannelName } from '../../evidence/profiles.ts';
+import { findChannelName } from '../../../content/channels/former-name.ts';
 import type { RecordEntry } from '../../record/entry.ts';
 import { readAppealsBy, readChannelHistory } from '../../record/queries.ts';
 import {

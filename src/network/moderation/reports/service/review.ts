@@ -5,7 +5,7 @@ import { isErasedContent, readEventAt } from '../../evidence/posts.ts';
 import { findReport, readReports, type ReportRow } from '../queries.ts';
 import { decodeData, type Data } from '../../../model/values/data.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
-import { findChannelName } from '../../evidence/profiles.ts';
+import { findChannelName } from '../../../content/channels/former-name.ts';
 
 // The command line handles reports one by one. Moderators handle them as cases.
 
