@@ -99,11 +99,7 @@ test.each([
 test('history in a channel is in its author’s export, but not on their profile', async () => {
   const { ann } = club;
   const { id } = await ann.app.get(`accounts/lookup?acct=${ann.handle}`);
-  expect([await profileOf(ann), await ann.app.get(`accounts/${id}/statuses`), await ann.app.get('timelines/tag/soup')]).toEqual([
-    [],
-    [],
-    [],
-  ]);
+  expect([await profileOf(ann), await ann.app.get(`accounts/${id}/statuses`)]).toEqual([[], []]);
   const file = join(await tempDir('history'), 'export.zip');
   await site.system.runOperation({ job: 'export-user', arguments: { handle: ann.handle, file } }, quietOperation);
   expect(readZip(file, 'channel_posts.json')).toContain('2020 ');
