@@ -246,8 +246,8 @@ describe('the number of SQL statements', () => {
       // The public timeline and the profiles' posts are served from memory.
       'find-checkpoint',
       'find-checkpoint',
-      expect.stringMatching(/^followers/),
-      expect.stringMatching(/^following/),
+      expect.stringMatching(/^shownFollowers/),
+      expect.stringMatching(/^shownFollowing/),
     ]);
     expect(publicTimeline.edges).toHaveLength(100);
     const shownAuthors = new Map<
