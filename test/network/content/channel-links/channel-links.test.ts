@@ -139,14 +139,11 @@ test('those who were shut out do not learn the new name of an unlisted channel',
   for (const user of [outsider, ann, ben])
     expect(new Set((await seenBy(user)).match(/(?<="name":")[^"]*/g))).toEqual(new Set(['The <Committee>']));
   const { database, logId } = site.system.services;
-  const { rows } = await readNotifications(
-    database,
-    logId,
-    directWrites(site.system.node).idOf(ben.handle),
-    { take: 'first', count: 1 },
-    everyInclusion,
-  );
-  expect(rows, 'what a push message is made from').toMatchObject([{ kind: 'CHANNEL_POST_REMOVED', channel: { name: '…' } }]);
+  const { idOf } = directWrites(site.system.node);
+  for (const { handle } of [ben, outsider]) {
+    const { rows } = await readNotifications(database, logId, idOf(handle), { take: 'first', count: 1 }, everyInclusion);
+    expect(rows, 'what a push message or a digest is made from').toMatchObject([{ channel: { name: '…' } }]);
+  }
   expect(await seenBy(await join())).toContain('Hideout');
 });
 

@@ -51,8 +51,8 @@ export const requestsFor = (
 export function channelNoticeSql(recipient: UserSql): string {
   const isQuiet = `page.kind = 'CHANNEL_INVITATION' and page.actor <> ${recipient} and not ${doesFollow(recipient, 'page.actor')}
     and not ${wasSmallCommunity(live, 'page.place', 'page.place')}`;
-  // A post can be removed long after its author has left. A push message cannot look up the name that they knew, as `getShownName` does.
-  const revealsName = `page.kind = 'CHANNEL_POST_REMOVED' and access = 'INVITATION' and not ${doesFollow(recipient, 'channels.id')}
+  // Pushes, digests and the feed may be built after a renaming, and cannot look up the name that an outsider knew, as `getShownName` does.
+  const revealsName = `page.kind <> 'CHANNEL_INVITATION' and access = 'INVITATION' and not ${doesFollow(recipient, 'channels.id')}
     and exists (select from ${live}.profile_changes change where change.user_id = channels.id and field = 'name' and change.place >
       (select place from ${live}.channel_departures gone where (gone.channel_id, gone.user_id) = (channels.id, ${recipient})) offset 0)`;
   const name = `(select case when ${revealsName} then '${unknownChannelName}' else name end from ${live}.channels where id = channel_id)`;
