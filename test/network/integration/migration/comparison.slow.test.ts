@@ -201,6 +201,8 @@ test('a followers-only post is not written for a user whom only one of its rows 
   const rows = [[], ['reader']].map((mentions) => post('aside', 'writer', 1, { visibility: 'FOLLOWERS', mentions }));
   expect(await codes([user('writer'), user('reader'), ...rows], 'update')).toEqual(['conflict', 'conflict']);
   expect(await find('aside', 'id')).toBeNull();
+  const edited = rows.map((row, index) => ({ ...row, updatedAt: day(2 + index) }));
+  expect(await send(edited, 'update'), 'dates show that it is an edit').toMatchObject({ created: 1 });
 });
 
 test('replies are reported if their restored parent had no date as a deleted row', async () => {
