@@ -151,6 +151,9 @@ export function viewerOf(context: GatewayContext): UserId {
   throw apiError('UNAUTHENTICATED', 'This operation needs a user. Send "Starling-User: EXTERNAL_ID" with the server key.');
 }
 
+/** The product's server acts for itself. With `Starling-User`, it acts for that user instead. */
+export const isProduct = ({ hasServerKey, viewerId }: GatewayContext): boolean => hasServerKey && viewerId === null;
+
 /** @throws UNAUTHENTICATED or FORBIDDEN unless the request was made with a server key. */
 export function requireServerKey({ session, hasServerKey }: Credentials): void {
   if (!hasServerKey)

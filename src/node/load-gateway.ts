@@ -1,4 +1,4 @@
-import type { MembersView } from '../actors/cluster/members.ts';
+import { understoodBy, type MembersView } from '../actors/cluster/members.ts';
 import type { Config } from '../config/config.ts';
 import { readProjectionStatuses } from '../projections/runner/statuses.ts';
 import type { Application, GatewayPorts } from './application.ts';
@@ -13,7 +13,7 @@ export async function loadGateway(application: Application) {
     const { membership, transport, database, log } = ports;
     const cluster = {
       nodes: () => membership.members(),
-      understands: (generation: number) => generation <= membership.supportedVersions().events,
+      understands: understoodBy(membership),
       transport: transport.name,
       eventLog: config.logEngine,
       projections: () => readProjectionStatuses(database, log, application.projections),

@@ -60,6 +60,11 @@ export type MembersView = Pick<
   'members' | 'ownerOf' | 'isPartitioned' | 'isReachable' | 'disconnectCount' | 'supportedVersions' | 'onChange' | 'nextChange'
 >;
 
+/** Returns a test of whether every node can read events of a generation, which follows the cluster as nodes are upgraded. */
+export function understoodBy(membership: Pick<Membership, 'supportedVersions'>): (generation: number) => boolean {
+  return (generation) => generation <= membership.supportedVersions().events;
+}
+
 export interface Load {
   readonly activeActors: number;
   /** The total since the node started. */

@@ -13,6 +13,7 @@ import { waitUntilProjected, waitUntilReadable } from '../runtime/wait.ts';
 import { createSpill } from '../sort/spill.ts';
 import { migrateFile } from './migrate-file.ts';
 import { withLine } from './read-rows.ts';
+import { understoodBy } from '../../actors/cluster/members.ts';
 
 const toReportItem = (rejected: Rejected) => ({ what: rejected.code, count: 1, item: withLine(rejected) });
 
@@ -35,7 +36,7 @@ export const migrateOperation = defineOperation(
       logId: log.id,
       evidenceLog: log,
       hasEmbeddedLog: node.embeddedLog !== undefined,
-      cluster: { understands: (generation: number) => generation <= node.membership.supportedVersions().events },
+      cluster: { understands: understoodBy(node.membership) },
       logTail: async () => (await log.tail())?.position,
       commands: throttledCommands(node),
       siteKey: key === undefined ? undefined : createSiteKey(key, random),

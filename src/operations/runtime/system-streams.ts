@@ -2,9 +2,9 @@ import type { SystemStreamPorts } from '../../network/model/settings/system-stre
 import { openSystemStreams } from '../../network/system-streams.ts';
 import type { Node } from '../../node/node.ts';
 import { requireReadSide } from './operation.ts';
+import { understoodBy } from '../../actors/cluster/members.ts';
 
 /** @throws {OperationFailed} on a node without read models. */
 export function systemStreamsOf(node: Node): SystemStreamPorts {
-  const understands = (generation: number): boolean => generation <= node.membership.supportedVersions().events;
-  return openSystemStreams({ ...node, ...requireReadSide(node) }, { understands });
+  return openSystemStreams({ ...node, ...requireReadSide(node) }, { understands: understoodBy(node.membership) });
 }

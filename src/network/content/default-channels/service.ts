@@ -5,10 +5,11 @@ import { fail } from '../../model/result.ts';
 import { rethrowAsApiError } from '../../model/settings/append-failure.ts';
 import type { ChannelRow } from '../../model/values/channel.ts';
 import { findChannels } from '../channels/queries.ts';
-import { findCurrentView, isProduct, isStaff } from '../channels/service/access.ts';
+import { findCurrentView, isStaff } from '../channels/service/access.ts';
 import { unchanged, type ChannelResult } from '../channels/service/send.ts';
 import { findEnrollment, startEnrollment, type Enrollment } from './enrollments.ts';
 import { defaultChannels } from './setting.ts';
+import { isProduct } from '../../../gateway/context.ts';
 
 interface Input {
   readonly id: string;

@@ -1,19 +1,12 @@
-import type { EventLog } from '../../../events/event-log.ts';
-import { unpackPosition } from '../../../events/position.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { postTime, type PostId } from '../../model/values/post-id.ts';
 import type { PostDetails } from '../posts/details.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import { editedElsewhereAt } from '../posts/history.ts';
+import { readEventAt, type EvidenceServices } from '../../model/read-event.ts';
 
 // Earlier versions of a post exist only in the log. Nothing is stored twice, and erasure removes them along with the post.
-
-interface Sources {
-  readonly database: Queryable;
-  readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
-}
 
 export interface Version extends PostDetails {
   readonly text: string;
@@ -23,7 +16,7 @@ export interface Version extends PostDetails {
 
 /** Returns a post's versions, newest first, even if the post was deleted. Empty if it was never edited. */
 export async function readVersions(
-  sources: Sources,
+  sources: EvidenceServices,
   post: PostId,
   count: number | null = null,
   before: string | null = null,
@@ -38,19 +31,17 @@ export async function readVersions(
   return (await Promise.all(found.map(({ place }) => readVersionAt(sources, place)))).filter((version) => version !== undefined);
 }
 
-async function readVersionAt({ evidenceLog: log }: Sources, place: string): Promise<Version | undefined> {
-  const position = unpackPosition(log.id, place);
-  const commit = await log.commitAt(position);
-  const event = commit?.events[position.index];
-  if (!commit || (event?.type !== 'PostCreated' && event?.type !== 'PostEdited')) return undefined;
+async function readVersionAt(sources: EvidenceServices, place: string): Promise<Version | undefined> {
+  const event = await readEventAt(sources, place);
+  if (event?.type !== 'PostCreated' && event?.type !== 'PostEdited') return undefined;
   return {
     ...event.details,
     text: event.text,
     ...('isCorrection' in event && { isCorrection: true }),
     createdAt:
       event.type === 'PostEdited'
-        ? (editedElsewhereAt(event, commit.time) ?? commit.time)
-        : (event.details?.remote?.publishedAt ?? postTime(event.postId, commit.time, event.details?.migratedId)),
+        ? (editedElsewhereAt(event, event.time) ?? event.time)
+        : (event.details?.remote?.publishedAt ?? postTime(event.postId, event.time, event.details?.migratedId)),
   };
 }
 

@@ -2,7 +2,7 @@ import type { Command } from '../../../actors/decider.ts';
 import type { UserId, LogId } from '../../../events/ids.ts';
 import { Edge, toConnection, pageRange, type Connection, type PageArguments } from '../../../gateway/connections.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
-import { viewerOf } from '../../../gateway/context.ts';
+import { isProduct, viewerOf } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Page, PageRange } from '../../../projections/pages.ts';
@@ -52,8 +52,7 @@ const shownLists: Partial<Record<UserList, 'shownFollowers' | 'shownFollowing'>>
 export function readUserList(context: Context, list: UserList, owner: UserId | PostId, range: PageRange): Promise<Page<RelatedUserRow>> {
   if (privateLists.includes(list) && owner !== viewerOf(context)) throw apiError('FORBIDDEN');
   const { database, logId } = context.services;
-  const isProduct = context.hasServerKey && context.viewerId === null;
-  const shown = isProduct ? list : (shownLists[list] ?? list);
+  const shown = isProduct(context) ? list : (shownLists[list] ?? list);
   const read = (owners: readonly (UserId | PostId)[], part: PageRange) =>
     readUserLists(database, logId, context.viewerId, shown, owners, part);
   return context.loaders.once(list, () => createPageLoader(read)).load(owner, range);

@@ -6,10 +6,10 @@ import { live } from '../../model/sql/live-schema.ts';
 import { type ChannelRow, isChannel, parseChannelId } from '../../model/values/channel.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { type ModeratedAccount, moderatedAccountColumns } from '../decisions/accounts.ts';
-import type { EvidenceServices } from '../evidence/posts.ts';
 import { readProfiles, type ReportedProfile } from '../evidence/profiles.ts';
 import { isOpenInCase, type Report, reportColumns } from '../reports/open-reports.ts';
 import { isConcerned } from './concerned.ts';
+import type { EvidenceServices } from '../../model/read-event.ts';
 
 /** Checks no permissions, and also finds a deleted channel. */
 export async function findAnyChannel(db: Queryable, input: string): Promise<ChannelRow | undefined> {

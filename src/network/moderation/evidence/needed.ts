@@ -2,10 +2,11 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { Case } from '../decisions/case.ts';
 import { readContestableDecisions } from '../record/queries.ts';
-import { findEvidence, type Evidence, type EvidenceServices } from './posts.ts';
+import { findEvidence, type Evidence } from './posts.ts';
 import { readDecidedProfiles, readReportedProfiles } from './profiles.ts';
 import { findReportCutoff } from './report-cutoff.ts';
 import { findActionEvidence, listEvidenceVersions } from './service.ts';
+import type { EvidenceServices } from '../../model/read-event.ts';
 
 export interface NeededEvidence {
   readonly description: string;

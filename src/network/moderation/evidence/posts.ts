@@ -1,8 +1,5 @@
-import type { EventLog } from '../../../events/event-log.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { unpackPosition } from '../../../events/position.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readVersions } from '../../content/edits/versions.ts';
 import type { DataJson } from '../../model/values/data.ts';
 import { live } from '../../model/sql/live-schema.ts';
@@ -17,13 +14,9 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 import { isHeldPost } from '../../visibility/holds-sql.ts';
 import type { PostChannel } from '../../model/values/channel.ts';
 import type { RestrictedAudience } from '../../model/values/audience.ts';
+import { readEventAt, type EvidenceServices } from '../../model/read-event.ts';
 
 // Evidence is read from the event log, so editing or deleting a post cannot destroy it. Erasure can, once no hold applies.
-
-export interface EvidenceServices {
-  readonly database: Queryable;
-  readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
-}
 
 /** Log positions from which edits are ignored. Null includes all edits. */
 export interface Cutoff {
@@ -168,13 +161,4 @@ export const isErasedVersion = (version: PostDetails & { readonly text: string }
 export function isErasedContent(event: DomainEvent): boolean {
   if (event.type === 'MessageSent') return isErasedVersion(event);
   return (event.type === 'PostCreated' || event.type === 'PostEdited') && isErasedPost(event);
-}
-
-export async function readEventAt(
-  { evidenceLog: log }: EvidenceServices,
-  place: string,
-): Promise<(DomainEvent & { readonly time: number }) | undefined> {
-  const position = unpackPosition(log.id, place);
-  const commit = await log.commitAt(position);
-  return commit && { ...commit.events[position.index]!, time: commit.time };
 }

@@ -3,10 +3,10 @@ import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { isErasedImage, type Image } from '../../model/values/image.ts';
 import type { ProfileField } from '../../model/rows/user-row.ts';
-import { readEventAt, type EvidenceServices } from './posts.ts';
 import type { RecordEntry } from '../record/entry.ts';
 import { isContestable } from '../../visibility/decisions-sql.ts';
 import { subjectsOfDecision } from '../../visibility/holds-sql.ts';
+import { readEventAt, type EvidenceServices } from '../../model/read-event.ts';
 
 export interface ReportedProfile {
   name: string;

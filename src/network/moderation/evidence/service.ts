@@ -2,10 +2,11 @@ import { readVersions, toPostVersion, withPolls, type PostVersion } from '../../
 import type { Context } from '../../model/context.ts';
 import type { Case } from '../decisions/case.ts';
 import { changesProfile, type AnyMeasure } from '../decisions/events.ts';
-import { cutoffAt, findEvidence, isErasedVersion, isPubliclyReadable, type Evidence, type EvidenceServices } from './posts.ts';
+import { cutoffAt, findEvidence, isErasedVersion, isPubliclyReadable, type Evidence } from './posts.ts';
 import { findReportCutoff } from './report-cutoff.ts';
 import { isAppealable, type RecordEntry } from '../record/entry.ts';
 import { readDecidedProfiles, type ReportedProfile } from './profiles.ts';
+import type { EvidenceServices } from '../../model/read-event.ts';
 
 // Moderators may read the version of a post that was reported, or that action was taken against. Beyond that, their role gives them no access to
 // restricted or deleted text.

@@ -5,10 +5,11 @@ import { newCode, normalizeCode } from '../../../identity/registration/invitatio
 import type { Context } from '../../../model/context.ts';
 import { fail, type Result } from '../../../model/result.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
-import { findCurrentView, isProduct, loadMembership } from '../../channels/service/access.ts';
+import { findCurrentView, loadMembership } from '../../channels/service/access.ts';
 import { managerOf, sendToChannel, type ChannelInput, type ChannelResult } from '../../channels/service/send.ts';
 import { codeLengthMax } from '../commands.ts';
 import { readLinks, type ChannelLink } from '../queries.ts';
+import { isProduct } from '../../../../gateway/context.ts';
 
 /** @throws UNAUTHENTICATED, BAD_USER_INPUT, RATE_LIMITED */
 export async function createChannelLink(

@@ -7,7 +7,7 @@ import type { ChannelRow } from '../../../model/values/channel.ts';
 import { isMember, type ChannelRole } from '../role-queries.ts';
 import { chooseMemberList, getMembership, viewerCanRead } from '../service/read.ts';
 import { findRoles } from './queries.ts';
-import { isProduct } from '../service/access.ts';
+import { isProduct } from '../../../../gateway/context.ts';
 
 export interface UserRole {
   readonly user: UserRow;

@@ -8,7 +8,7 @@ import { findMemberships, type ChannelRole, isMember, type Membership } from '..
 import { findRole } from '../../../identity/roles/roles.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import { type Failure, type Result, fail } from '../../../model/result.ts';
-import { viewerOf } from '../../../../gateway/context.ts';
+import { isProduct, viewerOf } from '../../../../gateway/context.ts';
 import DataLoader from 'dataloader';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 
@@ -16,9 +16,6 @@ import { serverMessage } from '../../../../i18n/server-message.ts';
 export interface ChannelView extends Membership {
   readonly channel: ChannelRow;
 }
-
-/** The product's server acts for itself. With `Starling-User`, it has that user's rights in a channel. */
-export const isProduct = ({ hasServerKey, viewerId }: Context): boolean => hasServerKey && viewerId === null;
 
 /** Only the owner can take another manager's rights away or delete the channel, so promoting someone never risks the channel. */
 export const hasOwnersRights = (context: Context, { ownerId }: Membership): boolean =>

@@ -4,10 +4,10 @@ import { type PageArguments, type Connection, pageRange, toConnection } from '..
 import type { PostRow } from '../../../model/rows/post-row.ts';
 import { checkProbation } from './probation.ts';
 import { viewerCanRead } from './read.ts';
-import { findCurrentView, canRead, isProduct, type ChannelView } from './access.ts';
+import { findCurrentView, canRead, type ChannelView } from './access.ts';
 import { listPinnedPosts } from '../../pins/service.ts';
 import { type AtLeast, waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
-import { viewerOf } from '../../../../gateway/context.ts';
+import { isProduct, viewerOf } from '../../../../gateway/context.ts';
 import { readOwnChannelPosts, findDeletedPins, type ChannelEntry, findChannelEntry } from '../queries.ts';
 import { postEdge } from '../../../model/rows/edges.ts';
 import type { PostActionInput } from '../../posts/input.ts';

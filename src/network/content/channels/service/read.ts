@@ -2,9 +2,9 @@ import { type AtLeast, waitForAtLeast } from '../../../model/read-your-writes.ts
 import type { Context } from '../../../model/context.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { findView, isProduct, isStaff, loadMembership, canRead } from './access.ts';
+import { findView, isStaff, loadMembership, canRead } from './access.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { requireServerKey, viewerOf } from '../../../../gateway/context.ts';
+import { isProduct, requireServerKey, viewerOf } from '../../../../gateway/context.ts';
 import { parseExternalId, externalIdRule } from '../../../identity/external-users/external-id.ts';
 import { findChannelId, readChannels } from '../queries.ts';
 import { type PageArguments, type Connection, pageRange, toConnection, Edge } from '../../../../gateway/connections.ts';

@@ -2,7 +2,7 @@ import { type ChannelInput, type ChannelResult, managerOf, unchanged, sendToChan
 import { type ChannelRole, findMemberships, isMember, findAbsentManagers } from '../role-queries.ts';
 import type { Context } from '../../../model/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { checkTakeover, findCurrentView, hasOwnersRights, isStaff, isProduct } from './access.ts';
+import { checkTakeover, findCurrentView, hasOwnersRights, isStaff } from './access.ts';
 import { fail } from '../../../model/result.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { findUserId } from '../../../model/lookups.ts';
@@ -13,6 +13,7 @@ import { invite, type Invitation } from '../invitations/service.ts';
 import { checkProbation } from './probation.ts';
 import { completeAdmission } from '../../channel-admissions/complete.ts';
 import { appointManager } from './manage.ts';
+import { isProduct } from '../../../../gateway/context.ts';
 
 interface RoleInput extends ChannelInput {
   readonly user: string;

@@ -1,8 +1,7 @@
 import { type Result, type IdempotentInput, toResult } from '../../../model/result.ts';
 import { type UserId, type CommandId, idFromCommand } from '../../../../events/ids.ts';
 import type { Context } from '../../../model/context.ts';
-import { isProduct } from './access.ts';
-import { viewerOf } from '../../../../gateway/context.ts';
+import { isProduct, viewerOf } from '../../../../gateway/context.ts';
 import type { Command } from '../../../../actors/decider.ts';
 import { sendCommand, parseClientCommandId } from '../../../../gateway/send-command.ts';
 import { limits } from '../../../../config/limits.ts';

@@ -2,7 +2,7 @@ import { newTimedId, type UserId } from '../../../../events/ids.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { translatorOf } from '../../../../i18n/catalogue.ts';
 import { findMemberships, isMember } from '../../../content/channels/role-queries.ts';
-import { checkTakeover, findCurrentView, isProduct, loadMembership } from '../../../content/channels/service/access.ts';
+import { checkTakeover, findCurrentView, loadMembership } from '../../../content/channels/service/access.ts';
 import { type ChannelInput, type ChannelResult, sendToChannel } from '../../../content/channels/service/send.ts';
 import { sendFollow } from '../../../graph/follows/service.ts';
 import type { Context } from '../../../model/context.ts';
@@ -20,6 +20,7 @@ import type { DecideChannel } from '../commands.ts';
 import { findConcerned } from '../concerned.ts';
 import { findAnyChannel, isOwnSuspension, readChannelReports } from '../queries.ts';
 import { rememberMembers } from '../deletion-notices.ts';
+import { isProduct } from '../../../../gateway/context.ts';
 
 export interface DecideChannelInput extends ChannelInput {
   readonly measures: readonly ChannelMeasure[];

@@ -1,11 +1,12 @@
 import type { CommandLine } from '../../../identity/roles/caller.ts';
 import { parseReportId, type ReportId } from '../../../model/values/report-id.ts';
 import { toResult, type Result } from '../../../model/result.ts';
-import { isErasedContent, readEventAt } from '../../evidence/posts.ts';
+import { isErasedContent } from '../../evidence/posts.ts';
 import { findReport, readReports, type ReportRow } from '../queries.ts';
 import { decodeData, type Data } from '../../../model/values/data.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import { findChannelName } from '../../../content/channels/former-name.ts';
+import { readEventAt } from '../../../model/read-event.ts';
 
 // The command line handles reports one by one. Moderators handle them as cases.
 
