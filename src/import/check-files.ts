@@ -20,6 +20,7 @@ import { ChosenValues, type ColumnValue } from './columns/chosen-values.ts';
 import { suggestDateColumn } from './columns/dates.ts';
 import { excludedReason } from './columns/marks.ts';
 import { surveyColumns } from './columns/survey.ts';
+import { readConventions } from './columns/conventions.ts';
 
 export interface ImportFiles {
   /** Absolute paths. */
@@ -171,8 +172,9 @@ async function withMarks<File extends FollowsFile | ReactionsFile>(
   usedBy: (file: File) => number[],
   reading: ReadContext,
 ): Promise<File> {
+  const conventions = await readConventions(file.path, file.layout, reading);
   // Follows and reactions have no audience that a group could narrow.
-  return { ...file, ...(await surveyColumns(file.path, file.layout, usedBy(file), { ...reading, ifAddressed: 'keep' })) };
+  return { ...file, ...(await surveyColumns(file.path, file.layout, usedBy(file), { ...reading, conventions, ifAddressed: 'keep' })) };
 }
 
 interface CheckState extends CheckContext {

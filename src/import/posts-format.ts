@@ -73,7 +73,7 @@ export async function openPosts(
     ...Object.values<number>(links),
     ...Object.values<readonly number[]>(details).flat(),
   ];
-  const context = { ...reading, conventions: await readConventions(path, file.layout, reading.signal) };
+  const context = { ...reading, conventions: await readConventions(path, file.layout, reading) };
   const surveyed = await surveyColumns(path, (images ?? file).layout, used, context);
   const marks = [...surveyed.marks, ...(date ? findDateMark(file.layout.header![date.at]!, date.at, context) : [])];
   return {

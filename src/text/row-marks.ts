@@ -40,7 +40,7 @@ const excludingValue = new RegExp(`^(?:${removed}|${restricted}|${unfinished}|tr
 const includingValue =
   /^(?:public|publish(?:ed)?|posted|live|online|visible|active|approved|accepted|confirmed|following|normal|ok|edited)$/;
 const suspiciousValue = new RegExp(
-  String.raw`\b(?:${removed}|${restricted}|${unfinished}|trash|friends|followers|members|protected|unlisted|circle|pm|revision|archived)\b`,
+  String.raw`\b(?:${removed}|${restricted}|${unfinished}|trash|friends|followers|members|protected|unlisted|circle|pm|revision|archived|(?:do not|don'?t) (?:publish|post))\b`,
 );
 
 /** Returns undefined if the name does not suggest that the column keeps rows from the public. */

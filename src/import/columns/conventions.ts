@@ -1,5 +1,7 @@
 import { isStatusName } from '../../text/row-marks.ts';
+import { isFilled } from '../post-details.ts';
 import { type Layout, readRows } from '../text/layout.ts';
+import type { ChosenValues } from './chosen-values.ts';
 import { type DateOrder, detectDateOrder, isPublicationDateName } from './publication-dates.ts';
 
 /** What a whole column shows about the meaning of its cells. An empty status is ordinary only if no other row says "published". */
@@ -9,8 +11,14 @@ export type Convention = DateOrder | 'states-published';
  * Returns the convention of each column that follows exactly one, by the column's name.
  * @throws {ImportFileError}
  */
-export async function readConventions(path: string, layout: Layout, signal: AbortSignal): Promise<Map<string, Convention>> {
+export async function readConventions(
+  path: string,
+  layout: Layout,
+  { signal, chosenValues }: { readonly signal: AbortSignal; readonly chosenValues?: ChosenValues },
+): Promise<Map<string, Convention>> {
   const columns = (layout.header ?? []).flatMap((name, at) => {
+    const detectPublished = (cell: string): Convention | undefined =>
+      publishedStatus.test(cell.trim()) || (isFilled(cell) && chosenValues?.isKept(name, cell)) ? 'states-published' : undefined;
     const detect = isStatusName(name) ? detectPublished : isPublicationDateName(name) ? detectDateOrder : undefined;
     return detect ? { name: name.trim(), at, detect, found: new Set<Convention>() } : [];
   });
@@ -22,5 +30,4 @@ export async function readConventions(path: string, layout: Layout, signal: Abor
   return new Map(columns.filter(({ found }) => found.size === 1).map(({ name, found }) => [name, [...found][0]!]));
 }
 
-const detectPublished = (cell: string): Convention | undefined =>
-  /^(?:publish(?:ed)?|posted|live|online|visible|active|approved|accepted)$/i.test(cell.trim()) ? 'states-published' : undefined;
+const publishedStatus = /^(?:public|publish(?:ed)?|posted|live|online|visible|active|approved|accepted|confirmed)$/i;

@@ -1,5 +1,5 @@
 import { systemClock } from '../../platform/clock.ts';
-import { findAddressMark, findGeneralMark, findMark, type Mark, type Verdict } from '../../text/row-marks.ts';
+import { findAddressMark, findGeneralMark, findMark, judgeUnnamed, type Mark, type Verdict } from '../../text/row-marks.ts';
 import { isFilled } from '../post-details.ts';
 import type { InputFile } from '../text/input-file.ts';
 import type { Row } from '../text/rows.ts';
@@ -74,4 +74,17 @@ export function accountFor(name: string, file: InputFile, reading: ColumnContext
   const mark = findMarkUnlessIgnored(name, reading);
   if (mark === undefined || findGeneralMark(name) || findAddressMark(name)) reading.ignored.add(file, 'columns', [name]);
   return mark;
+}
+
+/** Spreadsheets save empty columns, so one without a name is reported as ignored only once a row has a value in it. */
+export function accountForUnnamed(label: string, file: InputFile, reading: ColumnContext): Mark {
+  const mark = findMarkUnlessIgnored(label, reading, judgeUnnamed);
+  let isReported = false;
+  return (cell) => {
+    if (!isReported && isFilled(cell)) {
+      reading.ignored.add(file, 'columns', [label]);
+      isReported = true;
+    }
+    return mark?.(cell) ?? 'keep';
+  };
 }

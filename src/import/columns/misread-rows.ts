@@ -2,7 +2,7 @@ import { parseBoolean } from '../../text/cells.ts';
 import { isRestrictingWord } from '../../text/row-marks.ts';
 import { type DetailColumns, isFilled } from '../post-details.ts';
 import type { Layout } from '../text/layout.ts';
-import { isBlank, type Row } from '../text/rows.ts';
+import { isBlank, quotingAdvice, type Row } from '../text/rows.ts';
 import type { SurveyedColumns } from './survey.ts';
 
 // A file that was written without regard to quoting can be valid CSV by accident, and then has other rows or cells than its writer meant.
@@ -20,11 +20,10 @@ export function checkQuoting(row: Row, table: Table): string | undefined {
   const { records, separator, header = [] } = table.layout;
   // Only R separates posts by spaces, and it quotes every text.
   if (table.isQuotingTrusted || records !== undefined || separator === ' ' || header.length < 2) return undefined;
-  const otherwise = 'If the file is correct as it is, pass --posts-format table';
   if (hasSwallowedRows(row, table))
-    return `a quoted cell starts here whose lines look like rows of this table. If its quotation marks belong to the texts, double them and put each of those texts in quotation marks. ${otherwise}`;
-  if (hasShiftedMark(row, table))
-    return `the text seems to continue in the next cell, which hides that the row is private or deleted: put quotation marks around the text. ${otherwise}`;
+    return `a quoted cell starts here whose lines look like rows of this table. If they are rows, ${quotingAdvice}. Only if they are one text, pass --posts-format table, which publishes them as one post`;
+  if (hasSplitText(row, table))
+    return 'the text seems to continue in the next cell, which shifts the later columns: put quotation marks around the text. Only if every cell of this row is under its own header, pass --posts-format table';
   return undefined;
 }
 
@@ -46,10 +45,11 @@ function hasSwallowedRows(row: Row, table: Table): boolean {
   return (hasMark ? whole.slice(0, 1) : whole).every((line) => isBlank(line) || isLikeRow(line));
 }
 
-/** An unquoted comma in the text moves the later cells to the right, which a short row has room for. */
-function hasShiftedMark(row: Row, table: Table): boolean {
+/** An unquoted comma in the text moves the later cells to the right, which a short row or an unnamed column has room for. */
+function hasSplitText(row: Row, table: Table): boolean {
   const next = table.text + 1;
   if (!row[next]?.startsWith(' ') || isSpaced(table.layout) || isRestricted(row, table)) return false;
+  if (table.layout.header!.some((name, at) => at >= next && name.trim() === '' && isFilled(row[at]))) return true;
   const end = row.findIndex((cell, at) => at > next && !cell.startsWith(' '));
   return end >= 0 && isRestricted(row.toSpliced(next, end - next), table);
 }

@@ -1,10 +1,9 @@
-import { judgeUnnamed } from '../../text/row-marks.ts';
 import type { ReadContext } from '../archive/reading.ts';
 import type { Layout } from '../text/layout.ts';
 import { fieldNamesOf } from '../text/record-rows.ts';
 import { readRecords, type RecordPath } from '../text/records.ts';
 import { ignoredNamesMax } from './ignored.ts';
-import { accountFor, findMarkUnlessIgnored, type MarkColumn } from './marks.ts';
+import { accountFor, accountForUnnamed, findMarkUnlessIgnored, type MarkColumn } from './marks.ts';
 
 export interface SurveyedColumns {
   /** Includes the marks that the first records of a JSON file lack. */
@@ -44,9 +43,8 @@ export async function surveyColumns(
   });
   for (const { name, at } of others) {
     const label = name || `number ${at + 1}`;
-    const mark = name === '' ? findMarkUnlessIgnored(label, reading, judgeUnnamed) : accountFor(name, path, reading);
+    const mark = name === '' ? accountForUnnamed(label, path, reading) : accountFor(name, path, reading);
     if (mark) marks.push({ name: label, mark, at: at < 0 ? header.push(name) - 1 : at });
-    if (name === '' && layout.first?.[at]?.trim()) reading.ignored.add(path, 'columns', [label]);
   }
   return { layout: { ...layout, header }, marks };
 }

@@ -20,6 +20,10 @@ export const csvParser: CsvParser = Papa;
 /** A separator that does not occur in text, so that each line is one cell. */
 export const oneColumn = Papa.UNIT_SEP;
 
+/** Databases and R do not write standard CSV by default, so even an untouched export can be misread. */
+export const quotingAdvice =
+  'export the table again as standard CSV (in psql: COPY … CSV HEADER, in R: write.csv) or as JSON, or put each text in quotation marks and double those inside it';
+
 /** @throws {ImportFileError} */
 export async function* readCells(file: InputFile, separator: string): AsyncGenerator<RowBatch> {
   let rest = '';
@@ -27,7 +31,7 @@ export async function* readCells(file: InputFile, separator: string): AsyncGener
   for await (const { firstLine, text } of readText(file)) {
     const line = rest === '' ? firstLine : restLine;
     const block = `${rest}${text}\n`;
-    const end = endOfRows(block);
+    const end = endOfRows(block, separator);
     rest = block.slice(end);
     if (rest !== '') restLine = line + lineEnds(block.slice(0, end));
     if (rest.length > limits.importLineBytesMax) throw unclosed(file, restLine);
@@ -68,35 +72,24 @@ function parseBatch(file: InputFile, separator: string, firstLine: number, block
   };
   const [error] = errors;
   if (error === undefined) return { rows, lineOf };
-  const message = 'unbalanced quotation marks: a quoted cell must start and end with one, and any inside it must be doubled';
-  throw new ImportFileError(file, lineOf(error.row ?? 0), text.includes('\\"') ? `${message} (in R: write.csv)` : message);
+  throw new ImportFileError(file, lineOf(error.row ?? 0), `unbalanced quotation marks: ${quotingAdvice}`);
 }
 
-/** Returns the offset after the last line break that is outside a quoted cell. */
-function endOfRows(block: string): number {
-  let isOpen = countQuotes(block) % 2 === 1;
-  let end = block.length;
-  while (isOpen && end > 0) {
-    const start = block.lastIndexOf('\n', end - 2) + 1;
-    isOpen = countQuotes(block.slice(start, end)) % 2 === 0;
-    end = start;
-  }
+/** Returns the offset after the last line break that is outside a quoted cell. A mark within a cell, as in 27", opens none. */
+function endOfRows(block: string, separator: string): number {
+  if (!block.includes('"')) return block.length;
+  const breakOrQuotedCell = new RegExp(`\n|"(?<=(?:^|[\n${separator}])")[^"]*(?:""[^"]*)*"?`, 'g');
+  let end = 0;
+  for (const { 0: found, index } of block.matchAll(breakOrQuotedCell)) if (found === '\n') end = index + 1;
   return end;
 }
 
 function unclosed(file: InputFile, line: number): ImportFileError {
-  return new ImportFileError(
-    file,
-    line,
-    'a quoted cell starts here but is never closed: if the quotation mark belongs to a text, double it and put that text in quotation marks',
-  );
+  return new ImportFileError(file, line, `a quoted cell starts here but is never closed: ${quotingAdvice}`);
 }
 
-const countQuotes = (text: string): number => count(text, '"');
-const lineEnds = (text: string): number => count(text, '\n');
-
-function count(text: string, character: string): number {
+function lineEnds(text: string): number {
   let found = 0;
-  for (let at = text.indexOf(character); at >= 0; at = text.indexOf(character, at + 1)) found++;
+  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) found++;
   return found;
 }

@@ -120,7 +120,7 @@ describe('a table of posts', () => {
     ];
     rows.push('7,followers,,,,followers', '8,inherits,7,,,', '9,own,7,,,public', '10,RT followers,,7,,');
     const table = `id,text,in_reply_to,repost_of,status,visibility\n${rows.join('\n')}\n`;
-    const { posts } = await check({ 'posts.csv': table }, parseImportArguments({ author: 'ada' }));
+    const { posts } = await check({ 'posts.csv': table }, parseImportArguments({ author: 'ada', keepValues: 'status=' }));
     expect(posts.map(({ id }) => id)).toEqual(['4', '6', '7', '9']);
   });
 
@@ -294,6 +294,8 @@ describe('a file with a private row', () => {
     'author,text,channel_id\nann,"Never,\ncho,Secret,staff\nben,It is 27",',
     'author,text\nann,"Never\ncho,Hello\nben,It is 27"',
     'author,text,is_private,notes\ncho,Secret well, no,true',
+    'author,text,\nann,Hello, world',
+    'author,text,lang,\nann,Hello, world,en',
   ])('stops the import until the operator confirms the quoting of %j', async (content) => {
     await expect(read(content)).rejects.toThrow(/:2: .*quotation marks.*--posts-format table/);
     expect((await read(content, { postsFormat: 'table' })).texts).toHaveLength(1);
@@ -302,6 +304,8 @@ describe('a file with a private row', () => {
   test.for([
     ['text,\nHi,\nSecret,private', 'number 2=private'],
     ['author,text,\nann,Hi\ncho,Secret,TRUE', 'number 3=TRUE'],
+    ['text,\nHi,\nSecret,do not publish', 'number 2=do not publish'],
+    ['text,status\nSecret,\nHi,public', 'status='],
     ['text,status\nSecret,\nHi,published', 'status='],
     ['text,published_at\nHi,25/12/2020\nSecret,TBD', 'published_at=TBD'],
     ['text,approved_at\nHi,2020-12-25\nSecret,not yet', 'approved_at=not yet'],
@@ -310,6 +314,17 @@ describe('a file with a private row', () => {
     await expect(read(content)).rejects.toThrow(`--skip-values "${pair}"`);
     expect((await read(content, { skipValues: pair })).texts).toEqual(['Hi']);
     expect((await read(content, { keepValues: pair })).texts).toContain('Secret');
+  });
+
+  test('asks about an empty status once the operator keeps another one', async () => {
+    const content = 'text,status\nHi,sent\nSecret,\n';
+    await expect(read(content, { keepValues: 'status=sent' })).rejects.toThrow('--skip-values "status="');
+    expect((await read(content, { keepValues: 'status=sent', skipValues: 'status=' })).texts).toEqual(['Hi']);
+    expect((await read(content, { keepValues: 'status=sent,status=' })).texts).toEqual(['Hi', 'Secret']);
+  });
+
+  test('reports an unnamed column if any row has a value in it', async () => {
+    expect((await read('text,,\nOne,,\nTwo,,ask Ben first\n')).ignored).toEqual(['number 3']);
   });
 
   test('stops the import if its title could be the header of a single column', async () => {
@@ -346,6 +361,7 @@ test.for<[string, string, string[]]>([
   ['row numbers without a name', ',text\n0,One\n1,Two\n', ['One', 'Two']],
   ['repeated rows that agree', 'id,text,deleted\n1,Secret,1\n1,Secret,1\n2,Hello,0\n', ['Hello']],
   ['a space before a flag', 'text,private,likes\nOne,no,1\nTwo, no,7\n', ['One', 'Two']],
+  ['a single inch mark', 'id\ttext\n1\tA 27" screen\n2\t"Two\nlines"\n', ['A 27" screen', 'Two\nlines']],
   ['an HTML entity', 'One\nAt AT&amp;T\n', ['One', 'At AT&amp;T']],
   ['spaces between its cells', '"lang" "text"\n"en" "Good day\nto you"\n', ['Good day\nto you']],
   ['a quoted list of words', 'One\n"public,private,draft"\n', ['One', 'public,private,draft']],
@@ -356,6 +372,10 @@ test.for<[string, string, string[]]>([
   ]),
 ])('a table may have %s', async ([, content, texts]) => {
   expect((await check({ 'posts.csv': content }, parseImportArguments({ author: 'ann' }))).texts).toEqual(texts);
+});
+
+test('a follow without a status is unclear if others are accepted', async () => {
+  await expect(check({ 'follows.csv': 'follower,followee,status\nann,ben,accepted\ncho,ben,\n' })).rejects.toThrow(/:3: .*"status="/);
 });
 
 describe('a date of publication', () => {
