@@ -142,7 +142,7 @@ test('contradictory rows are named with both lines, by a dry run and before a pa
   line 2: The same membership has other content in line 1, which takes precedence.
   line 4: The block in line 3 ends this follow.
   line 5: The same record is deleted in line 6, which takes precedence.
-  line 13: Lines 12 and 13 give the post "p" different authors, parents or audiences, so neither is written. Send one row for each id.
+  line 13: Lines 12 and 13 give the post "p" different authors, parents, mentions or audiences, so neither is written. Send one row for each id.
 `;
   const run = (...more: string[]) => runStarling(['import', '--rows', path, '--data', data, '--update', ...more]);
   expect((await run('--dry-run')).output).toContain(`4 possible problems${named}`);

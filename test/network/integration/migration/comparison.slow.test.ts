@@ -139,6 +139,18 @@ test('a deletion spares another post with its id, but not one whose author was a
   expect([await find('9', 'id'), await find('10', 'id')]).toEqual([null, null]);
 });
 
+test.for([
+  ['has a parent', {}, { inReplyTo: 'elsewhere' }],
+  ['lacks the parent', { inReplyTo: 'elsewhere' }, {}],
+  ['has a channel', {}, { channel: 'annex' }],
+] as const)('a deletion with another date spares a post of the same author only if it also %s', async ([id, stored, other]) => {
+  await agreeOn([user('critic'), channel('annex', 'OPEN'), post('elsewhere', 'critic', 1), post(id, 'critic', 2, stored)]);
+  expect(await codes([deleted(post(id, 'critic', 3, other))], 'update')).toEqual(['conflict']);
+  expect(await find(id, 'createdAt')).toEqual({ createdAt: day(2) });
+  expect(await codes([deleted(post(id, 'critic', 3, stored))], 'update')).toEqual([]);
+  expect(await find(id, 'createdAt')).toBeNull();
+});
+
 test('posts that were moved out of a deleted channel are reported until they have new ids', async () => {
   const thread = (id: string, club: string) => [post(id, 'm', 1, { channel: club }), post(`re ${id}`, 'm', 2, { inReplyTo: id })];
   await send([user('m'), channel('a', 'OPEN'), channel('b', 'OPEN'), ...thread('moved', 'a'), ...thread('left', 'a')]);

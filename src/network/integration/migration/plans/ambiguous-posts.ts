@@ -6,7 +6,7 @@ import { findAmbiguity } from '../rows/ambiguity.ts';
 import { groupByIdentity } from '../rows/duplicates.ts';
 import type { PostRow } from '../rows/types.ts';
 import { recordNarrowedPosts } from './narrowed-posts.ts';
-import { lookUpPosts } from './post-lookup.ts';
+import { lookUpPosts, targetOf, type PostLookup } from './post-lookup.ts';
 
 /** Refuses the rows that could publish or delete the wrong post. They get no plan, so that the ledger does not record their versions. */
 export async function refuseAmbiguousPosts(batch: Batch, rows: readonly PostRow[]): Promise<Map<PostRow, Refusal>> {
@@ -15,15 +15,15 @@ export async function refuseAmbiguousPosts(batch: Batch, rows: readonly PostRow[
   if (groups.length === 0) return refusals;
   const posts = await lookUpPosts(
     batch,
-    groups.map((group) => group[0]!.id),
+    groups.flat().flatMap(({ id, inReplyTo }) => [id, inReplyTo ?? id]),
   );
   for (const group of groups) {
     const [post, ambiguity] = [posts.existing.get(group[0]!.id), findAmbiguity(group, batch.mode)];
     const code = batch.mode === 'compare' ? (post ? 'different' : 'missing') : 'conflict';
     for (const row of group) {
       if (ambiguity && !(post && ambiguity.allowsDeletion)) refusals.set(row, { code, message: ambiguity.message });
-      else if (post && deletesOtherPost(batch, row, post)) {
-        const message = `The ${named('post', row.id)} has another author and date in Starling, so this row does not delete it. Give each post its own id, or omit "author" to delete it anyway.`;
+      else if (post && deletesOtherPost(batch, row, post, posts)) {
+        const message = `The ${named('post', row.id)} has another date in Starling, and another author, parent or channel, so this row does not delete it. Give each post its own id, or omit "createdAt" to delete it anyway.`;
         refusals.set(row, { code, message });
       }
     }
@@ -32,9 +32,16 @@ export async function refuseAmbiguousPosts(batch: Batch, rows: readonly PostRow[
   return refusals;
 }
 
-/** The author alone proves nothing, because some products replace it when they delete a post. */
-function deletesOtherPost({ users }: Batch, { deleted, author, createdAt }: PostRow, post: KnownPost): boolean {
-  if (!deleted || author === undefined || createdAt === undefined || users.get(author)?.userId === post.authorId) return false;
+/** No field proves it alone, because products replace the author or the date when they delete a post. */
+function deletesOtherPost({ users, channels }: Batch, row: PostRow, post: KnownPost, posts: PostLookup): boolean {
+  const { deleted, author, createdAt, inReplyTo, channel } = row;
+  if (!deleted || createdAt === undefined) return false;
   // Each system has its own time for a post that was written to both.
-  return Math.abs(idTimestamp(post.postId) - createdAt) > (post.isMigrated ? 0 : clockSkewMsMax);
+  if (Math.abs(idTimestamp(post.postId) - createdAt) <= (post.isMigrated ? 0 : clockSkewMsMax)) return false;
+  const isWhole = author !== undefined;
+  return (
+    (isWhole && users.get(author)?.userId !== post.authorId) ||
+    (inReplyTo === undefined ? isWhole && post.parentId !== null : targetOf(posts, inReplyTo)?.postId !== post.parentId) ||
+    (channel !== undefined && channels.get(channel)?.channelId !== post.channelId)
+  );
 }

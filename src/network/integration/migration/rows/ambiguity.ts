@@ -20,13 +20,13 @@ export function findAmbiguity(group: readonly MigrationRow[], mode: MigrationOpt
 
   const survivor = chosen.deleted && rows.find((row) => !row.deleted && isOtherPost(chosen, row));
   if (survivor) {
-    const message = `${linesWith(survivor)} give the ${what} different authors or dates, so it is neither written nor deleted. Give each post its own id.`;
+    const message = `${linesWith(survivor)} give the ${what} different authors or dates, so it is neither written nor deleted. If they are one post, remove its live row. Otherwise, give each post its own id.`;
     return { message, allowsDeletion: false };
   }
   const rival = currentRows(rows, mode).find((row) => row !== chosen && mayRevealMore(chosen, row));
   if (rival === undefined) return undefined;
   const effect = chosen.deleted ? 'it is deleted if Starling has it, and otherwise its replies are held back' : 'neither is written';
-  const message = `${linesWith(rival)} give the ${what} different authors, parents or audiences, so ${effect}. Send one row for each id.`;
+  const message = `${linesWith(rival)} give the ${what} different authors, parents, mentions or audiences, so ${effect}. Send one row for each id.`;
   return { message, allowsDeletion: chosen.deleted === true };
 }
 
