@@ -79,11 +79,13 @@ export async function searchUsers(
     matches.length > rankAllMax
       ? [matches, await popular.users(words)].map((ids) => plainArray(ids.slice(0, candidatesMax)))
       : [plainArray(matches), null];
+  // An initial is indexed as a word, and so is each character of a script without spaces.
+  const knownWords = listsEveryone ? null : textArray(words.filter((word) => [...word].length > 1));
   const rank = async (ids: readonly (string | null)[]) => {
     const found = await db.query<{ read_at: string | null } & (UserColumns | { user_id: null })>({
       name: 'found-users',
       text: ranking,
-      values: [prefixQuery(words), viewer, handle ?? '', ...ids, isLookup, listsEveryone ? null : textArray(words)],
+      values: [prefixQuery(words), viewer, handle ?? '', ...ids, isLookup, knownWords],
     });
     return toRankedResults(logId, found, (columns) => (columns.user_id === null ? [] : [userRow(columns)]));
   };
