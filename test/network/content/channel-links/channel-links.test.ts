@@ -135,6 +135,9 @@ test('those who were shut out do not learn the new name of an unlisted channel',
   await act(manager, 'updateChannel', 'name: "Hideout"');
   expect(await manager.act('removeChannelPost', `id: "${removed.id}"`)).toBe('ok');
   expect(await ann.act('report', `channelId: "${id}" reason: "Unfair"`)).toBe('ok');
+  // A ban and its end are recorded as further departures.
+  for (const user of [outsider, ben]) await setRole(user, 'BANNED');
+  await setRole(ann, 'NONE');
   await site.system.caughtUp();
   for (const user of [outsider, ann, ben])
     expect(new Set((await seenBy(user)).match(/(?<="name":")[^"]*/g))).toEqual(new Set(['The <Committee>']));

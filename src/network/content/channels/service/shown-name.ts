@@ -3,7 +3,7 @@ import { hasRelationship } from '../../../graph/relationships/service.ts';
 import type { Context } from '../../../model/context.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import { type ChannelRow, unknownChannelName } from '../../../model/values/channel.ts';
-import { findChannelName } from '../former-name.ts';
+import { findChannelName, findEarlierDeparture } from '../former-name.ts';
 import { findView } from './access.ts';
 
 /** People who have lost an unlisted channel still reach it through their posts and notifications, but must not learn its later names. */
@@ -26,5 +26,6 @@ export async function findLossOfAccess(context: Context, { id, access }: Channel
       (select min(place) from ${live}.channel_notifications where (channel_id, recipient) = ($1, $2))) as place`,
     values: [id, context.viewerId],
   });
-  return found!.place;
+  const last = found!.place;
+  return last && ((await findEarlierDeparture(context.services, id, context.viewerId!, last)) ?? last);
 }

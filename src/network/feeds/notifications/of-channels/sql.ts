@@ -6,6 +6,7 @@ import { doesFollow, isInactive, isLimited, type UserSql } from '../../../visibi
 import { channelKinds } from '../notification.ts';
 import { selectWantedKinds, type SourceScope } from '../sources-sql.ts';
 import { unknownChannelName } from '../../../model/values/channel.ts';
+import { possibleDepartures } from '../../../content/channels/former-name.ts';
 
 const selectInvitation = (channel: string, user: string): string =>
   `select from ${live}.channel_invitations open where (open.channel_id, open.user_id) = (${channel}, ${user}) and ${isValidInvitation('open')}`;
@@ -54,7 +55,7 @@ export function channelNoticeSql(recipient: UserSql): string {
   // Pushes, digests and the feed may be built after a renaming, and cannot look up the name that an outsider knew, as `getShownName` does.
   const revealsName = `page.kind <> 'CHANNEL_INVITATION' and access = 'INVITATION' and not ${doesFollow(recipient, 'channels.id')}
     and exists (select from ${live}.profile_changes change where change.user_id = channels.id and field = 'name' and change.place >
-      (select place from ${live}.channel_departures gone where (gone.channel_id, gone.user_id) = (channels.id, ${recipient})) offset 0)`;
+      (${possibleDepartures('channels.id', recipient)} order by ended.place limit 1) offset 0)`;
   const name = `(select case when ${revealsName} then '${unknownChannelName}' else name end from ${live}.channels where id = channel_id)`;
   return `case when starts_with(page.kind, 'CHANNEL_') then (
     select json_build_object('id', channel_id, 'name', ${name}, 'isQuiet', ${isQuiet},
