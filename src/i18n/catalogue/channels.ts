@@ -166,12 +166,12 @@ export const channelsTexts = {
     ar: 'النشر للمديرين فقط، ويمكن لأعضاء هذه القناة الرد.',
   },
   'channels.noManager': {
-    en: 'This channel has no manager. The site’s staff can appoint one.',
-    de: 'Dieser Kanal hat keine Leitung. Das Team der Website kann eine ernennen.',
-    es: 'Este canal no tiene gestor. El equipo del sitio puede nombrar uno.',
-    fr: 'Ce canal n’a pas de gestionnaire. L’équipe du site peut en nommer un.',
-    ja: 'このチャンネルにはマネージャーがいません。サイトのスタッフが任命できます。',
-    ar: 'ليس لهذه القناة مدير. يمكن لفريق الموقع تعيين مدير لها.',
+    en: 'This channel has no manager. Report it to ask the site’s staff to appoint one.',
+    de: 'Dieser Kanal hat keine Leitung. Melde ihn, damit das Team der Website eine ernennen kann.',
+    es: 'Este canal no tiene gestor. Denúncialo para pedir al equipo del sitio que nombre uno.',
+    fr: 'Ce canal n’a pas de gestionnaire. Signale-le pour demander à l’équipe du site d’en nommer un.',
+    ja: 'このチャンネルにはマネージャーがいません。チャンネルを通報すると、サイトのスタッフに任命を依頼できます。',
+    ar: 'ليس لهذه القناة مدير. أبلغ عنها لتطلب من فريق الموقع تعيين مدير لها.',
   },
   'channels.join': { en: 'Join', de: 'Beitreten', es: 'Unirse', fr: 'Rejoindre', ja: '参加する', ar: 'انضمام' },
   'channels.askToJoin': {
