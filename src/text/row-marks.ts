@@ -13,8 +13,9 @@ const removed = 'deleted|soft deleted|removed|trashed|discarded|destroyed|hidden
 const restricted =
   'private|secret|confidential|direct(?: ?message)?|dm|private message|whisper|internal|restricted|non ?public|(?:friends|members|me|local|mutuals|staff|admins?|moderators?|mods|team|subscribers|supporters) ?only|only me';
 const unfinished = 'draft|auto draft|pending|unapproved|scheduled|spam';
+const withheld = "(?:do not|don['’]?t) (?:publish|post)|not for publication";
 
-const excludingName = new RegExp(`^${subject}(?:${removed}|${restricted}|${unfinished}|del|(?:do not|don'?t) publish)(?: flag)?$`);
+const excludingName = new RegExp(`^${subject}(?:${removed}|${restricted}|${unfinished}|del|${withheld})(?: flag)?$`);
 const excludingEventName = new RegExp(`^${subject}(?:(?:${removed}|deletion|delete) ?(?:at|on|date|time|by(?: id)?)|date (?:${removed}))$`);
 const includingName = new RegExp(
   `^${subject}(?:public|visible|(?:(?:ok |ready )?to |should )?publish|published|approved|accepted|active|federated)(?: flag)?$`,
@@ -40,7 +41,7 @@ const excludingValue = new RegExp(`^(?:${removed}|${restricted}|${unfinished}|tr
 const includingValue =
   /^(?:public|publish(?:ed)?|posted|live|online|visible|active|approved|accepted|confirmed|following|normal|ok|edited)$/;
 const suspiciousValue = new RegExp(
-  String.raw`\b(?:${removed}|${restricted}|${unfinished}|trash|friends|followers|members|protected|unlisted|circle|pm|revision|archived|(?:do not|don'?t) (?:publish|post))\b`,
+  String.raw`\b(?:${removed}|${restricted}|${unfinished}|trash|friends|followers|members|protected|unlisted|circle|pm|revision|archived|${withheld})\b`,
 );
 
 /** Returns undefined if the name does not suggest that the column keeps rows from the public. */

@@ -48,10 +48,12 @@ function hasSwallowedRows(row: Row, table: Table): boolean {
 /** An unquoted comma in the text moves the later cells to the right, which a short row or an unnamed column has room for. */
 function hasSplitText(row: Row, table: Table): boolean {
   const next = table.text + 1;
-  if (!row[next]?.startsWith(' ') || isSpaced(table.layout) || isRestricted(row, table)) return false;
+  const isSentence = row[next]?.startsWith(' ') && !isSpaced(table.layout);
+  const isNumber = table.layout.separator === ',' && /^\d{3}\b/.test(row[next] ?? '') && /\d$/.test(row[table.text]!);
+  if (!(isSentence || isNumber) || isRestricted(row, table)) return false;
   if (table.layout.header!.some((name, at) => at >= next && name.trim() === '' && isFilled(row[at]))) return true;
   const end = row.findIndex((cell, at) => at > next && !cell.startsWith(' '));
-  return end >= 0 && isRestricted(row.toSpliced(next, end - next), table);
+  return !isNumber && end >= 0 && isRestricted(row.toSpliced(next, end - next), table);
 }
 
 /** Unless a table has a space after every separator, that space is the sign of a sentence. */

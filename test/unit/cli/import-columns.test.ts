@@ -295,6 +295,7 @@ describe('a file with a private row', () => {
     'author,text\nann,"Never\ncho,Hello\nben,It is 27"',
     'author,text,is_private,notes\ncho,Secret well, no,true',
     'author,text,\nann,Hello, world',
+    'author,text,\nann,It costs 1,000 euros',
     'author,text,lang,\nann,Hello, world,en',
   ])('stops the import until the operator confirms the quoting of %j', async (content) => {
     await expect(read(content)).rejects.toThrow(/:2: .*quotation marks.*--posts-format table/);
@@ -305,6 +306,7 @@ describe('a file with a private row', () => {
     ['text,\nHi,\nSecret,private', 'number 2=private'],
     ['author,text,\nann,Hi\ncho,Secret,TRUE', 'number 3=TRUE'],
     ['text,\nHi,\nSecret,do not publish', 'number 2=do not publish'],
+    ['text,\nHi,\nSecret,Don’t publish yet', 'number 2=Don’t publish yet'],
     ['text,status\nSecret,\nHi,public', 'status='],
     ['text,status\nSecret,\nHi,published', 'status='],
     ['text,published_at\nHi,25/12/2020\nSecret,TBD', 'published_at=TBD'],
@@ -362,6 +364,7 @@ test.for<[string, string, string[]]>([
   ['repeated rows that agree', 'id,text,deleted\n1,Secret,1\n1,Secret,1\n2,Hello,0\n', ['Hello']],
   ['a space before a flag', 'text,private,likes\nOne,no,1\nTwo, no,7\n', ['One', 'Two']],
   ['a single inch mark', 'id\ttext\n1\tA 27" screen\n2\t"Two\nlines"\n', ['A 27" screen', 'Two\nlines']],
+  ['a count after a number', 'text,likes,private,shares\nBest of 2020,150,0,1\n', ['Best of 2020']],
   ['an HTML entity', 'One\nAt AT&amp;T\n', ['One', 'At AT&amp;T']],
   ['spaces between its cells', '"lang" "text"\n"en" "Good day\nto you"\n', ['Good day\nto you']],
   ['a quoted list of words', 'One\n"public,private,draft"\n', ['One', 'public,private,draft']],
