@@ -142,6 +142,7 @@ test('a deletion spares another post with its id, but not one whose author was a
 test.for([
   ['has a parent', {}, { inReplyTo: 'elsewhere' }],
   ['lacks the parent', { inReplyTo: 'elsewhere' }, {}],
+  ['lacks the channel', { channel: 'annex' }, {}],
   ['has a channel', {}, { channel: 'annex' }],
 ] as const)('a deletion with another date spares a post of the same author only if it also %s', async ([id, stored, other]) => {
   await agreeOn([user('critic'), channel('annex', 'OPEN'), post('elsewhere', 'critic', 1), post(id, 'critic', 2, stored)]);

@@ -38,10 +38,9 @@ function deletesOtherPost({ users, channels }: Batch, row: PostRow, post: KnownP
   if (!deleted || createdAt === undefined) return false;
   // Each system has its own time for a post that was written to both.
   if (Math.abs(idTimestamp(post.postId) - createdAt) <= (post.isMigrated ? 0 : clockSkewMsMax)) return false;
-  const isWhole = author !== undefined;
-  return (
-    (isWhole && users.get(author)?.userId !== post.authorId) ||
-    (inReplyTo === undefined ? isWhole && post.parentId !== null : targetOf(posts, inReplyTo)?.postId !== post.parentId) ||
-    (channel !== undefined && channels.get(channel)?.channelId !== post.channelId)
-  );
+  if (author !== undefined && users.get(author)?.userId !== post.authorId) return true;
+  if (channel !== undefined && channels.get(channel)?.channelId !== post.channelId) return true;
+  if (inReplyTo !== undefined) return targetOf(posts, inReplyTo)?.postId !== post.parentId;
+  // A row with an author also says what its post lacks.
+  return author !== undefined && (post.parentId !== null || (channel === undefined && post.channelId !== null));
 }
