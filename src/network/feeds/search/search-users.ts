@@ -79,8 +79,8 @@ export async function searchUsers(
     matches.length > rankAllMax
       ? [matches, await popular.users(words)].map((ids) => plainArray(ids.slice(0, candidatesMax)))
       : [plainArray(matches), null];
-  // An initial is indexed as a word, and so is each character of a script without spaces.
-  const knownWords = listsEveryone ? null : textArray(words.filter((word) => [...word].length > 1));
+  // One character is not enough, although the index has it as a word if it is an initial or in a script without spaces.
+  const knownWords = listsEveryone ? null : textArray([...words.join('')].length > 1 ? words : []);
   const rank = async (ids: readonly (string | null)[]) => {
     const found = await db.query<{ read_at: string | null } & (UserColumns | { user_id: null })>({
       name: 'found-users',

@@ -85,7 +85,7 @@ test('a stranger finds a hidden member only by a whole word of their name', asyn
   await hidden.act('updateProfile', 'name: "Quenby Q. Zéphyr 山田花子 فاطمة 김민수 สมชาย"');
   await hidden.act('changePrivacy', 'notSuggested: true');
   for (const text of ['q', '@q', 'quen zeph', '山', '김', 'ส']) expect(await find(reader, text, 'USERS')).toEqual([]);
-  for (const text of ['zephyr', '山田花子', '山田', '민수', 'สมชาย', 'فاطمة', 'Quenby z', `@${hidden.handle}`])
+  for (const text of ['zephyr', '山田花子', '山田', '山 花', '민수', 'สมชาย', 'فاطمة', 'Quenby z', `@${hidden.handle}`])
     expect(await find(reader, text, 'USERS')).toEqual([hidden.handle]);
   await reader.act('follow', `handle: "${hidden.handle}"`);
   expect(await find(reader, 'q', 'USERS')).toEqual([hidden.handle]);
