@@ -13,7 +13,7 @@ const removed = 'deleted|soft deleted|removed|trashed|discarded|destroyed|hidden
 const restricted =
   'private|secret|confidential|direct(?: ?message)?|dm|private message|whisper|internal|restricted|non ?public|(?:friends|members|me|local|mutuals|staff|admins?|moderators?|mods|team|subscribers|supporters) ?only|only me';
 const unfinished = 'draft|auto draft|pending|unapproved|scheduled|spam';
-const withheld = "(?:do not|don['’]?t) (?:publish|post)|not for publication";
+const withheld = "(?:do not|don['’]?t) (?:publish|post)(?: yet)?|not for publication";
 
 const excludingName = new RegExp(`^${subject}(?:${removed}|${restricted}|${unfinished}|del|${withheld})(?: flag)?$`);
 const excludingEventName = new RegExp(`^${subject}(?:(?:${removed}|deletion|delete) ?(?:at|on|date|time|by(?: id)?)|date (?:${removed}))$`);

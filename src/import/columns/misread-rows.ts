@@ -23,7 +23,7 @@ export function checkQuoting(row: Row, table: Table): string | undefined {
   if (hasSwallowedRows(row, table))
     return `a quoted cell starts here whose lines look like rows of this table. If they are rows, ${quotingAdvice}. Only if they are one text, pass --posts-format table, which publishes them as one post`;
   if (hasSplitText(row, table))
-    return 'the text seems to continue in the next cell, which shifts the later columns: put quotation marks around the text. Only if every cell of this row is under its own header, pass --posts-format table';
+    return 'the text seems to continue in the next cell, which shifts the later columns. If it does, put quotation marks around the whole text. If it does not, pass --posts-format table';
   return undefined;
 }
 

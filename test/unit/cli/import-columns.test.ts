@@ -365,6 +365,7 @@ test.for<[string, string, string[]]>([
   ['a space before a flag', 'text,private,likes\nOne,no,1\nTwo, no,7\n', ['One', 'Two']],
   ['a single inch mark', 'id\ttext\n1\tA 27" screen\n2\t"Two\nlines"\n', ['A 27" screen', 'Two\nlines']],
   ['a count after a number', 'text,likes,private,shares\nBest of 2020,150,0,1\n', ['Best of 2020']],
+  ['a column that holds rows back', 'text,Don’t publish yet\nOne,\nTwo,FALSE\nSecret,TRUE\n', ['One', 'Two']],
   ['an HTML entity', 'One\nAt AT&amp;T\n', ['One', 'At AT&amp;T']],
   ['spaces between its cells', '"lang" "text"\n"en" "Good day\nto you"\n', ['Good day\nto you']],
   ['a quoted list of words', 'One\n"public,private,draft"\n', ['One', 'public,private,draft']],
