@@ -80,6 +80,10 @@ export interface StarlingSettings {
   readonly timelineMemory?: number | undefined;
   /** Where images are stored: a directory, or an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION (default: media in the data directory; none in a cluster). */
   readonly media?: string | undefined;
+  /** Keep a continuous backup in a directory, or in an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION. Put a URL in the variable, because other users of the machine can see flags (default: none). */
+  readonly backupTo?: string | undefined;
+  /** How long the continuous backup keeps older full backups, and with them erased content (default 7). */
+  readonly backupDays?: number | undefined;
   /** The ffmpeg program, with ffprobe next to it, or "off" to reject video and audio uploads (default: ffmpeg on PATH, or off with less than 700 MiB of memory). */
   readonly ffmpeg?: string | undefined;
   /** Base URL for image links, such as a CDN in front of the gateway (default: the public URL). */

@@ -148,6 +148,8 @@ services:
       STARLING_TIMELINE_MEMORY:
       STARLING_STORAGE_QUOTA:
       STARLING_SWEEP_MAX:
+      STARLING_BACKUP_TO:
+      STARLING_BACKUP_DAYS:
       STARLING_KEEP_ALIVE:
       STARLING_STOP_DELAY:
     # Uploads wait in /tmp before they are sent to S3. It is a volume, because videos are too large for memory.

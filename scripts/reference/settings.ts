@@ -22,7 +22,7 @@ const groups: Readonly<Record<string, readonly SettingName[]>> = {
     'extension',
   ],
   HTTP: ['host', 'port', 'trustProxy', 'origins', 'keepAlive', 'stopDelay'],
-  Storage: ['data', 'database', 'media', 'mediaUrl', 'ffmpeg', 'storageQuota', 'sweepMax', 'siteKey'],
+  Storage: ['data', 'database', 'media', 'mediaUrl', 'ffmpeg', 'storageQuota', 'sweepMax', 'siteKey', 'backupTo', 'backupDays'],
   Resources: ['cores', 'timelineMemory', 'databaseConnections'],
   Monitoring: ['logLevel', 'metricsPort', 'name', 'label'],
   Cluster: ['roles', 'log', 'replicas', 'space', 'nats', 'natsSyncInterval', 'natsNkey', 'natsCa', 'natsCert', 'natsKey', 'eventStoreDb'],

@@ -128,6 +128,10 @@ export interface Config {
   readonly postsMemoryMb: number;
   /** The media store. Uploads are disabled without one. Never log this: it may contain a secret. */
   readonly media: StoreAddress | undefined;
+  /** The location of the continuous backup. Never log this: it may contain a secret. */
+  readonly backupTo: StoreAddress | undefined;
+  /** The retention period of the continuous backup. */
+  readonly backupDays: number;
   /** Replaces `publicUrl` in image URLs. */
   readonly mediaUrl: string | undefined;
   /** Where to look for ffmpeg. Undefined if video and audio are off. */
@@ -254,6 +258,8 @@ export function readConfig(
     timelineMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultTimelineMemoryMb(),
     postsMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultPostsMemoryMb(),
     media: read('media', parseStoreAddress),
+    backupTo: read('backupTo', parseStoreAddress),
+    backupDays: read('backupDays', parseDays) ?? 7,
     ffmpeg: readFfmpegPaths(),
     mediaUrl: read('mediaUrl', parsePublicUrl),
     extension: read('extension', parsePath),

@@ -257,6 +257,19 @@ export const settings = {
     description:
       'where images are stored: a directory, or an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION (default: media in the data directory; none in a cluster)',
   },
+  backupTo: {
+    environment: 'STARLING_BACKUP_TO',
+    flag: 'backup-to',
+    placeholder: 'LOCATION',
+    description:
+      'keep a continuous backup in a directory, or in an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION. Put a URL in the variable, because other users of the machine can see flags (default: none)',
+  },
+  backupDays: {
+    environment: 'STARLING_BACKUP_DAYS',
+    flag: 'backup-days',
+    placeholder: 'DAYS',
+    description: 'how long the continuous backup keeps older full backups, and with them erased content (default 7)',
+  },
   ffmpeg: {
     environment: 'STARLING_FFMPEG',
     flag: 'ffmpeg',

@@ -3,6 +3,7 @@
 export { aboutFeature } from './instance/about/feature.ts';
 export { deliveryFeature } from './instance/delivery/feature.ts';
 export { erasureFeature } from './instance/erasure/feature.ts';
+export { continuousBackupFeature } from './instance/continuous-backup/feature.ts';
 export { healthFeature } from './instance/health/feature.ts';
 export { mailFeature } from './instance/mail/feature.ts';
 export { mediaFeature } from './instance/media/feature.ts';

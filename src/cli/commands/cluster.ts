@@ -41,6 +41,8 @@ const settings: readonly SettingName[] = [
   'federationBudget',
   'remoteContentDays',
   'remoteMediaCache',
+  'backupTo',
+  'backupDays',
 ];
 /** These have no flags, and are passed to the gateways unchanged. */
 const gatewayVariables: readonly SettingName[] = [

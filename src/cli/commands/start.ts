@@ -37,6 +37,8 @@ export const spec: CommandSpec = {
     'ffmpeg',
     'storageQuota',
     'sweepMax',
+    'backupTo',
+    'backupDays',
     'extension',
     'logLevel',
     'label',

@@ -67,6 +67,30 @@ export const operationsLimits = {
   /** How often a snapshot or the bulk loader is tried during outages, before a read model is built in a slower way. */
   initialLoadAttemptsMax: 3,
 
+  // ---- Continuous backup
+  /** How often new commits are copied. Each time is one write request, for which S3 providers charge. */
+  backupCommitsIntervalMs: 2_000,
+  /** Uncompressed size at which a file of commits ends. It is held in memory. */
+  backupSegmentBytesMax: 4 * 1024 * 1024,
+  /** Shortest time between two copies of the state tables. */
+  backupStateIntervalMs: 60_000,
+  /** Compressed size of the state tables up to which that interval applies. It grows in proportion for larger tables. */
+  backupStateBytesPerInterval: 1024 * 1024,
+  /** Age at which the full backup is renewed, if the log has grown. */
+  backupRenewalMs: 24 * 3_600_000,
+  /** How often the location is checked for missing and expired files. */
+  backupUpkeepIntervalMs: 3_600_000,
+  /** Size of each part of a full backup. A dropped connection repeats only one part. */
+  backupPartBytesMax: 32 * 1024 * 1024,
+  /** Images that are remembered for copying. Beyond that, the whole media store is compared with the backup instead. */
+  backupWaitingImagesMax: 10_000,
+  /** Lag from which `starling status` warns. */
+  backupLagWarningMs: 60_000,
+  /** How long a stopping server tries to copy its last commits. */
+  backupStopMs: 5_000,
+  /** How long after a gateway's crash another one continues the backup of a cluster. */
+  backupLeaseMs: 10_000,
+
   // ---- Disk space
   /** Disk space that a backup must leave free for the data directory. The event log and PostgreSQL must be able to grow. */
   backupFreeBytesMin: 256 * 1024 * 1024,
