@@ -65,7 +65,7 @@ export function decodeCommit(bytes: Uint8Array, commit: number, types: EventType
     envelope = JSON.parse((Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)).toString());
   } catch {
     // The parser's error message quotes the input, which may contain personal data.
-    throw new LogCorrupt(`commit ${commit}: is not JSON`);
+    throw new LogCorrupt(`commit ${commit}: is not JSON`, { commit });
   }
   return decodeEnvelope(envelope, commit, types);
 }
@@ -76,12 +76,12 @@ export function decodeCommit(bytes: Uint8Array, commit: number, types: EventType
  */
 export function decodeEnvelope(envelope: unknown, commit: number, types: EventTypes): RecordedCommit {
   // This is a hot path, because every subscriber decodes the whole log. Fields are read by index: destructuring costs as much as parsing.
-  const fail = (problem: string): never => {
-    throw new LogCorrupt(`commit ${commit}: ${problem}`);
+  const fail = (problem: string, kind: LogCorrupt['kind'] = 'log'): never => {
+    throw new LogCorrupt(`commit ${commit}: ${problem}`, { commit, kind });
   };
   if (!isArray(envelope)) return fail('is not an array');
   if (envelope[0] !== envelopeVersion)
-    return fail(`has envelope version ${Number(envelope[0])}, which this version of Starling cannot read`);
+    return fail(`has envelope version ${Number(envelope[0])}, which this version of Starling cannot read`, 'newer-version');
   if (envelope.length !== 7) return fail('has an envelope of the wrong length');
   const stream = envelope[1];
   const firstVersion = envelope[2];
@@ -105,16 +105,17 @@ export function decodeEnvelope(envelope: unknown, commit: number, types: EventTy
 }
 
 function decodeEvent(row: unknown, types: EventTypes, commit: number, index: number): DomainEvent {
-  const fail = (problem: string): never => {
-    throw new LogCorrupt(`commit ${commit}: event ${index} ${problem}`);
+  const fail = (problem: string, kind: LogCorrupt['kind'] = 'log'): never => {
+    throw new LogCorrupt(`commit ${commit}: event ${index} ${problem}`, { commit, kind });
   };
   if (!isArray(row)) return fail('is not an array');
   const type = row[0];
   const writtenVersion = row[1];
-  if (typeof type !== 'string' || !Object.hasOwn(types, type)) return fail('has a type that this version of Starling does not know');
+  if (typeof type !== 'string' || !Object.hasOwn(types, type))
+    return fail('has a type that this version of Starling does not know', 'newer-version');
   const definition = definitionOf(type as EventType, types);
   if (!isCount(writtenVersion) || writtenVersion > definition.version)
-    return fail(`(${type}) has a schema version that this version of Starling does not know`);
+    return fail(`(${type}) has a schema version that this version of Starling does not know`, 'newer-version');
   let fields: readonly unknown[] = row.slice(2);
   for (let version = writtenVersion; version < definition.version; version += 1) {
     const upcast = definition.upcasters?.[version];

@@ -176,9 +176,23 @@ export class LogUnavailable extends Error {
   override readonly name = 'LogUnavailable';
 }
 
+export interface LogCorruptOptions extends ErrorOptions {
+  readonly kind?: LogCorrupt['kind'];
+  readonly commit?: number | undefined;
+}
+
 export class LogCorrupt extends Error {
   readonly code = 'LOG_CORRUPT';
   override readonly name = 'LogCorrupt';
+  /** An `index` can be rebuilt from the commits. `newer-version` is not damage: the commit is intact, but this version cannot decode it. */
+  readonly kind: 'log' | 'index' | 'newer-version';
+  /** The commit that cannot be read, if it is known. */
+  readonly commit: number | undefined;
+  constructor(message?: string, options: LogCorruptOptions = {}) {
+    super(message, options);
+    this.kind = options.kind ?? 'log';
+    this.commit = options.commit;
+  }
 }
 
 /** The log ends before a commit that was read earlier. This can be temporary: its servers may have restarted with outdated disks. */

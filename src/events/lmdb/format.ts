@@ -14,6 +14,12 @@ export interface EncodedCommit extends SizedCommit {
   readonly head: StreamHead;
 }
 
+/** The file in the log's directory. LMDB keeps its lock table beside it. */
+export const logFileName = 'log.mdb';
+
+/** Holds the newest commits, which are not in the log's file yet. */
+export const journalFileName = 'journal';
+
 // The on-disk layout of the embedded log: three LMDB tables. Numbers are big-endian, so that they sort, and have 6 bytes unless noted.
 //   commits  commit number → CRC-32 (4) of the number and the rest of the value; predecessor or 0; first version; the codec's JSON
 //   heads    stream name → number of its last commit; version of its last event; index of that event in the commit (2)
@@ -21,9 +27,10 @@ export interface EncodedCommit extends SizedCommit {
 //            'index' → the `IndexCheckpoint` of `heads` as JSON
 //            'indexed' → the last indexed commit, as read by older versions (see `index-checkpoint.ts`)
 
-const numberBytes = 6;
-const checksumBytes = 4;
-const headerBytes = checksumBytes + 2 * numberBytes;
+export const numberBytes = 6;
+export const checksumBytes = 4;
+export const headBytes = 2 * numberBytes + 2;
+export const headerBytes = checksumBytes + 2 * numberBytes;
 
 export function commitKey(commit: number): Buffer {
   const key = Buffer.allocUnsafe(numberBytes);
@@ -61,6 +68,12 @@ export function decodeStored(commit: number, stored: Uint8Array, types: EventTyp
   return decodeCommit(bytes.subarray(headerBytes), commit, types);
 }
 
+/** Returns whether these bytes are the intact commit with this number, even if this version cannot decode its events. */
+export function isSound(commit: number, stored: Uint8Array): boolean {
+  const bytes = asBuffer(stored);
+  return bytes.length > headerBytes && bytes.readUInt32BE() === checksumOf(commit, bytes);
+}
+
 /**
  * Reads only the header fields needed to walk back through a stream, without parsing the JSON.
  * @throws {LogCorrupt}
@@ -74,7 +87,7 @@ export function decodeLink(commit: number, stored: Uint8Array): { readonly prede
 }
 
 export function encodeHead({ version, position }: StreamHead): Buffer {
-  const value = Buffer.allocUnsafe(2 * numberBytes + 2);
+  const value = Buffer.allocUnsafe(headBytes);
   value.writeUIntBE(position.commit, 0, numberBytes);
   value.writeUIntBE(version, numberBytes, numberBytes);
   value.writeUInt16BE(position.index, 2 * numberBytes);

@@ -14,7 +14,7 @@ import { followEditions } from './editions/follow.ts';
 import { createWritableLog, type LogAndStore, type LogPorts } from './editions/writable-log.ts';
 import { recoverFrom } from './journal/recovery.ts';
 import { openJournal, readJournal, type Journal } from './journal/journal.ts';
-import { decodeHead } from './format.ts';
+import { decodeHead, journalFileName, logFileName } from './format.ts';
 import { openLmdbStore, type LmdbStore, type LmdbStoreOptions } from './store.ts';
 import { createStoredImport } from './import.ts';
 import { createStoredLog } from './stored-log.ts';
@@ -51,11 +51,7 @@ export interface LmdbEventLog extends EventLog {
   backup(path: string, copy?: (path: string) => Promise<void>): Promise<void>;
 }
 
-/** The file in the log's directory. LMDB keeps its lock table beside it. */
-export const logFileName = 'log.mdb';
-
-/** Holds the newest commits, which are not in the log's file yet. */
-export const journalFileName = 'journal';
+export { journalFileName, logFileName };
 
 /**
  * Opens the embedded log. An append resolves once it is on disk, and all appends that arrive during one sync share the next.

@@ -45,23 +45,46 @@ export function encodeFrame(logId: LogId, { first, stored }: StoredCommits): Buf
 export function decodeFrames(logId: LogId, area: Buffer): StoredCommits {
   let first = 0;
   const stored: Uint8Array[] = [];
-  for (let at = 0; at + headerBytes <= area.length;) {
-    const bytes = area.readUInt32BE(at + 4);
-    if (bytes < headerBytes || at + bytes > area.length) break;
-    const frame = area.subarray(at, at + bytes);
-    if (frame.readUInt32BE(0) !== checksumOf(logId, frame.subarray(4))) break;
-    const number = frame.readUIntBE(8, 6);
-    if (stored.length > 0 && number !== first + stored.length) break;
-    if (stored.length === 0) first = number;
-    let from = headerBytes;
-    for (let left = frame.readUInt32BE(14); left > 0; left -= 1) {
-      const to = from + lengthBytes + frame.readUInt32BE(from);
-      stored.push(frame.subarray(from + lengthBytes, to));
-      from = to;
-    }
-    at += Math.ceil(bytes / frameAlignment) * frameAlignment;
+  for (let at = 0; isIntactFrame(logId, area, at);) {
+    const frame = decodeFrame(area, at);
+    if (stored.length > 0 && frame.first !== first + stored.length) break;
+    if (stored.length === 0) first = frame.first;
+    for (const commit of frame.stored) stored.push(commit);
+    at += frameBytes(frame.stored);
   }
   return { first, stored };
+}
+
+/** Like `decodeFrames`, but also returns the newer frames behind a damaged one. They prove that it was not an interrupted write. */
+export function decodeArea(logId: LogId, area: Buffer): StoredCommits[] {
+  const runs: StoredCommits[] = [];
+  for (let at = 0, next = 1; at + headerBytes <= area.length; at += frameAlignment) {
+    if (area.readUIntBE(at + 8, 6) < next || !isIntactFrame(logId, area, at)) continue;
+    const run = decodeFrames(logId, area.subarray(at));
+    runs.push(run);
+    next = run.first + run.stored.length;
+  }
+  return runs;
+}
+
+export function isIntactFrame(logId: LogId, area: Buffer, at: number): boolean {
+  if (at + headerBytes > area.length) return false;
+  const bytes = area.readUInt32BE(at + 4);
+  return (
+    bytes >= headerBytes && at + bytes <= area.length && area.readUInt32BE(at) === checksumOf(logId, area.subarray(at + 4, at + bytes))
+  );
+}
+
+/** Decodes as much as possible of a frame, which may be damaged. */
+export function decodeFrame(area: Buffer, at: number): StoredCommits {
+  const stored: Uint8Array[] = [];
+  if (at + headerBytes > area.length) return { first: 0, stored };
+  for (let left = area.readUInt32BE(at + 14), from = at + headerBytes; left > 0 && from + lengthBytes <= area.length; left -= 1) {
+    const to = from + lengthBytes + area.readUInt32BE(from);
+    stored.push(area.subarray(from + lengthBytes, to));
+    from = to;
+  }
+  return { first: area.readUIntBE(at + 8, 6), stored };
 }
 
 function checksumOf(logId: LogId, bytes: Uint8Array): number {

@@ -4,7 +4,7 @@ import type { Clock } from '../../../platform/clock.ts';
 import { createPrivateFile } from '../../../platform/disk/private-file.ts';
 import { AppendOutcomeUnknown } from '../../event-log.ts';
 import type { LogId } from '../../ids.ts';
-import { encodeFrame, decodeFrames, type StoredCommits } from './frames.ts';
+import { encodeFrame, decodeArea, type StoredCommits } from './frames.ts';
 import { createWriteThread } from './write-thread.ts';
 
 // The write-ahead journal is a file with two alternating areas: one receives new commits while the other is flushed to the LMDB table.
@@ -50,7 +50,7 @@ export function readJournal(path: string, logId: LogId): readonly StoredCommits[
   } finally {
     closeSync(fd);
   }
-  return areas.map((area) => decodeFrames(logId, bytes.subarray(area * journalAreaBytes, (area + 1) * journalAreaBytes)));
+  return areas.flatMap((area) => decodeArea(logId, bytes.subarray(area * journalAreaBytes, (area + 1) * journalAreaBytes)));
 }
 
 /**
