@@ -69,6 +69,8 @@ export interface ByteRange {
 /** Marks a store as used by a long operation such as a backup, which waits out an outage that an HTTP request would not. */
 export interface LongOperation {
   readonly signal?: AbortSignal;
+  /** The operation wants to learn of an outage at once, and tries again later. */
+  readonly retriesItself?: boolean;
 }
 
 /** The store is unreachable or full. Callers may retry. */

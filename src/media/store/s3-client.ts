@@ -1,4 +1,4 @@
-import { createReadStream } from 'node:fs';
+import type { Readable } from 'node:stream';
 import { AwsClient } from 'aws4fetch';
 import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
@@ -12,8 +12,8 @@ export interface S3Request {
   readonly method?: 'PUT' | 'DELETE';
   readonly headers?: Record<string, string>;
   readonly body?: Uint8Array<ArrayBuffer>;
-  /** A body that is streamed from disk. Its checksum must be in the headers. */
-  readonly file?: { readonly path: string; readonly bytes: number };
+  /** A body that is streamed. Its checksum must be in the headers. */
+  readonly file?: { readonly read: () => Readable; readonly bytes: number };
 }
 
 /** A successful response. Read its body to the end, or cancel it. */
@@ -31,7 +31,7 @@ export interface S3Client {
    * @throws {S3Failure}
    */
   send(path: string, request?: S3Request): Promise<S3Response>;
-  /** Repeats `attempt` after transient failures. That is safe for all our requests, because objects never change. */
+  /** Repeats `attempt` after transient failures. That is safe for all our requests, because they are idempotent. */
   retry<T>(attempt: () => Promise<T>): Promise<T>;
 }
 
@@ -78,7 +78,9 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
 
   /** A server that was never reached is probably misconfigured, and the operator should not wait minutes to learn that. */
   const retryWindowMs = ({ reason }: S3Failure): number =>
-    operation && (wasReached || !/ECONNREFUSED|ENOTFOUND|CERT/.test(reason ?? '')) ? limits.mediaStoreJobRetryMs : limits.mediaStoreRetryMs;
+    operation && !operation.retriesItself && (wasReached || !/ECONNREFUSED|ENOTFOUND|CERT/.test(reason ?? ''))
+      ? limits.mediaStoreJobRetryMs
+      : limits.mediaStoreRetryMs;
 
   return {
     async send(path, request) {
@@ -118,7 +120,7 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
 
 function putFile(signed: Request, file: NonNullable<S3Request['file']>, signal: AbortSignal, onProgress: () => void): Promise<Response> {
   // Errors reach fetch through the iterator.
-  const content = createReadStream(file.path).on('error', () => undefined);
+  const content = file.read().on('error', () => undefined);
   async function* body(): AsyncGenerator<Buffer> {
     for await (const chunk of content) {
       onProgress();
@@ -147,7 +149,7 @@ function toS3Failure({ status, headers }: S3Response, xml: string): S3Failure {
   const isMisdirected = status === 301 || status === 307 || reason === 'AuthorizationHeaderMalformed';
   const region = isMisdirected && (headers.get('x-amz-bucket-region') ?? elementText('Region', xml));
   const detail = region
-    ? `the bucket is in the region ${region}; use that region and its endpoint in STARLING_MEDIA`
+    ? `the bucket is in the region ${region}; use that region and its endpoint in the bucket's URL`
     : elementText('Message', xml)?.slice(0, 200);
   const isTransient = (status >= 500 && status !== 501) || status === 429 || status === 408 || reason === 'RequestTimeout';
   return new S3Failure(`status ${status}${reason ? ` ${reason}` : ''}${detail ? `: ${detail}` : ''}`, { isTransient, reason });

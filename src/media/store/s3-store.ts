@@ -1,120 +1,29 @@
 import { createReadStream } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
-import { Readable } from 'node:stream';
 import type { Clock } from '../../platform/clock.ts';
 import type { Bucket } from '../../config/addresses/media-store.ts';
-import {
-  checkKey,
-  isMediaKey,
-  bufferedFileBytesMax,
-  fileExtensions,
-  type ByteRange,
-  type MediaKey,
-  type MediaStore,
-  type StoredFile,
-  type LongOperation,
-} from './media-store.ts';
-import { createS3Client, elementText, readText, S3Failure, type S3Request, type S3Response } from './s3-client.ts';
+import { checkKey, isMediaKey, bufferedFileBytesMax, type MediaStore, type LongOperation } from './media-store.ts';
 import { digestOf } from '../digest.ts';
 import { detectFileType } from './file-store.ts';
+import { openS3Objects } from './s3-objects.ts';
 
 /** Objects in an S3 bucket. The bucket stays private, because gateways serve its files. */
-export function openS3Store(bucket: Bucket, clock: Clock, operation?: LongOperation, keysPerPage = 1_000): MediaStore {
-  const { prefix = '' } = bucket;
-  const client = createS3Client(bucket, clock, operation);
-  const pathOf = (key: MediaKey): string => `/${prefix}${checkKey(key)}`;
-  const fetchText = (path: string, request?: S3Request) => client.retry(async () => readText(await client.send(path, request)));
-
-  async function fetchRange(key: MediaKey, { start, end }: ByteRange): Promise<S3Response> {
-    const response = await client.send(pathOf(key), { headers: { range: `bytes=${start}-${end}` } });
-    if (response.status === 206 || (start === 0 && sizeOf(response) === end + 1)) return response;
-    response.cancel();
-    throw new S3Failure('the server ignored a Range header', { isTransient: false });
-  }
-
-  /** After a connection failure, the download resumes at the first missing byte. Pass `response` to continue from an open response. */
-  function download(key: MediaKey, { start, end }: ByteRange, response?: S3Response): Readable {
-    async function nextChunk(): Promise<Uint8Array> {
-      try {
-        response ??= await fetchRange(key, { start, end });
-        const chunk = await response.nextChunk();
-        if (chunk === undefined) throw new S3Failure('the response ended early', { isTransient: true });
-        start += chunk.length;
-        return chunk;
-      } catch (error) {
-        response = undefined;
-        throw error;
-      }
-    }
-    const isComplete = () => start > end;
-    async function* chunks(): AsyncGenerator<Uint8Array> {
-      while (!isComplete()) yield await client.retry(nextChunk);
-    }
-    return Readable.from(chunks(), { objectMode: false }).once('close', () => isComplete() || response?.cancel());
-  }
-
+export function openS3Store(bucket: Bucket, clock: Clock, operation?: LongOperation, keysPerPage?: number): MediaStore {
+  const objects = openS3Objects(bucket, clock, operation, keysPerPage);
   return {
     async put(key, path) {
-      const { bytes, sha256 } = await digestOf(createReadStream(path));
+      const read = () => createReadStream(path);
+      const { bytes, sha256 } = await digestOf(read());
       const headers = { 'content-type': await detectFileType(path), 'x-amz-content-sha256': sha256 };
-      const content = bytes > bufferedFileBytesMax ? { file: { path, bytes } } : { body: await readFile(path) };
-      await fetchText(pathOf(key), { method: 'PUT', headers, ...content });
+      const content = bytes > bufferedFileBytesMax ? { file: { read, bytes } } : { body: await readFile(path) };
+      await objects.put(checkKey(key), { headers, ...content });
       await rm(path);
     },
-    async get(key) {
-      // A GET of one byte, because a response to HEAD cannot say why it failed, or whether the file or the bucket is missing.
-      const describe = async (): Promise<StoredFile> => {
-        const response = await client.send(pathOf(key), { headers: { range: 'bytes=0-0' } });
-        await readText(response);
-        const bytes = sizeOf(response);
-        return { bytes, type: typeOf(response), read: (range = { start: 0, end: bytes - 1 }) => download(key, range) };
-      };
-      return client.retry(describe).catch(ignoreMissingKey);
-    },
-    async open(key) {
-      const response = await client.retry(() => client.send(pathOf(key))).catch(ignoreMissingKey);
-      if (response === undefined) return undefined;
-      const bytes = sizeOf(response);
-      if (!Number.isSafeInteger(bytes)) {
-        response.cancel();
-        throw new S3Failure('the response has no Content-Length', { isTransient: false });
-      }
-      return { bytes, type: typeOf(response), body: download(key, { start: 0, end: bytes - 1 }, response) };
-    },
-    async delete(key) {
-      await fetchText(pathOf(key), { method: 'DELETE' }).catch(ignoreMissingKey);
-    },
+    get: async (key) => objects.get(checkKey(key)),
+    open: async (key) => objects.open(checkKey(key)),
+    delete: async (key) => objects.delete(checkKey(key)),
     async *list() {
-      const query = new URLSearchParams({ 'list-type': '2', 'max-keys': String(keysPerPage), ...(prefix && { prefix }) });
-      for (;;) {
-        const page = await fetchText(`?${query.toString()}`);
-        // Any other response would be mistaken for an empty bucket.
-        if (!page.includes('<ListBucketResult'))
-          throw new S3Failure(`${bucket.url} is not a bucket; add bucket=NAME to STARLING_MEDIA`, { isTransient: false });
-        for (const entry of page.split('<Contents>').slice(1)) {
-          const key = elementText('Key', entry)?.slice(prefix.length) ?? '';
-          if (isMediaKey(key)) yield { key, bytes: Number(elementText('Size', entry)) };
-        }
-        const next = elementText('NextContinuationToken', page);
-        if (!next) return;
-        query.set('continuation-token', next);
-      }
+      for await (const { key, bytes } of objects.list()) if (isMediaKey(key)) yield { key, bytes };
     },
   };
-}
-
-/** The size of the whole object, or NaN if the response does not give it. */
-function sizeOf({ headers }: S3Response): number {
-  return Number(headers.get('content-range')?.split('/')[1] ?? headers.get('content-length') ?? Number.NaN);
-}
-
-function typeOf({ headers }: S3Response): StoredFile['type'] {
-  const type = headers.get('content-type') ?? '';
-  return Object.hasOwn(fileExtensions, type) ? (type as StoredFile['type']) : 'image/jpeg';
-}
-
-/** A missing bucket remains an error, because it does not prove that the file was deleted. */
-function ignoreMissingKey(error: unknown): undefined {
-  if (error instanceof S3Failure && error.reason === 'NoSuchKey') return undefined;
-  throw error;
 }
