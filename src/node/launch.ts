@@ -27,7 +27,7 @@ export interface LaunchOptions {
   /** A script that calls `runWorker` with the same application. Without it, the node runs as a single process. */
   readonly workerProgram?: URL | undefined;
   /** Called after the database has been migrated and before any request is served. */
-  readonly beforeServing?: (directory: DataDirectory, database: Database, log: EventLog) => Promise<void>;
+  readonly beforeServing?: (directory: DataDirectory, database: Database, log: EventLog, stack: ShutdownStack) => Promise<void>;
 }
 
 /** Starts a node in this process, including its data directory and PostgreSQL. Call `stack.stop()` to shut everything down. */
@@ -60,7 +60,7 @@ export async function launchNode(
       workers,
       stack,
       logger,
-      beforeServing: async (...opened) => beforeServing?.(directory, ...opened),
+      beforeServing: async (...opened) => beforeServing?.(directory, ...opened, stack),
     });
     return { node, directory, stack };
   } catch (error) {

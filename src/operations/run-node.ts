@@ -22,6 +22,7 @@ import { refuseSharedServices } from './recover/isolation.ts';
 import { recordRewind } from '../network/instance/rewinds/record.ts';
 import { applyMoveMarker } from './move/marker.ts';
 import { startSnapshotBuilder } from './snapshots/build-if-missing.ts';
+import { applyBackupSetting, checkBackupSetting } from './continuous-backup/setting.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface LocalNode {
@@ -38,16 +39,20 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
   // Otherwise a client could control the host of links in emails through a request header.
   if (roles.includes('gateway') && config.mail && config.publicUrl === undefined)
     throw new ConfigError('STARLING_MAIL: needs --public-url, the base URL for links in emails');
+  if (roles.includes('gateway')) checkBackupSetting(config);
   await checkWebhookTypes(config);
   const loadNetwork = async () => (await import('../node/network.ts')).loadNetwork(config);
   if (config.logEngine === 'lmdb') await refuseClusterDirectory(config.dataDirectory);
   await refuseSharedServices(config);
+  let stopBackup: (() => Promise<void>) | undefined;
   const { node, directory, stack } = await launchNode(loadNetwork, config, {
     roles,
     logger,
     // A node that only runs an operation has no gateway.
     workerProgram: roles.includes('gateway') ? workerProgram : undefined,
-    async beforeServing(opened, database, log) {
+    async beforeServing(opened, database, log, started) {
+      // It stops after the gateway and the actors, so that it copies their last commits.
+      started.push('continuous backup', () => stopBackup?.());
       await loadSavedSessions(opened, database, logger);
       await loadCopiedTables(opened, database, config.databaseUrl !== undefined);
       await detectStateLoss(database, log, logger, async () => {
@@ -71,6 +76,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
       await removeUnusedSnapshots(directory.inside(snapshotFolder), node.readSide.projections, logger);
     // A node without roles runs its operation at once.
     if (roles.length === 0) await waitForCompleteView(node.membership, node.clock);
+    stopBackup = await applyBackupSetting(node, config);
     const runOperation = createOperations(node);
     const control = await serveControl(directory.controlSocket, runOperation, { logger });
     stack.push('control socket', () => control.close());

@@ -90,7 +90,7 @@ const stopNodes = () => Promise.all(nodes.splice(0).map((node) => node.stop()));
 const configWith = (changes: Environment) => readConfig({}, { ...env, ...changes }, false);
 
 const restore = (name: string, changes: Environment = {}) =>
-  restoreCluster({ file: at(name), config: configWith(changes), withoutReadModels: false, ports, operation });
+  restoreCluster({ backup: at(name), config: configWith(changes), withoutReadModels: false, ports, operation });
 
 interface BackupChoices {
   readonly withoutMedia?: boolean;

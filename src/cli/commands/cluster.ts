@@ -25,6 +25,7 @@ import { UsageError } from '../../config/usage-error.ts';
 import { aborted } from '../terminal/interrupts.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { describeFederation } from '../output/federation.ts';
+import { checkBackupSetting } from '../../operations/continuous-backup/setting.ts';
 
 const settings: readonly SettingName[] = [
   'data',
@@ -99,6 +100,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
   const natsPort = wholeNumber(args, 'nats-port', 4222, 0, 65_533);
   // A node with invalid settings would be restarted forever.
   if (demo && config.backendOnly) throw new UsageError('--demo and --backend-only cannot be used together');
+  checkBackupSetting(config);
   await checkWebhookTypes(config);
   if (config.extension !== undefined) await loadExtension(config.extension);
   const nats = chooseNatsServers(args, config.dataDirectory);
@@ -130,6 +132,8 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
         STARLING_FEDERATION_BUDGET: String(config.federationBudgetMb),
         STARLING_REMOTE_CONTENT_DAYS: String(config.remoteContentDays),
         STARLING_REMOTE_MEDIA_CACHE: String(config.remoteMediaCacheMb),
+        STARLING_BACKUP_TO: args.flags.backupTo ?? environment['STARLING_BACKUP_TO'] ?? '',
+        STARLING_BACKUP_DAYS: String(config.backupDays),
         STARLING_BACKEND_ONLY: String(config.backendOnly),
         STARLING_INTERNET_ACCESS: (demo ? demoInternetAccess(config.internetAccess) : config.internetAccess).join() || 'none',
       },

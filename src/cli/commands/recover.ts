@@ -11,12 +11,19 @@ import { describeImports, describePoint, findWarnings } from '../output/recovery
 import { commandInDirectory } from '../output/start-command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
+import { chooseBackup, isBackupLocation } from '../../operations/backup/find-backups.ts';
+import type { UnpackedBackup } from '../../operations/backup/unpack-backup.ts';
+import type { SourceAddress } from '../../operations/recover/source.ts';
+import { continuousWarnings } from '../output/continuous-backup.ts';
 
 export const spec: CommandSpec = {
   name: 'recover',
   summary: 'Create a new system from a backup or an event log, as it was at an earlier time (point-in-time recovery).',
   positionals: [
-    { name: 'SOURCE', description: `a backup file, or a running or stopped system: ${systemForms}` },
+    {
+      name: 'SOURCE',
+      description: `a backup file, the directory or S3 URL of a continuous backup (backup: stands for STARLING_BACKUP_TO), or a running or stopped system: ${systemForms}`,
+    },
     { name: 'TO', optional: true, description: 'a new or empty data directory; not needed with --dry-run' },
   ],
   options: {
@@ -28,12 +35,13 @@ export const spec: CommandSpec = {
     'dry-run': { description: 'create nothing, but show what would be undone, and the point before each recent import' },
   },
   settings: ['logLevel'],
-  environment: [...serverSettings.filter((name) => name !== 'eventStoreDb'), 'media', 'siteKey'],
+  environment: [...serverSettings.filter((name) => name !== 'eventStoreDb'), 'media', 'siteKey', 'backupTo'],
   settingDescriptions: {
     nats: 'comma-separated URLs of the NATS servers for jetstream:SPACE',
     database: "the source's database, if it is external",
     media: "the source's media store, if it is external",
     siteKey: "the source's site key, if it is not in its data directory",
+    backupTo: 'the continuous backup that the source backup: stands for',
     logLevel: 'log level (default warn)',
   },
   notes: [
@@ -49,7 +57,9 @@ export async function run(
   { terminal, clock, interrupts }: CommandContext,
 ): Promise<number> {
   const config = readConfig(flags, undefined, undefined, { logLevel: 'warn' });
-  const from = await parseSystemAddress(positionals[0]!, config);
+  const from: SourceAddress = (await isBackupLocation(positionals[0]!))
+    ? { engine: 'backup', backup: await chooseBackup(positionals[0]!, { clock, signal: interrupts.signal, backupTo: config.backupTo }) }
+    : await parseSystemAddress(positionals[0]!, config);
   const until = parseUntil(text['until'] ?? 'end', clock.now());
   const whose = text['undo-restrictions'];
   const request: RecoveryRequest = {
@@ -58,11 +68,14 @@ export async function run(
   };
   const display = createProgressDisplay(terminal, clock);
   const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
-  const context = { config, ports, operation: { signal: interrupts.signal, report: display.show } };
+  const backupWarnings: string[] = [];
+  const onUnpacked = ({ continuous }: UnpackedBackup) => void backupWarnings.push(...continuousWarnings(continuous));
+  const context = { config, ports, onUnpacked, operation: { signal: interrupts.signal, report: display.show } };
 
   if (switches.has('dry-run')) {
     const preview = await previewRecovery(from, request, context).finally(display.finish);
-    for (const line of [...describePoint(preview), ...findWarnings(preview), ...describeImports(preview)]) terminal.print(line);
+    for (const line of [...describePoint(preview), ...backupWarnings, ...findWarnings(preview), ...describeImports(preview)])
+      terminal.print(line);
     return 0;
   }
 
@@ -70,10 +83,11 @@ export async function run(
     throw new UsageError('a recovery needs TO and --until. To find the point first, use --dry-run');
   const to = await parseSystemAddress(positionals[1], config);
   if (to.engine !== 'lmdb') throw new UsageError('TO must be a new data directory: recover into one, and then use "starling move"');
-  await requireSeparate(from, to);
+  if (from.engine !== 'backup') await requireSeparate(from, to);
   const recovered = await recoverSystem(from, to.directory, request, context).finally(display.finish);
   const lines = [
     ...describePoint(recovered),
+    ...backupWarnings,
     ...findWarnings(recovered, to.directory),
     '',
     'Start the recovered system, with another --port if the original is running:',

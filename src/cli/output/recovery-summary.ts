@@ -102,7 +102,7 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
 /** For a restore, which cannot know what it undoes. */
 export function restoreWarnings(savedAt: string, directory?: string): string[] {
   return [
-    `whatever happened after ${savedAt}, when the backup began, may be undone, including deletions, erasures, suspensions, blocks and password changes. Repeat those before you open the site.`,
+    `whatever happened after ${savedAt}, the time of the backup, may be undone, including deletions, erasures, suspensions, blocks and password changes. Repeat those before you open the site.`,
     membersWarning,
     settingsWarning(directory),
     'scheduled posts that are overdue at the first start are not published, and wait for their authors. Later ones are published, even if their authors canceled them after the backup, so ask your members to check them.',

@@ -30,6 +30,7 @@ import { savedSessionsName } from './saved-sessions.ts';
 import { checkSiteKey, type SiteKeyProblem } from './saved-site-key.ts';
 import { omitPositions, readRows } from './saved-tables.ts';
 import { unpackBackup, type UnpackedBackup } from './unpack-backup.ts';
+import type { Backup } from './find-backups.ts';
 
 // The cluster's log is marked as an unfinished copy until every other part is in place, so no node can start on half a restore. Each step can
 // be repeated, and a restore that is run again continues the log where it stopped.
@@ -41,7 +42,7 @@ export interface RestoredCluster extends UnpackedBackup {
 }
 
 interface RestoreRequest {
-  readonly file: string;
+  readonly backup: Backup;
   readonly config: Config;
   readonly withoutReadModels: boolean;
   readonly ports: LogPorts;
@@ -82,10 +83,10 @@ export async function restoreCluster(request: RestoreRequest): Promise<RestoredC
 }
 
 async function restore(context: Restore, assertLockHeld: () => Promise<void>): Promise<RestoredCluster> {
-  const { file, config, folder, hasNewPositions, ports, operation, stack } = context;
+  const { backup, config, folder, hasNewPositions, ports, operation, stack } = context;
   await mkdir(folder, { mode: 0o700 });
   const withoutReadModels = context.withoutReadModels || hasNewPositions;
-  const unpacked = await unpackBackup(file, folder, { withoutReadModels, logger: ports.logger, operation });
+  const unpacked = await unpackBackup(backup, folder, { withoutReadModels, logger: ports.logger, operation });
   await requireSettings(config, unpacked.manifest, folder);
   const log = await openLmdbLog({ eventTypes, directory: folder, ...ports });
   stack.push('log of the backup', () => log.close());
@@ -108,7 +109,7 @@ async function restore(context: Restore, assertLockHeld: () => Promise<void>): P
     operation.report(progress.phase === 'copy' ? { ...progress, phase: 'restoring the log' } : progress);
   await copyLog(log, { ...copy, finish }, { ...operation, report });
   const siteKeyProblem = await checkSiteKey(await readSiteKey(config.siteKey), log, ports.random);
-  return { manifest: unpacked.manifest, snapshots, siteKeyProblem, hasNewPositions };
+  return { ...unpacked, snapshots, siteKeyProblem, hasNewPositions };
 }
 
 /** An interrupted restore may have copied its rewind already. The new one must then be identical, or the two logs would differ. */

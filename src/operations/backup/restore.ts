@@ -19,22 +19,30 @@ import type { Clock } from '../../platform/clock.ts';
 import { copiedTablesName } from '../log-copy/copied-tables.ts';
 import { recoveredMarker } from '../recover/isolation.ts';
 import { recordRewind } from '../../network/instance/rewinds/record.ts';
+import type { OperationContext } from '../runtime/context.ts';
+import type { Backup } from './find-backups.ts';
 
 export interface Restored extends UnpackedBackup {
   readonly dataDirectory: string;
   readonly media: StoreAddress;
 }
 
+interface RestoreOptions {
+  readonly withoutReadModels?: boolean;
+  readonly isForReading?: boolean;
+  readonly operation?: OperationContext;
+}
+
 /**
- * Creates a data directory from a backup file. An interrupted restore can be run again. With `isForReading`, the log gets no rewind.
+ * Creates a data directory from a backup. An interrupted restore can be run again. With `isForReading`, the log gets no rewind.
  * @throws {OperationFailed}
  * @throws {DataDirectoryError}
  */
 export async function restoreBackup(
-  file: string,
+  backup: Backup,
   config: Config,
   clock: Clock,
-  { withoutReadModels = false, isForReading = false } = {},
+  { withoutReadModels = false, isForReading = false, operation }: RestoreOptions = {},
 ): Promise<Restored> {
   const directory = await openDataDirectory(config.dataDirectory, { forRestore: true });
   let isUnpacked = false;
@@ -48,7 +56,7 @@ export async function restoreBackup(
     let unpacked: UnpackedBackup;
     try {
       const logger = createLogger(config.logLevel);
-      unpacked = await unpackBackup(file, folder, { withoutReadModels, logger });
+      unpacked = await unpackBackup(backup, folder, { withoutReadModels, logger, operation });
       if (!isForReading) await markRewound(folder, clock, logger);
       // This also moves the journal's commits into the log's file.
       const logId = await renewLogId({ eventTypes, directory: folder, random: systemRandom, logger });
@@ -70,7 +78,7 @@ export async function restoreBackup(
     await syncPath(log);
     await rm(folder, { recursive: true, force: true });
     await syncPath(directory.path);
-    return { manifest, dataDirectory: directory.path, media, snapshots };
+    return { ...unpacked, dataDirectory: directory.path, media };
   } finally {
     await (isUnpacked ? directory.release() : directory.discard());
   }

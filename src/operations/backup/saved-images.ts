@@ -21,8 +21,8 @@ import { formatRow } from './saved-tables.ts';
 // its files remain for a day.
 
 /** The last file in the archive, in `sha256sum` format. */
-const digestsName = 'media.sha256';
-const toEntryName = (key: MediaKey) => `media/${key.slice(0, 2)}/${key}`;
+export const digestsName = 'media.sha256';
+export const toEntryName = (key: MediaKey): string => `media/${key.slice(0, 2)}/${key}`;
 
 /** Files are restored concurrently, because each write waits for the disk. */
 const concurrency = 8;

@@ -1,45 +1,19 @@
-import { logFileName, openLmdbLog } from '../../events/lmdb/log.ts';
-import { eventTypes } from '../../network/events.ts';
-import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
-import type { Logger } from '../../platform/logger.ts';
-import { systemRandom } from '../../platform/random.ts';
-import type { OperationContext } from '../runtime/context.ts';
-import { damagedBackupError, manifestName, verifyManifest, type Manifest } from './manifest.ts';
-import { isImageEntry, verifyImages } from './saved-images.ts';
-import { checkReadModels, isSnapshotEntry, type CheckedSnapshots } from './saved-read-models.ts';
-import { savedSessionsName } from './saved-sessions.ts';
-import { unpack } from './unpack.ts';
+import { assembleBackup } from '../continuous-backup/read/assemble.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import type { Backup } from './find-backups.ts';
+import { unpackFile, type UnpackedBackup, type UnpackOptions } from './unpack-file.ts';
 
-export interface UnpackedBackup {
-  readonly manifest: Manifest;
-  readonly snapshots: CheckedSnapshots;
-}
-
-interface UnpackOptions {
-  readonly withoutReadModels: boolean;
-  readonly logger: Logger;
-  readonly operation?: OperationContext;
-}
+export type { UnpackedBackup };
 
 /**
- * Unpacks a backup into an empty folder, and checks all its parts.
+ * Unpacks a backup of either kind into an empty folder, and checks all its parts.
  * @throws {OperationFailed}
  */
-export async function unpackBackup(
-  file: string,
-  folder: string,
-  { withoutReadModels, logger, operation }: UnpackOptions,
-): Promise<UnpackedBackup> {
-  const isKnown = (name: string) => [manifestName, logFileName, savedSessionsName, siteKeyFile].includes(name) || isImageEntry(name);
-  await unpack(file, folder, isKnown, { isOptional: isSnapshotEntry, skipOptional: withoutReadModels, operation });
-  operation?.report({ phase: 'checking the backup', done: 0, total: 0, unit: 'files' });
-  const manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
-  if (manifest.pictures) await verifyImages(folder);
-  const log = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: systemRandom, logger });
-  try {
-    if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damagedBackupError('the log does not match the manifest');
-    return { manifest, snapshots: await checkReadModels(folder, withoutReadModels ? { ...manifest, readModels: [] } : manifest, log) };
-  } finally {
-    await log.close();
-  }
+export async function unpackBackup(backup: Backup, folder: string, options: UnpackOptions): Promise<UnpackedBackup> {
+  if (typeof backup === 'string') return unpackFile(backup, folder, options);
+  const { operation = { signal: new AbortController().signal, report: () => undefined } } = options;
+  return assembleBackup(backup, folder, { ...options, operation }).catch((cause: NodeJS.ErrnoException) => {
+    if (cause.code !== 'ENOSPC') throw cause;
+    throw new OperationFailed('DISK_FULL', `the disk is full at ${folder}: free some space and run the command again`, { cause });
+  });
 }

@@ -13,14 +13,14 @@ import { clearRestore } from '../backup/restore.ts';
 import { readRows } from '../backup/saved-tables.ts';
 import { writeCopiedTables } from '../log-copy/copied-tables.ts';
 import { copyFiles } from '../log-copy/copy-images.ts';
-import { findImages, findSiteKey, type SystemAddress } from '../log-copy/system-location.ts';
+import { findImages, findSiteKey } from '../log-copy/system-location.ts';
 import { snapshotTables } from '../log-copy/table-snapshot.ts';
 import type { Fault } from '../verify/findings.ts';
 import { verifySystem } from '../verify/verify-system.ts';
 import { markRecovered } from './isolation.ts';
 import { resolveBounds, type Until } from './point.ts';
 import { rewindRows } from './rewind-rows.ts';
-import { openSource, type RecoveryContext, type RecoverySource } from './source.ts';
+import { openSource, type RecoveryContext, type RecoverySource, type SourceAddress } from './source.ts';
 import { surveyLog, type Survey } from './survey.ts';
 import { writeLog } from './write-log.ts';
 
@@ -41,7 +41,7 @@ export interface RecoveryRequest {
   readonly undoRestrictions: 'all' | readonly string[];
 }
 
-export async function previewRecovery(from: SystemAddress, request: RecoveryRequest, context: Context): Promise<RecoveryPreview> {
+export async function previewRecovery(from: SourceAddress, request: RecoveryRequest, context: Context): Promise<RecoveryPreview> {
   const stack = createShutdownStack(context.ports.logger);
   try {
     return await survey(await openSource(from, undefined, { ...context, stack }), request, context);
@@ -55,7 +55,7 @@ export async function previewRecovery(from: SystemAddress, request: RecoveryRequ
  * @throws {OperationFailed}
  * @throws {DataDirectoryError}
  */
-export async function recoverSystem(from: SystemAddress, to: string, request: RecoveryRequest, context: Context): Promise<RecoveredSystem> {
+export async function recoverSystem(from: SourceAddress, to: string, request: RecoveryRequest, context: Context): Promise<RecoveredSystem> {
   const directory = await openDataDirectory(to, { forRestore: true });
   const stack = createShutdownStack(context.ports.logger);
   try {
@@ -95,7 +95,7 @@ function streamOfName(name: string, namespace: string): StreamName {
 
 async function fill(
   directory: DataDirectory,
-  from: SystemAddress,
+  from: SourceAddress,
   request: RecoveryRequest,
   context: RecoveryContext,
 ): Promise<RecoveredSystem> {

@@ -10,13 +10,19 @@ import type { OperationContext } from '../runtime/context.ts';
 import { locateCluster, startClusterServers } from '../log-copy/cluster-servers.ts';
 import { openLogToRead, type LogPorts } from '../log-copy/log-address.ts';
 import { givenSettings, requireSystem, type SystemAddress, type SystemLocation } from '../log-copy/system-location.ts';
+import type { Backup } from '../backup/find-backups.ts';
+import type { UnpackedBackup } from '../backup/unpack-backup.ts';
 
 export interface RecoveryContext {
   readonly config: Config;
   readonly ports: LogPorts;
   readonly operation: OperationContext;
   readonly stack: ShutdownStack;
+  /** Called if the source is a backup, so that its faults can be reported. */
+  readonly onUnpacked?: (backup: UnpackedBackup) => void;
 }
+
+export type SourceAddress = SystemAddress | { readonly engine: 'backup'; readonly backup: Backup };
 
 export interface RecoverySource {
   readonly location: SystemLocation;
@@ -27,26 +33,32 @@ export interface RecoverySource {
   readonly backupTime: string | undefined;
 }
 
-/** Opens a system for reading. If the address is a file, it is a backup, which is restored below `scratch` or in TMPDIR. */
-export async function openSource(address: SystemAddress, scratch: string | undefined, context: RecoveryContext): Promise<RecoverySource> {
-  const isBackup = address.engine === 'lmdb' && (await stat(address.directory).catch(() => undefined))?.isFile();
-  const backup = isBackup ? await openBackup(address.directory, scratch, context) : undefined;
-  const location = backup?.location ?? (await locate(address, context));
+/** Opens a system for reading. A backup is restored below `scratch` or in TMPDIR. */
+export async function openSource(address: SourceAddress, scratch: string | undefined, context: RecoveryContext): Promise<RecoverySource> {
+  const isFile = address.engine === 'lmdb' && (await stat(address.directory).catch(() => undefined))?.isFile();
+  const source: SourceAddress = isFile ? { engine: 'backup', backup: address.directory } : address;
+  const { location, manifest } =
+    source.engine === 'backup'
+      ? await openBackup(source.backup, scratch, context)
+      : { location: await locate(source, context), manifest: undefined };
   const { log } = await openLogToRead(location.log, context.ports);
   context.stack.push('source log', () => log.close());
-  return { location, log, logId: backup?.manifest.logId ?? log.id, backupTime: backup?.manifest.createdAt };
+  return { location, log, logId: manifest?.logId ?? log.id, backupTime: manifest?.createdAt };
 }
 
-async function openBackup(file: string, scratch: string | undefined, { config, ports, operation, stack }: RecoveryContext) {
+async function openBackup(backup: Backup, scratch: string | undefined, { config, ports, operation, stack, onUnpacked }: RecoveryContext) {
   operation.report({ phase: 'unpacking the backup', done: 0, total: 0, unit: 'files' });
   const folder = await openTemporaryDirectory(scratch);
   stack.push('unpacked backup', () => folder.release());
   const directory = folder.inside('backup');
   // The snapshots contain the events that the recovery leaves out.
-  const { manifest } = await restoreBackup(file, { ...config, dataDirectory: directory, media: undefined }, ports.clock, {
+  const restored = await restoreBackup(backup, { ...config, dataDirectory: directory, media: undefined }, ports.clock, {
     withoutReadModels: true,
     isForReading: true,
+    operation,
   });
+  onUnpacked?.(restored);
+  const { manifest } = restored;
   // STARLING_MEDIA supplies the images of a backup that was made without them.
   const media = manifest.pictures ? undefined : givenSettings(config).media;
   const location: SystemLocation = { log: { engine: 'lmdb', directory }, media, databaseUrl: undefined, siteKey: undefined };

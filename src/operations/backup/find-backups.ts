@@ -1,0 +1,77 @@
+import { readdir, stat } from 'node:fs/promises';
+import { nameOfStore, parseStoreAddress, type StoreAddress } from '../../config/addresses/media-store.ts';
+import { UsageError } from '../../config/usage-error.ts';
+import { fullFolder } from '../continuous-backup/format/full-backups.ts';
+import { chooseSeries, readLocation, type ContinuousBackup } from '../continuous-backup/read/location.ts';
+import { subfolder, type StoreOptions } from '../continuous-backup/store/open-store.ts';
+import { seriesPattern } from '../continuous-backup/format/series.ts';
+import { versionFile } from '../../platform/disk/format-version.ts';
+
+/** The path of a backup file, or a continuous backup. */
+export type Backup = string | ContinuousBackup;
+
+/** What the operator typed, or the setting `backupTo`. */
+type Location = string | StoreAddress;
+
+/** Stands for STARLING_BACKUP_TO, so that a bucket's secret need not be typed. A folder in the location can follow it. */
+export const configuredBackup = 'backup:';
+
+interface Options extends StoreOptions {
+  readonly backupTo?: StoreAddress | undefined;
+}
+
+/** Tells a backup from the other sources of a recovery. */
+export async function isBackupLocation(text: string): Promise<boolean> {
+  if (text.startsWith(configuredBackup) || /^(?:https?|s3):\/\//.test(text)) return true;
+  const names = await readdir(text).catch((): string[] => []);
+  return (
+    names.some((name) => ['full', 'backup.json'].includes(name) || RegExp(`^${seriesPattern}$`).test(name)) && !names.includes(versionFile)
+  );
+}
+
+/**
+ * Lists everything that a repair can try, newest first: the file, or each full backup of each server with the commits after it.
+ * `record.namespace` tells which site a continuous backup belongs to.
+ * @throws {OperationFailed}
+ * @throws {UsageError}
+ */
+export async function findBackups(location: Location, options: Options): Promise<Backup[]> {
+  const found = await read(location, options);
+  return typeof found === 'string'
+    ? [found]
+    : found.flatMap((series) => series.fullBackups.map((full) => ({ ...series, fullBackups: [full] })));
+}
+
+/**
+ * Returns the one backup to restore.
+ * @throws {OperationFailed}
+ * @throws {UsageError}
+ */
+export async function chooseBackup(location: Location, options: Options): Promise<Backup> {
+  const found = await read(location, options);
+  return typeof found === 'string' ? found : chooseSeries(found);
+}
+
+/** Without credentials. */
+export function nameOfBackup(backup: Backup): string {
+  return typeof backup === 'string' ? backup : nameOfStore(subfolder(backup.address, fullFolder(backup.fullBackups[0]!).slice(0, -1)));
+}
+
+async function read(location: Location, options: Options): Promise<string | ContinuousBackup[]> {
+  const address = typeof location === 'string' ? parse(location, options) : location;
+  if ('folder' in address && !(await stat(address.folder).catch(() => undefined))?.isDirectory()) return address.folder;
+  return readLocation(address, options);
+}
+
+function parse(text: string, { backupTo }: Options): StoreAddress {
+  if (text.startsWith(configuredBackup)) {
+    if (backupTo === undefined) throw new UsageError('name a backup file, a directory or an S3 URL, or set STARLING_BACKUP_TO');
+    const folder = text.slice(configuredBackup.length).replaceAll(/^\/|\/$/g, '');
+    return folder === '' ? backupTo : subfolder(backupTo, folder);
+  }
+  try {
+    return parseStoreAddress(text);
+  } catch (cause) {
+    throw new UsageError(`the location of the backup is invalid: ${(cause as Error).message}`);
+  }
+}

@@ -1,0 +1,8 @@
+import type { BackupStore } from '../store/backup-store.ts';
+import { listSnapshots, type Snapshot } from './names.ts';
+
+/** The file is a backup's `sessions.ndjson`, compressed with gzip. */
+export const stateName = ({ id }: Snapshot): string => `state/${id}.gz`;
+
+/** Newest first. */
+export const listStateCopies = (store: BackupStore): Promise<Snapshot[]> => listSnapshots(store, 'state', '.gz');

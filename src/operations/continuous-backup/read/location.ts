@@ -1,0 +1,67 @@
+import { nameOfStore, type StoreAddress } from '../../../config/addresses/media-store.ts';
+import { counted } from '../../../text/counted.ts';
+import { formatMinute } from '../../../text/minute.ts';
+import { OperationFailed } from '../../runtime/operation-failed.ts';
+import { markPattern, timePattern } from '../format/names.ts';
+import { describeEnd, listSeries, seriesPattern, summarize, type SeriesSummary } from '../format/series.ts';
+import { openBackupStore, type StoreOptions } from '../store/open-store.ts';
+
+/** A series to restore. Its `fullBackups` are tried in order. */
+export interface ContinuousBackup extends SeriesSummary {
+  /** The other series of the site. A restored server may have been lost before it had copied their media into its own. */
+  readonly relatives: readonly SeriesSummary[];
+}
+
+const narrowed = new RegExp(`(?<=^|/)(${seriesPattern})(?:/full/(${timePattern}_${markPattern}))?/?$`);
+
+/**
+ * Returns the series that can be restored, newest first. The address can also name one series, or one of its full backups.
+ * @throws {OperationFailed} if there is none.
+ */
+export async function readLocation(address: StoreAddress, options: StoreOptions): Promise<ContinuousBackup[]> {
+  const path = 'folder' in address ? address.folder : (address.prefix ?? '');
+  const [, seriesName, fullId] = narrowed.exec(path) ?? [];
+  const location = 'folder' in address ? { folder: path.replace(narrowed, '') } : { ...address, prefix: path.replace(narrowed, '') };
+  const all: SeriesSummary[] = [];
+  try {
+    const listed = await listSeries(location, options);
+    // Someone may have copied the contents of a series into a folder with another name.
+    for (const series of listed.length > 0 ? listed : [{ name: '', address, store: openBackupStore(address, options) }]) {
+      const isWanted = series.name === (seriesName ?? series.name);
+      const summary = await (isWanted ? summarize(series) : summarize(series).catch(() => undefined));
+      if (summary) all.push(summary);
+    }
+  } catch (cause) {
+    if (cause instanceof OperationFailed || options.signal?.aborted) throw cause;
+    throw new OperationFailed('BACKUP_UNAVAILABLE', `cannot read ${nameOfStore(address)}: ${(cause as Error).message}`, { cause });
+  }
+  const found = all.flatMap((series) => {
+    const fullBackups = series.fullBackups.filter(({ id }) => id === (fullId ?? id));
+    const relatives = all.filter((other) => other !== series && other.record?.namespace === series.record?.namespace);
+    return series.name === (seriesName ?? series.name) && fullBackups.length > 0 ? { ...series, fullBackups, relatives } : [];
+  });
+  if (found.length > 0) return found;
+  throw new OperationFailed(
+    'NO_BACKUP',
+    `${nameOfStore(address)} contains no complete continuous backup: give the location that the server had as STARLING_BACKUP_TO, or a backup file`,
+  );
+}
+
+/**
+ * Chooses the series that continues all the others. It never guesses, because the newest series may be that of a test copy, or of an
+ * empty site that was started on the new disk.
+ * @throws {OperationFailed} with the choices.
+ */
+export function chooseSeries(all: readonly ContinuousBackup[]): ContinuousBackup {
+  const continued = new Set(all.flatMap(({ record }) => record?.continues ?? []));
+  const choices = all.filter((series) => !continued.has(describeEnd(series)));
+  if (choices.length === 1) return choices[0]!;
+  const lines = choices.map(({ name, end, record }) => {
+    const server = record ? `, from ${record.server}, active at ${formatMinute(Date.parse(record.seenAt))} UTC or up to an hour later` : '';
+    return `\n  ${name}  ${counted(end!.commit, 'commit')}${server}`;
+  });
+  throw new OperationFailed(
+    'BACKUP_AMBIGUOUS',
+    `several servers have backed up to this location. Add one of these folders to its path or, if STARLING_BACKUP_TO is set, name it as backup:FOLDER.${lines.join('')}`,
+  );
+}

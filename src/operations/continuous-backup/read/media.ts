@@ -1,0 +1,43 @@
+import { createWriteStream } from 'node:fs';
+import { appendFile, mkdir, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { variants } from '../../../media/image.ts';
+import type { MediaKey } from '../../../media/store/media-store.ts';
+import { digest } from '../../backup/manifest.ts';
+import { digestsName, toEntryName } from '../../backup/saved-images.ts';
+import type { OperationContext } from '../../runtime/context.ts';
+import { imageIdOf, mediaName, scanMedia, type MediaFile } from '../format/media-files.ts';
+import type { BackupStore } from '../store/backup-store.ts';
+
+const concurrency = 8;
+
+/** Downloads the images into `folder` as a backup file has them. Returns the ids of those that are complete and sound. */
+export async function downloadMedia(
+  stores: readonly BackupStore[],
+  ids: ReadonlySet<string>,
+  folder: string,
+  { signal, report }: OperationContext,
+): Promise<Set<string>> {
+  const saved = new Set<MediaKey>();
+  const total = ids.size * variants.length;
+  await writeFile(join(folder, digestsName), '');
+
+  async function download(store: BackupStore, file: MediaFile): Promise<void> {
+    const path = join(folder, toEntryName(file.key));
+    await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+    await pipeline((await store.open(mediaName(file))) ?? [], createWriteStream(path, { mode: 0o600 }), { signal });
+    if ((await digest(path)).sha256 !== file.sha256) return rm(path);
+    await appendFile(join(folder, digestsName), `${file.sha256}  ${toEntryName(file.key)}\n`);
+    report({ phase: 'downloading the media', done: saved.add(file.key).size, total, unit: 'files' });
+  }
+
+  for (const store of stores) {
+    if (saved.size === total) break;
+    const wanted = new Map<MediaKey, MediaFile>();
+    for await (const file of scanMedia(store)) if (ids.has(imageIdOf(file.key)) && !saved.has(file.key)) wanted.set(file.key, file);
+    await Readable.from(wanted.values()).forEach((file: MediaFile) => download(store, file), { concurrency, signal });
+  }
+  return new Set([...ids].filter((id) => variants.every((variant) => saved.has(`${id}.${variant}`))));
+}

@@ -1,0 +1,39 @@
+import type { Readable } from 'node:stream';
+import type { Digest } from '../../../media/digest.ts';
+
+/** Files in a directory or a bucket. Names are relative paths. Every method throws if the store is unavailable. */
+export interface BackupStore {
+  /** The file appears whole or not at all, and is durable once this resolves. Streamed content that differs from its digest is refused. */
+  put(name: string, content: Buffer | StreamedContent): Promise<void>;
+  /** Returns undefined if the file does not exist. You must iterate over the result. */
+  open(name: string): Promise<AsyncIterable<Buffer> | undefined>;
+  /** The files whose names begin with `start`, in any order. */
+  list(start: string): AsyncIterable<string>;
+  /** The folders at the top. */
+  listFolders(): AsyncIterable<string>;
+  /** Succeeds if the file does not exist. */
+  delete(name: string): Promise<void>;
+}
+
+export interface StreamedContent extends Digest {
+  /** Called again for each attempt. */
+  readonly read: () => Readable;
+}
+
+/** A killed writer may leave half a file here. */
+export const temporaryFolder = 'tmp/';
+
+export async function readWhole(store: BackupStore, name: string): Promise<Buffer | undefined> {
+  const content = await store.open(name);
+  return content && Buffer.concat(await collect(content));
+}
+
+export async function deleteAll(store: BackupStore, start: string): Promise<void> {
+  for (const name of await collect(store.list(start))) await store.delete(name);
+}
+
+export async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
+  const all: T[] = [];
+  for await (const item of items) all.push(item);
+  return all;
+}

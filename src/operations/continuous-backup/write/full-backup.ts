@@ -1,0 +1,45 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { limits } from '../../../config/limits.ts';
+import type { EventLog } from '../../../events/event-log.ts';
+import { lastCompletion } from '../../../network/instance/erasure/state.ts';
+import { createBackup } from '../../backup/create-backup.ts';
+import { deleteIncompleteBackups, putFullBackup } from '../format/full-backups.ts';
+import { markAt, snapshotOf, type Snapshot } from '../format/names.ts';
+import { openBackupStore } from '../store/open-store.ts';
+import type { Claim } from './claim.ts';
+import { listUsedMedia } from './media.ts';
+import { stagingFolder, type ContinuousSource } from './source.ts';
+
+/** After an erasure, a new full backup is due at once, so that a restore does not bring the content back. */
+export async function isRenewalDue(log: EventLog, { time, mark }: Snapshot, now: number): Promise<boolean> {
+  if ((await log.tail())?.position.commit === mark.commit) return false;
+  return Math.abs(now - time) >= limits.backupRenewalMs || ((await lastCompletion.read(log)).value?.commit ?? 0) > mark.commit;
+}
+
+/** Creates an ordinary backup file in the data directory, and uploads it. A slow destination therefore holds no lock or transaction. */
+export async function addFullBackup(source: ContinuousSource, claim: Claim, signal: AbortSignal): Promise<Snapshot> {
+  const file = join(source.dataDirectory, stagingFolder, 'full.tar.gz');
+  await claim.confirm();
+  try {
+    const options = { file, force: true, withoutMedia: true, withoutReadModels: false };
+    const { createdAt, commits, unreadable } = await createBackup(source, options, { signal, report: () => undefined });
+    if (unreadable) throw new Error(`the event log cannot be read (${unreadable}), so the earlier backups are kept`);
+    const full = snapshotOf(Date.parse(createdAt), (await markAt(source.log, commits))!);
+    // Waiting out an outage is cheaper than creating the file again.
+    const store = openBackupStore(claim.address, { ...claim.options, signal, retriesItself: false });
+    await claim.confirm();
+    await putFullBackup(store, full, { file, mediaIds: await listUsedMedia(source.database) }).catch(async (error: unknown) => {
+      // On a full destination, the commits need this space.
+      if (!signal.aborted)
+        await claim
+          .confirm()
+          .then(() => deleteIncompleteBackups(claim.store))
+          .catch(() => undefined);
+      throw error;
+    });
+    return full;
+  } finally {
+    await rm(file, { force: true });
+  }
+}

@@ -1,0 +1,107 @@
+import { setMaxListeners } from 'node:events';
+import { limits } from '../../../config/limits.ts';
+import type { BackupProgress } from '../../../network/instance/continuous-backup/table.ts';
+import { printableReason } from '../../../network/instance/health/describe.ts';
+import { settlesWithin } from '../../../platform/clock.ts';
+import { ClaimLost } from './claim.ts';
+import type { ContinuousSource } from './source.ts';
+import { openWriter, type Writer } from './writer.ts';
+
+/** Runs a writer's tasks on their schedules, and opens a new writer whenever the claim is lost. */
+export interface RunningWriter {
+  progress(): Partial<BackupProgress>;
+  /** Tries for a few seconds to copy what is left. */
+  stop(): Promise<void>;
+}
+
+/** An attempt may have read the whole log, so the pause after a failure is this many times as long as the attempt. */
+const failurePauseFactor = 10;
+const mediaIntervalMs = 1_000;
+const upkeepIntervalMs = 10_000;
+
+export function runWriter(source: ContinuousSource): RunningWriter {
+  const { clock, logger } = source;
+  // After `stopping`, no long work begins or continues. `closed` ends the remaining requests.
+  const [stopping, closed] = [new AbortController(), new AbortController()];
+  setMaxListeners(0, stopping.signal, closed.signal);
+  const failures = new Map<string, string>();
+  let writer: Writer | undefined;
+
+  function noteFailure(task: string, error: unknown): void {
+    if (stopping.signal.aborted) return;
+    const reason = `cannot ${task}: ${explain(error)}`;
+    if (!failures.has(task)) logger.warn({ error: reason }, 'the continuous backup failed, and will be retried');
+    failures.set(task, reason);
+  }
+
+  async function runTasks({ commits, media, state, upkeep }: Writer): Promise<void> {
+    const ended = new AbortController();
+    const { signal } = ended;
+    if (stopping.signal.aborted) ended.abort();
+    stopping.signal.addEventListener('abort', () => ended.abort(), { signal });
+
+    async function loop(task: string, intervalMs: number, retryMsMax: number, run: () => Promise<number | void>): Promise<void> {
+      while (!signal.aborted) {
+        const startedMs = clock.monotonicMs();
+        let pauseMs: number;
+        try {
+          pauseMs = (await run()) ?? intervalMs;
+          failures.delete(task);
+        } catch (error) {
+          if (error instanceof ClaimLost) ended.abort(error);
+          if (!signal.aborted) noteFailure(task, error);
+          pauseMs = Math.min(retryMsMax, Math.max(intervalMs, failurePauseFactor * (clock.monotonicMs() - startedMs)));
+        }
+        await clock.sleep(pauseMs, signal);
+      }
+    }
+    const finish = async (task: Writer['commits' | 'media' | 'state']) =>
+      stopping.signal.aborted &&
+      task
+        .run(closed.signal)
+        .catch((error: unknown) => logger.warn({ error: explain(error) }, 'the continuous backup lacks the last changes'));
+
+    const { backupCommitsIntervalMs: commitsMs, backupStateIntervalMs: stateMs } = limits;
+    const copied = loop('copy the commits', commitsMs, commitsMs, () => commits.run(closed.signal)).then(() => finish(commits));
+    await Promise.all([
+      Promise.all([copied, loop('copy the media', mediaIntervalMs, upkeepIntervalMs, () => media.run(closed.signal))]).then(() =>
+        finish(media),
+      ),
+      loop('copy the state tables', upkeepIntervalMs, stateMs, () => state.run(closed.signal)).then(() => finish(state)),
+      loop('renew the full backup', upkeepIntervalMs, limits.backupUpkeepIntervalMs, () => upkeep.run(signal)),
+    ]);
+    if (signal.reason instanceof ClaimLost) throw signal.reason;
+  }
+
+  async function run(): Promise<void> {
+    while (!stopping.signal.aborted) {
+      try {
+        writer = await openWriter(source, closed.signal);
+        failures.clear();
+        await runTasks(writer);
+      } catch (error) {
+        noteFailure('use the location', error);
+        await clock.sleep(limits.backupCommitsIntervalMs, stopping.signal);
+      }
+    }
+  }
+
+  const running = run();
+  return {
+    progress: () => ({ ...writer?.progress(), failure: [...failures.values()].at(-1) ?? null }),
+    async stop() {
+      stopping.abort();
+      await settlesWithin(limits.backupStopMs, running, clock);
+      closed.abort();
+      await running;
+    },
+  };
+}
+
+function explain(error: unknown): string {
+  const { code, message, path = 'the folder' } = error as NodeJS.ErrnoException;
+  if (code === 'ENOSPC' || code === 'EDQUOT') return 'the disk is full: free some space, or lower STARLING_BACKUP_DAYS';
+  if (code === 'EACCES') return `the user that Starling runs as has no permission for ${path}`;
+  if (code === 'EROFS') return 'the folder is read-only: under systemd, add it to ReadWritePaths';
+  return printableReason(String(message));
+}

@@ -1,0 +1,55 @@
+import { createReadStream, createWriteStream } from 'node:fs';
+import { open, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { createGzip } from 'node:zlib';
+import { limits } from '../../../config/limits.ts';
+import { digestOf } from '../../../media/digest.ts';
+import { freeBytes } from '../../../platform/disk/disk-space.ts';
+import { saveUploads } from '../../backup/saved-images.ts';
+import { saveSessions, savedSessionsName } from '../../backup/saved-sessions.ts';
+import { markAt, snapshotOf } from '../format/names.ts';
+import { listStateCopies, stateName } from '../format/state-copies.ts';
+import type { Claim } from './claim.ts';
+import { stagingFolder, type ContinuousSource } from './source.ts';
+
+/** Copies the state tables, if they have changed. */
+export interface StateCopier {
+  /** When the copy was last known to be current. */
+  currentAt(): number | undefined;
+  /** Returns the milliseconds until the next run. */
+  run(signal: AbortSignal): Promise<number>;
+}
+
+/** The newest copy may refer to commits that never reach the backup. */
+const copiesKept = 2;
+
+export function createStateCopier({ database, log, clock, dataDirectory }: ContinuousSource, claim: Claim): StateCopier {
+  const rowsFile = join(dataDirectory, stagingFolder, savedSessionsName);
+  const packedFile = `${rowsFile}.gz`;
+  let last: { readonly time: number; readonly sha256: string } | undefined;
+
+  async function copy(signal: AbortSignal): Promise<number> {
+    if ((await freeBytes(dataDirectory)) < limits.backupFreeBytesMin) throw new Error('the disk of the data directory is nearly full');
+    const time = clock.now();
+    const rows = await open(rowsFile, 'w', 0o600);
+    await saveSessions(database, rows).finally(() => rows.close());
+    await saveUploads(database, rowsFile, undefined);
+    const mark = (await markAt(log, (await log.tail())!.position.commit))!;
+    await pipeline(createReadStream(rowsFile), createGzip(), createWriteStream(packedFile, { mode: 0o600 }), { signal });
+    const read = () => createReadStream(packedFile);
+    const digest = await digestOf(read());
+    if (digest.sha256 !== last?.sha256) {
+      await claim.confirm();
+      await claim.store.put(stateName(snapshotOf(time, mark)), { ...digest, read });
+      for (const older of (await listStateCopies(claim.store)).slice(copiesKept)) await claim.store.delete(stateName(older));
+    }
+    last = { time, sha256: digest.sha256 };
+    return limits.backupStateIntervalMs * Math.max(1, digest.bytes / limits.backupStateBytesPerInterval);
+  }
+
+  return {
+    currentAt: () => last?.time,
+    run: (signal) => copy(signal).finally(() => Promise.all([rowsFile, packedFile].map((file) => rm(file, { force: true })))),
+  };
+}

@@ -1,0 +1,311 @@
+import { cp, mkdir, readdir, readFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { readConfig } from '../../../src/config/config.ts';
+import { openLmdbLog } from '../../../src/events/lmdb/log.ts';
+import { eventTypes } from '../../../src/network/events.ts';
+import { chooseBackup } from '../../../src/operations/backup/find-backups.ts';
+import { restoreBackup } from '../../../src/operations/backup/restore.ts';
+import { unpackBackup } from '../../../src/operations/backup/unpack-backup.ts';
+import { continuousSourceOf } from '../../../src/operations/continuous-backup/service.ts';
+import { ClaimLost } from '../../../src/operations/continuous-backup/write/claim.ts';
+import { openWriter } from '../../../src/operations/continuous-backup/write/writer.ts';
+import { erase } from '../../../src/operations/erase/run.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+import { silentLogger as logger } from '../../../src/platform/logger.ts';
+import { systemRandom as random } from '../../../src/platform/random.ts';
+import { freshData } from '../../support/fresh-data.ts';
+import { postImages, upload } from '../../support/images.ts';
+import { tempDir } from '../../support/temp-dir.ts';
+import { signUp, userClient, type UserClient } from '../../support/user-client.ts';
+import { readAll } from '../../support/whole-log.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
+
+const { signal } = new AbortController();
+const operation = { signal, report: () => undefined };
+const dayMs = 24 * 3_600_000;
+
+let system: WholeSystem;
+let ada: UserClient;
+
+beforeAll(async () => {
+  system = await startWholeSystem();
+  [ada] = await signUp(system.urls[0], 'ada');
+});
+afterAll(() => system.stop());
+
+/** A location with its own calendar. The tests run the writer's tasks themselves. */
+async function newLocation() {
+  const folder = await tempDir('continuous');
+  let aheadMs = 0;
+  const clock = { ...systemClock, now: () => Date.now() + aheadMs };
+  async function files(part = ''): Promise<string[]> {
+    const entries = await readdir(folder, { recursive: true, withFileTypes: true });
+    const paths = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
+    return paths.filter((path) => path.includes(part)).toSorted();
+  }
+  return {
+    folder,
+    files,
+    passDays: (days: number) => void (aheadMs += days * dayMs),
+    async open(of = system) {
+      const writer = await openWriter(
+        { ...continuousSourceOf(of.node, { folder }, { name: 'test', backupDays: 7 }, signal), clock },
+        signal,
+      );
+      async function round(): Promise<void> {
+        await of.caughtUp();
+        for (const task of [writer.commits, writer.media, writer.upkeep, writer.media, writer.state]) await task.run(signal);
+      }
+      await round();
+      return { ...writer, round };
+    },
+    async unpack(path = '') {
+      const directory = await tempDir('unpacked');
+      const unpacked = await unpackBackup(await chooseBackup(join(folder, path), { clock }), directory, {
+        withoutReadModels: true,
+        logger,
+      });
+      const log = await openLmdbLog({ eventTypes, directory, readOnly: true, random, logger });
+      const images = await readFile(join(directory, 'media.sha256'), 'utf8');
+      return { ...unpacked.manifest, ...unpacked.continuous!, images, log: await readAll(log).finally(() => log.close()) };
+    },
+    async contains(text: string): Promise<boolean> {
+      for (const path of await files(''))
+        if (path.includes(text) || (/\.gz$|part-/.test(path) && gunzipSync(await readFile(path)).includes(text))) return true;
+      return false;
+    },
+  };
+}
+
+async function postImage(text = 'an image') {
+  const { id } = await upload(system.urls[0], ada.token!);
+  const { post } = await postImages(system.urls[0], ada.token!, [{ id }], { text });
+  return { id: id as string, postId: post.id as string };
+}
+
+async function flipBit(path: string): Promise<void> {
+  const bytes = await readFile(path);
+  bytes[bytes.length >> 1]! ^= 4;
+  await writeFile(path, bytes);
+}
+
+async function start(data: string): Promise<WholeSystem> {
+  const started = await startWholeSystem({ data });
+  onTestFinished(() => started.stop());
+  return started;
+}
+
+const liveLog = (of = system) => readAll(of.node.log);
+
+test('a continuous backup has the commits, images and sessions from after its full backup', { tags: 'journey' }, async () => {
+  const location = await newLocation();
+  const writer = await location.open();
+  const before = await location.unpack();
+  await signUp(system.urls[0], 'bo');
+  const image = await postImage('line\nbreak \u2028 and 😀');
+  await writer.round();
+  const restored = await location.unpack();
+  expect(restored.log).toEqual(await liveLog());
+  expect(restored).toMatchObject({ sessions: before.sessions + 1, lostCommits: 0, missingImages: 0 });
+  expect(restored.images).toContain(`${image.id}.original`);
+  expect(await location.files('backup.json')).toHaveLength(1);
+});
+
+test('an idle site writes only its sign of life, and a restart or a new full backup copies no image again', async () => {
+  const location = await newLocation();
+  await postImage();
+  const writer = await location.open();
+  const [all, media] = [await location.files(), await location.files('/media/')];
+  location.passDays(30);
+  await writer.round();
+  expect(await location.files()).toEqual(all);
+
+  await ada.post('a month later');
+  await location.open();
+  expect(await readdir(location.folder)).toHaveLength(1);
+  expect(all).not.toContain((await location.files('backup.json'))[0]);
+  expect(await location.files('/media/')).toEqual(media);
+});
+
+test('state tables that are ahead of the copied commits are not restored, and an image that was not copied is counted', async () => {
+  const location = await newLocation();
+  const writer = await location.open();
+  const { sessions } = await location.unpack();
+  await postImage();
+  await writer.commits.run(signal);
+  expect(writer.progress().mediaWaitingSince).toBeGreaterThan(0);
+  await signUp(system.urls[0], 'late');
+  await writer.state.run(signal);
+  expect(await location.unpack()).toMatchObject({ sessions, missingImages: 1 });
+});
+
+test('erased text and images are not restored, and leave the location within the retention period', async () => {
+  const location = await newLocation();
+  const inFull = await postImage('marmalade one');
+  const writer = await location.open();
+  const inSegment = await postImage('marmalade two');
+  const kept = await postImage();
+  await writer.round();
+  for (const { postId } of [inFull, inSegment]) expect(await ada.act('deletePost', `id: "${postId}"`)).toBeUndefined();
+  await erase(system.node, { graceMs: 0, operation });
+  await writer.commits.run(signal);
+  expect(await location.unpack()).toMatchObject({ predatesErasure: true });
+
+  await writer.round();
+  const restored = await location.unpack();
+  expect(restored).toMatchObject({ predatesErasure: false, missingImages: 0, log: await liveLog() });
+  for (const { id } of [inFull, inSegment]) expect(restored.images).not.toContain(id);
+
+  location.passDays(6);
+  await writer.round();
+  const older = await location.unpack((await location.files('backup.json'))[0]!.slice(location.folder.length, -'backup.json'.length));
+  expect(JSON.stringify(older.log)).toContain('marmalade two');
+  expect(older.images).toContain(inFull.id);
+
+  location.passDays(1);
+  await writer.round();
+  for (const text of ['marmalade', inFull.id, inSegment.id]) expect(await location.contains(text), text).toBe(false);
+  expect((await location.unpack()).images).toContain(kept.id);
+});
+
+describe('damage', () => {
+  test('a damaged full backup is passed over, and never lets the sound one expire', async () => {
+    const location = await newLocation();
+    const writer = await location.open();
+    await ada.post('day one');
+    location.passDays(1);
+    await writer.round();
+    await flipBit((await location.files('part-'))[1]!);
+    expect(await location.unpack()).toMatchObject({ log: await liveLog(), damagedFullBackups: [expect.stringContaining('part-00001')] });
+    location.passDays(30);
+    await writer.round();
+    expect(await location.unpack()).toMatchObject({ log: await liveLog(), damagedFullBackups: [] });
+  });
+
+  test.for([
+    ['a flipped bit', flipBit],
+    ['its last byte missing', async (path: string) => truncate(path, (await stat(path)).size - 1)],
+    ['no content', (path: string) => truncate(path)],
+  ] as const)('a restore stops before a file of commits with %s, and counts the loss', async ([, damage]) => {
+    const location = await newLocation();
+    const writer = await location.open();
+    for (const text of ['one', 'two', 'three']) await ada.post(text).then(() => writer.commits.run(signal));
+    await damage((await location.files('/commits/')).at(-2)!);
+    expect(await location.unpack()).toMatchObject({ log: (await liveLog()).slice(0, -2), lostCommits: 2 });
+  });
+
+  test.for(['/commits/', 'part-', 'backup.json'])('the server replaces a deleted %s file within the hour', async (part) => {
+    const location = await newLocation();
+    const writer = await location.open();
+    for (const text of ['one', 'two']) await ada.post(text).then(() => writer.commits.run(signal));
+    await rm((await location.files(part))[0]!);
+    location.passDays(1 / 24);
+    await writer.round();
+    expect(await location.unpack()).toMatchObject({ log: await liveLog(), lostCommits: 0 });
+  });
+
+  test('a restore needs neither server.json nor a sound copy of the state tables', async () => {
+    const location = await newLocation();
+    await location.open();
+    for (const part of ['server.json', '/state/']) await flipBit((await location.files(part))[0]!);
+    expect((await location.unpack()).log).toEqual(await liveLog());
+  });
+
+  test('a damaged image is not copied until it is repaired', async () => {
+    const { id } = await postImage();
+    const path = system.node.directory.inside(`media/files/${id.slice(0, 2)}/${id}.original`);
+    await flipBit(path);
+    const location = await newLocation();
+    const writer = await location.open();
+    expect(await location.files(`${id}.original`)).toEqual([]);
+    expect(await location.unpack()).toMatchObject({ missingImages: 1 });
+    await flipBit(path);
+    location.passDays(1 / 24);
+    await writer.round();
+    expect(await location.unpack()).toMatchObject({ missingImages: 0 });
+  });
+
+  test('a location that was emptied is filled again', async () => {
+    const location = await newLocation();
+    const writer = await location.open();
+    await rm(location.folder, { recursive: true });
+    await mkdir(location.folder);
+    await expect(location.unpack()).rejects.toThrow('contains no complete continuous backup');
+    await ada.post('after the loss');
+    await expect(writer.round()).rejects.toThrow(ClaimLost);
+    await location.open();
+    expect((await location.unpack()).log).toEqual(await liveLog());
+  });
+});
+
+describe('two servers', () => {
+  async function restoreAndStart(folder: string): Promise<WholeSystem> {
+    const data = join(await tempDir('restored'), 'data');
+    await restoreBackup(
+      await chooseBackup(folder, { clock: systemClock }),
+      readConfig({ data, logLevel: 'silent' }, {}, false),
+      systemClock,
+    );
+    return start(data);
+  }
+
+  test('a restored server deletes only a silent series whose commits it has, and a restore never guesses', async () => {
+    const [lost, idle, busy] = [await newLocation(), await newLocation(), await newLocation()];
+    const { id } = await postImage();
+    const [, idleOriginal, busyOriginal] = [await lost.open(), await idle.open(), await busy.open()];
+    const originalOf = async ({ folder }: typeof lost) =>
+      (await readdir(folder)).find((name) => name.includes(system.node.log.id.slice(0, 8)));
+    const copy = await restoreAndStart(lost.folder);
+    const [successor, idleCopy, busyCopy] = [await lost.open(copy), await idle.open(copy), await busy.open(copy)];
+    await userClient(copy.urls[0], 'ada', ada.token).post('on the copy');
+
+    lost.passDays(6);
+    await successor.round();
+    expect(await originalOf(lost)).toBeDefined();
+    lost.passDays(1);
+    expect(JSON.stringify((await lost.unpack()).log)).toContain('on the copy');
+    await successor.round();
+    expect(await originalOf(lost)).toBeUndefined();
+    expect((await lost.unpack()).images).toContain(id);
+
+    idle.passDays(30);
+    for (const writer of [idleOriginal, idleCopy]) await writer.round();
+    await expect(idle.unpack()).rejects.toThrow('several servers');
+    expect((await idle.unpack(await originalOf(idle))).log).toEqual(await liveLog());
+
+    await ada.post('only on the original');
+    await busyOriginal.round();
+    busy.passDays(30);
+    await busyCopy.round();
+    expect((await busy.unpack(await originalOf(busy))).log).toEqual(await liveLog());
+    expect(busyCopy.progress().notes).toContainEqual(expect.stringContaining('erasure does not reach it'));
+  });
+
+  test('copies of one data directory end up with a complete series each', async () => {
+    const location = await newLocation();
+    const [data, cloned] = [await freshData('original'), await freshData('clone')];
+    const stopped = await startWholeSystem({ data });
+    await signUp(stopped.urls[0], 'early');
+    await location.open(stopped);
+    await stopped.stop();
+    await cp(join(data, 'log'), join(cloned, 'log'), { recursive: true });
+    const sites = [await start(data), await start(cloned)];
+    // Both claim the series before either has written to it.
+    const claim = ({ node }: WholeSystem) =>
+      openWriter(continuousSourceOf(node, location, { name: 'test', backupDays: 7 }, signal), signal);
+    const [first, second] = [await claim(sites[0]!), await claim(sites[1]!)];
+    for (const [index, { urls }] of sites.entries()) await signUp(urls[0], `user${index}`);
+    await second.commits.run(signal);
+    await expect(first.commits.run(signal)).rejects.toThrow(ClaimLost);
+    await location.open(sites[0]);
+
+    const users: string[][] = [];
+    for (const record of await location.files('server.json')) {
+      const { log } = await location.unpack(basename(join(record, '..')));
+      users.push(log.flatMap(({ events }) => events.flatMap((event) => (event.type === 'UserRegistered' ? event.handle : []))));
+    }
+    expect(users.map(String).toSorted()).toEqual(['early,user0', 'early,user1']);
+  });
+});
