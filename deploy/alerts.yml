@@ -13,6 +13,21 @@ groups:
         for: 2m
         annotations:
           summary: '{{ $labels.instance }} is not ready: the event log, PostgreSQL or NATS is unavailable, or a read model has stopped or is lagging'
+      - alert: StarlingDamage
+        expr: max by (part) (starling_damage) > 0
+        annotations:
+          summary: 'Stored data is damaged ({{ $labels.part }}): keep your backups, and see `starling status` for the remedy'
+      # This also fires if there has never been a backup. Remove it if you back up with other tools.
+      - alert: StarlingBackupOld
+        expr: time() - max(starling_backup_sound_timestamp_seconds) > 36 * 3600
+        for: 1h
+        annotations:
+          summary: 'There is no sound backup from the last 36 hours: see `starling status` and the output of your backup job'
+      - alert: StarlingBackupBehind
+        expr: max(starling_backup_lag_seconds) > 300 or max(starling_backup_failing) > 0
+        for: 5m
+        annotations:
+          summary: 'The continuous backup is failing or more than five minutes behind: `starling status` shows the reason'
       # The search index does not affect readiness. The histogram counts only events that were applied within a minute.
       - alert: StarlingSearchBehind
         expr: max(starling_projection_lag_commits{projection="search"}) > 0 unless sum(increase(starling_projection_delay_seconds_count{projection="search"}[2m])) > 0

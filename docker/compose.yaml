@@ -20,7 +20,7 @@ x-node: &node
   # Longer than a node's own shutdown timeout of 20 s.
   stop_grace_period: 30s
   healthcheck: &status
-    test: [CMD, starling, status]
+    test: [CMD, starling, status, --health-check]
     interval: 10s
     timeout: 5s
     retries: 3

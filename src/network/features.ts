@@ -1,6 +1,7 @@
 // One line registers a feature. The order does not matter.
 
 export { aboutFeature } from './instance/about/feature.ts';
+export { damageFeature } from './instance/damage/feature.ts';
 export { deliveryFeature } from './instance/delivery/feature.ts';
 export { erasureFeature } from './instance/erasure/feature.ts';
 export { continuousBackupFeature } from './instance/continuous-backup/feature.ts';

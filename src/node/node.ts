@@ -44,6 +44,9 @@ import { startTracing } from './start-tracing.ts';
 import type { Decider } from '../actors/decider.ts';
 import { scaledToMemory } from '../platform/machine-memory.ts';
 import { isStandalone } from '../projections/runner/lease.ts';
+import { observeErrors } from '../events/observe-damage.ts';
+import { createDamageReporter } from '../network/instance/damage/reporter.ts';
+import { watchDamage, type NodeDamage } from './watch-damage.ts';
 
 // A node is one Starling process, plus its worker processes if the machine has enough cores. This file wires its components together, in
 // the order below. A single node runs all of them. In a cluster, a node's roles select which of the last three it runs.
@@ -68,6 +71,7 @@ export interface Node {
   readonly logFailed: Promise<Error>;
   /** Resolves if a worker process dies. The node must then be restarted. */
   readonly workerFailed: Promise<Error> | undefined;
+  readonly damage: NodeDamage;
   readonly transport: Transport;
   /** The NATS namespace. */
   readonly space: string;
@@ -125,7 +129,10 @@ export async function startNode(application: Application, config: Config, option
   loadingGateway?.catch(() => undefined);
 
   const tracer = await startTracing({ nodeId: id, roles: ownRoles, clock, logger }, stack);
-  const { log, embeddedLog, logFailed, space } = await openLog(config, directory, { eventTypes, clock, random, logger, metrics }, stack);
+  const { logFailed, space, ...bare } = await openLog(config, directory, { eventTypes, clock, random, logger, metrics }, stack);
+  const reporter = createDamageReporter({ clock, logger });
+  const embeddedLog = bare.embeddedLog && observeErrors(bare.embeddedLog, reporter.observe);
+  const log = embeddedLog ?? observeErrors(bare.log, reporter.observe);
 
   const bareTransport = await openTransport(config, { nodeId: id, clock, random, logger, metrics }, stack);
   const transport = traceTransport(measureTransport(bareTransport, clock, metrics), tracer);
@@ -174,6 +181,7 @@ export async function startNode(application: Application, config: Config, option
   // Open the database before starting the actors, so that a database that is ahead of the log is rejected before anything is appended.
   const target = await options.database?.target;
   const readSide = target && (await startReadSide(target));
+  const damage = await watchDamage({ ...ports, reporter, database: readSide?.database }, stack);
   await application.initializeLog?.(log, clock);
 
   const openSnapshots = await prepareSnapshots(config, ports, stack);
@@ -192,6 +200,7 @@ export async function startNode(application: Application, config: Config, option
   logger.info({ node: id, roles, elapsedMs: clock.now() - startedAt }, 'node started');
   return {
     ...node,
+    damage,
     openSnapshots,
     workerFailed: workers?.failed,
     url: gateway?.url,
@@ -217,6 +226,7 @@ export async function startNode(application: Application, config: Config, option
     const { databaseConnections = Math.max(limits.databaseConnectionsMin, scaledToMemory(limits.databaseConnections)) } = config;
     return {
       ...ports,
+      reporter,
       roles: ownRoles,
       beforeServing: options.beforeServing,
       stateTableSql: application.stateTableSql ?? [],

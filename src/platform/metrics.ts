@@ -93,6 +93,15 @@ export function createMetrics(options: { process?: boolean } = {}) {
     ),
     federationBacklog: gauge('starling_federation_backlog', 'Activities that are waiting for delivery to other servers'),
     federationFailingPeers: gauge('starling_federation_failing_peers', 'Other servers to which the latest delivery failed'),
+    damage: gauge('starling_damage', 'Known damage that has not been repaired, by part: log, index, read-model, database or media', [
+      'part',
+    ]),
+    soundBackupTime: gauge(
+      'starling_backup_sound_timestamp_seconds',
+      'Unix time of the last backup without damage, or 0 if this node knows of none',
+    ),
+    backupLag: gauge('starling_backup_lag_seconds', 'Age of the oldest commit or media file that the continuous backup lacks'),
+    backupFailing: gauge('starling_backup_failing', '1 while the continuous backup is failing'),
     erasureOverdue: gauge('starling_erasure_overdue_seconds', 'How long the scheduled erasure has been due'),
     webhookLag: gauge('starling_webhook_lag_seconds', 'Age of the oldest event that is waiting for webhook delivery'),
     dependencyFailing: gauge('starling_dependency_failing', '1 while "starling status" reports DEGRADED because of this external system', [

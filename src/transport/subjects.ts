@@ -14,3 +14,4 @@ export const membersSubject = (space: string) => `starling.${space}.members`;
 export const metersSubject = (space: string) => `starling.${space}.meters`;
 export const tracedCommitsSubject = (space: string) => `starling.${space}.traced-commits`;
 export const waitersSubject = (space: string) => `starling.${space}.waiters`;
+export const damageSubject = (space: string) => `starling.${space}.damage`;

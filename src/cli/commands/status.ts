@@ -16,6 +16,7 @@ import type { MediaStatus } from '../../network/monitoring/dashboard/media-statu
 import { findLocalCluster, localClusterSettings } from '../../operations/cluster/local-cluster.ts';
 import { describeErasureStatus } from '../output/erasure.ts';
 import { describeStorage } from '../output/storage.ts';
+import { describeBackups } from '../output/backup-status.ts';
 
 /** This is longer than a node needs to detect that its log or database is unavailable. */
 const statusTimeoutMs = 30_000;
@@ -25,13 +26,14 @@ export const spec: CommandSpec = {
   summary: 'Show the health of a server or cluster: its nodes, its event log and the lag of its read models.',
   options: {
     json: { description: 'print the status as JSON' },
+    'health-check': { description: 'do not let damaged data change the exit code; use it for the health checks of containers' },
     watch: { description: 'refresh continuously and list recent node events, until you press Ctrl-C' },
   },
   settings: ['data', 'log', 'space'],
   environment: [...serverSettings, 'media'],
   notes: [
     'By default, the command queries the server that is running on ./data. If there is none, it inspects the cluster at NATS_URL and the read models at DATABASE_URL, and --log defaults to jetstream. If you set --data or STARLING_DATA, it queries only the server or "starling cluster" on that directory.',
-    'The exit code is 0 if the system is healthy, and 1 if it is not running or has a problem. Low disk space and an unreachable replica of the event log are only warnings.',
+    'The exit code is 0 if the system is healthy, and 1 if it is not running or has a problem, such as damaged data. Low disk space, a failing backup and an unreachable replica of the event log are only warnings.',
     'Failures of email, Web Push, the webhook, image uploads and the identity provider are listed with their cause, under DEGRADED if they are ongoing. They do not change the exit code.',
   ],
 };
@@ -75,7 +77,7 @@ async function show(args: Arguments, context: CommandContext, onNodes: (nodes: r
   onNodes(report.nodes);
   if (json) terminal.print(JSON.stringify({ running: true, ...report }, null, 2));
   else for (const line of nodeTable(report)) terminal.print(line);
-  return report.healthy ? 0 : 1;
+  return exitCode(report, args);
 }
 
 async function showCluster(
@@ -91,7 +93,11 @@ async function showCluster(
   onNodes(report.nodes);
   if (args.switches.has('json')) terminal.print(JSON.stringify({ running: report.nodes.length > 0, ...report }, null, 2));
   else for (const line of clusterTable(report)) terminal.print(line);
-  return report.healthy ? 0 : 1;
+  return exitCode(report, args);
+}
+
+function exitCode({ healthy, operational = healthy }: Pick<StatusReport, 'healthy' | 'operational'>, { switches }: Arguments): number {
+  return (switches.has('health-check') ? operational : healthy) ? 0 : 1;
 }
 
 const count = (value: number): string => Math.round(value).toLocaleString('en-US');
@@ -192,6 +198,7 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
       : ['', 'No nodes found. Check that they are running and that --space (STARLING_SPACE) matches theirs.']),
     ...(projections ? section('Read models', projections) : ['', 'Set DATABASE_URL to see the status of the read models.']),
     ...describeStorage(report.storage),
+    ...describeBackups(report.backups),
     ...describeErasureStatus(report.erasure),
     ...describeWebhook(report),
     ...describeExemptions(report),
@@ -204,9 +211,11 @@ function verdict({
   problems,
   warnings,
   dependencyFailures = [],
-}: Pick<ClusterReport, 'problems' | 'warnings' | 'dependencyFailures'>): string[] {
+  backups,
+}: Pick<ClusterReport, 'problems' | 'warnings' | 'dependencyFailures' | 'backups'>): string[] {
   const sentences = [...problems, ...warnings].map((sentence) => `  ${sentence}`);
   if (sentences.length === 0) return ['all is well'];
   if (problems.length > 0) return ['NOT WELL', ...sentences];
-  return [dependencyFailures.some(({ severity }) => severity === 'problem') ? 'DEGRADED' : 'working, with warnings', ...sentences];
+  const isDegraded = dependencyFailures.some(({ severity }) => severity === 'problem') || Boolean(backups?.continuous?.failure);
+  return [isDegraded ? 'DEGRADED' : 'working, with warnings', ...sentences];
 }

@@ -1,4 +1,6 @@
 import type { SiteKeyProblem } from '../../operations/backup/saved-site-key.ts';
+import { describeDamage } from '../../network/instance/damage/describe.ts';
+import { inheritedDamage, type Manifest } from '../../operations/backup/manifest.ts';
 
 export const siteKeyProblems: Readonly<Record<SiteKeyProblem, string>> = {
   missing: 'STARLING_SITE_KEY is not set',
@@ -7,3 +9,7 @@ export const siteKeyProblems: Readonly<Record<SiteKeyProblem, string>> = {
 
 export const newPositionsWarning =
   'Warning: EventStoreDB has its own positions, so the restored site has new URLs for all posts, and no sessions or read markers. See docs/running/eventstoredb.md.';
+
+export function restoredDamageWarnings(manifest: Pick<Manifest, 'damage'>): string[] {
+  return describeDamage(inheritedDamage(manifest)).map((sentence) => `Warning: in this backup, ${sentence}.`);
+}

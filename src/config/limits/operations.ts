@@ -1,4 +1,8 @@
 export const operationsLimits = {
+  // ---- Damage
+  /** Damaged commits, tables or media files that are recorded, of each kind. A repair also finds those beyond the limit. */
+  damagePerPartMax: 100,
+
   // ---- External services
   /** How long a dependency's last failure counts as a problem. This is longer than the backoff for email. */
   dependencyProblemMs: 15 * 60_000,

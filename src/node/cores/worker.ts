@@ -26,6 +26,7 @@ import { openRemoteTransport } from './remote-transport.ts';
 import { traceCommands } from '../../actors/traced-commands.ts';
 import { traceTransport } from '../../transport/traced-transport.ts';
 import { startTracing } from '../start-tracing.ts';
+import { createDamageReporter } from '../../network/instance/damage/reporter.ts';
 
 export type WorkerRole = 'gateway' | 'projections';
 
@@ -120,6 +121,7 @@ async function openPorts(
       projections,
       stateTableSql,
       throttle,
+      reporter: createDamageReporter(ports),
       roles: [role],
       databaseConnections: connections,
       snapshotDirectory: join(config.dataDirectory, snapshotFolder),

@@ -5,6 +5,7 @@ import { dirname, join, relative, sep } from 'node:path';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
+import { parseDamage, type Damage } from '../../network/instance/damage/damage.ts';
 
 export const manifestName = 'manifest.json';
 
@@ -32,7 +33,14 @@ export interface Manifest {
   readonly pictures?: number;
   /** The read models that have a snapshot, omitted if there are none. */
   readonly readModels?: readonly string[];
+  /** The damage that the backup met in the site's data, omitted if it is sound. Backups up to 0.5.0 do not record it. */
+  readonly damage?: readonly Damage[];
   readonly files: readonly { readonly name: string; readonly bytes: number; readonly sha256: string }[];
+}
+
+/** The damage that a restored site has too. A damaged read model was left out of the backup, and is rebuilt. */
+export function inheritedDamage({ damage }: Pick<Manifest, 'damage'>): Damage[] {
+  return parseDamage(damage).filter(({ part }) => part !== 'read-model' && part !== 'database');
 }
 
 /** Files are named relative to the folder of the first one. */

@@ -54,11 +54,17 @@ const operations: Readonly<Record<OperationName, () => Promise<Operation<unknown
   'close-report': async () => (await import('../admin/moderation.ts')).closeReportOperation,
 };
 
+const readsInBackground: readonly OperationName[] = ['replay', 'backup'];
+
 /** Creates the handler for operations requested by the command line. Each operation's module is loaded on first use. */
 export function createOperations(node: Node): RunOperation {
   return async (request, context) => {
     // In `starling cluster`, links lead to the balancer: the ports of the gateways change with each start.
     const publicUrl = node.publicUrl ?? (await findLocalCluster(node.directory.path))?.url;
-    return (await operations[request.job]()).run({ ...node, publicUrl }, request.arguments, context);
+    return (await operations[request.job]()).run({ ...node, publicUrl }, request.arguments, context).catch((error: unknown) => {
+      // A background process has its own connections, whose errors the node does not see.
+      if (readsInBackground.includes(request.job)) node.damage.observe(error);
+      throw error;
+    });
   };
 }

@@ -16,6 +16,7 @@ import { projections as builtInProjections } from '../../network/tables.ts';
 import { findExtensionTableWarnings, readExtensionTables } from './extension-tables.ts';
 import { describeFailure } from '../../network/instance/health/describe.ts';
 import {
+  judge,
   loadDependencyFailures,
   loadRateLimitExemptions,
   loadWebhookStatus,
@@ -37,11 +38,17 @@ import { findLocalCluster } from '../cluster/local-cluster.ts';
 import { unsupportedNodeWarnings } from '../../actors/cluster/unsupported-nodes.ts';
 import { findLagWarnings } from './lag-warnings.ts';
 import { federationWarnings } from '../../network/federation/stores/peers/monitoring.ts';
+import { unlessDamaged } from '../../network/instance/damage/damage.ts';
+import { readBackupStatus } from '../../network/instance/damage/backups.ts';
+import { observeErrors } from '../../events/observe-damage.ts';
+import { createDamageReporter } from '../../network/instance/damage/reporter.ts';
+import { readDamage } from '../../network/instance/damage/record.ts';
+import { addUnrecorded, askForRecord } from '../../node/watch-damage.ts';
 
 /** The status of a cluster, read by a process that is not a member. */
 export interface ClusterReport extends Pick<
   StatusReport,
-  'pictures' | 'erasure' | 'storage' | 'rateLimitExemptions' | 'dependencyFailures' | 'webhook'
+  'pictures' | 'erasure' | 'storage' | 'rateLimitExemptions' | 'dependencyFailures' | 'webhook' | 'operational' | 'damage' | 'backups'
 > {
   /** True if `problems` is empty. */
   readonly healthy: boolean;
@@ -70,44 +77,55 @@ export async function readClusterStatus(
   try {
     const transport = await connectNats({ ...all, servers, files, name: 'starling status' });
     stack.push('transport', () => transport.close());
-    const { log } = await openLogToRead(configuredLog(config), all);
+    const reporter = createDamageReporter(ports);
+    const log = observeErrors((await openLogToRead(configuredLog(config), all)).log, reporter.observe);
     stack.push('event log', () => log.close());
     const database =
       databaseUrl === undefined
         ? undefined
-        : await openDatabase({ url: databaseUrl }, { ...ports, applicationName: 'starling status', readOnly: true });
+        : await openDatabase(
+            { url: databaseUrl },
+            { ...ports, applicationName: 'starling status', readOnly: true, onError: reporter.observe },
+          );
     if (database) stack.push('database', () => database.close());
     const [members, logStatus, statuses, pictures] = await Promise.all([
       watchMembers({ ...ports, transport, space }, signal),
       readLogStatus(log),
-      database ? readProjectionStatuses(database, log, builtInProjections) : null,
+      database ? unlessDamaged(readProjectionStatuses(database, log, builtInProjections), []) : null,
       database ? readMediaStatus(database, config.media, ports.clock) : null,
     ]);
     const dependencyFailures = await loadDependencyFailures(database, pictures);
     const extensionTables = await readExtensionTables(database, log);
-    const erasure = await loadErasureStatus({ ...ports, log, database });
+    const erasure = await unlessDamaged(loadErasureStatus({ ...ports, log, database }), null);
     const storage = await measureStorage(log, await findStoreFolders(config), ports.clock);
     signal.throwIfAborted();
     const nodes = members.map(toNodeStatus);
     const projections = statuses?.map(toReadModelStatus) ?? null;
     const problems = [...findClusterProblems(nodes, projections ?? []), ...findMediaProblems(pictures)];
+    const backups = database ? await unlessDamaged(readBackupStatus(database, log, ports.clock), null) : null;
+    const warnings = [
+      ...unsupportedNodeWarnings(members),
+      ...(await unlessDamaged(outboundWarnings(log), [])),
+      ...(await unlessDamaged(missingExtensionWarnings(log, members), [])),
+      ...findReplicaWarnings(logStatus),
+      ...(database && statuses ? await unlessDamaged(findLagWarnings(statuses, { ...ports, log, database }), []) : []),
+      ...findStorageWarnings(storage),
+      ...(erasure?.warnings ?? []),
+      ...findExtensionTableWarnings(extensionTables),
+      ...dependencyFailures.map(describeFailure),
+      ...(database ? await unlessDamaged(federationWarnings(database, log), []) : []),
+      ...(database ? await unlessDamaged(stateLossWarnings(database), []) : []),
+      ...(database ? await unlessDamaged(legacyRowWarnings(database), []) : []),
+      ...(backups?.continuous?.warnings ?? []),
+    ];
+    // This comes last, because the other checks may meet damage.
+    const recorded = database ? await unlessDamaged(readDamage(database), []) : await askForRecord(transport, space, []).catch(() => []);
+    const damage = addUnrecorded(recorded, reporter.pending(), ports.clock);
     return {
-      healthy: problems.length === 0,
-      problems,
-      warnings: [
-        ...unsupportedNodeWarnings(members),
-        ...(await outboundWarnings(log)),
-        ...(await missingExtensionWarnings(log, members)),
-        ...findReplicaWarnings(logStatus),
-        ...(database && statuses ? await findLagWarnings(statuses, { ...ports, log, database }) : []),
-        ...findStorageWarnings(storage),
-        ...(erasure?.warnings ?? []),
-        ...findExtensionTableWarnings(extensionTables),
-        ...dependencyFailures.map(describeFailure),
-        ...(database ? await federationWarnings(database, log) : []),
-        ...(database ? await stateLossWarnings(database) : []),
-        ...(database ? await legacyRowWarnings(database) : []),
-      ],
+      ...judge(problems, damage),
+      warnings,
+      damage,
+      backups,
       log: logStatus,
       nodes,
       projections: projections && [...projections, ...extensionTables.map(toReadModelStatus)],

@@ -26,6 +26,10 @@ import { measureStorage, storeFoldersOf, type Storage } from '../../node/storage
 import { unsupportedNodeWarnings } from '../../actors/cluster/unsupported-nodes.ts';
 import { findLagWarnings } from './lag-warnings.ts';
 import { federationWarnings } from '../../network/federation/stores/peers/monitoring.ts';
+import { unlessDamaged } from '../../network/instance/damage/damage.ts';
+import { readBackupStatus, type BackupStatus } from '../../network/instance/damage/backups.ts';
+import { describeDamage } from '../../network/instance/damage/describe.ts';
+import type { KnownDamage } from '../../network/instance/damage/record.ts';
 
 /** The sampling interval for the command rate. */
 const statusSampleMs = 250;
@@ -33,8 +37,14 @@ const statusSampleMs = 250;
 export interface StatusReport {
   /** True if `problems` is empty. */
   readonly healthy: boolean;
+  /** True if there is no problem other than damage, which a restart would not repair. Older nodes omit this field. */
+  readonly operational?: boolean;
   readonly problems: readonly string[];
-  /** Lost redundancy and failing external systems. Container health checks use `healthy`, and a restart would fix neither. */
+  /** Each damaged part is also one of the `problems`. Older nodes omit this field. */
+  readonly damage?: readonly KnownDamage[];
+  /** Null without a database. Older nodes omit this field. */
+  readonly backups?: BackupStatus | null;
+  /** Lost redundancy and failing external systems. A restart would fix neither. */
   readonly warnings: readonly string[];
   readonly node: {
     readonly id: string;
@@ -109,15 +119,15 @@ async function readNodeStatus(node: Node, context: OperationContext): Promise<St
   await clock.sleep(statusSampleMs, context.signal);
   const commandsPerSecond = ((await sum(metrics.commands)) - before) / ((clock.monotonicMs() - startMs) / 1000);
   const log = await readLogStatus(node.log);
-  const statuses = node.readSide ? await readStatuses(withoutOptional(node.readSide), node.log) : [];
+  const statuses = node.readSide ? await unlessDamaged(readStatuses(withoutOptional(node.readSide), node.log), []) : [];
   const projections = statuses.map(toReadModelStatus);
-  const extensionTables = await readExtensionTables(node.readSide?.database, node.log);
+  const extensionTables = await unlessDamaged(readExtensionTables(node.readSide?.database, node.log), []);
   const nodes = node.membership.members().map(toNodeStatus);
   // Only gateways use the store.
   const media = node.roles.includes('gateway') ? node.media : undefined;
   const mediaStatus = node.readSide ? await readMediaStatus(node.readSide.database, media, clock) : null;
   const dependencyFailures = await loadDependencyFailures(node.readSide?.database, mediaStatus);
-  const erasure = await loadErasureStatus({ ...node, database: node.readSide?.database });
+  const erasure = await unlessDamaged(loadErasureStatus({ ...node, database: node.readSide?.database }), null);
   const storage = await measureStorage(node.log, storeFoldersOf(node), clock);
   const { problems: known = [] } = (await node.ready()).details;
   const problems = [
@@ -128,23 +138,29 @@ async function readNodeStatus(node: Node, context: OperationContext): Promise<St
     ),
     ...findMediaProblems(mediaStatus),
   ];
+  const backups = node.readSide ? await unlessDamaged(readBackupStatus(node.readSide.database, node.log, clock), null) : null;
+  const warnings = [
+    ...unsupportedNodeWarnings(node.membership.members()),
+    ...(await unlessDamaged(outboundWarnings(node.log), [])),
+    ...(await unlessDamaged(missingExtensionWarnings(node.log, node.membership.members()), [])),
+    ...findReplicaWarnings(log),
+    ...(node.readSide ? await unlessDamaged(findLagWarnings(statuses, { ...node, ...node.readSide }), []) : []),
+    ...findStorageWarnings(storage),
+    ...(erasure?.warnings ?? []),
+    ...findExtensionTableWarnings(extensionTables),
+    ...dependencyFailures.map(describeFailure),
+    ...(node.readSide ? await unlessDamaged(federationWarnings(node.readSide.database, node.log), []) : []),
+    ...(node.readSide ? await unlessDamaged(stateLossWarnings(node.readSide.database), []) : []),
+    ...(node.readSide ? await unlessDamaged(legacyRowWarnings(node.readSide.database), []) : []),
+    ...(backups?.continuous?.warnings ?? []),
+  ];
+  // This comes last, because the other checks may meet damage.
+  const damage = await node.damage.read();
   return {
-    healthy: problems.length === 0,
-    problems,
-    warnings: [
-      ...unsupportedNodeWarnings(node.membership.members()),
-      ...(await outboundWarnings(node.log)),
-      ...(await missingExtensionWarnings(node.log, node.membership.members())),
-      ...findReplicaWarnings(log),
-      ...(node.readSide ? await findLagWarnings(statuses, { ...node, ...node.readSide }) : []),
-      ...findStorageWarnings(storage),
-      ...(erasure?.warnings ?? []),
-      ...findExtensionTableWarnings(extensionTables),
-      ...dependencyFailures.map(describeFailure),
-      ...(node.readSide ? await federationWarnings(node.readSide.database, node.log) : []),
-      ...(node.readSide ? await stateLossWarnings(node.readSide.database) : []),
-      ...(node.readSide ? await legacyRowWarnings(node.readSide.database) : []),
-    ],
+    ...judge(problems, damage),
+    warnings,
+    damage,
+    backups,
     node: {
       id: node.id,
       pid: process.pid,
@@ -167,8 +183,16 @@ async function readNodeStatus(node: Node, context: OperationContext): Promise<St
   };
 }
 
+export function judge(
+  others: readonly string[],
+  damage: readonly KnownDamage[],
+): Pick<StatusReport, 'healthy' | 'operational' | 'problems'> {
+  const problems = [...describeDamage(damage), ...others];
+  return { healthy: problems.length === 0, operational: others.length === 0, problems };
+}
+
 export async function readLogStatus(log: EventLog): Promise<LogStatus> {
-  const [tail, copies] = await Promise.all([log.tail(), log.replicas?.().catch(() => undefined)]);
+  const [tail, copies] = await Promise.all([unlessDamaged(log.tail(), undefined), log.replicas?.().catch(() => undefined)]);
   const { position } = tail ?? {};
   return { id: log.id, commits: position?.commit ?? 0, position: position ? formatPosition(position) : null, copies: copies ?? null };
 }

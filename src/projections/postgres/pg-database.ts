@@ -43,6 +43,8 @@ export interface DatabaseOptions {
   readonly preparedBytesMax?: number;
   /** Accepts a read-only server. */
   readonly readOnly?: boolean;
+  /** Sees every error that ends a query or a transaction. */
+  readonly onError?: ((error: unknown) => void) | undefined;
 }
 
 /**
@@ -96,6 +98,7 @@ export async function openDatabase(target: DatabaseTarget, options: DatabaseOpti
     try {
       return await work(current);
     } catch (cause) {
+      options.onError?.(cause);
       if (!(cause instanceof DatabaseUnavailable) || connections !== current || closed) throw cause;
       if (isReadTimeout(cause)) {
         // If one connection is dead, the idle ones probably are too. Replace them all rather than letting each time out in turn.
