@@ -30,6 +30,7 @@ import { measureSmallSite } from './scenarios/small-site.ts';
 import { measureIdle } from './scenarios/idle.ts';
 import { measureMigration } from './scenarios/migration.ts';
 import { measureChannels } from './scenarios/channels.ts';
+import { measureContinuousBackup } from './scenarios/continuous-backup.ts';
 
 /** A scenario that measures several things in turn yields each result as soon as it has it. */
 type Results = AsyncIterable<Result> | Promise<readonly Result[]>;
@@ -64,6 +65,7 @@ const scenarios = {
   channels: measureChannels,
   compare: measureAgainstCheckout,
   tracing: measureTracing,
+  'continuous-backup': measureContinuousBackup,
   'small-site': measureSmallSite,
   idle: measureIdle,
   'busy-day': measureBusyDay,
@@ -82,6 +84,7 @@ const long = new Set<string>([
   'channels',
   'compare',
   'tracing',
+  'continuous-backup',
   'small-site',
   'idle',
   'busy-day',

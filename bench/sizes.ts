@@ -60,6 +60,7 @@ export interface Sizes {
   };
   /** `pairs` of systems are compared in turn. */
   readonly overhead: { readonly pairs: number; readonly schedule: Schedule };
+  readonly continuousBackup: { readonly schedule: Schedule; readonly settleMs: number; readonly idleMs: number };
   readonly million: SeedSize;
   readonly disk: DiskSizes;
   readonly returning: ReturningSizes;
@@ -104,6 +105,11 @@ export const fullSizes: Sizes = {
   memory: { posts: 10_000, passivated: 100_000 },
   scaling: { users: { small: 10, large: 100_000 }, connections: 8, sessionsMax: 10_000 },
   overhead: { pairs: 3, schedule: { warmUpRoundMs: 2_000, warmUpRoundsMax: 12, roundMs: 3_000, rounds: 8 } },
+  continuousBackup: {
+    schedule: { warmUpRoundMs: 8_000, warmUpRoundsMax: 6, roundMs: 60_000, rounds: 4, isLowRate: true },
+    settleMs: 90_000,
+    idleMs: 120_000,
+  },
   million: { people: 1_000_000, posts: 1_000_000, readers: 1_000, followed: 500 },
   disk: {
     network: { people: 150_000, posts: 600_000, readers: 0, followed: 0 },
@@ -151,6 +157,7 @@ export const quickSizes: Sizes = {
   memory: { posts: 1_000, passivated: 1_000 },
   scaling: { users: { small: 10, large: 100 }, connections: 4, sessionsMax: 100 },
   overhead: { pairs: 1, schedule: quickSchedule },
+  continuousBackup: { schedule: quickSchedule, settleMs: 0, idleMs: 1_000 },
   million: { people: 2_000, posts: 2_000, readers: 10, followed: 500 },
   disk: { network: { people: 2_000, posts: 2_000, readers: 0, followed: 0 }, limitMb: 256, eventsPerBatch: 256, schedule: quickSchedule },
   returning: {

@@ -10,13 +10,14 @@ import { startNode, startProgram } from '../program.ts';
 import { generateSmallSite, members } from '../small-site/history.ts';
 import { logIn, type Member } from '../small-site/members.ts';
 import type { Testbed } from '../testbed.ts';
+import { waitForBackup } from '../../test/support/continuous-backup.ts';
 
 const limitBytes = 512e6;
 const stepWithinMs = 20 * 60_000;
 const concurrentVisits = 4;
 const visitEveryMs = 5_000;
 
-/** Runs a small site, its PostgreSQL and the operator's commands under one memory limit. It fails if the kernel kills any of them. */
+/** Runs a small site with a continuous backup, its PostgreSQL and the operator's commands under one memory limit. It fails if the kernel kills any of them. */
 export async function* measureSmallSite(testbed: Pick<Testbed, 'folder' | 'progress' | 'sizes'>): AsyncGenerator<Result> {
   const data = join(testbed.folder, 'small-site');
   const { years, visitors } = testbed.sizes.smallSite;
@@ -40,7 +41,7 @@ export async function* measureSmallSite(testbed: Pick<Testbed, 'folder' | 'progr
     };
   }
 
-  const node = await startNode(data, `${data}.log`, [], limit);
+  const node = await startNode(data, `${data}.log`, ['--backup-to', `${data}-continuous`], limit);
   try {
     yield step('first start', async () => {
       await eventually(async () => !node.isRunning() || (await fetch(`${node.url}/readyz`)).ok, 'the site is ready', stepWithinMs, 500);
@@ -71,7 +72,11 @@ export async function* measureSmallSite(testbed: Pick<Testbed, 'folder' | 'progr
     }
     yield step('backup', () => runOperation('backup', `${data}.tar.gz`));
     yield step('replay', () => runOperation('replay'));
+    const erasureBeganAt = Date.now();
     yield step('erasure', () => runOperation('erase', '--grace', '0'));
+    yield step('renewal of the continuous backup', () =>
+      waitForBackup(data, ({ fullBackupAt }) => Date.parse(fullBackupAt ?? '') > erasureBeganAt),
+    );
     yield step('browsing after the jobs', browse, 300);
   } finally {
     await node.stop();

@@ -20,16 +20,11 @@ export interface Sites extends Readonly<Record<'starling' | 'sql' | 'redis', Sit
 
 /** Uses a system of its own, because other scenarios change the data of the shared one and warm its caches. */
 export async function startSites(testbed: Testbed): Promise<Sites> {
-  const { input, sizes } = testbed;
   const peers = new PeerGroup(testbed);
   let system = await testbed.startSystem('traffic');
   const stop = async () => void (await Promise.all([peers.stop(), system.stop()]));
   try {
-    await system.call('importFiles', { ...input, inFlight: sizes.commandsInFlight });
-    testbed.progress('traffic: adding replies, reposts and likes');
-    const data = await system.call('addHistory', sizes.traffic.history);
-    const tokens = new Map((await system.call('openSessions', {})).map(({ handle, token }) => [handle, token]));
-    await system.call('ageSessions', undefined);
+    const { data, tokens } = await fillSite(testbed, system);
     // The import leaves every user's actor in memory.
     system = await system.restart();
     const sessions = data.users.map(({ id, handle }) => ({ user: id, token: tokens.get(handle)! }));
@@ -49,4 +44,15 @@ export async function startSites(testbed: Testbed): Promise<Sites> {
     await stop();
     throw cause;
   }
+}
+
+/** Adds the data set, a history of reactions, and a session for each user. The tokens are by handle. */
+export async function fillSite(testbed: Testbed, system: System): Promise<{ data: SiteData; tokens: ReadonlyMap<string, string> }> {
+  const { input, sizes } = testbed;
+  await system.call('importFiles', { ...input, inFlight: sizes.commandsInFlight });
+  testbed.progress('traffic: adding replies, reposts and likes');
+  const data = await system.call('addHistory', sizes.traffic.history);
+  const tokens = new Map((await system.call('openSessions', {})).map(({ handle, token }) => [handle, token]));
+  await system.call('ageSessions', undefined);
+  return { data, tokens };
 }

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { isInMemory } from '../../bench/disk/reads.ts';
 import { canLimitMemory } from '../../lab/memory-limit.ts';
 import { bench, expectFigures } from '../support/bench-process.ts';
+import { s3Missing } from '../support/s3-server.ts';
 
 const peers = spawnSync('redis-server', ['--version']).status === 0 ? ['peers', 'traffic'] : [];
 if (peers.length === 0) console.warn('Skipping the peers and traffic benchmarks: they need redis-server.');
@@ -25,6 +26,11 @@ test('the disk scenario runs at a small scale', { tags: 'costly' }, async ({ ski
   onTestFinished(() => void vi.unstubAllEnvs());
   if (!canLimitMemory() || isInMemory(tmpdir())) skip('it needs root, the cgroup memory controller, and a TMPDIR on a disk');
   await expectFigures('disk');
+});
+
+test('the continuous-backup scenario runs at a small scale', { tags: 'costly' }, async ({ skip }) => {
+  skip(s3Missing !== undefined, s3Missing);
+  await expectFigures('continuous-backup');
 });
 
 test('rejects an unknown scenario and lists the valid names', async () => {
