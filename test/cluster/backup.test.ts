@@ -30,8 +30,9 @@ import { startTestPostgres, type TestPostgres } from '../support/postgres.ts';
 import { fillSmallSite, newDatabaseUrl, siteKeyOf, wholeSmallSite, type SmallSite } from '../support/small-site.ts';
 import { endOrphans, launchStarling, runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
 import { createTempDir, type TempDir } from '../support/temp-dir.ts';
-import { signUp, type CreatedPost, type UserClient } from '../support/user-client.ts';
+import { signUp, userClient, type CreatedPost, type UserClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
+import { waitForBackup } from '../support/continuous-backup.ts';
 
 // The tests follow one site, and each continues where the last one ended.
 
@@ -310,6 +311,33 @@ test('a site in EventStoreDB is restored and backed up without what refers to po
   expect(saved).toMatchObject({ hasNewPositions: true, sessions: 0, pictures: 5 });
   expect(saved).not.toHaveProperty('readModels');
   await restoreBackup(at('other.tar.gz'), readConfig({ data: at('from-esdb'), logLevel: 'silent' }, {}, false), systemClock);
+});
+
+test('a second gateway takes the continuous backup over, and an empty cluster is restored from it', { timeout: 300_000 }, async () => {
+  await stopNodes();
+  const settingsOf = async (space: string) => ({
+    ...(await newSettings(space)),
+    STARLING_SPACE: space,
+    STARLING_BACKUP_TO: at('location'),
+  });
+  const lost = await settingsOf('continuous');
+  await restore('single.tar.gz', lost);
+  const writer = await startStarling({ dataDirectory: at('writer'), env: lost, args: ['--roles', 'gateway'] });
+  nodes.push(writer);
+  const url = await startNode(lost);
+  await waitForBackup(at('node'));
+  await writer.kill();
+  const { token } = (await gql(url, 'mutation { login(input: { handle: "ada", password: "correct horse battery" }) { token } }')).login;
+  const { id } = await userClient(url, 'ada', token).post('after the failover');
+  await waitForBackup(at('node'));
+  await Promise.all(nodes.splice(0).map((node) => node.kill()));
+  expect(await readdir(at('location'))).toHaveLength(1);
+
+  const next = await settingsOf('successor');
+  await run(['restore'], next);
+  const restored = await startNode(next);
+  expect(await site.inspect(restored)).toEqual(wholeSmallSite);
+  expect(await gql(restored, `{ post(id: "${id}") { text } }`)).toEqual({ post: { text: 'after the failover' } });
 });
 
 const postIntervalMs = 40;

@@ -9,7 +9,7 @@ import { serverSettings } from '../../config/settings.ts';
 import type { UnpackedBackup } from '../../operations/backup/unpack-backup.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
-import { newPositionsWarning, siteKeyProblems } from '../output/backup-warnings.ts';
+import { newPositionsWarning, restoredDamageWarnings, siteKeyProblems } from '../output/backup-warnings.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { chooseBackup, configuredBackup, type Backup } from '../../operations/backup/find-backups.ts';
@@ -59,8 +59,11 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     signal: interrupts.signal,
     backupTo: config.backupTo,
   });
-  const { continuous } = await (isDirectory ? restoreToDirectory : restoreToCluster)({ backup, config, withoutReadModels }, context);
-  for (const warning of continuousWarnings(continuous)) terminal.notice(warning);
+  const { manifest, continuous } = await (isDirectory ? restoreToDirectory : restoreToCluster)(
+    { backup, config, withoutReadModels },
+    context,
+  );
+  for (const warning of [...restoredDamageWarnings(manifest), ...continuousWarnings(continuous)]) terminal.notice(warning);
   return continuous?.lostCommits ? 1 : 0;
 }
 

@@ -23,7 +23,9 @@ export function describeErasure(report: ErasureReport): string[] {
     ...describeDetails(report),
     '',
     'Not erased:',
-    ...['Earlier backups and copies. Make a new backup, and delete the old ones.', ...remains].map((sentence) => `  ${sentence}`),
+    ...['Earlier backups and copies. Make a new backup, and delete the old ones. A continuous backup does both by itself.', ...remains].map(
+      (sentence) => `  ${sentence}`,
+    ),
   ];
 }
 

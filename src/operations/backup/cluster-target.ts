@@ -61,7 +61,9 @@ export async function requireSettings(config: Config, { pictures }: Manifest, fo
   const [saved, given] = await Promise.all([readSiteKey({ directory: folder }), readSiteKey(config.siteKey)]);
   const missing = [
     pictures && !config.media && 'STARLING_MEDIA to the media store of the gateways',
-    saved && saved !== given && `STARLING_SITE_KEY to the key in the backup, which "tar -xzOf FILE ${siteKeyFile}" prints`,
+    saved &&
+      saved !== given &&
+      `STARLING_SITE_KEY to the key in the backup, which "tar -xzOf FILE ${siteKeyFile}" prints. For a continuous backup, restore with --data first, and read ${siteKeyFile} in that directory`,
   ].filter(Boolean);
   if (missing.length > 0) refuse(`the settings do not match the backup: set ${missing.join('; ')}`);
 }

@@ -21,6 +21,7 @@ import { tempDir } from '../../support/temp-dir.ts';
 import { signUp, userClient, type UserClient } from '../../support/user-client.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
+import { readDamage } from '../../../src/network/instance/damage/record.ts';
 
 const { signal } = new AbortController();
 const operation = { signal, report: () => undefined };
@@ -220,6 +221,7 @@ describe('damage', () => {
     const location = await newLocation();
     const writer = await location.open();
     expect(await location.files(`${id}.original`)).toEqual([]);
+    expect(await readDamage(system.services.database)).toMatchObject([{ part: 'media', subject: `${id}.original` }]);
     expect(await location.unpack()).toMatchObject({ missingImages: 1 });
     await flipBit(path);
     location.passDays(1 / 24);

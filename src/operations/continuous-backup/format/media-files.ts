@@ -8,7 +8,6 @@ export interface MediaFile {
   readonly copiedAt: number;
 }
 
-export const imageIdOf = (key: MediaKey): string => key.slice(0, key.indexOf('.'));
 export const mediaName = ({ key, sha256, copiedAt }: MediaFile): string =>
   `media/${key.slice(0, 2)}/${key}_${sha256}_${formatTime(copiedAt)}`;
 const namePattern = new RegExp(`^media/../(.+)_([0-9a-f]{64})_(${timePattern})$`);

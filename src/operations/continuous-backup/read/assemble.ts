@@ -17,6 +17,7 @@ import { appendSegments } from './commits.ts';
 import type { ContinuousBackup } from './location.ts';
 import { downloadMedia } from './media.ts';
 import { downloadState, settleUploads, useNewestState } from './state.ts';
+import { isErasedImage } from '../../../network/model/values/image.ts';
 
 type Options = UnpackOptions & { readonly operation: OperationContext };
 
@@ -97,12 +98,13 @@ async function unpackFirstSound({ store, address, fullBackups }: ContinuousBacku
   throw new OperationFailed('BACKUP_DAMAGED', `${nameOfStore(address)} has no sound full backup: ${damaged.join('; ')}`);
 }
 
-/** Maps the id of each image in the log to the time of its last use. */
+/** Maps the id of each image that has not been erased to the time of its last use. */
 async function listPostedImages(log: LmdbEventLog, { signal, report }: OperationContext): Promise<Map<string, number>> {
   const posted = new Map<string, number>();
   const total = log.commitCount;
   for await (const batch of readCommits(log, 'start', total, signal)) {
-    for (const { events, time } of batch) for (const { id } of events.flatMap(imagesInEvent)) posted.set(id, time);
+    for (const { events, time } of batch)
+      for (const image of events.flatMap(imagesInEvent)) if (!isErasedImage(image)) posted.set(image.id, time);
     report({ phase: 'checking the log', done: batch.at(-1)!.commit, total, unit: 'commits' });
   }
   return posted;

@@ -8,8 +8,9 @@ import type { MediaKey } from '../../../media/store/media-store.ts';
 import { digest } from '../../backup/manifest.ts';
 import { digestsName, toEntryName } from '../../backup/saved-images.ts';
 import type { OperationContext } from '../../runtime/context.ts';
-import { imageIdOf, mediaName, scanMedia, type MediaFile } from '../format/media-files.ts';
+import { mediaName, scanMedia, type MediaFile } from '../format/media-files.ts';
 import type { BackupStore } from '../store/backup-store.ts';
+import { imageIdOf } from '../../../network/instance/media/expected-files.ts';
 
 const concurrency = 8;
 

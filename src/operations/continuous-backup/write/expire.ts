@@ -1,13 +1,14 @@
 import { limits } from '../../../config/limits.ts';
 import { storeAt } from '../../../media/storage.ts';
 import { deleteFullBackup, listFullBackups, readMediaList } from '../format/full-backups.ts';
-import { imageIdOf, mediaName, scanMedia } from '../format/media-files.ts';
+import { mediaName, scanMedia } from '../format/media-files.ts';
 import type { Snapshot } from '../format/names.ts';
 import { scanSegments, segmentName } from '../format/segments.ts';
 import { listStateCopies, stateName } from '../format/state-copies.ts';
 import type { Claim } from './claim.ts';
 import { listUsedMedia } from './media.ts';
 import type { ContinuousSource } from './source.ts';
+import { imageIdOf } from '../../../network/instance/media/expected-files.ts';
 
 /** Allows for the time until the next check. A time far in the future comes from a wrong clock, and must not keep a file forever. */
 export function isExpired(time: number, { clock, retentionMs }: ContinuousSource): boolean {

@@ -10,6 +10,9 @@ import { openBackupStore } from '../store/open-store.ts';
 import type { Claim } from './claim.ts';
 import { listUsedMedia } from './media.ts';
 import { stagingFolder, type ContinuousSource } from './source.ts';
+import { readDamage } from '../../../network/instance/damage/record.ts';
+
+const damagedLog = 'the event log is damaged, so the last sound backup is kept until you have repaired it';
 
 /** After an erasure, a new full backup is due at once, so that a restore does not bring the content back. */
 export async function isRenewalDue(log: EventLog, { time, mark }: Snapshot, now: number): Promise<boolean> {
@@ -20,6 +23,7 @@ export async function isRenewalDue(log: EventLog, { time, mark }: Snapshot, now:
 /** Creates an ordinary backup file in the data directory, and uploads it. A slow destination therefore holds no lock or transaction. */
 export async function addFullBackup(source: ContinuousSource, claim: Claim, signal: AbortSignal): Promise<Snapshot> {
   const file = join(source.dataDirectory, stagingFolder, 'full.tar.gz');
+  if ((await readDamage(source.database)).some(({ part }) => part === 'log')) throw new Error(damagedLog);
   await claim.confirm();
   try {
     const options = { file, force: true, withoutMedia: true, withoutReadModels: false };

@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { digestOf } from '../../../media/digest.ts';
-import { variants, type Encoded } from '../../../media/image.ts';
+import { variants } from '../../../media/image.ts';
 import { storeAt } from '../../../media/storage.ts';
 import type { MediaKey } from '../../../media/store/media-store.ts';
 import { readUploads } from '../../../network/instance/media/uploads.ts';
@@ -9,6 +9,8 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { mediaName, scanMedia } from '../format/media-files.ts';
 import type { Claim } from './claim.ts';
 import type { ContinuousSource } from './source.ts';
+import { reportDamage } from '../../../network/instance/damage/record.ts';
+import { compareFile, findExpectedFiles } from '../../../network/instance/media/expected-files.ts';
 
 /** Copies each media file once. It runs apart from the commits, so that a large video does not hold them up. */
 export interface MediaCopier {
@@ -41,18 +43,20 @@ export function createMediaCopier(source: ContinuousSource, claim: Claim): Media
   async function copyImage(id: string, signal: AbortSignal): Promise<void> {
     if (media === undefined) throw new Error('the site has media, but STARLING_MEDIA is not set on this gateway');
     await claim.confirm();
-    const [copies, upload] = [await listCopies(id), await findUpload(database, id)];
+    const copies = await listCopies(id);
     for (const variant of variants) {
       const key = `${id}.${variant}` as const;
       if (copies.has(key)) continue;
       const file = await storeAt(media, clock, { signal, retriesItself: true }).get(key);
       const found = file && (await digestOf(file.read()));
-      if (found && found.sha256 === (upload?.files?.[variant] ?? found).sha256)
+      // This comes after the read, because the sweeper may just have deleted the image.
+      const expected = (await findExpectedFiles(database, [key])).get(key);
+      const damage = expected && compareFile(expected, found);
+      if (found && !damage)
         await claim.store.put(mediaName({ key, ...found, copiedAt: clock.now() }), { ...found, read: () => file.read() });
-      // Otherwise the sweeper has just deleted the image.
-      else if (await findUpload(database, id)) {
-        hasSkipped = true;
-      }
+      if (!damage || expected.isLost) continue;
+      hasSkipped = true;
+      await reportDamage(database, [damage]);
     }
   }
 
@@ -91,11 +95,6 @@ export function createMediaCopier(source: ContinuousSource, claim: Claim): Media
       if (comparison === begun) comparison = undefined;
     },
   };
-}
-
-async function findUpload(db: Queryable, id: string) {
-  const text = `select files::json from starling.uploads where id = $1 and state <> 'going'`;
-  return (await db.query<{ files: Encoded['files'] | null }>({ text, values: [id] }))[0];
 }
 
 /** The ids of the images that were posted, and have not been cleaned up. After a restore or the loss of the database, some have no row yet. */
