@@ -69,6 +69,7 @@ const files = [
   ['`media/`', 'The media store, unless you set `STARLING_MEDIA`'],
   ['`site.key`', 'The site key, unless you set `STARLING_SITE_KEY`'],
   ['`snapshots/`', 'Actor snapshots'],
+  ['`backup-staging/`', 'Files that the continuous backup is about to upload'],
   ['`version`', 'The format version of the directory'],
   ['`lock.*`', 'The lock that stops two servers from using the directory'],
   ['`control.sock`', 'The socket through which commands reach the running server'],
@@ -101,7 +102,7 @@ export function dataPage(): string {
     'Where data is stored',
     'Use this page to find out where each kind of data is stored, and what you need in order to recover it. Paths are relative to the [data directory](#data-directory).',
     table(['Store', 'Contents', 'On a single server', 'In a cluster', 'In a backup', 'If you lose it'], stores),
-    '"In a backup" refers to [`starling backup`](commands.md#backup), for a single server or a cluster. See [Backups](../running/backups.md).',
+    '"In a backup" refers to [`starling backup`](commands.md#backup) and the continuous backup, for a single server or a cluster. See [Backups](../running/backups.md).',
     '## Event log',
     'The event log is the source of truth for:',
     [

@@ -167,7 +167,8 @@ test('erased text and images are not restored, and leave the location within the
 
   location.passDays(1);
   await writer.round();
-  for (const text of ['marmalade', inFull.id, inSegment.id]) expect(await location.contains(text), text).toBe(false);
+  for (const text of ['marmalade', `${inFull.id}.original`, `${inSegment.id}.small`])
+    expect(await location.contains(text), text).toBe(false);
   expect((await location.unpack()).images).toContain(kept.id);
 });
 

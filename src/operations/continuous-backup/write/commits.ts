@@ -6,6 +6,7 @@ import { putLines } from '../format/gzip.ts';
 import { isInLog, markOf, type Mark } from '../format/names.ts';
 import { formatCommit, segmentName } from '../format/segments.ts';
 import { ClaimLost, type Claim } from './claim.ts';
+import { unlessDamaged } from '../../../network/instance/damage/damage.ts';
 
 /** Copies new commits. The log itself is the queue, so an outage of the destination costs neither memory nor disk space. */
 export interface CommitCopier {
@@ -43,7 +44,8 @@ export function createCommitCopier(log: EventLog, claim: Claim, onImage: (id: st
       const end = (await log.tail())?.position.commit ?? 0;
       if (end === copied.commit) return;
       // The servers of an external log can lose commits while this process runs.
-      if (!(await isInLog(log, copied))) throw new ClaimLost('the event log has lost commits that the backup has');
+      // Damage to a commit that is already copied must not hold up the later ones.
+      if (!(await unlessDamaged(isInLog(log, copied), true))) throw new ClaimLost('the event log has lost commits that the backup has');
       const isBehind = () => copied.commit < end;
       while (isBehind()) await copySegment(end, signal);
     },
