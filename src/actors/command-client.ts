@@ -1,6 +1,6 @@
 import type { NonEmpty } from '../events/event-log.ts';
 import type { Command } from './decider.ts';
-import type { CommandReply } from './messages.ts';
+import { isStreamDamaged, type CommandReply } from './messages.ts';
 import { settlesWithin } from '../platform/clock.ts';
 import { newCommandId, type CommandId, type UserId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
@@ -110,7 +110,7 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
         lostUntil = endsAt;
       } else if (outcome !== 'not-handled') {
         const { reply } = outcome;
-        if (reply.outcome === 'accepted') return reply;
+        if (reply.outcome === 'accepted' || (isStreamDamaged(reply) && !mayHaveExecuted)) return reply;
         if (reply.outcome === 'rejected') {
           // Rejections are not recorded, so a lost attempt that arrives later could still be accepted. Wait until it has expired, then
           // retry.

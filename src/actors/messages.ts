@@ -33,8 +33,12 @@ export type CommandReply =
    * the command or its events.
    */
   | { readonly outcome: 'unavailable'; readonly reason: 'log-unavailable' | 'stopping' | 'deadline-passed' | 'upgrade-in-progress' }
+  /** `isDamaged` means that the user's stream cannot be read until an operator repairs the log. Older nodes ignore it. */
+  | { readonly outcome: 'unavailable'; readonly reason: 'log-unavailable'; readonly isDamaged: true }
   /** The command may or may not have been executed. Retry with the same command id. */
   | { readonly outcome: 'unknown' };
+
+export const isStreamDamaged = (reply: CommandReply | undefined): boolean => reply !== undefined && 'isDamaged' in reply;
 
 // The wire format of commands and replies. Messages from other nodes are validated here, and trusted afterwards.
 //

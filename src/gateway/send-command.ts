@@ -4,13 +4,14 @@ import { limits } from '../config/limits.ts';
 import { serverMessage } from '../i18n/server-message.ts';
 import { apiError, badUserInput, retryAfterMs } from './errors.ts';
 import { viewerOf, type GatewayContext, type CommandResult } from './context.ts';
-import type { CommandReply } from '../actors/messages.ts';
+import { isStreamDamaged, type CommandReply } from '../actors/messages.ts';
 
 /**
  * Sends a command to a user's actor, by default the viewer's.
  * @throws TIMEOUT if the outcome is unknown. The error includes the `commandId`, so that the client can retry safely.
  * @throws OVERLOADED if the command had no effect: the actor is busy, its node is shutting down, or the log is rejecting writes (a full
  * disk).
+ * @throws INTERNAL if the user's stream is damaged. Clients would retry OVERLOADED in vain.
  */
 export async function sendCommand(
   context: GatewayContext,
@@ -36,7 +37,7 @@ async function sendToActor(
   return result;
 }
 
-/** @throws TIMEOUT or OVERLOADED, as `sendCommand` does. */
+/** @throws TIMEOUT, OVERLOADED or INTERNAL, as `sendCommand` does. */
 export function toCommandResult(reply: CommandReply, commandId: CommandId): CommandResult {
   switch (reply.outcome) {
     case 'accepted':
@@ -46,6 +47,7 @@ export function toCommandResult(reply: CommandReply, commandId: CommandId): Comm
     case 'overloaded':
       throw apiError('OVERLOADED', serverMessage('error.accountOverloaded'), { commandId, retryAfterMs: reply.retryAfterMs });
     case 'unavailable':
+      if (isStreamDamaged(reply)) throw apiError('INTERNAL', serverMessage('error.accountDamaged'), { commandId });
       if (reply.reason === 'upgrade-in-progress')
         throw apiError('OVERLOADED', serverMessage('error.upgradeInProgress'), { commandId, retryAfterMs });
       throw apiError('OVERLOADED', serverMessage('error.writesUnavailable'), { commandId, retryAfterMs });

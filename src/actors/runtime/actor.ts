@@ -12,6 +12,7 @@ import { appendedReply, createCommit, decideCommand, findOriginalReply } from '.
 import { decideBatch, takeBatch, type DecidedBatch } from './command-batch.ts';
 import { pendingCommands, type PendingCommand } from './pending-command.ts';
 import type { CachedStream } from './cached-stream.ts';
+import { isLogDamage } from '../../events/observe-damage.ts';
 
 // An actor executes one user's commands in order. For each command, it makes a decision based on its cached state of the user's stream,
 // appends the resulting events, and replies.
@@ -54,6 +55,7 @@ const outcomeUnknown: CommandReply = { outcome: 'unknown' };
 const stopping: CommandReply = { outcome: 'unavailable', reason: 'stopping' };
 const deadlinePassed: CommandReply = { outcome: 'unavailable', reason: 'deadline-passed' };
 const upgradeInProgress: CommandReply = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
+const streamDamaged: CommandReply = { outcome: 'unavailable', reason: 'log-unavailable', isDamaged: true };
 const logUnavailable: CommandReply = { outcome: 'unavailable', reason: 'log-unavailable' };
 
 export class Actor {
@@ -141,7 +143,8 @@ export class Actor {
         else if (!isDefiniteFailure(error)) throw error;
         else if (!(error instanceof WrongExpectedVersion)) {
           onLogError(this, error);
-          return pending.isOutcomeUnknown ? outcomeUnknown : logUnavailable;
+          if (pending.isOutcomeUnknown) return outcomeUnknown;
+          return isLogDamage(error) ? streamDamaged : logUnavailable;
         }
       }
     }

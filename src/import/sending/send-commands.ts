@@ -1,7 +1,7 @@
 import type { CommandClient } from '../../actors/command-client.ts';
 import type { CommandRequest } from '../../actors/command-attempt.ts';
 import type { Command, Rejection } from '../../actors/decider.ts';
-import type { CommandReply } from '../../actors/messages.ts';
+import { isStreamDamaged, type CommandReply } from '../../actors/messages.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { NonEmpty } from '../../events/event-log.ts';
 import type { CommandId, UserId } from '../../events/ids.ts';
@@ -90,6 +90,11 @@ function wasRepeated({ command }: CommandRequest, reply: CommandReply & { outcom
 }
 
 function retriesExhausted(lastFailure: CommandReply | undefined): ImportFailed {
+  if (isStreamDamaged(lastFailure))
+    return new ImportFailed(
+      'LOG_UNAVAILABLE',
+      'the event log is damaged: repair it as "starling status" advises, then run the import again',
+    );
   if (lastFailure?.outcome === 'unavailable' && lastFailure.reason === 'upgrade-in-progress')
     return new ImportFailed('NO_ANSWER', 'some nodes still run an older release: finish the upgrade, then run the import again');
   if (lastFailure?.outcome === 'unavailable' && lastFailure.reason === 'log-unavailable') {

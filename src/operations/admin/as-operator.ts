@@ -14,6 +14,7 @@ import { OperationFailed } from '../runtime/operation-failed.ts';
 import type { OperationContext } from '../runtime/context.ts';
 import { waitUntilReadable } from '../runtime/wait.ts';
 import { systemStreamsOf } from '../runtime/system-streams.ts';
+import { isStreamDamaged } from '../../actors/messages.ts';
 
 /**
  * Creates the caller that an operation passes to use cases. It has an operator's permissions.
@@ -61,6 +62,11 @@ async function send(node: Node, userId: UserId, command: Command, context: Opera
     case 'overloaded':
       throw new OperationFailed('OVERLOADED', 'too many commands are queued for this account, so nothing was changed: try again');
     case 'unavailable':
+      if (isStreamDamaged(reply))
+        throw new OperationFailed(
+          'UNAVAILABLE',
+          'the events of this account are damaged, so nothing was changed: "starling status" shows the remedy',
+        );
       throw new OperationFailed('UNAVAILABLE', unavailableMessages[reply.reason]);
     case 'unknown':
       throw new OperationFailed('TIMEOUT', 'the command timed out and may or may not have been applied: it is safe to run it again');
