@@ -18,7 +18,7 @@ export const spec: CommandSpec = {
     },
   ],
   options: {
-    force: { description: 'swap the rebuilt tables in even if their rows differ from the live tables' },
+    force: { description: 'swap the rebuilt tables in even if the live tables have other rows or cannot be read' },
     rollback: { description: 'switch back to the tables from before the last replay, and bring them up to date' },
   },
   ...systemSettings,
@@ -67,7 +67,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
 function describe(result: ProjectionReplay, count: (value: number) => string): string[] {
   const outcome = {
     equal: 'the rows are equal',
-    different: 'ROWS DIFFER',
+    different: result.detail ?? 'ROWS DIFFER',
     built: 'built; there was nothing to compare with',
     'not-comparable': result.detail ?? 'not comparable',
   }[result.outcome];

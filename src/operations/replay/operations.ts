@@ -9,6 +9,7 @@ import { booleanArg, defineOperation, oneOf, optional, requireReadSide } from '.
 import type { OperationContext } from '../runtime/context.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { acceptLostCommits } from '../recover/accept-lost-commits.ts';
+import { clearDamage } from '../../network/instance/damage/record.ts';
 
 export const projectionNames = [...builtInProjections.map(({ name }) => name), extensionProjectionName];
 
@@ -36,6 +37,8 @@ export const replayOperation = defineOperation(
       replayEvents.reset();
       return background?.database.close();
     });
+    if (projection === undefined && report.projections.every(({ swapped }) => swapped))
+      await clearDamage(options.database, ['read-model', 'database'], 0);
     return { ...report, omittedSchemas: projection === undefined ? await settleOtherSchemas(node, force) : [] };
   },
 );

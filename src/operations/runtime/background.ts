@@ -71,7 +71,11 @@ export async function openBackground(node: Node, draftDirectory?: string): Promi
   if (target === undefined) return undefined;
   const text = `select from pg_settings where name = 'unix_socket_directories' and setting = $1 and current_database() = $2`;
   if ((await requireReadSide(node).database.query({ text, values: [target.host, target.database] })).length === 0) return undefined;
-  const connection = await openDatabase(target, { logger: node.logger, applicationName: 'starling background' });
+  const connection = await openDatabase(target, {
+    logger: node.logger,
+    applicationName: 'starling background',
+    onError: node.damage.observe,
+  });
   const places = { directory: node.directory.inside(logFolder), target, cluster: join(folder, 'cluster') };
   const database = withLowPriorityBackends(connection, places.cluster);
   if (node.embeddedLog === undefined) return { database };

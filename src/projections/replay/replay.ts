@@ -18,6 +18,7 @@ import { highestTargetCommit, load, type LoadTarget } from './load.ts';
 import { createProgress, waitingProgress, type ReplayProgress } from './progress.ts';
 import { beginShadow, createShadow, dropShadow, mapThrottled, finishShadow } from './shadow.ts';
 import { swapIn } from './swap.ts';
+import { findCorruption, findCorruptTable } from '../postgres/corruption.ts';
 
 // A replay rebuilds projections in shadow schemas while the live ones keep serving requests:
 //   1. Take a snapshot of the live tables and their checkpoint.
@@ -121,10 +122,15 @@ export async function rebuild(options: ReplayOptions, assertLockHeld: () => Prom
         const projection = shadow.projection.name;
         if (shadow.notComparable !== undefined) return { projection, outcome: 'not-comparable', detail: shadow.notComparable, tables: [] };
         if (shadow.live === undefined) return { projection, outcome: 'built', tables: [] };
+        const live = await shadow.live.catch((error: unknown) => (!options.requireEqual && findCorruption(error)) || Promise.reject(error));
+        if (live instanceof Error) {
+          const { name = 'a live table' } = (await findCorruptTable(database, live.message)) ?? {};
+          return { projection, outcome: 'different', detail: `${name} cannot be read (${live.message})`, tables: [] };
+        }
         const rebuilt = await mapThrottled(shadow.projection.tables, throttle, ({ name }) =>
           digestTable(background, shadow.held.schema, name),
         );
-        const tables = compareDigests(await shadow.live, rebuilt);
+        const tables = compareDigests(live, rebuilt);
         return { projection, outcome: tables.every(({ equal }) => equal) ? 'equal' : 'different', tables };
       }),
     );

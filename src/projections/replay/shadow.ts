@@ -18,6 +18,7 @@ import { inSchema } from '../tables/table-sql.ts';
 import { tableSql, type Loader, type Projection, type SchemaName, type TableSql } from '../projection.ts';
 import { findMissingPart } from './catalog.ts';
 import { digestTable, type TableDigest } from './digest.ts';
+import { findCorruption } from '../postgres/corruption.ts';
 
 /**
  * How many indexes a replay builds concurrently per projection. More would be faster on many cores, but would leave no connections for
@@ -116,7 +117,13 @@ async function readLive(
       const checkpoint = await findCheckpoint(db, projection.schema);
       const isCurrentVersion =
         isComplete && checkpoint !== undefined && checkpoint.place !== null && checkpoint.version === projection.version;
-      const isClean = !isCurrentVersion || !(await projection.cleanUp?.isNeeded(db, projection.schema));
+      const isClean =
+        !isCurrentVersion ||
+        !(await projection.cleanUp?.isNeeded(db, projection.schema).catch((error: unknown) => {
+          // A damaged table fails only the comparison.
+          if (findCorruption(error)) resolve({ checkpoint, isClean: true });
+          throw error;
+        }));
       resolve({ checkpoint, isClean });
       const comparable = isCurrentVersion && isClean;
       const found: TableDigest[] = [];
