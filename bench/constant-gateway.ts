@@ -74,6 +74,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     throughput: {} as Throughput,
     pushCounts: {} as PushCounts,
     dashboard: {} as Dashboard,
+    readBackups: async () => ({ soundAt: null, ageSeconds: null, continuous: null }),
     eventFeed: {} as EventFeed,
     imports: {} as NetworkServices['imports'],
     externalPosts: {} as NetworkServices['externalPosts'],

@@ -1,7 +1,8 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../base/texts.ts';
 import { Chart } from './chart.tsx';
-import { isDisconnected, pictures, accessError, runs, eventRates, start, state, type Rate } from './metrics.ts';
+import { Backups, Damage } from './durability.tsx';
+import { durability, isDisconnected, pictures, accessError, runs, eventRates, start, state, type Rate } from './metrics.ts';
 import { NodeActivity, Headline, Runs } from './history.tsx';
 import { Nodes } from './nodes.tsx';
 import { PostTrace } from './post-trace.tsx';
@@ -18,7 +19,9 @@ export function Dashboard() {
   if (current === null)
     return <main class="notice">{isDisconnected.value ? <p role="status">{disconnectedText}</p> : <p>{t('dashboard.loading')}</p>}</main>;
   const ofKind = (kind: string): readonly Rate[] => current.rates.filter((rate) => rate.kind === kind);
-  const alarm = isDisconnected.value ? disconnectedText : pictures.value?.away && t('dashboard.media.alert');
+  const { damage, backups } = durability.value ?? {};
+  const failure = pictures.value?.away ? t('dashboard.media.alert') : backups?.continuous?.failure && t('dashboard.backups.failing');
+  const alarm = isDisconnected.value ? disconnectedText : failure;
   return (
     <main class="dashboard">
       <header class="top">
@@ -28,6 +31,7 @@ export function Dashboard() {
         </a>
         {alarm ? <p role="status">{alarm}</p> : <Headline happenings={current.happenings} />}
       </header>
+      <Damage damage={damage ?? []} />
       <Chart
         title={t('dashboard.commands')}
         description={t('dashboard.commandsUnit')}
@@ -58,6 +62,7 @@ export function Dashboard() {
       <NodeActivity happenings={current.happenings} />
       <ReadModels projections={current.projections} replay={current.replay} />
       <Runs runs={runs.value} />
+      {backups && <Backups {...backups} />}
       {pictures.value && <MediaStatus {...pictures.value} />}
     </main>
   );

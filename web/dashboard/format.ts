@@ -19,6 +19,16 @@ export function formatPeriod(seconds: number): string {
   return value.toLocaleString(locale, { style: 'unit', unit, maximumFractionDigits: 1 });
 }
 
+export function formatAge(seconds: number): string {
+  const units = [
+    ['day', 86_400],
+    ['hour', 3_600],
+    ['minute', 60],
+  ] as const;
+  const [unit, size] = units.find(([, each]) => seconds >= 2 * each) ?? (['second', 1] as const);
+  return new Intl.RelativeTimeFormat(locale).format(-Math.floor(seconds / size), unit);
+}
+
 export function formatBytes(bytes: number): string {
   const [value, unit] = bytes < 1e9 ? [bytes / 1e6, 'megabyte'] : [bytes / 1e9, 'gigabyte'];
   return value.toLocaleString(locale, { style: 'unit', unit, maximumFractionDigits: value < 10 ? 1 : 0 });

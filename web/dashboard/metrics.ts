@@ -6,6 +6,8 @@ import {
   systemStateQuery,
   runsQuery,
   pictureStatusQuery,
+  durabilityQuery,
+  type DurabilityQuery,
   type ThroughputSubscription,
   type SystemStateQuery,
   type RunsQuery,
@@ -20,6 +22,7 @@ export type State = SystemStateQuery['machineRoom'];
 export type Node = State['nodes'][number];
 export type Trace = State['posts'][number];
 export type PictureStatus = PictureStatusQuery['machineRoom']['pictures'];
+export type Durability = DurabilityQuery['machineRoom'];
 export type Run = RunsQuery['statistics']['runs']['edges'][number]['node'];
 
 /** Rates are averages over this many seconds, like those of the server. A single second is mostly empty on a small site. */
@@ -37,6 +40,7 @@ export const eventRates = computed((): Rate[] => {
 export const state = signal<State | null>(null);
 export const runs = signal<readonly Run[]>([]);
 export const pictures = signal<PictureStatus | null>(null);
+export const durability = signal<Durability | null>(null);
 export const accessError = signal<string | null>(null);
 /** Whether the last poll failed. */
 export const isDisconnected = signal(false);
@@ -54,6 +58,9 @@ export function start(): void {
   // Polled separately, so that an unresponsive media store does not delay the system state.
   void poll(3_000, async () => {
     pictures.value = (await execute(pictureStatusQuery)).machineRoom.pictures;
+  });
+  void poll(5_000, async () => {
+    durability.value = (await execute(durabilityQuery)).machineRoom;
   });
   void poll(5_000, async () => {
     const { statistics } = await execute(runsQuery);

@@ -64,6 +64,23 @@ export const pictureStatusQuery = (
   "{machineRoom{pictures{stored{count bytes}store away}}}"
 ) as Operation<PictureStatusQuery, Record<string, never>>;
 
+export type DurabilityQuery = {
+  readonly machineRoom: {
+    readonly damage: ReadonlyArray<string> | null;
+    readonly backups: {
+      readonly ageSeconds: number | null;
+      readonly continuous: {
+        readonly location: string;
+        readonly lagSeconds: number;
+        readonly failure: string | null;
+      } | null;
+    } | null;
+  };
+};
+export const durabilityQuery = (
+  "{machineRoom{damage backups{ageSeconds continuous{location lagSeconds failure}}}}"
+) as Operation<DurabilityQuery, Record<string, never>>;
+
 export type RunsQuery = {
   readonly statistics: {
     readonly runs: {

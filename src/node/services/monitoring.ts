@@ -6,12 +6,14 @@ import { createTrackerStore } from '../../network/monitoring/trackers/store.ts';
 import type { GatewayPorts } from '../application.ts';
 import type { Wiring } from './wiring.ts';
 import type { ShutdownStack } from '../shutdown-stack.ts';
+import { readBackupStatus } from '../../network/instance/damage/backups.ts';
 
-type MonitoringServices = Pick<JobServices, 'dashboard' | 'trackers' | 'trackerSources'>;
+type MonitoringServices = Pick<JobServices, 'dashboard' | 'readBackups' | 'trackers' | 'trackerSources'>;
 
 export function startMonitoring({ ports, config, stack }: Wiring): MonitoringServices {
   return {
     dashboard: startDashboard(ports, stack),
+    readBackups: () => readBackupStatus(ports.database, ports.log, ports.clock),
     trackers: createTrackerStore(ports.database),
     trackerSources: createSources(config.sources, ports),
   };

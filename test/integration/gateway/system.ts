@@ -171,6 +171,7 @@ export async function startSystem(
     passwords: createPasswords(),
     cluster,
     dashboard: new Dashboard({ ...ports, cluster }),
+    readBackups: async () => ({ soundAt: null, ageSeconds: null, continuous: null }),
     eventFeed: openEventFeed({ log, clock: systemClock }),
     imports: {} as NetworkServices['imports'],
     externalPosts: {} as NetworkServices['externalPosts'],

@@ -932,6 +932,10 @@ export interface ObjectTypes {
     readonly id: string;
     readonly running: boolean;
   };
+  BackupStatus: {
+    readonly ageSeconds?: number | null;
+    readonly continuous?: Source<'ContinuousBackupStatus'> | null;
+  };
   BeginProviderPayload: {
     readonly ticket?: string | null;
     readonly url?: string | null;
@@ -1100,6 +1104,11 @@ export interface ObjectTypes {
     readonly roles: ReadonlyArray<string>;
     readonly shards: ReadonlyArray<number>;
     readonly startedAt: number;
+  };
+  ContinuousBackupStatus: {
+    readonly failure?: string | null;
+    readonly lagSeconds: number;
+    readonly location: string;
   };
   Conversation: {
     readonly archived: boolean;
@@ -1444,6 +1453,8 @@ export interface ObjectTypes {
   };
   MachineRoom: {
     readonly at: number;
+    readonly backups?: Source<'BackupStatus'> | null;
+    readonly damage?: ReadonlyArray<string> | null;
     readonly happenings: ReadonlyArray<Source<'Happening'>>;
     readonly history: Source<'ThroughputHistory'>;
     readonly latestStages: ReadonlyArray<Source<'StageTime'>>;

@@ -1,5 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import type { Dashboard } from './dashboard.ts';
+import type { BackupStatus } from '../../instance/damage/backups.ts';
 
 export const dashboardFeature: Feature = {
   resolvers: () => import('./resolvers.ts'),
@@ -9,5 +10,6 @@ export const dashboardFeature: Feature = {
 declare module '../../model/context.ts' {
   interface NetworkServices {
     readonly dashboard: Dashboard;
+    readonly readBackups: () => Promise<BackupStatus>;
   }
 }

@@ -2,7 +2,16 @@ import type { Member } from '../../../actors/cluster/members.ts';
 import { nameOf } from './node-events.ts';
 import type { PostTrace } from './post-traces.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { getCluster, getDashboard, getMediaStatus, listProjections, type ClusterSummary, type DashboardView } from './service.ts';
+import {
+  getBackupStatus,
+  getCluster,
+  getDamage,
+  getDashboard,
+  getMediaStatus,
+  listProjections,
+  type ClusterSummary,
+  type DashboardView,
+} from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -25,6 +34,8 @@ export const resolvers = {
 
   // While the database is down, its fields are null and the rest of the dashboard still works.
   MachineRoom: {
+    damage: (_, __, context) => getDamage(context).catch(() => null),
+    backups: (_, __, context) => getBackupStatus(context).catch(() => null),
     pictures: (_, __, context) => getMediaStatus(context),
     projections: (_, __, context) => listProjections(context).catch(() => null),
   },

@@ -7,6 +7,9 @@ import type { ProjectionStatus } from '../../../projections/runner/statuses.ts';
 import type { Activities, ActivityRate, StageTime } from './activities.ts';
 import type { CountsBySecond } from '../../../gateway/live/throughput-history.ts';
 import type { NodeEvent } from './node-events.ts';
+import type { BackupStatus } from '../../instance/damage/backups.ts';
+import { describeDamage } from '../../instance/damage/describe.ts';
+import { readDamage } from '../../instance/damage/record.ts';
 
 export interface DashboardView {
   readonly at: number;
@@ -52,6 +55,18 @@ export function getDashboard(context: Context): DashboardView {
 export async function getMediaStatus({ services, viewerId }: Context): Promise<MediaStatus> {
   services.operators.authorize(viewerId);
   return readMediaStatus(services.database, services.images.storage?.address, services.clock);
+}
+
+/** @throws FORBIDDEN */
+export async function getDamage({ services, viewerId }: Context): Promise<string[]> {
+  services.operators.authorize(viewerId);
+  return describeDamage(await readDamage(services.database));
+}
+
+/** @throws FORBIDDEN */
+export async function getBackupStatus({ services, viewerId }: Context): Promise<BackupStatus> {
+  services.operators.authorize(viewerId);
+  return services.readBackups();
 }
 
 export function getCluster({ services }: Context): ClusterSummary {
