@@ -29,6 +29,7 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
     summary: 'copy the event log to another location or engine',
     load: () => import('./commands/log-copy.ts'),
   },
+  media: { summary: 'repair media files from a backup', load: async () => (await import('./commands/media.ts')).group },
   verify: { summary: 'check the event log and the read models for inconsistencies', load: () => import('./commands/verify.ts') },
   user: {
     summary: 'list, create, suspend, export and delete accounts, and reset passwords',

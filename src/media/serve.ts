@@ -7,6 +7,7 @@ import { MediaError } from './image.ts';
 import { toStoreError } from './store/file-store.ts';
 import type { MediaKey, MediaStore, OpenedFile, StoredFile } from './store/media-store.ts';
 import { scaledCacheSize } from '../platform/machine-memory.ts';
+import { digestOf } from './digest.ts';
 
 /** Small files such as previews and avatars are cached in memory, because a few of them get most requests. */
 const cacheBytesMax = 16 * 2 ** 20;
@@ -17,13 +18,16 @@ interface FileResponse {
   readonly headers: Readonly<Record<string, string | number>>;
   readonly body?: Buffer | Readable;
 }
-type CachedFile = Omit<StoredFile, 'read'> & { readonly content: Buffer };
+type CachedFile = Omit<StoredFile, 'read'> & { readonly content: Buffer; readonly isDamaged?: true };
+
+/** Returns false if the file is damaged. `found` is undefined for a missing file, and has no checksum for one that is streamed. */
+export type CheckFile = (key: MediaKey, found: { readonly bytes: number; readonly sha256?: string } | undefined) => Promise<boolean>;
 
 /**
  * Serves GET and HEAD requests for a file. The caller must check access first. The handler throws `MediaError` and
  * `MediaStoreUnavailable`.
  */
-export function createFileServer(store: () => MediaStore) {
+export function createFileServer(store: () => MediaStore, check?: CheckFile) {
   const cache = new LRUCache<MediaKey, CachedFile>({
     maxSize: scaledCacheSize(cacheBytesMax),
     sizeCalculation: ({ bytes }) => bytes + 1_024,
@@ -31,9 +35,14 @@ export function createFileServer(store: () => MediaStore) {
 
   async function find(key: MediaKey, wantsWholeFile: boolean): Promise<CachedFile | OpenedFile | StoredFile> {
     const file = await (wantsWholeFile ? store().open(key) : store().get(key));
-    if (file === undefined) throw new MediaError('media-not-found');
-    if (!('body' in file) || file.bytes > cachedFileBytesMax) return file;
+    if (file === undefined || !('body' in file) || file.bytes > cachedFileBytesMax) {
+      // This is not awaited, because nothing would handle an error of the open body in the meantime.
+      void check?.(key, file);
+      if (file === undefined) throw new MediaError('media-not-found');
+      return file;
+    }
     const cached = { bytes: file.bytes, type: file.type, content: await buffer(file.body).catch(unreadable) };
+    if (check && !(await check(key, await digestOf([cached.content])))) return { ...cached, isDamaged: true };
     cache.set(key, cached);
     return cached;
   }
@@ -62,6 +71,8 @@ export function createFileServer(store: () => MediaStore) {
       ...(!file.type.startsWith('image/') && {
         'content-security-policy': "default-src 'none'; media-src 'self'; sandbox allow-same-origin",
       }),
+      // No cache may keep a damaged file beyond its repair.
+      ...('isDamaged' in file && { 'cache-control': 'no-store' }),
       'accept-ranges': 'bytes',
       'content-type': file.type,
       'content-length': end - start + 1,

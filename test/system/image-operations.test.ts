@@ -83,7 +83,9 @@ test.for(['files', 'S3'])('backup, restore, verify and status handle images stor
     mediaDamaged: [`${posted.id}.original of post ${post.id}: SHA-256 mismatch`],
     mediaUnknown: ['stray.small'],
   });
-  expect(await second.run(0, 'backup', file, '--force')).toContain('The media store is missing 1 image');
+  expect(await second.run(1, 'status')).toContain('media files are damaged');
+  expect(await second.run(1, 'backup', file, '--force')).toContain('The media store is missing 1 image');
+  expect(await second.run(0, 'media', 'repair', '--from', file)).toContain('Checked 6 files, and repaired 4.');
 
   await (s3 ? s3.kill() : rename(join(second.data, 'media'), join(folder, 'unmounted')));
   expect(await second.run(1, 'status')).toContain('the media store is unavailable');

@@ -102,7 +102,7 @@ function parseFields(fields: ReadonlyMap<string, string>) {
 
 function addDownload(app: FastifyInstance, services: NetworkServices): void {
   const { images, remoteMedia } = services;
-  const serve = createFileServer(() => images.requireStorage().store);
+  const serve = createFileServer(() => images.requireStorage().store, images.checkServed);
   const serveRemote = remoteMedia && createFileServer(() => remoteMedia.store);
   const authorize = createDownloadAuthorizer(services);
 

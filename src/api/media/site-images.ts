@@ -14,7 +14,7 @@ const routes = [
 
 /** The logo and the cover picture have their own routes, because they are public even if all other images are not. */
 export function addSiteImageRoutes(app: FastifyInstance, { about, images, settings }: NetworkServices): void {
-  const serve = createFileServer(() => images.requireStorage().store);
+  const serve = createFileServer(() => images.requireStorage().store, images.checkServed);
 
   // A permanent URL for push notifications.
   app.get('/logo', async (_, reply) => reply.redirect(imageUrlsOf(await about.appearance(), '.').iconUrl ?? './icon-192.png'));

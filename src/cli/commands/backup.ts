@@ -12,6 +12,7 @@ import { createLogger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
 import { newPositionsWarning, siteKeyProblems } from '../output/backup-warnings.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
+import { describeDamage } from '../../network/instance/damage/describe.ts';
 
 export const spec: CommandSpec = {
   name: 'backup',
@@ -19,7 +20,7 @@ export const spec: CommandSpec = {
     'Back up the event log, state tables, read models, images and site key to one file. The backup is consistent even while Starling is running.',
   positionals: [{ name: 'FILE', description: 'the .tar.gz file to write; only its owner will be able to read it' }],
   options: {
-    force: { description: 'overwrite FILE if it exists' },
+    force: { description: 'overwrite FILE if it exists; a backup of damaged data goes beside it instead, with ".damaged" in its name' },
     'require-running': {
       description: 'fail if the server is not running, instead of starting a temporary one; use it for scheduled backups',
     },
@@ -36,6 +37,7 @@ export const spec: CommandSpec = {
   },
   notes: [
     'With the snapshot of the read models, the first start after a restore applies only the events that follow it. A read model that cannot be saved is left out with a warning. docs/reference/data.md lists everything that a backup includes.',
+    'If the event log, a read model or an image is damaged, the command still writes the backup, names the damage and exits with code 1. Delete older backups only after an exit code of 0.',
     'The command fails before writing anything if the backup would not fit, or would nearly fill the disk that holds the data directory.',
     "To back up a cluster, run the command on any machine with the settings of the cluster's gateways. The file is the same as for a single server, and contains every write that was acknowledged before the command began.",
   ],
@@ -45,14 +47,14 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   const file = resolve(args.positionals[0]!);
   const { commits, sessions, pictures, lacking, unreadable, readModels, skipped = [], ...saved } = await backUp(file, args, context);
   context.terminal.print(
-    `Saved ${counted(commits, 'commit')}${pictures ? `, ${counted(pictures, 'image')}` : ''} and ${counted(sessions, 'session')} to ${file}.`,
+    `Saved ${counted(commits, 'commit')}${pictures ? `, ${counted(pictures, 'image')}` : ''} and ${counted(sessions, 'session')} to ${saved.savedAs ?? file}.`,
   );
   if (readModels) context.terminal.notice(`It includes snapshots of these read models: ${readModels.join(', ')}.`);
   if (lacking)
     context.terminal.print(`The media store is missing ${counted(lacking, 'image')}. Run "starling verify --media" for details.`);
   for (const { name, reason } of skipped)
     context.terminal.notice(`Warning: the read model "${name}" was left out (${reason}). A restore will rebuild it from the event log.`);
-  if (unreadable)
+  if (unreadable && !saved.damage?.some(({ reason }) => reason === unreadable))
     context.terminal.notice(
       `Warning: this version cannot rebuild the read models from the backup (${unreadable}). If another version wrote that commit, restore with that version. Otherwise, keep your older backups and run "starling verify".`,
     );
@@ -61,7 +63,11 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
       `Warning: the backup has no site key, because ${siteKeyProblems[saved.siteKeyProblem]}. If the gateways have a key, back up again with theirs.`,
     );
   if (saved.hasNewPositions) context.terminal.notice(newPositionsWarning);
-  return 0;
+  if (!saved.damage) return 0;
+  for (const sentence of describeDamage(saved.damage)) context.terminal.notice(`${context.terminal.red('starling:')} ${sentence}`);
+  if (saved.savedAs) context.terminal.notice(`${file} was not replaced.`);
+  context.terminal.notice('This backup is NOT SOUND. Keep your older backups until the damage is repaired.');
+  return 1;
 }
 
 async function backUp(file: string, args: Arguments, { doOperation, terminal, clock, interrupts }: CommandContext): Promise<CreatedBackup> {

@@ -13,15 +13,18 @@ import type { CommandContext } from '../command.ts';
 import { readSystemConfig } from '../system-config.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
-import type { Report, Section } from '../../operations/verify/findings.ts';
+import { reportOfDamage, type Report, type Section } from '../../operations/verify/findings.ts';
 import { openSystem } from '../../operations/verify/open-system.ts';
 import { readCommandRecords, readPushRecords } from '../../operations/verify/records.ts';
 import { withLowPriority } from '../../operations/verify/low-priority.ts';
-import { verifySystem, type VerifyOptions } from '../../operations/verify/verify-system.ts';
+import { verifySystem, type System, type VerifyOptions } from '../../operations/verify/verify-system.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { passkeyDomainWarnings } from '../../network/identity/passkeys/queries.ts';
 import { OperationFailed } from '../../operations/runtime/operation-failed.ts';
+import { damageOf } from '../../network/instance/damage/damage.ts';
+import { describeRemedies } from '../../network/instance/damage/describe.ts';
+import { damageIn, recordFindings } from '../../operations/verify/record-damage.ts';
 
 export const spec: CommandSpec = {
   name: 'verify',
@@ -46,7 +49,7 @@ export const spec: CommandSpec = {
   settings: ['data', 'log', 'space', 'publicUrl', 'extension', 'logLevel'],
   environment: [...serverSettings, 'media'],
   notes: [
-    'Run this command after a crash, restore, migration or upgrade. It changes nothing and uses one core at low priority, so Starling can keep running. It prints "sound" and exits with code 0 if it finds no problems. Otherwise it prints "NOT SOUND" and exits with code 1.',
+    'Run this command after a crash, restore, migration or upgrade. It changes none of your data and uses one core at low priority, so Starling can keep running. It prints "sound" and exits with code 0 if it finds no problems. Otherwise it prints "NOT SOUND" with the remedy, and exits with code 1. "starling status" then shows the damage until it is repaired.',
     'The read models are rebuilt in temporary tables, which need as much disk space as the live tables. If the database is a read-only replica, or the role lacks the TEMPORARY privilege, the command starts its own PostgreSQL server in TMPDIR.',
     'Memory use does not grow with the log, because the command sorts on disk. It needs 0.3 KB per commit in the data directory, or else in TMPDIR.',
     'For a cluster, pass --log jetstream and set NATS_URL and DATABASE_URL. Without DATABASE_URL, only the event log is checked. For "starling cluster", it is enough to pass the directory of the cluster or of one node as --data.',
@@ -67,12 +70,20 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   const logger = createLogger(config.logLevel);
   const display = createProgressDisplay(terminal, clock);
   const stack = createShutdownStack(logger);
+  const startedAt = clock.monotonicMs();
+  let system: System | undefined;
+
+  async function conclude(report: Report): Promise<number> {
+    display.finish();
+    if (args.switches.has('json')) terminal.print(JSON.stringify(report, null, 2));
+    else for (const line of table(report, terminal)) terminal.print(line);
+    const dataDirectory = config.logEngine === 'lmdb' ? config.dataDirectory : undefined;
+    await recordFindings(report, clock.monotonicMs() - startedAt, { ...system, dataDirectory, logger });
+    return report.sound ? 0 : 1;
+  }
+
   try {
-    const system = await withLowPriority(
-      await openSystem(config, { clock, random: systemRandom, logger }, stack),
-      config.dataDirectory,
-      clock,
-    );
+    system = await withLowPriority(await openSystem(config, { clock, random: systemRandom, logger }, stack), config.dataDirectory, clock);
     const sort = {
       // TMPDIR is often in memory.
       folders: [config.dataDirectory, tmpdir()],
@@ -80,13 +91,13 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     };
     const options = { sample, projections, media, sort, ...(await readRecords(args, system.log)) };
     const report = await verifySystem(system, options, { signal: interrupts.signal, report: display.show });
-    display.finish();
-    if (args.switches.has('json')) terminal.print(JSON.stringify(report, null, 2));
-    else for (const line of table(report, terminal)) terminal.print(line);
-    if (config.publicUrl !== undefined && system.database && 'read models' in report.looked)
+    const exitCode = await conclude(report);
+    if (config.publicUrl !== undefined && system.database && 'read models' in report.looked && !report.unreadableTables)
       for (const warning of await passkeyDomainWarnings(system.database, config.publicUrl)) logger.warn({}, warning);
-    return report.sound ? 0 : 1;
+    return exitCode;
   } catch (cause) {
+    const damage = damageOf(cause);
+    if (damage) return await conclude(reportOfDamage(damage));
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;
     throw new OperationFailed(
       cause.code,
@@ -109,7 +120,8 @@ async function readRecords({ text }: Arguments, log: EventLog): Promise<Pick<Ver
   };
 }
 
-function table({ sound, postponed, uncheckedSchemas = [], looked, faults }: Report, terminal: Terminal): string[] {
+function table(report: Report, terminal: Terminal): string[] {
+  const { sound, postponed, uncheckedSchemas = [], looked, faults } = report;
   const lines: string[] = [];
   for (const name of new Set(faults.map((fault) => fault.section))) {
     lines.push(...section(headingOf(name, looked[name] ?? {}), faults.filter((fault) => fault.section === name).map(rowOf)));
@@ -122,12 +134,21 @@ function table({ sound, postponed, uncheckedSchemas = [], looked, faults }: Repo
   const reason = postponed
     ? 'rows of deleted accounts have not been removed yet. Start Starling so that it removes them, then verify again.'
     : 'there are no read models, or DATABASE_URL is not set.';
-  const skipped = 'read models' in looked ? [] : ['', `Only the event log was checked: ${reason}`];
+  const skipped = 'read models' in looked || !looked.log ? [] : ['', `Only the event log was checked: ${reason}`];
   const unchecked = uncheckedSchemas.flatMap((schema) => [
     '',
     `The extension tables in ${schema} were not checked: pass their module as --extension, while a node is updating them.`,
   ]);
-  return [...lines.slice(1), ...examples, ...skipped, ...unchecked, '', sound ? terminal.bold('sound') : terminal.bold('NOT SOUND')];
+  const remedies = describeRemedies(damageIn(report)).flatMap((sentence) => ['', sentence]);
+  return [
+    ...lines.slice(1),
+    ...examples,
+    ...skipped,
+    ...unchecked,
+    ...remedies,
+    '',
+    sound ? terminal.bold('sound') : terminal.bold('NOT SOUND'),
+  ];
 }
 
 /** The terminal's words for names that the JSON output must keep. */
@@ -147,7 +168,7 @@ function headingOf(name: Section, facts: Readonly<Record<string, number>>): stri
     if (what === 'users' && users !== undefined) return `${count(value)} of ${count(users)} users`;
     return what.endsWith('at commit') ? `${what} ${count(value)}` : `${count(value)} ${labelOf(what)}`;
   });
-  return `${labelOf(name)} (${words.join(', ')})`;
+  return words.length === 0 ? labelOf(name) : `${labelOf(name)} (${words.join(', ')})`;
 }
 
 function rowOf({ says, count: number }: Report['faults'][number]): readonly [string, string] {

@@ -12,6 +12,7 @@ import { OperationFailed } from '../runtime/operation-failed.ts';
 import { configuredLog, openLogToRead, type LogPorts } from '../log-copy/log-address.ts';
 import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
 import { createBackup, type BackupOptions, type CreatedBackup } from './create-backup.ts';
+import { recordSoundBackup } from '../../network/instance/damage/backups.ts';
 
 /**
  * Backs up a cluster through its servers, whether or not its nodes are running. It does not start a temporary node, which would answer a
@@ -34,7 +35,9 @@ export async function backUpCluster(
     stack.push('database', () => database.close());
     await requireDatabaseOf(log, database, stateTableSql);
     const parts = { log, embeddedLog: undefined, database, projections, media: config.media, siteKeySource: config.siteKey };
-    return await createBackup({ ...ports, ...parts, throttle: fullSpeed, metrics: createMetrics() }, options, operation);
+    const backup = await createBackup({ ...ports, ...parts, throttle: fullSpeed, metrics: createMetrics() }, options, operation);
+    if (!backup.damage) await recordSoundBackup(database, log, backup.createdAt);
+    return backup;
   } finally {
     await stack.stop();
   }

@@ -27,6 +27,13 @@ import { saveSessions, savedSessionsName } from './saved-sessions.ts';
 import { saveSiteKey, type SiteKeyProblem } from './saved-site-key.ts';
 import { truncateGradually, syncWhileWriting } from './share-disk.ts';
 import type { BackupSource } from './source.ts';
+import { describesDamage } from '../../events/observe-damage.ts';
+import { variants } from '../../media/image.ts';
+import { damageOf, logDamage, type Damage } from '../../network/instance/damage/damage.ts';
+import { clearDamage, limitDamage, reportDamage } from '../../network/instance/damage/record.ts';
+import { imageIdOf } from '../../network/instance/media/expected-files.ts';
+import { chooseReplaceable } from './damaged-backup.ts';
+import { createImageInspection } from './image-inspection.ts';
 
 export interface BackupOptions {
   readonly file: string;
@@ -40,6 +47,8 @@ export interface CreatedBackup extends Manifest {
   readonly lacking: number;
   /** Describes the first commit that this version cannot decode. */
   readonly unreadable: string | undefined;
+  /** Set if the backup is damaged, and was therefore written to this file instead of replacing the named one. */
+  readonly savedAs?: string;
   readonly skipped?: readonly SkippedSnapshot[];
   readonly siteKeyProblem?: SiteKeyProblem;
   /** Set if the saved log has other positions than the original. It then comes without the data that refers to them. */
@@ -48,6 +57,7 @@ export interface CreatedBackup extends Manifest {
 
 /**
  * Backs up a running system. Sessions and read models are saved before the log, so that it contains everything that they refer to.
+ * Damage that it meets goes into the manifest and into the record of known damage.
  * @throws {OperationFailed}
  */
 export async function createBackup(source: BackupSource, options: BackupOptions, context: OperationContext): Promise<CreatedBackup> {
@@ -57,7 +67,9 @@ export async function createBackup(source: BackupSource, options: BackupOptions,
 
   const backUp = (confirm?: () => Promise<void>) => withStagingFolder(file, (folder) => save(source, folder, options, context, confirm));
   const running = source.embeddedLog ? withoutErasure(source, context, backUp) : withBackupLock(source, context, backUp);
-  return running.catch((cause: unknown) => {
+  return running.catch(async (cause: unknown) => {
+    const damage = damageOf(cause);
+    if (damage) await record(source, [damage]);
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;
     const advice = 'make the media store available, set its location with STARLING_MEDIA, or skip images with --without-media';
     throw new OperationFailed(cause.code, `cannot back up the images (${cause.message}): ${advice}`, { cause });
@@ -82,6 +94,7 @@ async function save(
     throttle.isThrottling() ? syncWhileWriting(writing, () => syncPath(path), clock) : writing;
 
   const createdAt = new Date(clock.now()).toISOString();
+  const startedAt = clock.monotonicMs();
   step('saving sessions');
   const images = withoutMedia ? null : (await readMediaStatus(database, undefined, clock)).stored;
   if (images?.count && !source.media) throw new MediaStoreUnavailable('STARLING_MEDIA is not set');
@@ -94,7 +107,11 @@ async function save(
 
   const projections = withoutReadModels || !log.dense ? [] : source.projections;
   if (projections.length > 0) step('saving read models');
-  const { saved: readModels, skipped } = await saveReadModels(folder, projections, {
+  const {
+    saved: readModels,
+    skipped,
+    damage: inReadModels,
+  } = await saveReadModels(folder, projections, {
     database,
     log,
     signal,
@@ -110,13 +127,19 @@ async function save(
   await write(join(folder, logFileName), saveLog(source, folder, background, context));
 
   step('listing pictures');
-  const { rows, pictures, lacking, more } = await collectImages(source, withoutMedia ? undefined : source.media, folder, context);
+  const { rows, pictures, lacking, entries, findDamage } = await collectImages(
+    source,
+    withoutMedia ? undefined : source.media,
+    folder,
+    context,
+  );
   const siteKey = await saveSiteKey(source, folder);
   const saved = [logFileName, savedSessionsName, ...(siteKey.isSaved ? [siteKeyFile] : [])];
 
   step('checking the copy');
   const { unreadable, ...logInfo } = await (background?.describeCopy ?? describeCopy)(folder, signal, pauseIfDue);
-  const manifest = await (background?.createManifest ?? createManifest)(
+  const inLog = unreadable !== undefined && describesDamage(unreadable) ? [logDamage(unreadable)] : [];
+  const contents = await (background?.createManifest ?? createManifest)(
     {
       format: formatFor(others, rows + pictures, siteKey.isSaved, readModels.length),
       createdAt,
@@ -128,22 +151,52 @@ async function save(
     [...saved, ...optional].map((name) => join(folder, name)),
     pauseIfDue,
   );
-  await writeFile(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
 
-  step('packing');
-  const packing = { replace, signal, more, optional, pauseIfDue, confirm, packInBackground: background?.packFiles };
-  await write(tempArchivePath(folder), pack(folder, [manifestName, ...saved], file, packing));
+  /** Images are checked as they are packed, behind the manifest. If that reveals damage, the archive is packed again with a new manifest. */
+  async function packWithDamage(): Promise<{ readonly manifest: Manifest; readonly target: string }> {
+    const inImages = await findDamage();
+    const damage = limitDamage([...inLog, ...inReadModels, ...inImages]);
+    await record(source, damage);
+    const manifest = { ...contents, ...(damage.length > 0 && { damage }) };
+    await writeFile(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
+    const target = replace ? await chooseReplaceable(file, damage) : file;
+    const confirmAll = async () => ((await findDamage()).length > inImages.length ? Promise.reject(new MoreDamageFound()) : confirm?.());
+    step('packing');
+    const packing = {
+      replace,
+      signal,
+      more: entries(),
+      optional,
+      pauseIfDue,
+      confirm: confirmAll,
+      packInBackground: background?.packFiles,
+    };
+    return write(tempArchivePath(folder), pack(folder, [manifestName, ...saved], target, packing)).then(
+      () => ({ manifest, target }),
+      (error: unknown) => (error instanceof MoreDamageFound ? packWithDamage() : Promise.reject(error)),
+    );
+  }
+  const { manifest, target } = await packWithDamage();
+  if (pictures > 0) await clearDamage(database, ['media'], clock.monotonicMs() - startedAt).catch(() => undefined);
   // The backup is already complete, so errors are ignored: the copy is then removed with its folder.
   if (throttle.isThrottling())
     for (const name of [logFileName, ...optional]) await truncateGradually(join(folder, name), clock, signal).catch(() => undefined);
   return {
     ...manifest,
+    ...(target !== file && { savedAs: target }),
     lacking,
     unreadable,
     ...(skipped.length > 0 && { skipped }),
     ...(siteKey.problem && { siteKeyProblem: siteKey.problem }),
     ...(!log.dense && { hasNewPositions: true }),
   };
+}
+
+class MoreDamageFound extends Error {}
+
+/** A backup matters most when the database is failing, so it does not depend on the record. */
+function record({ database, logger }: BackupSource, damage: readonly Damage[]): Promise<void> {
+  return reportDamage(database, damage).catch((error: unknown) => logger.warn({ error: String(error) }, 'could not record damage'));
 }
 
 /**
@@ -158,15 +211,16 @@ async function collectImages(
 ) {
   const listed = media && (await listImageIds(media, clock, context.signal));
   const { rows, unlisted } = await saveUploads(database, join(folder, savedSessionsName), listed);
-  if (!media || !listed) return { rows, pictures: 0, lacking: 0, more: undefined };
+  if (!media || !listed) return { rows, pictures: 0, lacking: 0, entries: () => undefined, findDamage: async () => [] };
   const store = storeAt(media, clock, context);
-  let lacking = 0;
-  // An unlisted image that exists now was posted after the log was copied, so it is not missing.
+  const inspection = createImageInspection(database, store);
   for (const id of unlisted) {
     context.signal.throwIfAborted();
-    if ((await store.get(`${id}.original`)) === undefined) lacking += 1;
+    for (const variant of variants) await inspection.add(`${id}.${variant}`, undefined);
   }
-  // Fail here, because a backup of the wrong store would otherwise look successful.
+  const lacking = new Set((await inspection.findings()).map(({ subject }) => imageIdOf(subject))).size;
+  // An empty store is more likely the wrong one than a damaged one.
   if (lacking > 0 && listed.size === 0) throw new MediaStoreUnavailable(`${nameOfStore(media)} contains none of them`);
-  return { rows, pictures: listed.size, lacking, more: listed.size > 0 ? imageEntries(store, listed, folder, context) : undefined };
+  const entries = () => (listed.size > 0 ? imageEntries(store, listed, folder, context, inspection.add) : undefined);
+  return { rows, pictures: listed.size, lacking, entries, findDamage: inspection.findings };
 }

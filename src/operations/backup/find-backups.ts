@@ -58,12 +58,13 @@ export function nameOfBackup(backup: Backup): string {
 }
 
 async function read(location: Location, options: Options): Promise<string | ContinuousBackup[]> {
-  const address = typeof location === 'string' ? parse(location, options) : location;
+  const address = typeof location === 'string' ? parseBackupLocation(location, options) : location;
   if ('folder' in address && !(await stat(address.folder).catch(() => undefined))?.isDirectory()) return address.folder;
   return readLocation(address, options);
 }
 
-function parse(text: string, { backupTo }: Options): StoreAddress {
+/** @throws {UsageError} */
+export function parseBackupLocation(text: string, { backupTo }: Pick<Options, 'backupTo'>): StoreAddress {
   if (text.startsWith(configuredBackup)) {
     if (backupTo === undefined) throw new UsageError('name a backup file, a directory or an S3 URL, or set STARLING_BACKUP_TO');
     const folder = text.slice(configuredBackup.length).replaceAll(/^\/|\/$/g, '');

@@ -14,7 +14,10 @@ import type { OperationContext } from '../runtime/context.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { createFileEntry, type Entry } from './archive.ts';
 import { damagedBackupError, digest } from './manifest.ts';
-import { formatRow } from './saved-tables.ts';
+import { formatRow, readRows } from './saved-tables.ts';
+import { savedSessionsName } from './saved-sessions.ts';
+import { digestOf, type Digest } from '../../media/digest.ts';
+import type { RecordedFiles } from '../../network/instance/media/expected-files.ts';
 
 // An upload writes its row, then its files, then an event. A backup works in reverse: it copies the log, lists the files, and saves the
 // rows. It therefore contains the files of every post and the row of every file, without locking. If a post is deleted during the backup,
@@ -62,12 +65,14 @@ export async function* imageEntries(
   ids: ReadonlySet<string>,
   folder: string,
   { signal, report }: OperationContext,
+  inspect?: (key: MediaKey, found: Digest | undefined) => Promise<void>,
 ): AsyncIterable<Entry> {
   const digests = join(folder, digestsName);
   await writeFile(digests, '');
   let done = 0;
   for await (const { key, found } of readFiles(store, ids, signal)) {
     report({ phase: 'packing pictures', done: ++done, total: 2 * ids.size, unit: 'files' });
+    await inspect?.(key, found);
     if (found === undefined) continue;
     await appendFile(digests, `${found.sha256}  ${toEntryName(key)}\n`);
     yield { name: toEntryName(key), ...found };
@@ -87,7 +92,8 @@ export async function verifyImages(folder: string): Promise<void> {
 }
 
 /**
- * Moves the images of an unpacked backup into the store, skipping any that already exist. `pictures` is their number.
+ * Moves the images of an unpacked backup into the store. `pictures` is their number. A stored file is replaced only if it differs from
+ * the backup's, and the backup's has the checksum of its upload.
  * @throws {OperationFailed}
  */
 export async function restoreImages(
@@ -99,9 +105,13 @@ export async function restoreImages(
   let done = 0;
   try {
     const storage = await openStorage(media, clock, progress?.operation ?? {});
+    let checksums: Promise<ReadonlyMap<string, string>> | undefined;
+    const isSound = async ({ key, sha256 }: SavedFile) => (await (checksums ??= readUploadChecksums(folder))).get(key) === sha256;
     const restore = async (file: SavedFile) => {
       progress?.operation.signal.throwIfAborted();
-      await restoreFile(file, storage);
+      const stored = await storage.store.open(file.key);
+      const isEqual = stored && (await digestOf(stored.body)).sha256 === file.sha256;
+      if (!stored || (!isEqual && (await isSound(file)))) await moveIntoStore(file, storage);
       progress?.operation.report({ phase: 'restoring images', done: ++done, total: 2 * progress.pictures, unit: 'files' });
     };
     await Readable.from(savedFiles(folder)).forEach(restore, { concurrency });
@@ -114,8 +124,19 @@ export async function restoreImages(
   }
 }
 
-async function restoreFile({ key, path }: SavedFile, storage: Storage): Promise<void> {
-  if (await storage.store.get(key)) return;
+/** The list of the archive's checksums describes the files as the backup found them, which may have been damaged already. */
+async function readUploadChecksums(folder: string): Promise<Map<string, string>> {
+  const checksums = new Map<string, string>();
+  for await (const { table, json } of readRows(join(folder, savedSessionsName))) {
+    if (table !== uploadsState.name) continue;
+    const { id, files } = JSON.parse(json) as { readonly id: string; readonly files?: string | null };
+    for (const [variant, { sha256 }] of Object.entries(JSON.parse(files ?? '{}') as RecordedFiles))
+      checksums.set(`${id}.${variant}`, sha256);
+  }
+  return checksums;
+}
+
+export async function moveIntoStore({ key, path }: Omit<SavedFile, 'sha256'>, storage: Storage): Promise<void> {
   await storage.withFolder(async (incoming) => {
     const staged = join(incoming, key);
     // The store may be on another disk.
@@ -130,7 +151,7 @@ interface SavedFile {
   readonly sha256: string;
 }
 
-async function* savedFiles(folder: string): AsyncIterable<SavedFile> {
+export async function* savedFiles(folder: string): AsyncIterable<SavedFile> {
   const digests = await open(join(folder, digestsName));
   try {
     for await (const line of digests.readLines()) {

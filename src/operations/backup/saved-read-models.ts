@@ -18,8 +18,10 @@ import { estimateSnapshotBytes, saveSnapshot, type SavePorts } from '../../proje
 import { megabytes } from '../../text/megabytes.ts';
 import { findFileProblem, type Manifest } from './manifest.ts';
 import { packingFactor } from './require-space.ts';
+import { damageOf, type Damage } from '../../network/instance/damage/damage.ts';
+import { locateDamage } from '../../network/instance/damage/record.ts';
 
-// Snapshots of the read models only save time, so a problem with one never fails a backup or a restore. A restore leaves them in the data
+// Snapshots of the read models only save time, so a problem with one never stops a backup or a restore. A restore leaves them in the data
 // directory, and the first start loads them.
 
 export interface SkippedSnapshot {
@@ -45,10 +47,11 @@ export async function saveReadModels(
   staging: string,
   projections: readonly Projection[],
   ports: BackupPorts,
-): Promise<{ readonly saved: ProjectionName[]; readonly skipped: SkippedSnapshot[] }> {
+): Promise<{ readonly saved: ProjectionName[]; readonly skipped: SkippedSnapshot[]; readonly damage: Damage[] }> {
   const folder = join(staging, snapshotFolder);
   const saved: ProjectionName[] = [];
   const skipped: SkippedSnapshot[] = [];
+  const damage: Damage[] = [];
   let { spareBytes } = ports;
 
   async function save(projection: Projection): Promise<void> {
@@ -64,11 +67,13 @@ export async function saveReadModels(
       if ((await listSnapshots(folder)).includes(name)) saved.push(name);
     } catch (cause) {
       ports.signal.throwIfAborted();
+      const found = damageOf(cause);
+      if (found) damage.push(await locateDamage(ports.database, found));
       await removeSnapshot(folder, name);
       skipped.push({ name, reason: (cause as Error).message });
     }
   }
-  return { saved, skipped };
+  return { saved, skipped, damage };
 }
 
 export interface CheckedSnapshots {

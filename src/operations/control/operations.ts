@@ -11,6 +11,7 @@ const operations: Readonly<Record<OperationName, () => Promise<Operation<unknown
   replay: async () => (await import('../replay/operations.ts')).replayOperation,
   rollback: async () => (await import('../replay/operations.ts')).rollbackOperation,
   backup: async () => (await import('../backup/operation.ts')).backupOperation,
+  'repair-media': async () => (await import('../media-repair/operation.ts')).repairMediaOperation,
   'mark-restored': async () => (await import('../backup/mark-restored.ts')).markRestoredOperation,
   erase: async () => (await import('../erase/operations.ts')).eraseOperation,
   'preview-erasure': async () => (await import('../erase/operations.ts')).previewErasureOperation,

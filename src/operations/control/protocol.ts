@@ -12,6 +12,7 @@ export const operationNames = [
   'replay',
   'rollback',
   'backup',
+  'repair-media',
   'mark-restored',
   'erase',
   'preview-erasure',

@@ -12,6 +12,8 @@ import { compareTables, type Comparison } from './compare-tables.ts';
 import { checkRestrictedPosts } from './restricted-posts-check.ts';
 import { backgroundSettings, withRebuildConnection, type RebuildConnection } from './rebuild.ts';
 import type { Sample } from './sample.ts';
+import { damageOf, unlessDamaged } from '../../network/instance/damage/damage.ts';
+import { locateDamage } from '../../network/instance/damage/record.ts';
 
 interface Ports extends Omit<Comparison, 'live' | 'rebuilt'> {
   readonly database: Database;
@@ -32,12 +34,17 @@ export async function compareReadModels(ports: Ports): Promise<void> {
     const commit = await readValidCheckpoint(projection, database, ports);
     if (commit === undefined) continue;
     const postpone = () => (projection.isOptional ? findings.markUnchecked(projection.schema) : findings.markPostponed());
-    if (!(await waitUntilClean(projection, waiting))) return postpone();
+    // The comparison meets the same damage, and reports it.
+    if (!(await unlessDamaged(waitUntilClean(projection, waiting), true))) return postpone();
     await withRebuildConnection(projection, ports, async (rebuilt) => {
       // Apply most of the log before taking the snapshot, to keep the snapshot's transaction short.
       await rebuilt.advanceTo(commit);
       while (!(await compareSnapshot(projection, rebuilt, ports))) if (!(await waitUntilClean(projection, waiting))) return postpone();
-    }).catch((error: unknown) => {
+    }).catch(async (error: unknown) => {
+      const damage = damageOf(error);
+      if (damage?.part === 'database') return findings.addUnreadableTable(await locateDamage(database, damage));
+      // The check of the log reports its damage.
+      if (damage) return;
       // SQLSTATE class 23: the events violate a constraint, for example with two posts that share an id.
       if (!/^23...$/.test(String((error as { code?: unknown }).code))) throw error;
       findings.markChecked('read models', {});

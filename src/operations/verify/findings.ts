@@ -1,3 +1,5 @@
+import type { Damage } from '../../network/instance/damage/damage.ts';
+
 /** Every kind of fault that verify counts, in report order. In a sound system, all counts are 0. */
 export const faultKinds = {
   undecodable: ['log', 'commits missing or undecodable'],
@@ -6,6 +8,7 @@ export const faultKinds = {
   wrongEnds: ['log', 'streams that do not end where the index says'],
   doubledCommands: ['log', 'commands applied twice'],
   impossibleEvents: ['log', 'events that violate the rules'],
+  unreadable: ['read models', 'tables that cannot be read'],
   noCheckpoint: ['read models', 'read models without a checkpoint'],
   beyondLog: ['read models', 'checkpoints beyond the log'],
   users: ['read models', 'users missing, wrong or unexpected'],
@@ -55,6 +58,7 @@ export interface Findings {
   addChecked(section: Section, fact: string, count: number): void;
   /** Records a fault. `example` must not contain user content. `order` sorts examples that are found out of order. */
   addFault(kind: FaultKind, example: string, order?: number): void;
+  addUnreadableTable(damage: Damage): void;
   /** Records that the read models cannot be compared yet. */
   markPostponed(): void;
   markUnchecked(schema: string): void;
@@ -67,6 +71,8 @@ export interface Report {
   readonly postponed?: true;
   /** The extension schemas that were not compared, because their module was not given or their cleanup is unfinished. */
   readonly uncheckedSchemas?: readonly string[];
+  /** The comparison of a read model ends at the first table that PostgreSQL cannot read. */
+  readonly unreadableTables?: readonly Damage[];
   /** What was checked, by section. */
   readonly looked: Readonly<Partial<Record<Section, Readonly<Record<string, number>>>>>;
   /** Every kind that was checked, including those with a count of 0. */
@@ -78,7 +84,13 @@ export function createFindings(examplesMax: number): Findings {
   const found = new Map<FaultKind, { count: number; examples: { example: string; order: number }[] }>();
   let isPostponed = false;
   const uncheckedSchemas: string[] = [];
+  const unreadableTables: Damage[] = [];
   return {
+    addUnreadableTable(damage) {
+      unreadableTables.push(damage);
+      this.markChecked('read models', {});
+      this.addFault('unreadable', damage.reason);
+    },
     markUnchecked: (schema) => void uncheckedSchemas.push(schema),
     markPostponed() {
       isPostponed = true;
@@ -108,9 +120,19 @@ export function createFindings(examplesMax: number): Findings {
         sound: found.size === 0,
         ...(isPostponed && { postponed: true }),
         ...(uncheckedSchemas.length > 0 && { uncheckedSchemas }),
+        ...(unreadableTables.length > 0 && { unreadableTables }),
         looked,
         faults,
       };
     },
   };
+}
+
+/** The report of a check that damage has stopped, for example because the log cannot be opened. */
+export function reportOfDamage(damage: Damage): Report {
+  const findings = createFindings(1);
+  if (damage.part === 'log' || damage.part === 'index')
+    findings.addFault(damage.part === 'log' ? 'undecodable' : 'wrongEnds', damage.reason);
+  else findings.addUnreadableTable(damage);
+  return findings.report();
 }

@@ -2,7 +2,7 @@ import { systemClock } from '../../platform/clock.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import { packEventPosition } from '../../events/position.ts';
 import { userStreamOf, type StreamName } from '../../events/ids.ts';
-import { variants, type Encoded } from '../../media/image.ts';
+import { variants } from '../../media/image.ts';
 import { scanImageIds, storeAt } from '../../media/storage.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
 import { isErasedPreview } from '../../network/content/link-previews/events.ts';
@@ -14,6 +14,7 @@ import type { Database } from '../../projections/postgres/database.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import { createSorter, type Sorter, type SortContext } from '../sort/sorter.ts';
+import { imageIdOf, readExpectedFiles, type RecordedFiles } from '../../network/instance/media/expected-files.ts';
 
 // The log determines which files must exist, and the upload rows contain their checksums. As in a backup, the log, the store and the rows
 // are read in that order, so concurrent uploads are not reported as faults.
@@ -25,8 +26,10 @@ type Use = { readonly by: string; readonly ids: readonly string[] } | { readonly
 interface ImageRecord {
   readonly by?: string;
   readonly isStored?: true;
+  /** The database knows of further uses, such as the site's logo. */
+  readonly isExpected?: true;
   /** Undefined without a row. */
-  readonly files?: Encoded['files'] | null;
+  readonly files?: RecordedFiles | null;
 }
 
 const imagesPerBatch = 500;
@@ -92,8 +95,11 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
       for (const [index, event] of events.entries()) recordEvent(event, stream, packEventPosition(commit, index));
     },
     async finish() {
-      for await (const id of scanImageIds(address, systemClock, sorting.signal)) images.add(id, 0, { isStored: true });
       const hasRows = Boolean((await database?.query({ text: `select where to_regclass('starling.uploads') is not null` }))?.length);
+      // This precedes the listing, which then has the files of all these uploads.
+      for await (const page of hasRows ? readExpectedFiles(database!) : [])
+        for (const id of new Set([...page.keys()].map(imageIdOf))) images.add(id, 0, { isExpected: true });
+      for await (const id of scanImageIds(address, systemClock, sorting.signal)) images.add(id, 0, { isStored: true });
       for await (const page of hasRows ? readUploads(database!) : []) for (const { id, files } of page) images.add(id, 0, { files });
       await collectUsedImages();
       await compareStore(address, images, hasRows, findings, sorting.signal);
@@ -117,9 +123,10 @@ async function compareStore(
     for await (const { id, variant, key, found } of readFiles(store, batch.keys(), signal)) {
       const { by, files } = batch.get(id)!;
       const written = files?.[variant];
+      if (written?.lost) continue;
       if (!found && by) findings.addFault('mediaMissing', `${key} of ${by}`);
       if (found && !by && files === undefined && hasRows) findings.addFault('mediaUnknown', key);
-      if (found && written) {
+      if (found && written?.sha256) {
         compared += 1;
         const difference = found.bytes === written.bytes ? 'SHA-256 mismatch' : `${found.bytes} bytes instead of ${written.bytes}`;
         if (found.sha256 !== written.sha256) findings.addFault('mediaDamaged', `${key} of ${by ?? 'an unused upload'}: ${difference}`);
@@ -135,8 +142,11 @@ async function compareStore(
       take: (more) => void Object.assign(known, more),
       async end() {
         if (known.by) used += 1;
-        if (known.isStored) batch.set(id, known);
-        else if (known.by) for (const variant of variants) findings.addFault('mediaMissing', `${id}.${variant} of ${known.by}`);
+        const by = known.by ?? (known.isExpected && 'an upload in use');
+        if (known.isStored) batch.set(id, { ...known, ...(by && { by }) });
+        else if (by)
+          for (const variant of variants.filter((each) => !known.files?.[each].lost))
+            findings.addFault('mediaMissing', `${id}.${variant} of ${by}`);
         if (batch.size === imagesPerBatch) await compareBatch();
       },
     };

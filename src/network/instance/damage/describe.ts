@@ -30,3 +30,10 @@ export function describeDamage(damage: readonly Damage[]): string[] {
     return `${headlines[part]} (${shown.join('; ')}): ${remedies[part]}`;
   });
 }
+
+/** For a report that has already listed the details. */
+export function describeRemedies(damage: readonly Damage[]): string[] {
+  return damageParts
+    .filter((part) => damage.some((each) => each.part === part))
+    .map((part) => `Because ${headlines[part]}, ${remedies[part]}.`);
+}

@@ -12,6 +12,7 @@ import type { DependencyHealth } from '../health/health.ts';
 import { monitorStorage } from '../health/storage.ts';
 import { createAvatarDrawer } from './generated-avatars.ts';
 import { createIntake, type IntakePorts, type IntakeSettings, type UploadSource } from './intake.ts';
+import { createServedFileCheck } from './check-served.ts';
 
 export interface ImagePorts extends IntakePorts {
   readonly log: Pick<EventLog, 'namespace'>;
@@ -66,6 +67,7 @@ export async function startImages(ports: ImagePorts, settings: ImageSettings, jo
     ...intake,
     storage,
     requireStorage,
+    checkServed: createServedFileCheck(ports.database),
     drawAvatar: createAvatarDrawer(intake.draw),
     // The namespace serves as the signing key: every node has it, clients never see it, and it survives the loss of PostgreSQL.
     signatures: createUrlSigner(log.namespace, clock),

@@ -8,8 +8,8 @@ import type { Metrics } from '../../../platform/metrics.ts';
 import { positionParameter } from '../../../events/position.ts';
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
-import type { Images } from './images.ts';
-import { deleteUploadRow, insertMissingUploads, newLease, wasUsed } from './uploads.ts';
+import type { Storage } from '../../../media/storage.ts';
+import { deleteUploadRow, insertMissingUploads, newLease, wasUsed, type Uploads } from './uploads.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PeriodicJob } from '../../model/jobs/job.ts';
 import { isHeldImage } from '../../visibility/holds-sql.ts';
@@ -25,7 +25,7 @@ import { isHeldImage } from '../../visibility/holds-sql.ts';
 // step.
 
 export interface SweeperPorts {
-  readonly images: Pick<Images, 'uploads' | 'storage'>;
+  readonly images: { readonly uploads: Uploads; readonly storage: Storage | undefined };
   readonly log: Pick<EventLog, 'tail'>;
   readonly database: Database;
   readonly caughtUp: Pick<CaughtUp, 'waitFor'>;

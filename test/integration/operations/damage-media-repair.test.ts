@@ -1,0 +1,178 @@
+import { readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { readConfig } from '../../../src/config/config.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { storedPath } from '../../../src/media/store/file-store.ts';
+import type { MediaKey } from '../../../src/media/store/media-store.ts';
+import { logDamage } from '../../../src/network/instance/damage/damage.ts';
+import { noteDamage, noteLogRepaired } from '../../../src/network/instance/damage/notes.ts';
+import { reportDamage } from '../../../src/network/instance/damage/record.ts';
+import { createDamageReporter } from '../../../src/network/instance/damage/reporter.ts';
+import { LogCorrupt, LogEndLost } from '../../../src/events/event-log.ts';
+import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';
+import { watchDamage } from '../../../src/node/watch-damage.ts';
+import type { CreatedBackup } from '../../../src/operations/backup/create-backup.ts';
+import { restoreBackup } from '../../../src/operations/backup/restore.ts';
+import type { ControlRequest } from '../../../src/operations/control/protocol.ts';
+import type { MediaRepair } from '../../../src/operations/media-repair/repair-media.ts';
+import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
+import { exists } from '../../../src/platform/disk/exists.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
+import { statusOf } from '../../support/dependency-status.ts';
+import { download, postImages, upload } from '../../support/images.ts';
+import { seedsToRun } from '../../support/seeds.ts';
+import { createTempDir } from '../../support/temp-dir.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
+
+const quiet = { signal: new AbortController().signal, report: () => undefined };
+const images: { readonly id: string; readonly postId: string }[] = [];
+let system: WholeSystem;
+let folder: Awaited<ReturnType<typeof createTempDir>>;
+let ada: UserClient;
+
+const inFolder = (name: string) => join(folder.path, name);
+const pathOf = (key: MediaKey) => storedPath(inFolder('media/files'), key);
+const run = (job: ControlRequest['job'], args: ControlRequest['arguments']) => system.runOperation({ job, arguments: args }, quiet);
+const backUp = (name: string) => run('backup', { file: inFolder(name), force: true, withoutReadModels: true }) as Promise<CreatedBackup>;
+const repair = (name: string, giveUp = false) => run('repair-media', { from: { folder: inFolder(name) }, giveUp }) as Promise<MediaRepair>;
+const known = async () => (await system.node.damage.read()).map(({ subject }) => subject).toSorted();
+
+beforeAll(async () => {
+  folder = await createTempDir('damage');
+  system = await startWholeSystem({ media: inFolder('media'), backupTo: inFolder('continuous'), operators: '*' });
+  const [url] = system.urls;
+  [ada] = await signUp(url, 'ada');
+  while (images.length < 3) {
+    const { id } = await upload(url, ada.token!);
+    images.push({ id, postId: (await postImages(url, ada.token!, [{ id }])).post.id });
+  }
+  await system.caughtUp();
+  await eventually(
+    async () => (await statusOf(system)).backups?.continuous?.lagSeconds === 0,
+    'the continuous backup is up to date',
+    60_000,
+  );
+  await backUp('sound.tar.gz');
+});
+
+afterAll(async () => {
+  await system.stop();
+  await folder.remove();
+});
+
+test.for(seedsToRun(4))('flipped bits, zeroed pages and truncation of media files are reported and repaired (seed %i)', async (seed) => {
+  const random = seededRandom(seed);
+  const below = (end: number) => Math.floor(random.float() * end);
+  const injuries = [
+    (bytes: Buffer, at: number) => bytes.fill(bytes[at]! ^ (1 << below(8)), at, at + 1),
+    (bytes: Buffer, at: number) => bytes.fill(0, at - (at % 4096), Math.min(bytes.length, at - (at % 4096) + 4096)),
+    (bytes: Buffer, at: number) => bytes.subarray(0, at),
+  ];
+  const keys = images.map(({ id }): MediaKey => `${id}.${below(2) === 0 ? 'original' : 'small'}`).toSorted();
+  const readAll = () => Promise.all([...keys.map(pathOf), inFolder('sound.tar.gz')].map((path) => readFile(path, 'base64')));
+  const before = await readAll();
+  for (const [index, key] of keys.entries()) {
+    const bytes = await readFile(pathOf(key));
+    await writeFile(pathOf(key), injuries[index]!(bytes, below(bytes.length)));
+  }
+
+  const { damage, savedAs } = await backUp('sound.tar.gz');
+  expect(damage?.map(({ subject }) => subject).toSorted()).toEqual(keys);
+  expect(savedAs).toBe(inFolder('sound.damaged.tar.gz'));
+  expect(await known()).toEqual(keys);
+  expect((await repair('sound.damaged.tar.gz')).remaining).toHaveLength(3);
+  expect(await known()).toEqual(keys);
+
+  expect(await repair(seed % 2 === 0 ? 'sound.tar.gz' : 'continuous')).toMatchObject({ repaired: keys, remaining: [] });
+  expect(await readAll()).toEqual(before);
+  expect(await known()).toEqual([]);
+});
+
+test('a download reveals a damaged image, and no cache keeps it beyond the repair', async () => {
+  const { id } = images[0]!;
+  const [url, path] = [`${system.urls[0]}/media/${id}/small`, pathOf(`${id}.small`)];
+  const original = await readFile(path);
+  await writeFile(path, Buffer.alloc(original.length));
+  expect((await download(url)).headers['cache-control']).toBe('no-store');
+  expect((await ada.ask('{ machineRoom { damage backups { continuous { location } } } }')).machineRoom).toEqual({
+    damage: [expect.stringContaining(`${id}.small does not match its checksum): run "starling media repair`)],
+    backups: { continuous: { location: expect.stringContaining(inFolder('continuous')) } },
+  });
+  await repair('sound.tar.gz');
+  expect((await download(url)).bytes.equals(original)).toBe(true);
+});
+
+test('a restore replaces a damaged file with a sound one, and never the reverse', async () => {
+  const key = `${images[0]!.id}.original` as const;
+  const original = await readFile(pathOf(key), 'base64');
+  const restore = (name: string) =>
+    restoreBackup(
+      inFolder(`${name}.tar.gz`),
+      readConfig({ data: inFolder(name), media: inFolder('media'), logLevel: 'error' }, {}, false),
+      system.node.clock,
+    );
+  await writeFile(pathOf(key), '');
+  await backUp('truncated.tar.gz');
+  await restore('sound');
+  expect(await readFile(pathOf(key), 'base64')).toBe(original);
+  expect((await restore('truncated')).manifest.damage).toMatchObject([{ subject: key }]);
+  expect(await readFile(pathOf(key), 'base64')).toBe(original);
+  await backUp('later.tar.gz');
+  expect(await known()).toEqual([]);
+});
+
+test('a file that was given up no longer fails backups or verify, and can still be repaired', async () => {
+  const key = `${images[1]!.id}.original` as const;
+  await rm(pathOf(key));
+  expect((await backUp('lacking.tar.gz')).damage).toMatchObject([{ reason: `${key} is missing` }]);
+  expect(await repair('lacking.tar.gz', true)).toMatchObject({ givenUp: [key], remaining: [] });
+  expect((await backUp('lacking.tar.gz')).damage).toBeUndefined();
+  expect(await known()).toEqual([]);
+  const { log, readSide, media } = system.node;
+  const options = { sample: { users: 0, seed: 1 }, projections: [], media };
+  expect((await verifySystem({ log, database: readSide!.database }, options, quiet)).sound).toBe(true);
+
+  expect((await repair('sound.tar.gz')).repaired).toEqual([key]);
+  await rm(pathOf(key));
+  expect((await backUp('lacking.tar.gz')).damage).toHaveLength(1);
+  await repair('sound.tar.gz');
+});
+
+test('deleting a post ends the damage of its image, and a repair does not bring the image back', async () => {
+  const { id, postId } = images[2]!;
+  await rm(pathOf(`${id}.original`));
+  expect((await download(`${system.urls[0]}/media/${id}/original`)).status).toBe(404);
+  await expect.poll(known).toEqual([`${id}.original`]);
+  await ada.act('deletePost', `id: "${postId}"`);
+  await system.caughtUp();
+  expect(await known()).toEqual([]);
+  expect((await backUp('later.tar.gz')).damage).toBeUndefined();
+  expect((await repair('sound.tar.gz')).repaired).toEqual([]);
+  expect(await exists(pathOf(`${id}.original`))).toBe(false);
+});
+
+test('a node without a database records damage through another node, and the record is bounded', async () => {
+  const { node } = system;
+  const [reporter, stack] = [createDamageReporter(node), createShutdownStack(node.logger)];
+  const ports = { ...node, reporter, database: undefined, bareTransport: node.transport, metrics: createMetrics() };
+  const actorNode = await watchDamage(ports, stack);
+  actorNode.observe(new LogEndLost(9, 8));
+  actorNode.observe(new LogCorrupt('commit 3: is truncated'));
+  await stack.stop();
+  expect(await known()).toEqual(['commit 3']);
+
+  await reportDamage(
+    node.readSide!.database,
+    Array.from({ length: 500 }, (_, index) => logDamage(`commit ${index + 4}: is truncated`)),
+  );
+  expect(await actorNode.read()).toHaveLength(limits.damagePerPartMax);
+
+  await noteDamage(node.directory.path, [logDamage('commit 1: is truncated')]);
+  await noteLogRepaired(node.directory.path, { now: () => node.clock.now() + 1_000 });
+  await noteDamage(node.directory.path, [logDamage('commit 2: is truncated')]);
+  expect(await known()).toEqual(['commit 2']);
+});
