@@ -31,6 +31,7 @@ export interface EventLog {
    * @throws {WrongExpectedVersion} if another writer appended first. Nothing was appended.
    * @throws {AppendOutcomeUnknown} if the commit may or may not have been appended. Read the stream again before making another decision.
    * @throws {LogUnavailable} if the commit was definitely not appended, for example because the disk is full or the log is closed.
+   * @throws {LogCorrupt} if damage prevented the append. Nothing was appended.
    */
   append(stream: StreamName, expected: ExpectedVersion, commit: NewCommit): Promise<StreamHead>;
 

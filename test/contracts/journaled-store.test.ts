@@ -63,7 +63,6 @@ function createTable(commits: Uint8Array[] = []): Table {
       return true;
     },
     writeDescriptor: () => Promise.resolve(),
-    backup: () => Promise.resolve(),
     close: () => Promise.resolve(),
   };
   return {
@@ -266,7 +265,7 @@ describe('a journaled store', () => {
     await store.write(commitsOf(1, [10]), undefined);
     await clock.advance(journalFlushDelayMs);
     await expect(store.write(commitsOf(2, [10]), undefined)).rejects.toThrow(AppendOutcomeUnknown);
-    await expect(store.backup('/backup')).rejects.toThrow(AppendOutcomeUnknown);
+    await expect(store.flush()).rejects.toThrow(AppendOutcomeUnknown);
     await store.close();
     expect(await recovered(table, path)).toEqual(bytesOf(commitsOf(1, [10])));
   });
@@ -278,7 +277,7 @@ describe('a journaled store', () => {
     table.failWith(new AppendOutcomeUnknown('input/output error'));
     await clock.advance(journalFlushDelayMs);
     expect(await store.write(commitsOf(2, [10]), undefined)).toBe(true);
-    await expect(store.backup('/backup')).rejects.toThrow(LogUnavailable);
+    await expect(store.flush()).rejects.toThrow(LogUnavailable);
     table.failWith(undefined);
     await clock.advance(journalRetryMs + journalFlushDelayMs);
     expect(table.commits).toHaveLength(2);
@@ -299,7 +298,7 @@ describe('a journaled store', () => {
     expect(store.last()).toBe(0);
   });
 
-  it('backs up all acknowledged commits while writes continue', async () => {
+  it('flushes all acknowledged commits while writes continue', async () => {
     const table = createTable();
     // Each table write waits for another commit to be acknowledged, so the journal is never empty.
     let onAcknowledged = () => {};
@@ -311,10 +310,9 @@ describe('a journaled store', () => {
       },
     };
     let copied = 0;
-    busy.backup = () => Promise.resolve(void (copied = table.commits.length));
     const { store } = await start({ ...table, store: busy }, join(await tempDir('journal'), 'journal'));
     await store.write(commitsOf(1, [10, 10]), undefined);
-    const backup = store.backup('/backup');
+    const backup = store.flush().then(() => (copied = table.commits.length));
     for (let number = 3; copied === 0; number += 1) {
       await store.write(commitsOf(number, [10]), undefined);
       onAcknowledged();
@@ -327,11 +325,11 @@ describe('a journaled store', () => {
     await closed;
   });
 
-  it('flushes the journal before a backup and on close', async () => {
+  it('flushes the journal on request and on close', async () => {
     const table = createTable();
     const { store } = await start(table, join(await tempDir('journal'), 'journal'));
     await store.write(commitsOf(1, [10]), undefined);
-    await store.backup('/backup');
+    await store.flush();
     expect(table.commits).toHaveLength(1);
     await store.write(commitsOf(2, [10, 10]), undefined);
     await store.close();

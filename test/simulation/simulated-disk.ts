@@ -65,7 +65,6 @@ export function createSimulatedDisk(random: Random, faults: Faults, mutant?: Dis
         return true;
       },
       writeDescriptor: () => assert.fail('not simulated'),
-      backup: () => assert.fail('not simulated'),
       close: async () => void (isOpen = false),
     };
   }

@@ -13,10 +13,10 @@ export function decodeAbout(bytes: Buffer): { readonly value: unknown; readonly 
   try {
     parsed = JSON.parse(bytes.toString());
   } catch {
-    throw new LogCorrupt('is not JSON');
+    throw new LogCorrupt("the log's metadata is not JSON");
   }
   if (typeof parsed !== 'object' || parsed === null || !('checksum' in parsed)) return { value: parsed, hasChecksum: false };
   const { checksum, ...value } = parsed;
-  if (checksum !== crc32(JSON.stringify(value))) throw new LogCorrupt('the checksum does not match the content');
+  if (checksum !== crc32(JSON.stringify(value))) throw new LogCorrupt("the log's metadata does not match its checksum");
   return { value, hasChecksum: true };
 }

@@ -1,6 +1,14 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { open } from 'node:fs/promises';
-import { LogCorrupt, LogUnavailable } from '../event-log.ts';
+import { closeSync, fstatSync, openSync, statSync } from 'node:fs';
+import { LogCorrupt } from '../event-log.ts';
+import { unlessDamaged } from './damage.ts';
+import { NumberSet } from './number-set.ts';
+import { lastCommitOf } from './pages/log-file.ts';
+import { readMetas } from './pages/meta.ts';
+import { damagedPage } from './pages/page.ts';
+import type { Snapshot } from './pages/snapshot.ts';
+import { visitFreePages, walk } from './pages/walk.ts';
+
+// A damaged page crashes LMDB, or makes it overwrite sound pages. These checks cover what LMDB reads when it writes.
 
 /**
  * The file may be this many pages shorter than its header says, because LMDB does not write trailing pages that a transaction allocated and
@@ -8,52 +16,59 @@ import { LogCorrupt, LogUnavailable } from '../event-log.ts';
  */
 const logFileSlackPages = 16;
 
-// LMDB memory-maps its file, so a foreign or truncated file crashes the process. The header is therefore checked before LMDB opens it.
-// The first two pages are meta pages, and the newer one is current. Their little-endian fields (struct MDB_meta in mdb.c) are at these
-// offsets: magic 24, version 28, page size 48, last page number 144, transaction id 152.
-const magic = 0xbeefc0de;
-const version = 2;
-const metaBytes = 160;
+export function isMissingOrEmpty(path: string): boolean {
+  return !statSync(path, { throwIfNoEntry: false })?.size;
+}
+
+/** @throws {LogCorrupt} if the file is too short, or lacks the pages that its header refers to. */
+export function assertNotTruncated(fd: number): void {
+  const meta = unlessDamaged(() => readMetas(fd)[0]);
+  if (meta === undefined) return;
+  const { lastPage, pageBytes, main, free } = meta;
+  const roots = [main, free].filter(({ depth, root }) => depth > 0 && root <= lastPage).map(({ root }) => root);
+  // Read the size after the header, because another process may be writing and the file only grows.
+  const { size } = fstatSync(fd);
+  if (size < (Math.max(lastPage - logFileSlackPages, ...roots) + 1) * pageBytes)
+    throw new LogCorrupt(`the file is truncated: it has ${size} of ${(lastPage + 1) * pageBytes} bytes`);
+}
 
 /**
- * Checks the file's header and size. An empty file counts as a new log.
- * @throws {LogCorrupt} if the file is truncated or not a log.
- * @throws {LogUnavailable} if it is empty and opened read-only.
+ * Checks the pages that any transaction may read.
+ * @throws {LogCorrupt}
  */
-export async function assertLmdbFile(path: string, readOnly: boolean): Promise<void> {
-  const file = await open(path, readOnly ? 'r' : 'r+');
-  try {
-    const first = await file.read(Buffer.alloc(metaBytes), 0, metaBytes, 0);
-    if (first.bytesRead === 0 && readOnly) throw new LogUnavailable(`${path} is empty: no event log has been created there`);
-    if (first.bytesRead === 0) return;
-    if (first.bytesRead < metaBytes || !isMeta(first.buffer)) {
-      throw new LogCorrupt(`${path} is not a Starling event log, or its header is damaged`);
-    }
-    const pageBytes = first.buffer.readUInt32LE(48);
-    const second = await file.read(Buffer.alloc(metaBytes), 0, metaBytes, pageBytes);
-    const metas = [first.buffer, ...(second.bytesRead === metaBytes && isMeta(second.buffer) ? [second.buffer] : [])];
-    const newest = metas.reduce((a, b) => (b.readBigUInt64LE(152) > a.readBigUInt64LE(152) ? b : a));
-    const expectedBytes = (Number(newest.readBigUInt64LE(144)) + 1) * pageBytes;
-    // Read the size after the header, because another process may be writing and the file only grows.
-    const { size } = await file.stat();
-    if (size + logFileSlackPages * pageBytes < expectedBytes) {
-      throw new LogCorrupt(
-        `${path} is truncated: it has ${size} of ${expectedBytes} bytes. Replace it with the complete file, or restore a backup into a new directory (starling restore)`,
-      );
-    }
-  } finally {
-    await file.close();
+export function assertWritable(snapshot: Snapshot): void {
+  lastCommitOf(snapshot);
+  snapshot.seek(snapshot.tables.about, 'last');
+  visitFreePages(snapshot, () => {});
+}
+
+/**
+ * Checks that no page in use counts as free. It reads only the branches, and leaves a damaged one to the read that needs it.
+ * @throws {LogCorrupt}
+ */
+export function assertPagesAllocated(snapshot: Snapshot): void {
+  const { meta, tables } = snapshot;
+  const free = new NumberSet();
+  visitFreePages(snapshot, (first, count) => free.add(first, count));
+  const assertInUse = (page: number, parent: number) => {
+    if (page > meta.lastPage) throw damagedPage(parent);
+    if (free.has(page)) throw new LogCorrupt(`page ${page} is both in use and free`);
+  };
+  for (const table of [meta.main, meta.free, ...Object.values(tables)]) {
+    if (table.depth > 0) assertInUse(table.root, meta.main.root);
+    for (const branch of walk(snapshot, table, { heightMin: 2, onDamage: () => {} }))
+      for (let index = 0; index < branch.count; index += 1) assertInUse(branch.child(index), branch.number);
   }
 }
 
-/** Returns whether a small file exists, and starts with two complete meta pages. */
-export function hasMetaPages(path: string): boolean {
-  const bytes = existsSync(path) ? readFileSync(path) : Buffer.alloc(0);
-  if (bytes.length < metaBytes || !isMeta(bytes)) return false;
-  const pageBytes = bytes.readUInt32LE(48);
-  return bytes.length >= 2 * pageBytes && isMeta(bytes.subarray(pageBytes));
-}
-
-function isMeta(bytes: Buffer): boolean {
-  return bytes.readUInt32LE(24) === magic && bytes.readUInt32LE(28) === version;
+/** Returns whether this is an intact LMDB file to which nothing has been written. */
+export function isBlankLmdbFile(path: string): boolean {
+  if (isMissingOrEmpty(path)) return false;
+  const fd = openSync(path, 'r');
+  try {
+    const [meta] = unlessDamaged(() => readMetas(fd)) ?? [];
+    return meta?.transaction === 0 && meta.lastPage === 1 && fstatSync(fd).size >= 2 * meta.pageBytes;
+  } finally {
+    closeSync(fd);
+  }
 }

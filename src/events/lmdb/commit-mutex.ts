@@ -1,9 +1,9 @@
-import { accessSync, closeSync, constants, existsSync, openSync, statSync, truncateSync } from 'node:fs';
+import { closeSync, existsSync, openSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { ABORT, type RootDatabase } from 'lmdb';
 import { createPrivateFile } from '../../platform/disk/private-file.ts';
 import { LogUnavailable } from '../event-log.ts';
-import { hasMetaPages } from './check-file.ts';
+import { isBlankLmdbFile } from './check-file.ts';
 import { lockFileOf, openEnvironment } from './environment.ts';
 import { assertFreeSpace } from './failures.ts';
 
@@ -12,7 +12,8 @@ import { assertFreeSpace } from './failures.ts';
 // as ITS#9496. The same happens if the file is replaced after it was opened, and before its lock table is.
 //
 // A mutex therefore keeps readers from opening the log while the writer changes it. It is the write lock of a second, empty LMDB file,
-// because the kernel releases that lock when its holder dies, and Node has no file locks of its own.
+// because the kernel releases that lock when its holder dies, and Node has no file locks of its own. Only readers of
+// version 0.5.0 need it, because later ones do not use LMDB.
 
 export interface CommitMutex {
   /** Runs `work` while no other process opens the log. Calls may overlap. Blocks the thread while a process is opening it. */
@@ -36,7 +37,7 @@ const mutexFileOf = (directory: string) => join(directory, 'mutex.mdb');
 /** Opens the mutex for the log's writer. It is created if it is missing or damaged. */
 export async function openCommitMutex(directory: string): Promise<CommitMutex> {
   const path = mutexFileOf(directory);
-  if (!hasMetaPages(path) || !existsSync(lockFileOf(path))) await assertFreeSpace(directory, 0);
+  if (!isBlankLmdbFile(path) || !existsSync(lockFileOf(path))) await assertFreeSpace(directory, 0);
   const mutex = openByFile.get(identityOf(path)) ?? openOrCreate(path);
   const identity = identityOf(path);
   openByFile.set(identity, mutex);
@@ -72,27 +73,14 @@ export async function openCommitMutex(directory: string): Promise<CommitMutex> {
   };
 }
 
-/** Runs `open` while no other process changes the log. Blocks the thread until a commit in progress has ended. */
-export function betweenCommits<T>(directory: string, open: () => T): T {
-  const path = mutexFileOf(directory);
-  // Without an intact mutex no writer uses one, and a reader that may not write to lock tables does no harm.
-  if (openByFile.has(identityOf(path)) || !isWritable(path) || !hasMetaPages(path)) return open();
-  const env = openEnvironment(path, false);
-  try {
-    return env.transactionSync(open);
-  } finally {
-    void env.close();
-  }
-}
-
 function openOrCreate(path: string): OpenMutex {
   for (const file of [path, lockFileOf(path)]) {
     createPrivateFile(file);
     // LMDB would crash on a file that it cannot write.
     closeSync(openSync(file, 'r+'));
   }
-  if (!hasMetaPages(path)) truncateSync(path);
-  return { env: openEnvironment(path, false), users: 0, holders: 0, unlock: () => {} };
+  if (!isBlankLmdbFile(path)) truncateSync(path);
+  return { env: openEnvironment(path), users: 0, holders: 0, unlock: () => {} };
 }
 
 /** Begins a write transaction, and returns the function that ends it. Unlike a promise, this thenable ends it synchronously. */
@@ -106,13 +94,4 @@ function lock(env: RootDatabase): () => void {
 function identityOf(path: string): string {
   const stats = statSync(path, { bigint: true, throwIfNoEntry: false });
   return `${stats?.dev} ${stats?.ino}`;
-}
-
-function isWritable(path: string): boolean {
-  try {
-    for (const file of [path, lockFileOf(path)]) accessSync(file, constants.W_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -1,8 +1,15 @@
+import { existsSync } from 'node:fs';
 import { LogCorrupt, type LogCorruptOptions } from '../event-log.ts';
 
 /** Returns the error for damage in one of the embedded log's files, which names the file and the remedy. */
 export function damaged(path: string, problem: string, options?: LogCorruptOptions): LogCorrupt {
   return new LogCorrupt(`${problem} (${path}). Stop the server, and run "starling log repair --from BACKUP"`, options);
+}
+
+export function lostLog(path: string): LogCorrupt {
+  return new LogCorrupt(
+    `${path} is ${existsSync(path) ? 'empty' : 'missing'}, but this data directory has had an event log. Put the file back, run "starling log repair --from BACKUP", or restore a backup into a new directory with "starling restore"`,
+  );
 }
 
 /** Returns undefined if `read` meets damage. */
@@ -13,5 +20,15 @@ export function unlessDamaged<T>(read: () => T, onDamage?: (error: LogCorrupt) =
     if (!(error instanceof LogCorrupt)) throw error;
     onDamage?.(error);
     return undefined;
+  }
+}
+
+/** Adds the file and the remedy to the damage that `read` meets. */
+export function withRemedy<T>(path: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof LogCorrupt) || error.kind === 'newer-version') throw error;
+    throw damaged(path, error.message, { kind: error.kind, commit: error.commit });
   }
 }

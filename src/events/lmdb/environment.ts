@@ -15,14 +15,14 @@ interface RootClass {
   readonly prototype: RootDatabase;
 }
 
-/** Opens an LMDB file synchronously. `guard` runs each attempt to open the file and its lock table. */
-export function openEnvironment(path: string, readOnly: boolean, guard = <T>(open: () => T) => open()): RootDatabase {
+/** Opens an LMDB file for writing, synchronously. */
+export function openEnvironment(path: string): RootDatabase {
   // Without `overlappingSync: false` a write resolves when it is visible, which is before it is on disk.
-  const options = { path, noSubdir: true, readOnly, overlappingSync: false, eventTurnBatching: false, maxDbs: 4, isRoot: true };
+  const options = { path, noSubdir: true, overlappingSync: false, eventTurnBatching: false, maxDbs: 4, isRoot: true };
   const deadline = systemClock.monotonicMs() + retryingMsMax;
   for (let pauseMsMax = 4; ; pauseMsMax *= 2) {
     // If the first transaction of `open` fails, the file stays open and nothing can close it. The class can, even without an instance.
-    const Root = guard(() => openAsClass({ ...options })) as unknown as RootClass;
+    const Root = openAsClass({ ...options }) as unknown as RootClass;
     try {
       return new Root(null, options);
     } catch (error) {

@@ -1,6 +1,9 @@
 import { statfs } from 'node:fs/promises';
 import { constants } from 'node:os';
+import { join } from 'node:path';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable } from '../event-log.ts';
+import { damaged } from './damage.ts';
+import { logFileName } from './format.ts';
 
 // Translates LMDB and file system errors into `EventLog` errors, with a suggested fix where possible.
 
@@ -8,7 +11,7 @@ const { EACCES, EDQUOT, EFBIG, EIO, ENOENT, ENOSPC, EPERM, EROFS } = constants.e
 /** From lmdb.h: the map cannot grow. */
 const mapFull = -30792;
 /** From lmdb.h: the file is damaged, is not an LMDB file, or has an incompatible version. */
-const corruptionCodes = new Set([-30793, -30794, -30796, -30797]);
+const corruptionCodes = new Set([-30779, -30784, -30787, -30793, -30794, -30796, -30797]);
 /** Below this much free space a write can fail, because LMDB writes several pages at once. */
 const fullBelowBytes = 1024 * 1024;
 
@@ -25,10 +28,12 @@ export async function assertFreeSpace(directory: string, bytes: number): Promise
 export async function toWriteError(
   error: unknown,
   options: { directory: string; nothingWritten: () => boolean },
-): Promise<LogUnavailable | AppendOutcomeUnknown> {
+): Promise<LogUnavailable | LogCorrupt | AppendOutcomeUnknown> {
+  if (error instanceof LogCorrupt) return error;
   const { directory } = options;
   const cause = await causeOf(error);
   const code = codeOf(cause);
+  if (code !== undefined && corruptionCodes.has(code)) return toDamage(cause, directory);
   // LMDB reports a partial write as an I/O error.
   const full = code === ENOSPC || code === EDQUOT || code === mapFull || (code === EIO && (await isFull(directory)));
   const certain = (full || code === EFBIG) && isCertainlyTrue(options.nothingWritten);
@@ -50,12 +55,15 @@ export async function toOpenError(thrown: unknown, directory: string): Promise<E
   if (code === EROFS) return unavailable('the event log directory is on a read-only file system');
   if (code === ENOSPC || code === EDQUOT) return unavailable('no space left for the event log: free some disk space');
   if (code === ENOENT) return unavailable('there is no event log here');
-  if (code !== undefined && corruptionCodes.has(code))
-    return new LogCorrupt(`the file of the event log in ${directory} is damaged: ${messageOf(error)}`, { cause: error });
+  if (code !== undefined && corruptionCodes.has(code)) return toDamage(error, directory);
   // LMDB identifies its readers by pid, and the first processes of two containers have the same one.
   if (messageOf(error).includes('No transaction to renew'))
     return unavailable("the event log is in use, probably in another container: run this command in the server's container");
   return unavailable(`the event log cannot be opened: ${messageOf(error)}`);
+}
+
+function toDamage(cause: unknown, directory: string): LogCorrupt {
+  return damaged(join(directory, logFileName), `the file is damaged: ${messageOf(cause)}`, { cause });
 }
 
 /** lmdb reports the cause of a failed write through a separate promise, `commitError`. */

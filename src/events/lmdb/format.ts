@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
 import type { SizedCommit } from '../batches.ts';
-import type { LogId } from '../ids.ts';
+import type { LogId, StreamName } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
-import { decodeCommit, encodeCommit } from '../codec.ts';
+import { decodeCommit, encodeCommit, envelopeVersion } from '../codec.ts';
 import { LogCorrupt, type RecordedCommit, type StreamHead } from '../event-log.ts';
 import { headAfter } from '../stream-chain.ts';
 
@@ -23,7 +23,7 @@ export const journalFileName = 'journal';
 // The on-disk layout of the embedded log: three LMDB tables. Numbers are big-endian, so that they sort, and have 6 bytes unless noted.
 //   commits  commit number → CRC-32 (4) of the number and the rest of the value; predecessor or 0; first version; the codec's JSON
 //   heads    stream name → number of its last commit; version of its last event; index of that event in the commit (2)
-//   about    'log' → the descriptor as JSON (see `log-descriptor.ts`)
+//   about    'log' → the descriptor as JSON (see `log-descriptor.ts` and `about.ts`)
 //            'index' → the `IndexCheckpoint` of `heads` as JSON
 //            'indexed' → the last indexed commit, as read by older versions (see `index-checkpoint.ts`)
 
@@ -62,10 +62,14 @@ export function encodeStored(commit: RecordedCommit, types: EventTypes): Buffer 
 
 /** @throws {LogCorrupt} */
 export function decodeStored(commit: number, stored: Uint8Array, types: EventTypes): RecordedCommit {
-  const bytes = asBuffer(stored);
-  if (bytes.length <= headerBytes) throw new LogCorrupt(`commit ${commit}: is truncated`);
-  if (bytes.readUInt32BE() !== checksumOf(commit, bytes)) throw new LogCorrupt(`commit ${commit}: the checksum does not match the content`);
-  return decodeCommit(bytes.subarray(headerBytes), commit, types);
+  assertSound(commit, stored);
+  return decodeCommit(stored.subarray(headerBytes), commit, types);
+}
+
+/** @throws {LogCorrupt} */
+export function assertSound(commit: number, stored: Uint8Array): void {
+  if (stored.length <= headerBytes) throw new LogCorrupt(`commit ${commit}: is truncated`, { commit });
+  if (!isSound(commit, stored)) throw new LogCorrupt(`commit ${commit}: the checksum does not match the content`, { commit });
 }
 
 /** Returns whether these bytes are the intact commit with this number, even if this version cannot decode its events. */
@@ -84,6 +88,21 @@ export function decodeLink(commit: number, stored: Uint8Array): { readonly prede
   const predecessor = bytes.readUIntBE(checksumBytes, numberBytes);
   if (predecessor >= commit) throw new LogCorrupt(`commit ${commit}: has a predecessor that does not precede it`);
   return { predecessor, firstVersion: bytes.readUIntBE(checksumBytes + numberBytes, numberBytes) };
+}
+
+/** Returns the stream of a sound commit, and its head after that commit, even if the events are unknown to this version. */
+export function decodeEnd(logId: LogId, commit: number, stored: Uint8Array): readonly [StreamName, StreamHead] {
+  const envelope = JSON.parse(asBuffer(stored).toString('utf8', headerBytes)) as unknown[];
+  const index = (envelope[6] as unknown[]).length - 1;
+  return [envelope[1] as StreamName, { version: (envelope[2] as number) + index, position: { logId, commit, index } }];
+}
+
+/** Returns whether an entry of the index has the stream and the version of this commit, without parsing the JSON. */
+export function isHeadOf(key: Buffer, head: Buffer, stored: Buffer): boolean {
+  const firstVersion = head.readUIntBE(numberBytes, numberBytes) - head.readUInt16BE(2 * numberBytes);
+  const fields = `,${JSON.stringify(key.toString())},${firstVersion},`;
+  const at = headerBytes + `[${envelopeVersion}`.length;
+  return stored.toString('utf8', at, at + Buffer.byteLength(fields)) === fields;
 }
 
 export function encodeHead({ version, position }: StreamHead): Buffer {

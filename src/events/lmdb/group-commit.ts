@@ -3,6 +3,7 @@ import { Semaphore } from '../../platform/semaphore.ts';
 import { toRecordedCommit } from '../codec.ts';
 import {
   AppendOutcomeUnknown,
+  LogCorrupt,
   LogUnavailable,
   WrongExpectedVersion,
   type ExpectedVersion,
@@ -34,6 +35,7 @@ export interface GroupCommitOptions {
   /**
    * Resolves once the group is synced.
    * @throws {LogUnavailable} if nothing was written.
+   * @throws {LogCorrupt} if damage prevented the write.
    * @throws {AppendOutcomeUnknown}
    */
   readonly write: (group: readonly EncodedCommit[]) => Promise<void>;
@@ -128,7 +130,7 @@ export function createGroupCommit({ logId, eventTypes, headOf, write, onWritten,
 
   /** Fails all queued appends. The first `failed` of them were in the group that caused the error. */
   function failAll(failed: number, error: Error): void {
-    if (!(error instanceof LogUnavailable)) {
+    if (!(error instanceof LogUnavailable || error instanceof LogCorrupt)) {
       stopReason = 'the log was stopped, because it is not known whether the last commits are on disk: restart the process';
       options.onStopped?.(new LogUnavailable(stopReason, { cause: error }));
     }

@@ -4,7 +4,8 @@ import { LogCorrupt, LogUnavailable, type RecordedCommit, type StreamHead } from
 import type { LogDescriptor } from '../log-descriptor.ts';
 import type { CommitStore } from './store.ts';
 import { encodedCommit, type EncodedCommit } from './format.ts';
-import { loadStreamHeads, readStored } from './stored-log.ts';
+import { readStored } from './read-stored.ts';
+import { loadStreamHeads } from './stored-log.ts';
 
 export interface ImportStore extends CommitStore {
   readonly descriptor: LogDescriptor;

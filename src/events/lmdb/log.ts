@@ -1,4 +1,4 @@
-import { mkdir } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { systemClock, type Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
@@ -8,7 +8,10 @@ import { syncPath } from '../../platform/disk/sync-path.ts';
 import { LogCorrupt, type EventLog, type ExpectedVersion } from '../event-log.ts';
 import { newLogId, newNamespace, type LogId, type StreamName } from '../ids.ts';
 import { isFull, toOpenError } from './failures.ts';
-import { assertLmdbFile } from './check-file.ts';
+import { copyLogFile, type CopyOptions, type LogFindings } from './backup/copy-file.ts';
+import { isMissingOrEmpty } from './check-file.ts';
+import { lostLog, unlessDamaged } from './damage.ts';
+import { checkStructure } from './reader.ts';
 import { cleanUpAfterCrash, createEditionFiles } from './editions/files.ts';
 import { followEditions } from './editions/follow.ts';
 import { createWritableLog, type LogAndStore, type LogPorts } from './editions/writable-log.ts';
@@ -41,14 +44,21 @@ export interface LmdbEventLog extends EventLog {
   readonly commitCount: number;
   /**
    * Returns a stream's head according to the index, or undefined if the index does not cover commit `last` yet. Used to verify the index,
-   * which has no checksums.
+   * which has no checksums. A damaged entry counts as a missing one.
    */
   indexedHead(stream: StreamName, last: number): ExpectedVersion | undefined;
+  /** Describes any damage to the file's own structures, which reading the commits and the index does not reveal. */
+  findStructuralDamage(): string | undefined;
   /**
    * Writes a consistent, synced copy of the log file that only its owner can read, without blocking appends. `path` must not exist.
-   * `copy` overrides how the file is copied, for example to do it in another process. It is called after the journal has been flushed.
+   * Returns the damage that it met.
    */
-  backup(path: string, copy?: (path: string) => Promise<void>): Promise<void>;
+  backup(path: string, options?: BackupOptions): Promise<LogFindings>;
+}
+
+interface BackupOptions extends Pick<CopyOptions, 'signal' | 'pauseIfDue'> {
+  /** Replaces `copyLogFile`, for example to run it in another process. */
+  readonly copy?: ((path: string) => Promise<LogFindings>) | undefined;
 }
 
 export { journalFileName, logFileName };
@@ -65,7 +75,7 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog
   const describeNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
   const file = { directory, eventTypes, path, logger, describeNew };
   const ports = { clock, logger, ...(metrics && { metrics }), ...(onStopped && { onStopped }) };
-  const { log, store } = await (readOnly ? openReader(file, ports) : openWriter(file, ports));
+  const { log, store, writer } = await (readOnly ? openReader(file, ports) : openWriter(file, ports));
   try {
     rejectUnfinishedCopy(store.descriptor, path);
     logger.info({ logId: log.id, commits: store.last(), directory, readOnly }, 'event log open');
@@ -76,11 +86,30 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog
       },
       indexedHead(stream, last) {
         if (store.indexed() < last) return undefined;
-        const bytes = store.head(stream);
+        const bytes = unlessDamaged(() => store.head(stream));
         return bytes === undefined ? 'no-stream' : decodeHead(store.id, bytes);
       },
-      readOnlyReason: async () => ((await isFull(directory)) ? 'its disk is full. Free some space, and writes will resume' : undefined),
-      backup: (to, copy) => store.backup(to, copy),
+      findStructuralDamage() {
+        let found: string | undefined;
+        unlessDamaged(
+          () => checkStructure(path),
+          ({ message }) => (found = message),
+        );
+        return found;
+      },
+      async readOnlyReason() {
+        return (await isFull(directory)) ? 'its disk is full. Free some space, and writes will resume' : writer?.damage()?.message;
+      },
+      async backup(to, { signal, pauseIfDue, copy = () => copyLogFile(to, { directory, eventTypes, signal, pauseIfDue }) } = {}) {
+        // If this fails, the copy takes the newest commits from the journal.
+        await writer?.flush().catch(() => undefined);
+        const findings = await copy(to);
+        if (!findings.hasUnknownHead || writer === undefined) return findings;
+        // This process still knows the heads that are not in the index yet.
+        await writer.flushIndex();
+        await rm(to);
+        return copy(to);
+      },
     };
   } catch (error) {
     await store.close();
@@ -134,10 +163,10 @@ export async function openLmdbImport(options: Omit<LmdbLogOptions, 'readOnly'> &
 }
 
 async function openReader(options: LmdbStoreOptions, ports: LogPorts): Promise<LogAndStore> {
-  const { directory, path } = options;
+  const { directory } = options;
   let store: LmdbStore | undefined;
   try {
-    await assertLmdbFile(path, true);
+    assertNotLost(options);
     store = followEditions(options, (id) => readJournal(join(directory, journalFileName), id));
     return { store, log: createStoredLog(store, { ...ports, readOnly: true }) };
   } catch (error) {
@@ -163,10 +192,13 @@ async function openWriter(options: LmdbStoreOptions, ports: LogPorts): Promise<L
 
 /** Opens only the table, after recovering any commits from the journal. */
 async function openWithoutJournal(options: LmdbStoreOptions): Promise<LmdbStore> {
-  // This comes first, because an abandoned draft may occupy the space that recovery needs.
-  await cleanUpAfterCrash(options).catch(async (error: unknown) => {
+  try {
+    assertNotLost(options);
+    // This comes before recovery, because an abandoned draft may occupy the space that it needs.
+    await cleanUpAfterCrash(options);
+  } catch (error) {
     throw await toOpenError(error, options.directory);
-  });
+  }
   const store = await openLmdbStore(options);
   try {
     await recoverFrom(readJournal(join(options.directory, journalFileName), store.id), store);
@@ -175,6 +207,11 @@ async function openWithoutJournal(options: LmdbStoreOptions): Promise<LmdbStore>
     await store.close();
     throw await toOpenError(error, options.directory);
   }
+}
+
+/** The journal is created after the log's file, so it proves that there was a log. */
+function assertNotLost({ directory, path }: LmdbStoreOptions): void {
+  if (isMissingOrEmpty(path) && !isMissingOrEmpty(join(directory, journalFileName))) throw lostLog(path);
 }
 
 async function createDirectory(directory: string): Promise<void> {

@@ -1,25 +1,22 @@
-import { chmod, open as openFile } from 'node:fs/promises';
-import type { Database, RootDatabase } from 'lmdb';
+import { open as openFile } from 'node:fs/promises';
+import type { RootDatabase } from 'lmdb';
 import type { StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
 import type { Logger } from '../../platform/logger.ts';
-import { createInFlight } from '../../platform/in-flight.ts';
 import { createPrivateFile } from '../../platform/disk/private-file.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
-import { assertFreeSpace, toOpenError, toWriteError } from './failures.ts';
-import { assertLmdbFile } from './check-file.ts';
-import { parseDescriptor, serializeDescriptor, type LogDescriptor } from '../log-descriptor.ts';
-import { betweenCommits, openCommitMutex, type CommitMutex } from './commit-mutex.ts';
+import { assertFreeSpace, isFull, toOpenError, toWriteError } from './failures.ts';
+import { assertNotTruncated, assertWritable, isMissingOrEmpty } from './check-file.ts';
+import type { LogDescriptor } from '../log-descriptor.ts';
+import { openCommitMutex, type CommitMutex } from './commit-mutex.ts';
+import { unlessDamaged, withRemedy } from './damage.ts';
 import { lockFileOf, openEnvironment } from './environment.ts';
-import { commitKey, commitOfKey, encodeHead, type EncodedCommit } from './format.ts';
-import {
-  parseIndexCheckpoint,
-  indexCheckpointAfter,
-  legacyIndexedValue,
-  assertReadable,
-  type IndexCheckpoint,
-} from './index-checkpoint.ts';
+import { commitKey, encodeHead, type EncodedCommit } from './format.ts';
+import { indexCheckpointAfter } from './index-checkpoint.ts';
+import { LogFile } from './pages/log-file.ts';
+import { checkStructure, createReader, readDescriptor } from './reader.ts';
+import { openTables, type WritableTables } from './tables.ts';
 
 /** Byte-level storage for the commits of the embedded log. */
 export interface CommitStore {
@@ -30,7 +27,7 @@ export interface CommitStore {
   readonly path: string;
   /** Returns the number of the last commit on disk, even if another process has just written it, or 0 if there is none. */
   last(): number;
-  /** The returned bytes are valid only until the next call, so decode them immediately. */
+  /** The caller must check the checksum. */
   commit(number: number): Uint8Array | undefined;
   head(stream: StreamName): Uint8Array | undefined;
   /** Returns the number of the last commit that the stored head index covers. */
@@ -39,6 +36,7 @@ export interface CommitStore {
    * Writes atomically, and resolves once the commits are on disk. Heads are only an index, and may be written later.
    * Returns false without writing if the first commit number already exists.
    * @throws {LogUnavailable} if nothing was written.
+   * @throws {LogCorrupt} if damage prevented the write. Nothing was written.
    * @throws {AppendOutcomeUnknown}
    */
   write(commits: readonly EncodedCommit[], heads: HeadSlice | undefined): Promise<boolean>;
@@ -60,8 +58,6 @@ export interface LmdbStore extends CommitStore {
   readonly descriptor: LogDescriptor;
   /** Resolves once the descriptor is synced to disk. */
   writeDescriptor(descriptor: LogDescriptor): Promise<void>;
-  /** Writes a consistent, synced copy of the file that only its owner can read. `path` must not exist. */
-  backup(path: string, copy?: (path: string) => Promise<void>): Promise<void>;
 }
 
 /**
@@ -73,20 +69,27 @@ export async function openLmdbStore(options: LmdbStoreOptions): Promise<LmdbStor
   const { directory, path } = options;
   let env: RootDatabase | undefined;
   let mutex: CommitMutex | undefined;
+  let file: LogFile | undefined;
   try {
     createPrivateFile(path, directory);
-    await assertLmdbFile(path, false);
+    file = new LogFile(path);
+    const stored = inspectFile(file, path);
     createPrivateFile(lockFileOf(path), directory);
-    // Check that the lock table is writable, because LMDB would crash otherwise.
-    await (await openFile(lockFileOf(path), 'r+')).close();
+    // Check that the files are writable, because LMDB would crash otherwise.
+    for (const each of [path, lockFileOf(path)]) await (await openFile(each, 'r+')).close();
     mutex = await openCommitMutex(directory);
     const tables = await mutex.hold(async () => {
-      const opened = openTables((env = openEnvironment(path, false)));
-      if (opened.aboutTable?.get('log') === undefined) await putDescriptor(opened, options.describeNew(), directory);
+      const opened = openTables((env = openEnvironment(path)));
+      // The descriptor of an older version gets its checksum here, unless the disk is full.
+      if (stored === undefined || !(stored.hasChecksum || (await isFull(directory)))) {
+        await opened.putDescriptor(stored?.descriptor ?? options.describeNew());
+        await syncPath(directory);
+      }
       return opened;
     });
-    return withMutex(createStore(tables, options), mutex);
+    return withMutex(createStore(tables, file, options), mutex);
   } catch (error) {
+    file?.close();
     await env?.close();
     await mutex?.close();
     throw await toOpenError(error, directory);
@@ -102,91 +105,59 @@ function withMutex(store: LmdbStore, mutex: CommitMutex): LmdbStore {
   };
 }
 
-/** Opens a file synchronously. It must be known to be an intact LMDB file (see `assertLmdbFile`). */
-export function openForReading(options: LmdbStoreOptions): LmdbStore {
-  try {
-    // LMDB would create a missing lock table for the current user.
-    createPrivateFile(lockFileOf(options.path));
-  } catch {
-    // A reader of a read-only directory needs none.
-  }
-  const env = openEnvironment(options.path, true, (open) => betweenCommits(options.directory, open));
-  try {
-    return createStore(openTables(env), options);
-  } catch (error) {
-    void env.close();
-    throw error;
-  }
+/** Checks a file before LMDB opens it. Returns undefined if it is new. */
+function inspectFile(file: LogFile, path: string) {
+  if (isMissingOrEmpty(path)) return undefined;
+  checkStructure(path);
+  const isNew = file.read(({ tables }) => tables.about.depth === 0 && tables.commits.depth === 0);
+  return isNew ? undefined : withRemedy(path, () => file.read((snapshot) => readDescriptor(snapshot, path)));
 }
 
-type Tables = ReturnType<typeof openTables>;
-
-function openTables(env: RootDatabase) {
-  // Despite its type, this returns undefined if the table is missing from a read-only file.
-  const aboutTable = env.openDB<unknown, string>('about', { encoding: 'json' }) as Database<unknown, string> | undefined;
-  const commits = env.openDB<Uint8Array, Uint8Array>('commits', { encoding: 'binary', keyEncoding: 'binary' });
-  const heads = env.openDB<Uint8Array, StreamName>('heads', { encoding: 'binary' });
-  return { env, aboutTable, commits, heads };
-}
-
-async function putDescriptor({ aboutTable }: Tables, descriptor: LogDescriptor, directory: string): Promise<void> {
-  await aboutTable?.put('log', serializeDescriptor(descriptor));
-  await syncPath(directory);
-}
-
-function createStore(tables: Tables, { directory, path, logger, eventTypes }: LmdbStoreOptions): LmdbStore {
-  const { env, aboutTable, commits, heads } = tables;
-  const backups = createInFlight();
-  const descriptor = parseDescriptor(aboutTable?.get('log'), path);
-
-  /** Always reads the latest value, because another process may be writing. */
-  const readCheckpoint = () => {
-    env.resetReadTxn();
-    return parseIndexCheckpoint(aboutTable?.get('index'), aboutTable?.get('indexed'));
-  };
-  assertReadable(readCheckpoint(), path, eventTypes);
-
-  const last = () => {
-    env.resetReadTxn();
-    for (const key of commits.getKeys({ reverse: true, limit: 1 })) return commitOfKey(key);
-    return 0;
-  };
-
+function createStore(tables: WritableTables, file: LogFile, options: LmdbStoreOptions): LmdbStore {
+  const { directory, path, logger, eventTypes } = options;
+  const { env, commits, heads } = tables;
+  const reader = createReader(file, options);
+  const { last } = reader;
+  /** The heads that belong into damaged pages. They stay in memory, and the next start finds them by reindexing. */
+  const unwritable = new Map<StreamName, Buffer>();
   let failing = false;
 
-  const putAll = (group: readonly EncodedCommit[], slice: HeadSlice | undefined, checkpoint: IndexCheckpoint | undefined): void => {
-    for (const { recorded, encoded } of group) void commits.put(commitKey(recorded.commit), encoded);
-    for (const [stream, head] of slice?.heads ?? []) void heads.put(stream, encodeHead(head));
-    if (checkpoint === undefined) return;
-    void aboutTable?.put('index', checkpoint);
-    void aboutTable?.put('indexed', legacyIndexedValue(checkpoint));
-  };
+  /** Checks the pages that LMDB is about to read, as they are now. */
+  function checkPages(slice: HeadSlice | undefined): void {
+    file.clearCache();
+    withRemedy(path, () => {
+      assertNotTruncated(file.fd);
+      file.read(assertWritable);
+    });
+    for (const [stream, head] of slice?.heads ?? []) {
+      const isIntact = unlessDamaged(() => file.read((snapshot) => (snapshot.seek(snapshot.tables.heads, Buffer.from(stream)), true)));
+      if (!isIntact || unwritable.has(stream)) unwritable.set(stream, encodeHead(head));
+    }
+  }
 
   /** Writes one transaction. Returns false if the first commit number already exists. */
-  const writeAll = (group: readonly EncodedCommit[], slice: HeadSlice | undefined): Promise<boolean> => {
+  function writeAll(group: readonly EncodedCommit[], slice: HeadSlice | undefined): Promise<boolean> {
+    checkPages(slice);
     const first = group[0]?.recorded.commit;
-    const before = readCheckpoint();
+    const before = reader.checkpoint();
     const groupCommits = group.map(({ recorded }) => recorded);
-    const checkpoint = indexCheckpointAfter(before, groupCommits, eventTypes, slice?.indexed);
-    const puts = () => putAll(group, slice, checkpoint === before ? undefined : checkpoint);
-    return first === undefined ? commits.batch(puts) : commits.ifNoExists(commitKey(first), puts);
-  };
+    const checkpoint = indexCheckpointAfter(before, groupCommits, eventTypes, unwritable.size > 0 ? undefined : slice?.indexed);
+    const puts = () => {
+      for (const { recorded, encoded } of group) void commits.put(commitKey(recorded.commit), encoded);
+      for (const [stream, head] of slice?.heads ?? []) if (!unwritable.has(stream)) void heads.put(stream, encodeHead(head));
+      if (checkpoint !== before) tables.putCheckpoint(checkpoint);
+    };
+    return (first === undefined ? commits.batch(puts) : commits.ifNoExists(commitKey(first), puts)).finally(() => file.clearCache());
+  }
 
   return {
-    id: descriptor.id,
-    namespace: descriptor.namespace,
-    eventTypes,
-    descriptor,
-    path,
-    last,
-    writeDescriptor: (changed) => putDescriptor(tables, changed, directory),
-    commit(number) {
-      // Return a view into the library's buffer, which may be longer than the value. A copy would cost as much as the lookup.
-      const value = commits.getBinaryFast(commitKey(number));
-      return value?.subarray(0, value.length);
+    ...reader,
+    head: (stream) => unwritable.get(stream) ?? reader.head(stream),
+    async writeDescriptor(changed) {
+      checkPages(undefined);
+      await tables.putDescriptor(changed);
+      await syncPath(directory);
     },
-    head: (stream) => heads.get(stream),
-    indexed: () => readCheckpoint().indexed,
     async write(group, slice) {
       const first = group[0]?.recorded.commit;
       try {
@@ -203,16 +174,7 @@ function createStore(tables: Tables, { directory, path, logger, eventTypes }: Lm
         throw failure;
       }
     },
-    async backup(to, copy = (file) => backups.add(env.backup(file, true))) {
-      await copy(to);
-      await chmod(to, 0o600);
-      await syncPath(to);
-    },
-    async close() {
-      // A backup reads the memory map on another thread.
-      if (backups.count > 0) await backups.drained();
-      await env.close();
-    },
+    close: () => env.close().finally(reader.close),
   };
 }
 

@@ -4,19 +4,21 @@ import type { Logger } from '../../platform/logger.ts';
 import type { Metrics } from '../../platform/metrics.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import { createCommitFeed } from '../commit-feed.ts';
-import { elementsFrom, takeBatch, type SizedCommit } from '../batches.ts';
-import { LogCorrupt, LogUnavailable, assertSameLog, type EventLog, type RecordedCommit, type StreamHead } from '../event-log.ts';
+import { elementsFrom, takeBatch } from '../batches.ts';
+import { LogUnavailable, assertSameLog, type LogCorrupt, type EventLog, type RecordedCommit, type StreamHead } from '../event-log.ts';
 import { createChainCheck, headAfter } from '../stream-chain.ts';
 import { lastPositionOf } from '../position.ts';
 import type { CommitStore } from './store.ts';
 import { createGroupCommit, type GroupCommit } from './group-commit.ts';
-import { decodeHead, decodeLink, decodeStored, type EncodedCommit } from './format.ts';
+import { decodeHead, decodeLink, type EncodedCommit } from './format.ts';
+import { unlessDamaged, withRemedy } from './damage.ts';
+import { readSoundBytes, readStored } from './read-stored.ts';
 import { createStreamHeads, type StreamHeads } from './stream-heads.ts';
 
 /** How often a read-only process polls for new commits. */
 const readOnlyPollMs = 50;
 
-/** A stream read yields to the event loop after this long. A stream's commits are scattered, and each page fault blocks the thread. */
+/** A stream read yields to the event loop after this long. A stream's commits are scattered, and each disk read blocks the thread. */
 const readingStepMs = 1;
 
 export interface StoredLogOptions {
@@ -32,12 +34,16 @@ export interface StoredLog extends EventLog {
   readonly pauseAppends: GroupCommit['pause'];
   /** Drops everything that was cached from the store. Call this during a pause, after the store has switched to another edition. */
   reload(): void;
+  /** Completes the index on disk, while appends wait. */
+  flushIndex(): Promise<void>;
 }
 
 /** Implements `EventLog` on a store, using group commit for appends, the head index for reads, and a commit feed for subscriptions. */
 export function createStoredLog(store: CommitStore, { readOnly, clock, logger, metrics, onStopped }: StoredLogOptions): StoredLog {
   const { id } = store;
   let ends = readEnds(store);
+  // A writer must know all heads before it accepts an append.
+  if (!readOnly) void ends.heads;
 
   /** Returns the end of the log and the stream heads, reloading them if another process has appended. */
   function currentEnds(): typeof ends {
@@ -47,7 +53,7 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
   }
 
   function readBatch(commits: Iterable<number>): RecordedCommit[] {
-    const batch = takeBatch(readEach(store, commits));
+    const batch = takeBatch(readUntilDamage(store, commits));
     metrics?.commitsRead.inc(batch.length);
     return batch;
   }
@@ -96,9 +102,12 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
   async function flushIndex(): Promise<void> {
     const rest = ends.heads.remaining();
     if (rest === undefined) return;
-    await store.write([], rest).catch((error: unknown) => {
-      logger.warn({ err: error }, 'cannot write the event log index; the latest commits will be reindexed at the next start');
-    });
+    await store.write([], rest).then(
+      () => ends.heads.markWritten(rest),
+      (error: unknown) => {
+        logger.warn({ err: error }, 'cannot write the event log index; the latest commits will be reindexed at the next start');
+      },
+    );
   }
 
   async function close(): Promise<void> {
@@ -125,7 +134,7 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
         appends.assertRunning();
         const batch = readBatch(elementsFrom(commits, at));
         at += batch.length;
-        for (const recorded of batch) check(recorded);
+        withRemedy(store.path, () => batch.forEach(check));
         yield batch;
       }
     },
@@ -139,17 +148,20 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
     head: async (stream) => currentEnds().heads.get(stream) ?? 'no-stream',
 
     async tail() {
-      const { tail } = currentEnds();
-      return tail && { position: lastPositionOf(id, tail), time: tail.time };
+      const { tail, last } = currentEnds();
+      return tail ? { position: lastPositionOf(id, tail), time: tail.time } : readTail(store, last);
     },
 
     subscribe: (after, signal) => feed.subscribe(after, signal),
 
     pauseAppends: appends.pause,
 
+    flushIndex: () => appends.pause(flushIndex),
+
     reload() {
       // The buffered heads must go too. A flush in progress would overwrite the new index with older heads.
       ends = readEnds(store);
+      void ends.heads;
       feed.clearCache();
     },
 
@@ -177,25 +189,46 @@ function appendMethods(appends: GroupCommit, readOnly: boolean): Pick<EventLog, 
   };
 }
 
-/** Loads the end of the log and the heads of its streams. */
+/** Loads the end of the log. The heads are loaded at their first use, so that damage does not stop a reader that needs none. */
 function readEnds(store: CommitStore) {
   const last = store.last();
-  const tail: RecordedCommit | undefined = last === 0 ? undefined : readStored(store, last).recorded;
-  return { last, tail, heads: loadStreamHeads(store, last) };
+  let heads: StreamHeads | undefined;
+  return {
+    last,
+    tail: undefined as RecordedCommit | undefined,
+    get heads() {
+      return (heads ??= loadStreamHeads(store, last));
+    },
+  };
+}
+
+/** A damaged last commit still counts, with the time of the last readable one, so that readers get as far as the damage. */
+function readTail(store: CommitStore, last: number): Awaited<ReturnType<EventLog['tail']>> {
+  const position = { logId: store.id, commit: last, index: 0 };
+  for (let commit = last; commit > 0; commit -= 1) {
+    const recorded = unlessDamaged(() => readStored(store, commit).recorded);
+    if (recorded) return { position: commit === last ? lastPositionOf(store.id, recorded) : position, time: recorded.time };
+  }
+  return last === 0 ? undefined : { position, time: 0 };
 }
 
 export function* readEach(store: CommitStore, commits: Iterable<number>) {
   for (const commit of commits) yield readStored(store, commit);
 }
 
-export function* numbers(from: number, to: number): Generator<number> {
-  for (let commit = from; commit <= to; commit += 1) yield commit;
+/** Ends before a damaged commit, so that the reader gets every sound commit before the error. */
+function* readUntilDamage(store: CommitStore, commits: Iterable<number>) {
+  let isFirst = true;
+  for (const commit of commits) {
+    const stored = isFirst ? readStored(store, commit) : unlessDamaged(() => readStored(store, commit));
+    if (stored === undefined) return;
+    yield stored;
+    isFirst = false;
+  }
 }
 
-/** @throws {LogCorrupt} */
-export function readStored(store: CommitStore, commit: number): SizedCommit {
-  const bytes = storedBytes(store, commit);
-  return { recorded: decodeStored(commit, bytes, store.eventTypes), bytes: bytes.length };
+export function* numbers(from: number, to: number): Generator<number> {
+  for (let commit = from; commit <= to; commit += 1) yield commit;
 }
 
 /**
@@ -212,7 +245,7 @@ async function listStreamCommits(
   let commit = head === undefined || head.version < fromVersion ? 0 : head.position.commit;
   while (commit > 0) {
     commits.push(commit);
-    const { firstVersion, predecessor } = decodeLink(commit, storedBytes(store, commit));
+    const { firstVersion, predecessor } = decodeLink(commit, readSoundBytes(store, commit));
     commit = firstVersion <= fromVersion ? 0 : predecessor;
     const pausing = pause();
     if (pausing) await pausing;
@@ -230,15 +263,17 @@ export function loadStreamHeads(store: CommitStore, last: number): StreamHeads {
       return bytes && decodeHead(store.id, bytes);
     },
   });
+  // An unreadable commit may be the head of any stream, unless a later commit follows it.
+  const unreadable = new Map<number | null, LogCorrupt>();
   for (let commit = indexed + 1; commit <= last; commit += 1) {
-    const { recorded } = readStored(store, commit);
+    const recorded = unlessDamaged(
+      () => readStored(store, commit).recorded,
+      (error) => unreadable.set(commit, error),
+    );
+    if (recorded === undefined) continue;
+    if (unreadable.get(recorded.predecessor)?.kind === 'log') unreadable.delete(recorded.predecessor);
     heads.record(recorded.stream, headAfter(store.id, recorded));
   }
+  for (const error of unreadable.values()) throw error;
   return heads;
-}
-
-function storedBytes(store: CommitStore, commit: number): Uint8Array {
-  const bytes = store.commit(commit);
-  if (bytes === undefined) throw new LogCorrupt(`commit ${commit} is missing from the log`);
-  return bytes;
 }

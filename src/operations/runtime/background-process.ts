@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { systemClock as clock } from '../../platform/clock.ts';
 import { useIdleTime } from '../../platform/disk/process-priority.ts';
 import type { EventLog } from '../../events/event-log.ts';
+import { copyLogFile } from '../../events/lmdb/backup/copy-file.ts';
 import { openLmdbLog, type LmdbEventLog } from '../../events/lmdb/log.ts';
 import { silentLogger as logger } from '../../platform/logger.ts';
 import { eventTypes } from '../../network/events.ts';
@@ -68,7 +69,7 @@ function runTask(task: Task): Promise<unknown> {
   const pauseIfDue = createPauser(throttle, clock);
   switch (task.step) {
     case 'copy':
-      return withLog(task.directory, (log) => log.backup(task.to));
+      return copyLogFile(task.to, { directory: task.directory, eventTypes, signal, pauseIfDue });
     case 'describe':
       return describeCopy(task.folder, signal, pauseIfDue);
     case 'check':

@@ -1,5 +1,6 @@
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
+import type { LogFindings } from '../../events/lmdb/backup/copy-file.ts';
 import { settlesWithin } from '../../platform/clock.ts';
 import { logFolder, postgresFolder } from '../../platform/disk/data-directory.ts';
 import { projections as builtInProjections } from '../../network/tables.ts';
@@ -22,7 +23,7 @@ import { availableMemory } from '../../platform/machine-memory.ts';
 /** The bundled `background-process.ts`. */
 const program = new URL('../../../dist/bundle/background.js', import.meta.url);
 
-/** Time for the child to finish its last transaction and release its LMDB reader slot. */
+/** Time for the child to finish its last transaction. */
 const exitTimeoutMs = 5_000;
 
 /** An operation on a shorter log finishes too quickly to need a child process. */
@@ -36,23 +37,21 @@ const shouldRunInBackground = async ({ throttle, log }: Node) =>
 
 /** The steps of a backup that read the whole log. */
 export interface BackupSteps {
-  readonly copy: (to: string) => Promise<void>;
+  readonly copy: (to: string) => Promise<LogFindings>;
   readonly describeCopy: typeof describeCopy;
   readonly createManifest: (about: Omit<Manifest, 'files'>, files: readonly string[]) => Promise<Manifest>;
   readonly packFiles: (files: Files) => Promise<void>;
 }
 
 /**
- * Runs each backup step in an idle-priority process. LMDB cannot be throttled while it copies or opens a log, and the buffers used for
- * hashing and packing would trigger repeated full garbage collections in the node. Returns undefined if the site is idle, the log is
- * short or the machine is small.
+ * Runs each backup step in an idle-priority process. The buffers used for copying, hashing and packing would trigger repeated full
+ * garbage collections in the node. Returns undefined if the site is idle, the log is short or the machine is small.
  */
 export async function backUpInBackground(node: Node, signal: AbortSignal): Promise<BackupSteps | undefined> {
   if (!(await shouldRunInBackground(node))) return undefined;
   const { clock, directory } = node;
   return {
-    // A copy is never aborted: a killed process would leak its reader slot, which stops LMDB from reusing pages.
-    copy: (to) => runInChild({ step: 'copy', directory: directory.inside(logFolder), to }, { signal: new AbortController().signal, clock }),
+    copy: (to) => runInChild({ step: 'copy', directory: directory.inside(logFolder), to }, { signal, clock }),
     describeCopy: (folder) => runInChild({ step: 'describe', folder }, { signal, clock }),
     createManifest: (about, files) => runInChild({ step: 'check', about, files }, { signal, clock }),
     packFiles: (files) => runInChild({ step: 'pack', files }, { signal, clock }),

@@ -15,7 +15,6 @@ export function delegateTo(current: () => LmdbStore): LmdbStore {
     indexed: () => current().indexed(),
     write: (commits, heads) => current().write(commits, heads),
     writeDescriptor: (changed) => current().writeDescriptor(changed),
-    backup: (to, copy) => current().backup(to, copy),
     close: () => current().close(),
   };
 }

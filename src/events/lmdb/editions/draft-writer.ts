@@ -3,8 +3,9 @@ import { takeBatch } from '../../batches.ts';
 import { assertReplaces } from '../../editions.ts';
 import type { RecordedCommit } from '../../event-log.ts';
 import { encodedCommit } from '../format.ts';
+import { readStored } from '../read-stored.ts';
 import type { CommitStore } from '../store.ts';
-import { loadStreamHeads, numbers, readEach, readStored } from '../stored-log.ts';
+import { loadStreamHeads, numbers, readEach } from '../stored-log.ts';
 
 /** Fills a draft. Every write is synced, so the switch has no backlog of dirty pages to wait for. */
 export interface DraftWriter {

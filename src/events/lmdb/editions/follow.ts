@@ -1,37 +1,30 @@
 import { statSync, unwatchFile, watchFile } from 'node:fs';
 import { LogUnavailable } from '../../event-log.ts';
 import type { LogId } from '../../ids.ts';
-import { lockFileOf } from '../environment.ts';
 import type { StoredCommits } from '../journal/frames.ts';
 import { createReadOnlyStore } from '../journal/recovery.ts';
-import { openForReading, type LmdbStore, type LmdbStoreOptions } from '../store.ts';
+import { openForReading } from '../reader.ts';
+import type { LmdbStore, LmdbStoreOptions } from '../store.ts';
 import { delegateTo } from './delegate.ts';
 
 /** How often a reader that is idle or catching up checks whether it keeps a deleted file open. */
 const watchIntervalMs = 250;
 
-/** Opens a log that another process may be writing, and reopens it whenever that process replaces its files (see `files.ts`). */
+/** Opens a log that another process may be writing, and reopens it whenever that process replaces its file (see `files.ts`). */
 export function followEditions(options: LmdbStoreOptions, readJournal: (id: LogId) => readonly StoredCommits[]): LmdbStore {
   const { path } = options;
-  const lockPath = lockFileOf(path);
-  const readInodes = () => ({ data: inodeOf(path), lock: inodeOf(lockPath) });
-  /** The files as they were just before they were opened. */
-  let inodes = readInodes();
+  /** The file as it was just before it was opened. */
+  let inode: bigint | undefined = statSync(path, { bigint: true }).ino;
   let store: LmdbStore | undefined;
   let logId: LogId | undefined;
   let isClosed = false;
 
-  function isReplaced(): boolean {
-    const { data, lock } = readInodes();
-    // The lock table is missing in the middle of a switch. Nothing is appended then, so the open edition is still complete.
-    if (store !== undefined && data !== undefined && lock === undefined) return false;
-    return data !== inodes.data || lock !== inodes.lock;
-  }
+  const isReplaced = () => inodeOf(path) !== inode;
 
   function open(): LmdbStore {
-    inodes = readInodes();
+    inode = inodeOf(path);
     if (isClosed) throw new LogUnavailable('the log is closed');
-    if (inodes.data === undefined) throw new LogUnavailable(`${path} was deleted while it was being read`);
+    if (inode === undefined) throw new LogUnavailable(`${path} was deleted while it was being read`);
     const table = openForReading(options);
     try {
       if (table.id !== (logId ??= table.id)) throw new LogUnavailable(`${path} was replaced by another log while it was being read`);
@@ -48,7 +41,7 @@ export function followEditions(options: LmdbStoreOptions, readJournal: (id: LogI
     await former?.close();
   }
 
-  /** Repeats a read if the files were replaced before it ended, because it may have combined parts of two editions. */
+  /** Repeats a read if the file was replaced before it ended, because it may have combined parts of two editions. */
   function readConsistently<T>(read: (from: LmdbStore) => T): T {
     for (;;) {
       try {
@@ -65,19 +58,18 @@ export function followEditions(options: LmdbStoreOptions, readJournal: (id: LogI
     try {
       if (isReplaced()) void release();
     } catch {
-      // The next read reports why the files cannot be accessed.
+      // The next read reports why the file cannot be accessed.
     }
   }
 
   const delegate = delegateTo(() => store ?? readConsistently((opened) => opened));
-  for (const file of [path, lockPath]) watchFile(file, { persistent: false, interval: watchIntervalMs }, onChange);
+  watchFile(path, { persistent: false, interval: watchIntervalMs }, onChange);
   return {
     ...delegate,
     last: () => readConsistently((from) => from.last()),
-    backup: async (to, copy) => readConsistently((opened) => opened).backup(to, copy),
     close() {
       isClosed = true;
-      for (const file of [path, lockPath]) unwatchFile(file, onChange);
+      unwatchFile(path, onChange);
       return release();
     },
   };

@@ -2,9 +2,9 @@ import { Semaphore } from '../../../platform/semaphore.ts';
 import type { DraftEdition, LogEditions } from '../../editions.ts';
 import { AppendOutcomeUnknown, LogUnavailable, type EventLog } from '../../event-log.ts';
 import type { Journal } from '../journal/journal.ts';
-import { createJournaledStore } from '../journal/journaled-store.ts';
+import { createJournaledStore, type JournaledStore } from '../journal/journaled-store.ts';
 import type { LmdbStore } from '../store.ts';
-import { createStoredLog, type StoredLogOptions } from '../stored-log.ts';
+import { createStoredLog, type StoredLog, type StoredLogOptions } from '../stored-log.ts';
 import { delegateTo } from './delegate.ts';
 import { createDraft, toEditionError, type DraftPorts } from './draft.ts';
 import type { EditionFiles } from './files.ts';
@@ -22,6 +22,8 @@ export type LogPorts = Omit<StoredLogOptions, 'readOnly'>;
 export interface LogAndStore {
   readonly log: EventLog;
   readonly store: LmdbStore;
+  /** Absent if the log is read-only. */
+  readonly writer?: Pick<JournaledStore, 'flush' | 'damage'> & Pick<StoredLog, 'flushIndex'>;
 }
 
 /** Assembles the log of the writing process: a journal in front of a table, which a new edition can replace. */
@@ -29,7 +31,7 @@ export function createWritableLog({ table, journal, files }: LogStorage, ports: 
   let current = table;
   const currentTable = delegateTo(() => current);
   const store = createJournaledStore(currentTable, journal, ports);
-  const { pauseAppends, reload, ...log } = createStoredLog(store, { ...ports, readOnly: false });
+  const { pauseAppends, reload, flushIndex, ...log } = createStoredLog(store, { ...ports, readOnly: false });
 
   async function switchTo(draft: LmdbStore): Promise<LmdbStore> {
     const former = current;
@@ -48,7 +50,11 @@ export function createWritableLog({ table, journal, files }: LogStorage, ports: 
   }
 
   const { close, ...editions } = createEditions({ ...ports, live: store, files, pauseAppends, switchTo });
-  return { store, log: { ...log, editions, close: () => close(log.close) } };
+  return {
+    store,
+    writer: { flush: store.flush, damage: store.damage, flushIndex },
+    log: { ...log, editions, close: () => close(log.close) },
+  };
 }
 
 /** Allows one draft at a time. */

@@ -1,7 +1,7 @@
 import type { CommitStore, HeadSlice } from '../store.ts';
 import type { EncodedCommit } from '../format.ts';
 import type { Journal } from './journal.ts';
-import { AppendOutcomeUnknown, LogUnavailable, type StreamHead } from '../../event-log.ts';
+import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, type StreamHead } from '../../event-log.ts';
 import type { StreamName } from '../../ids.ts';
 
 /** The in-memory contents of one journal area. */
@@ -25,6 +25,8 @@ export class JournalAreas {
   #pendingFlush: Promise<void> | undefined;
   /** Set when a flush has an unknown outcome. Nothing is written after that. */
   fatalError: AppendOutcomeUnknown | undefined;
+  /** Set while flushes fail because the table is damaged. */
+  damage: LogCorrupt | undefined;
 
   constructor(table: CommitStore, journal: Journal) {
     this.#table = table;
@@ -93,12 +95,13 @@ export class JournalAreas {
       if (!(await this.#table.write(commits, slice)))
         throw new AppendOutcomeUnknown(`another process is writing to ${this.#table.path}: only one writer is allowed`);
     } catch (error) {
+      if (error instanceof LogCorrupt) this.damage = error;
       if (!(error instanceof AppendOutcomeUnknown)) throw error;
       // If the table lacks the commits, the flush can be retried, because the journal still has them. If it has them, they may not be
       // durable.
       if (this.#table.last() === commits[0]!.recorded.commit - 1) throw new LogUnavailable(error.message, { cause: error });
       throw (this.fatalError = error);
     }
-    this.#flushing = undefined;
+    this.#flushing = this.damage = undefined;
   }
 }

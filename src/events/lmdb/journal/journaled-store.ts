@@ -1,5 +1,6 @@
 import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
+import type { LogCorrupt } from '../../event-log.ts';
 import type { HeadSlice, LmdbStore } from '../store.ts';
 import { encodeHead, type EncodedCommit } from '../format.ts';
 import { frameBytes } from './frames.ts';
@@ -22,6 +23,10 @@ export const journalRetryMs = 5_000;
 export const journalFlushDelayMs = 100;
 
 export interface JournaledStore extends LmdbStore {
+  /** Moves the commits that have been acknowledged so far to the table. */
+  flush(): Promise<void>;
+  /** Returns the damage that prevents flushes, and therefore writes. */
+  damage(): LogCorrupt | undefined;
   /** Moves all commits to the table, and erases them from the journal. No write may be in progress. */
   emptyJournal(): Promise<void>;
 }
@@ -80,6 +85,7 @@ export function createJournaledStore(
         else areas.flush().catch(() => {});
       }
       if (areas.fatalError) throw areas.fatalError;
+      if (areas.damage) throw areas.damage;
       areas.add(group, slice);
       await journal.append({ first, stored });
       last = group.at(-1)!.recorded.commit;
@@ -90,10 +96,8 @@ export function createJournaledStore(
       await areas.flushUpTo(last);
       await journal.clear();
     },
-    async backup(path, copy) {
-      await areas.flushUpTo(last);
-      await table.backup(path, copy);
-    },
+    flush: () => areas.flushUpTo(last),
+    damage: () => areas.damage,
     async close() {
       closing.abort();
       await flushing;

@@ -1,4 +1,5 @@
 import type { LmdbStore } from '../store.ts';
+import { damaged } from '../damage.ts';
 import { decodeStored, encodedCommit } from '../format.ts';
 import type { StoredCommits } from './frames.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
@@ -57,9 +58,7 @@ function notInTable(areas: readonly StoredCommits[], table: LmdbStore): StoredCo
     const next = first + unflushed.length;
     if (stored.length === 0 || number + stored.length <= next) continue;
     if (number > next)
-      throw new LogCorrupt(
-        `the journal next to ${table.path} continues with commit ${number}, but commit ${next} is missing: restore the log file that belongs to this journal`,
-      );
+      throw damaged(table.path, `the journal continues with commit ${number}, but commit ${next} is missing`, { commit: next });
     unflushed.push(...stored.slice(next - number));
   }
   return { first, stored: unflushed };

@@ -1,8 +1,9 @@
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { LogCorrupt } from '../../event-log.ts';
 import type { LogId, StreamName } from '../../ids.ts';
 import type { LogDescriptor } from '../../log-descriptor.ts';
-import { unlessDamaged } from '../damage.ts';
+import { damaged, unlessDamaged } from '../damage.ts';
 import { commitKey, decodeHead, headBytes, isSound, journalFileName, logFileName } from '../format.ts';
 import { lastCommitOf } from '../pages/log-file.ts';
 import type { Snapshot } from '../pages/snapshot.ts';
@@ -23,7 +24,7 @@ export interface SalvagedLog {
   /** Returns the bytes that are stored under the number of a damaged commit. Any of them may be wrong. */
   remains(number: number): Uint8Array | undefined;
   /** Yields the readable entries of the index. They have no checksums, and may lag behind the commits. */
-  heads(): Iterable<SalvagedHead>;
+  heads(onDamage?: (error: LogCorrupt) => void): Iterable<SalvagedHead>;
   close(): Promise<void>;
 }
 
@@ -40,7 +41,8 @@ export interface SalvagedHead {
  * @throws {LogUnavailable} if the log has a newer format.
  */
 export async function salvageLog(directory: string, { signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<SalvagedLog> {
-  const handle = await open(join(directory, logFileName), 'r').catch((error: NodeJS.ErrnoException) =>
+  const path = join(directory, logFileName);
+  const handle = await open(path, 'r').catch((error: NodeJS.ErrnoException) =>
     error.code === 'ENOENT' ? undefined : Promise.reject(error),
   );
   try {
@@ -68,7 +70,8 @@ export async function salvageLog(directory: string, { signal }: { readonly signa
       isEndCertain: end.isCertain,
       commit: (number) => find(number, (bytes) => isSound(number, bytes)),
       remains: (number) => find(number, (bytes) => bytes.length > 0),
-      heads: () => (file?.snapshots[0] ? readHeads(file.snapshots[0]) : []),
+      heads: (onDamage) =>
+        readHeads(file?.snapshots[0], ({ message }) => onDamage?.(damaged(path, `the index of streams: ${message}`, { kind: 'index' }))),
       close: async () => handle?.close(),
     };
   } catch (error) {
@@ -90,8 +93,9 @@ function findEnd({ snapshots: [newest], isCurrent, scanned }: SalvagedFile): { l
   return { last: Math.max(last, commits.entries), isCertain: isCurrent && commits.entries >= last };
 }
 
-function* readHeads(snapshot: Snapshot): Generator<SalvagedHead> {
-  for (const page of walk(snapshot, snapshot.tables.heads, { onDamage: () => {} })) {
+function* readHeads(snapshot: Snapshot | undefined, onDamage: (error: LogCorrupt) => void): Generator<SalvagedHead> {
+  if (snapshot === undefined) return;
+  for (const page of walk(snapshot, snapshot.tables.heads, { onDamage })) {
     for (let index = 0; page.isLeaf && index < page.count; index += 1) {
       const value = unlessDamaged(() => snapshot.value({ page, index }));
       if (value?.length !== headBytes) continue;
