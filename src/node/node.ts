@@ -129,7 +129,8 @@ export async function startNode(application: Application, config: Config, option
   loadingGateway?.catch(() => undefined);
 
   const tracer = await startTracing({ nodeId: id, roles: ownRoles, clock, logger }, stack);
-  const { logFailed, space, ...bare } = await openLog(config, directory, { eventTypes, clock, random, logger, metrics }, stack);
+  const logPorts = { eventTypes, clock, random, logger, metrics };
+  const { logFailed, space, ...bare } = await openLog(config, directory, logPorts, stack, options.database);
   const reporter = createDamageReporter({ clock, logger });
   const embeddedLog = bare.embeddedLog && observeErrors(bare.embeddedLog, reporter.observe);
   const log = embeddedLog ?? observeErrors(bare.log, reporter.observe);

@@ -1,11 +1,16 @@
+import { join } from 'node:path';
 import type { Clock } from '../platform/clock.ts';
 import type { Config } from '../config/config.ts';
 import { logFolder, type DataDirectory } from '../platform/disk/data-directory.ts';
 import type { EventLog } from '../events/event-log.ts';
+import { isMissingOrEmpty } from '../events/lmdb/check-file.ts';
+import { lostLog } from '../events/lmdb/damage.ts';
+import { logFileName } from '../events/lmdb/format.ts';
 import type { LmdbEventLog } from '../events/lmdb/log.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Metrics } from '../platform/metrics.ts';
 import type { Random } from '../platform/random.ts';
+import type { LaunchedDatabase } from './launch-database.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { EventTypes } from '../events/event-types.ts';
 
@@ -25,7 +30,9 @@ export async function openLog(
   directory: DataDirectory,
   ports: { eventTypes: EventTypes; clock: Clock; random: Random; logger: Logger; metrics: Metrics },
   stack: ShutdownStack,
+  database: LaunchedDatabase | undefined,
 ): Promise<OpenedLog> {
+  if (config.logEngine === 'lmdb' && !directory.fresh) await assertLogNotLost(directory, database, ports.logger);
   let onStopped: (error: Error) => void = () => undefined;
   const logFailed = new Promise<Error>((resolve) => (onStopped = resolve));
   const { log, embeddedLog } = await openAdapter(config, directory, { ...ports, onStopped });
@@ -34,6 +41,21 @@ export async function openLog(
 }
 
 const defaultSpace = 'starling';
+
+/** A new log in the place of a lost one would make the database, which may be the last copy of the content, look like the wrong one. */
+async function assertLogNotLost(directory: DataDirectory, launched: LaunchedDatabase | undefined, logger: Logger): Promise<void> {
+  const path = join(directory.inside(logFolder), logFileName);
+  if (launched === undefined || !isMissingOrEmpty(path)) return;
+  const { openDatabase } = await import('../projections/postgres/pg-database.ts');
+  const database = await openDatabase(await launched.target, { logger, applicationName: 'starling' });
+  const finds = async (text: string) => (await database.query({ text })).length > 0;
+  try {
+    const isMigrated = await finds(`select where to_regclass('starling.checkpoints') is not null`);
+    if (isMigrated && (await finds('select from starling.checkpoints'))) throw lostLog(path);
+  } finally {
+    await database.close();
+  }
+}
 
 async function openAdapter(
   { logEngine, natsUrl, natsFiles, logReplicas, natsSyncIntervalMs, eventStoreDbUrl, space = defaultSpace }: Config,

@@ -138,8 +138,8 @@ describe('durability of the LMDB log', () => {
     // Exceed the in-memory limit, so that some stream heads are on disk, some are being written, and some are only in memory.
     const names = Array.from({ length: bufferedHeadsMax + 3_000 }, (_, number) => `stream-${number}` as StreamName);
     const heads = await Promise.all(names.map((name) => log.append(name, 'no-stream', commitOf('x'))));
-    // A copy of the running log simulates a crash.
-    await log.backup(join(copy, logFileName));
+    // A copy of the running log simulates a crash. The backup only flushes the journal.
+    await log.backup(join(copy, logFileName), { copy: (to) => copyFile(join(directory, logFileName), to).then(() => ({})) });
     const recovered = await openAt(copy);
     const found = await Promise.all(names.map((name) => recovered.head(name)));
     expect(found).toEqual(heads);
@@ -183,7 +183,7 @@ describe('durability of the LMDB log', () => {
     await again.append('u' as StreamName, 'no-stream', commitOf('fourth'));
     await copyFile(join(directory, journalFileName), join(older, journalFileName));
     for (const readOnly of [true, false])
-      await expect(openAt(older, { readOnly })).rejects.toThrow(/continues with commit 3, but commit 2 is missing: restore the log file/);
+      await expect(openAt(older, { readOnly })).rejects.toThrow(/continues with commit 3, but commit 2 is missing .*log repair/);
   });
 
   it('renewing the id of a copy creates a separate log with the same streams', async () => {
@@ -246,7 +246,7 @@ describe('failures of the LMDB log', () => {
       for (const readOnly of [true, false]) {
         const opening = openAt(directory, { readOnly });
         await expect(opening).rejects.toThrow(LogCorrupt);
-        await expect(opening).rejects.toThrow(`${path} is truncated: it has ${left} of ${size} bytes. Replace it with the complete file`);
+        await expect(opening).rejects.toThrow(`is truncated: it has ${left} of ${size} bytes (${path}). Stop the server`);
       }
     }
   });
@@ -369,9 +369,9 @@ describe('failures of the LMDB log', () => {
     const follow = async () => {
       for await (const batch of damaged.subscribe('start', AbortSignal.timeout(5_000))) seen.push(...batch.map(({ commit }) => commit));
     };
-    await expect(follow()).rejects.toThrow(/^commit 3: the checksum does not match the content$/);
+    await expect(follow()).rejects.toThrow(/^commit 3: the checksum does not match the content \(.*log repair --from BACKUP"$/);
     await expect(readAll(damaged, stream)).rejects.toThrow(LogCorrupt);
-    expect(seen.every((commit) => commit < 3)).toBe(true);
+    expect(seen).toEqual([1, 2]);
     // Intact commits can still be read.
     expect((await damaged.commitAt(heads[4]!.position))?.commit).toBe(5);
   });

@@ -44,7 +44,7 @@ async function startPausedReader(directory: string, call: 'openat' | 'mmap') {
   return { pid, exited };
 }
 
-describe.skipIf(!canTrace)('a process that is opening the embedded log (strace)', () => {
+describe.skipIf(!canTrace)('a process of 0.5.0 that is opening the embedded log (strace)', () => {
   test('does not undo a commit of the writer', async () => {
     const directory = await tempDir('log');
     const log = await openLog(directory);
@@ -117,7 +117,13 @@ test.skipIf(!isRoot)('the files that root creates belong to the owner of the dir
   await rewrite(log);
   await log.close();
   expect(await owners()).toEqual(logFiles.map(() => owner));
-  await rm(join(directory, `${logFileName}-lock`));
-  await openLog(directory, true);
-  expect(await owners()).toEqual(logFiles.map(() => owner));
+});
+
+test('a reader uses no lock, so it can neither delay the writer nor make the file grow', async () => {
+  const [directory, copy] = [await tempDir('log'), await tempDir('copy')];
+  const log = await openLog(directory);
+  await appendPost(log, 0, 'kept');
+  await log.backup(join(copy, logFileName));
+  await (await openLog(copy, true)).backup(join(directory, 'second'));
+  expect(await readdir(copy)).toEqual([logFileName]);
 });

@@ -1,11 +1,10 @@
-import { openLmdbLog } from '../../src/events/lmdb/log.ts';
-import { eventTypes } from '../../src/network/events.ts';
-import { silentLogger } from '../../src/platform/logger.ts';
-import { systemRandom } from '../../src/platform/random.ts';
+import { join } from 'node:path';
+import { open, openAsClass } from 'lmdb';
 
-// Opens a log that another process writes, as a backup does, and prints its process id first and the number of commits last.
+// Prints its process id, and opens a log that another process writes as Starling 0.5.0 does: through LMDB, while it holds the mutex.
 const [directory = ''] = process.argv.slice(2);
 console.log(process.pid);
-const log = await openLmdbLog({ eventTypes, directory, readOnly: true, random: systemRandom, logger: silentLogger });
-console.log(log.commitCount);
-await log.close();
+const options = { noSubdir: true, overlappingSync: false };
+const mutex = open({ ...options, path: join(directory, 'mutex.mdb') });
+mutex.transactionSync(() => openAsClass({ ...options, path: join(directory, 'log.mdb'), readOnly: true }));
+await mutex.close();

@@ -11,7 +11,7 @@ const { EACCES, EDQUOT, EFBIG, EIO, ENOENT, ENOSPC, EPERM, EROFS } = constants.e
 /** From lmdb.h: the map cannot grow. */
 const mapFull = -30792;
 /** From lmdb.h: the file is damaged, is not an LMDB file, or has an incompatible version. */
-const corruptionCodes = new Set([-30779, -30784, -30787, -30793, -30794, -30796, -30797]);
+const corruptionCodes = new Set([-30779, -30784, -30786, -30787, -30793, -30794, -30796, -30797]);
 /** Below this much free space a write can fail, because LMDB writes several pages at once. */
 const fullBelowBytes = 1024 * 1024;
 

@@ -13,7 +13,7 @@ interface CopyDescription extends Pick<Manifest, 'logId' | 'commits' | 'position
   readonly unreadable: string | undefined;
 }
 
-/** Opens the copy as a log to check that it can be restored. Opening reads the heads of all streams without yielding. */
+/** Opens the copy as a log to check that it can be restored. */
 export async function describeCopy(folder: string, signal: AbortSignal, pauseIfDue: PauseIfDue): Promise<CopyDescription> {
   const copy = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random, logger });
   try {

@@ -1,3 +1,4 @@
+import { ensureSoundIndex } from '../../events/lmdb/backup/copy-file.ts';
 import { logFileName, openLmdbLog } from '../../events/lmdb/log.ts';
 import { eventTypes } from '../../network/events.ts';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
@@ -51,6 +52,7 @@ export async function unpackFile(
   operation?.report({ phase: 'checking the backup', done: 0, total: 0, unit: 'files' });
   const manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
   if (manifest.pictures) await verifyImages(folder);
+  await ensureSoundIndex({ eventTypes, directory: folder, signal: operation?.signal });
   const log = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: systemRandom, logger });
   try {
     if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damagedBackupError('the log does not match the manifest');

@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { LogCorrupt } from '../../event-log.ts';
 import type { EventTypes } from '../../event-types.ts';
 import type { LogDescriptor } from '../../log-descriptor.ts';
-import { unlessDamaged } from '../damage.ts';
+import { isMissingOrEmpty } from '../check-file.ts';
+import { lostLog, unlessDamaged } from '../damage.ts';
 import { journalFileName, logFileName } from '../format.ts';
 import { parseIndexCheckpoint, type IndexCheckpoint } from '../index-checkpoint.ts';
 import { readJournal } from '../journal/journal.ts';
@@ -36,6 +37,7 @@ export async function openCopySource(
   const salvage = async () => (salvaged ??= await salvageLog(directory, { signal }));
   const close = async () => void (await Promise.all([table?.close(), salvaged?.close()]));
   try {
+    if (isMissingOrEmpty(path)) throw lostLog(path);
     table = openForReading({ path, eventTypes });
     unlessDamaged(() => checkStructure(path), onDamage);
     const { descriptor } = table;
