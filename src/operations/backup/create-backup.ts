@@ -124,7 +124,7 @@ async function save(
   // The copy of an external log reports its own progress.
   if (source.embeddedLog) step('copying the log');
   const background = await source.startBackground?.();
-  await write(join(folder, logFileName), saveLog(source, folder, background, context));
+  const found = await saveLog(source, folder, background, context);
 
   step('listing pictures');
   const { rows, pictures, lacking, entries, findDamage } = await collectImages(
@@ -138,7 +138,7 @@ async function save(
 
   step('checking the copy');
   const { unreadable, ...logInfo } = await (background?.describeCopy ?? describeCopy)(folder, signal, pauseIfDue);
-  const inLog = unreadable !== undefined && describesDamage(unreadable) ? [logDamage(unreadable)] : [];
+  const inLog = [found.log ?? unreadable, found.index].flatMap((reason) => (reason && describesDamage(reason) ? logDamage(reason) : []));
   const contents = await (background?.createManifest ?? createManifest)(
     {
       format: formatFor(others, rows + pictures, siteKey.isSaved, readModels.length),
@@ -185,7 +185,7 @@ async function save(
     ...manifest,
     ...(target !== file && { savedAs: target }),
     lacking,
-    unreadable,
+    unreadable: found.log ?? unreadable,
     ...(skipped.length > 0 && { skipped }),
     ...(siteKey.problem && { siteKeyProblem: siteKey.problem }),
     ...(!log.dense && { hasNewPositions: true }),

@@ -38,9 +38,9 @@ export interface Manifest {
   readonly files: readonly { readonly name: string; readonly bytes: number; readonly sha256: string }[];
 }
 
-/** The damage that a restored site has too. A damaged read model was left out of the backup, and is rebuilt. */
+/** The damage that a restored site has too. A damaged index or read model was left out of the backup, and is rebuilt. */
 export function inheritedDamage({ damage }: Pick<Manifest, 'damage'>): Damage[] {
-  return parseDamage(damage).filter(({ part }) => part !== 'read-model' && part !== 'database');
+  return parseDamage(damage).filter(({ part }) => part !== 'index' && part !== 'read-model' && part !== 'database');
 }
 
 /** Files are named relative to the folder of the first one. */
