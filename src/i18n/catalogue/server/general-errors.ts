@@ -77,9 +77,9 @@ export const generalErrorTexts = {
     en: 'Nothing was changed, because some of this account’s data is damaged on the server. Ask an admin to repair it.',
     de: 'Es wurde nichts geändert, weil Daten dieses Kontos auf dem Server beschädigt sind. Bitte einen Admin, sie zu reparieren.',
     es: 'No se ha cambiado nada porque algunos datos de esta cuenta están dañados en el servidor. Pide a un administrador que los repare.',
-    fr: 'Rien n’a été modifié, car des données de ce compte sont endommagées sur le serveur. Demandez à un administrateur de les réparer.',
+    fr: 'Rien n’a été modifié, car des données de ce compte sont endommagées sur le serveur. Demande à un administrateur de les réparer.',
     ja: 'サーバー上でこのアカウントのデータの一部が破損しているため、変更は行われませんでした。サイトの管理者に修復を依頼してください。',
-    ar: 'لم يتغير شيء لأن بعض بيانات هذا الحساب تالفة على الخادم. اطلب من مدير الموقع إصلاحها.',
+    ar: 'لم يتغير شيء لأن بعض بيانات هذا الحساب تالفة على الخادم. اطلب من مسؤول الموقع إصلاحها.',
   },
   'error.databaseUnavailable': {
     en: 'The database is temporarily unavailable. Try again.',
