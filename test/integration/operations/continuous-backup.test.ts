@@ -83,7 +83,7 @@ async function newLocation() {
 async function postImage(text = 'an image') {
   const { id } = await upload(system.urls[0], ada.token!);
   const { post } = await postImages(system.urls[0], ada.token!, [{ id }], { text });
-  return { id: id as string, postId: post.id as string };
+  return { id, postId: post.id as string };
 }
 
 async function flipBit(path: string): Promise<void> {

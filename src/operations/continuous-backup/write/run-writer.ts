@@ -40,12 +40,12 @@ export function runWriter(source: ContinuousSource): RunningWriter {
     if (stopping.signal.aborted) ended.abort();
     stopping.signal.addEventListener('abort', () => ended.abort(), { signal });
 
-    async function loop(task: string, intervalMs: number, retryMsMax: number, run: () => Promise<number | void>): Promise<void> {
+    async function loop(task: string, intervalMs: number, retryMsMax: number, attempt: () => Promise<number | void>): Promise<void> {
       while (!signal.aborted) {
         const startedMs = clock.monotonicMs();
         let pauseMs: number;
         try {
-          pauseMs = (await run()) ?? intervalMs;
+          pauseMs = (await attempt()) ?? intervalMs;
           failures.delete(task);
         } catch (error) {
           if (error instanceof ClaimLost) ended.abort(error);
@@ -103,5 +103,5 @@ function explain(error: unknown): string {
   if (code === 'ENOSPC' || code === 'EDQUOT') return 'the disk is full: free some space, or lower STARLING_BACKUP_DAYS';
   if (code === 'EACCES') return `the user that Starling runs as has no permission for ${path}`;
   if (code === 'EROFS') return 'the folder is read-only: under systemd, add it to ReadWritePaths';
-  return printableReason(String(message));
+  return printableReason(message);
 }
