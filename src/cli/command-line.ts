@@ -26,8 +26,8 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
   },
   move: { summary: 'move a whole system between a data directory and a cluster', load: () => import('./commands/move.ts') },
   log: {
-    summary: 'copy the event log to another location or engine',
-    load: () => import('./commands/log-copy.ts'),
+    summary: 'repair the event log, or copy it to another location or engine',
+    load: async () => (await import('./commands/log.ts')).group,
   },
   media: { summary: 'repair media files from a backup', load: async () => (await import('./commands/media.ts')).group },
   verify: { summary: 'check the event log and the read models for inconsistencies', load: () => import('./commands/verify.ts') },
@@ -127,7 +127,9 @@ async function help(argv: readonly string[], terminal: Terminal): Promise<number
 /** Finds the command that `argv` starts with, and returns the remaining arguments. Returns the group if no subcommand is given. */
 async function find([name, ...rest]: readonly string[]): Promise<{ command: CommandModule | CommandGroup; rest: readonly string[] }> {
   const command = await load(name!);
-  const [action, ...others] = rest;
+  const original = 'actions' in command ? command.originalAction : undefined;
+  const at = original && rest[0]?.startsWith('-') ? Math.max(0, rest.indexOf(original)) : 0;
+  const [action, others] = [rest[at], rest.toSpliced(at, 1)];
   if (!('actions' in command) || action === undefined || action.startsWith('-')) return { command, rest };
   if (Object.hasOwn(command.actions, action)) return { command: command.actions[action]!, rest: others };
   throw new UsageError(`unknown command "${name} ${action}"${hint(action, Object.keys(command.actions), `${name} `)}`);
@@ -154,7 +156,7 @@ function overview(): string {
   ].join('\n');
 }
 
-function groupText({ name, summary, actions }: CommandGroup): string {
+function groupText({ name, summary, actions, originalAction }: CommandGroup): string {
   const specs = Object.values(actions).map(({ spec }) => spec);
   const rows = specs.map((spec) => {
     const positionals = (spec.positionals ?? []).map((each) => (each.optional ? `[${each.name}]` : each.name));
@@ -167,6 +169,7 @@ function groupText({ name, summary, actions }: CommandGroup): string {
     ...section('Commands', rows),
     '',
     'Add --help to a command to see its options.',
+    ...(originalAction ? ['', helpText(actions[originalAction]!.spec)] : []),
   ].join('\n');
 }
 

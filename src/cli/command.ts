@@ -40,6 +40,8 @@ export interface CommandGroup {
   readonly summary: string;
   /** The subcommands, by name. */
   readonly actions: Readonly<Record<string, CommandModule>>;
+  /** The subcommand that was released as the whole command. Its options may precede it, and the group's help lists them. */
+  readonly originalAction?: string;
 }
 
 /** The settings that select the system on which a command operates. */

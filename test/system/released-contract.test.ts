@@ -61,7 +61,7 @@ function offeredAs(kind: string): string[] {
 async function readHelp(command: string): Promise<string> {
   const [name, action] = command.split(' ');
   const module = await commands[name!]!.load();
-  return helpText(('actions' in module ? module.actions[action!]! : module).spec);
+  return helpText(('actions' in module ? module.actions[action ?? module.originalAction!]! : module).spec);
 }
 
 describe('the public interface of every release is preserved', () => {

@@ -28,10 +28,9 @@ import { describeHold } from '../output/erasure.ts';
 import { nameHold } from '../../operations/erase/summary.ts';
 
 export const spec: CommandSpec = {
-  name: 'log',
+  name: 'log copy',
   summary: 'Copy an event log to another location or engine, together with the state tables, images and site key.',
   positionals: [
-    { name: 'copy', description: 'the subcommand, as in "starling log copy FROM TO"' },
     { name: 'FROM', description: `the source, which can be in use: ${addressForms}` },
     { name: 'TO', description: 'the target, in the same format; it must be empty or contain an earlier copy of FROM' },
   ],
@@ -68,8 +67,7 @@ export const spec: CommandSpec = {
 };
 
 export async function run(args: Arguments, context: CommandContext): Promise<number> {
-  const [action, from, to] = args.positionals;
-  if (action !== 'copy') throw new UsageError(`unknown command "log ${action}": use starling log copy FROM TO`);
+  const [from, to] = args.positionals;
   const config = readConfig(args.flags);
   const [source, target] = [parseLogAddress(from!, config), parseLogAddress(to!, config)];
   if (await isSameLog(source, target)) throw new UsageError('FROM and TO are the same log');

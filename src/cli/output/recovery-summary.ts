@@ -8,6 +8,7 @@ import { counted } from '../../text/counted.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
 import { describeRestrictions } from './restrictions.ts';
 import { commandInDirectory } from './start-command.ts';
+import { nameCommits } from '../../operations/log-repair/commits.ts';
 
 /** A backup does not know what was closed after it. */
 function settingsWarning(directory?: string): string {
@@ -72,6 +73,7 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
   const withoutPassword = [...repairs].filter(([, all]) => all.includes('password')).map(([stream]) => `@${accounts.get(stream)}`);
 
   return [
+    ...describeUnreadable(recovery),
     undone && `these later changes are undone: ${undone}. Repeat them, or tell their users, before you open the site.`,
     reopened.length > 0 && `these accounts are active again: ${reopened.join(', ')}.`,
     emptied.length > 0 &&
@@ -113,4 +115,18 @@ export function restoreWarnings(savedAt: string, directory?: string): string[] {
 
 function list(counts: readonly (readonly [name: string, count: number])[]): string {
   return counts.flatMap(([name, count]) => (count > 0 ? counted(count, name) : [])).join(', ');
+}
+
+function describeUnreadable({ damage, accounts, channelNames }: RecoveryPreview): string[] {
+  if (damage === undefined || (damage.unreadable.length === 0 && damage.isEndCertain)) return [];
+  const what = [damage.unreadable.length > 0 && nameCommits(damage.unreadable), !damage.isEndCertain && 'the end of the log'];
+  const owners = damage.streams.flatMap((stream) => {
+    if (streamOwner(stream) === undefined) return `the site (${stream})`;
+    if (channelNames.has(stream)) return `channel ${streamOwner(stream)}`;
+    return accounts.has(stream) ? `@${accounts.get(stream)}` : [];
+  });
+  const whose = owners.length > 0 ? ` This concerns at least ${owners.join(', ')}.` : '';
+  return [
+    `${what.filter(Boolean).join(' and ')} cannot be read, so a block or another restriction there is not kept.${whose} To avoid that, run "starling log repair" first.`,
+  ];
 }

@@ -23,8 +23,9 @@ import { rewindRows } from './rewind-rows.ts';
 import { openSource, type RecoveryContext, type RecoverySource, type SourceAddress } from './source.ts';
 import { surveyLog, type Survey } from './survey.ts';
 import { writeLog } from './write-log.ts';
+import { endBeforeDamage } from './damaged-source.ts';
 
-export interface RecoveryPreview extends Survey, Pick<RecoverySource, 'logId' | 'backupTime'> {}
+export interface RecoveryPreview extends Survey, Pick<RecoverySource, 'logId' | 'backupTime' | 'damage'> {}
 
 export interface RecoveredSystem extends RecoveryPreview {
   readonly hasTables: boolean;
@@ -78,15 +79,16 @@ export async function recoverSystem(from: SourceAddress, to: string, request: Re
 }
 
 async function survey(
-  { log, logId, backupTime }: RecoverySource,
+  { log, logId, backupTime, damage }: RecoverySource,
   { until, undoRestrictions }: RecoveryRequest,
   { operation }: Context,
 ): Promise<RecoveryPreview> {
   const objection = undoRestrictions === 'all' ? 'all' : new Set(undoRestrictions.map((name) => streamOfName(name, log.namespace)));
-  const found = await surveyLog(log, await resolveBounds(until, log, logId), operation, objection);
+  const bounds = await endBeforeDamage(await resolveBounds(until, log, logId), { log, logId, damage });
+  const found = await surveyLog(log, bounds, operation, objection);
   const unknown = objection !== 'all' && [...undoRestrictions].find((name) => !found.accounts.has(streamOfName(name, log.namespace)));
   if (unknown) throw new UsageError(`--undo-restrictions: no user or channel "${unknown}" exists at that point`);
-  return { ...found, logId, backupTime };
+  return { ...found, logId, backupTime, damage };
 }
 
 function streamOfName(name: string, namespace: string): StreamName {

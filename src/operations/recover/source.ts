@@ -8,10 +8,11 @@ import { restoreBackup } from '../backup/restore.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
 import type { OperationContext } from '../runtime/context.ts';
 import { locateCluster, startClusterServers } from '../log-copy/cluster-servers.ts';
-import { openLogToRead, type LogPorts } from '../log-copy/log-address.ts';
+import type { LogPorts } from '../log-copy/log-address.ts';
 import { givenSettings, requireSystem, type SystemAddress, type SystemLocation } from '../log-copy/system-location.ts';
 import type { Backup } from '../backup/find-backups.ts';
 import type { UnpackedBackup } from '../backup/unpack-backup.ts';
+import { openSourceLog, type SourceDamage } from './damaged-source.ts';
 
 export interface RecoveryContext {
   readonly config: Config;
@@ -27,6 +28,7 @@ export type SourceAddress = SystemAddress | { readonly engine: 'backup'; readonl
 export interface RecoverySource {
   readonly location: SystemLocation;
   readonly log: EventLog;
+  readonly damage?: SourceDamage | undefined;
   /** The log id in the positions that the operator knows. */
   readonly logId: string;
   /** Set if the source is a backup. */
@@ -41,9 +43,9 @@ export async function openSource(address: SourceAddress, scratch: string | undef
     source.engine === 'backup'
       ? await openBackup(source.backup, scratch, context)
       : { location: await locate(source, context), manifest: undefined };
-  const { log } = await openLogToRead(location.log, context.ports);
+  const { log, damage } = await openSourceLog(location.log, context);
   context.stack.push('source log', () => log.close());
-  return { location, log, logId: manifest?.logId ?? log.id, backupTime: manifest?.createdAt };
+  return { location, log, damage, logId: manifest?.logId ?? log.id, backupTime: manifest?.createdAt };
 }
 
 async function openBackup(backup: Backup, scratch: string | undefined, { config, ports, operation, stack, onUnpacked }: RecoveryContext) {

@@ -7,6 +7,7 @@ import type { Check } from './log-walk.ts';
 import { createSorter, type Group, type SortContext } from '../sort/sorter.ts';
 import { findSystemStream } from '../../network/system-streams.ts';
 import { isChannelId } from '../../network/model/values/channel.ts';
+import { isLostEvent, isStandInHandle } from '../log-repair/give-up/placeholders.ts';
 
 // Events are checked in two passes. The first groups them by user, and tracks less state than an actor does. Checks that involve other
 // users are forwarded to the second pass, which groups by entity: a post, message, report or account.
@@ -26,8 +27,13 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
   const entities = createSorter<EntityRecord>(sorting);
   let openRun: RunId | undefined;
 
-  const found = (place: number, stream: StreamName, type: string, violation: string) =>
+  /** The first event of each stream that a repair has given up. It may explain any later one. */
+  const lostAt = new Map<StreamName, number>();
+
+  function found(place: number, stream: StreamName, type: string, violation: string): void {
+    if (place >= (lostAt.get(stream) ?? Infinity)) return;
     findings.addFault('impossibleEvents', `commit ${unpackCommitNumber(String(place))} (${stream}): ${type} ${violation}`, place);
+  }
 
   function record(event: DomainEvent, stream: StreamName, place: number): Violation {
     if (event.type === 'RunStarted' || event.type === 'RunEnded') {
@@ -76,6 +82,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     visit({ commit, stream, events }) {
       for (const [index, event] of events.entries()) {
         const place = packEventPosition(commit, index);
+        if (isLostEvent(event) && !lostAt.has(stream)) lostAt.set(stream, place);
         const violation = record(event, stream, place);
         if (violation) found(place, stream, event.type, violation);
       }
@@ -168,7 +175,8 @@ function createUserChecker(id: UserId, namespace: string, forward: Forward): (re
     if (isRegistered) return checkOwnEvent(record, place);
     if (type !== (isChannelId(id) ? 'ChannelCreated' : 'UserRegistered')) return 'comes before its user has registered';
     isRegistered = true;
-    return !isChannelId(id) && id !== userIdOf(subject as Handle, namespace) && 'registers a handle that belongs to another id';
+    if (isChannelId(id) || isStandInHandle(subject, userStreamOf(id))) return false;
+    return id !== userIdOf(subject as Handle, namespace) && 'registers a handle that belongs to another id';
   };
 }
 

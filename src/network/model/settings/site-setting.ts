@@ -89,12 +89,15 @@ export class SiteSetting<Value, Type extends EventType = EventType> {
     const definition = this.#definition;
     if (commit <= stored.commit || ('evolve' in definition && firstVersion !== stored.revision)) return stored;
     const events = all.filter((event): event is EventNamed<Type> => definition.events.includes(event.type as Type));
-    if (events.length < all.length) throw this.#unreadable();
+    const revision = firstVersion + all.length;
+    // A repair of the log leaves placeholders for a change that it had to give up.
+    if (all.some(({ type }) => type !== 'EventErased' && !definition.events.includes(type as Type))) throw this.#unreadable();
+    if (events.length === 0) return { value: stored.value, commit, revision };
     const value =
       'evolve' in definition
         ? definition.evolve(stored.value, events, { commit, time })
         : definition.fromLast(events.at(-1)!, { commit, time });
-    return { value, commit, revision: firstVersion + events.length };
+    return { value, commit, revision };
   }
 
   async #readAt(log: ReadableLog, head: ExpectedVersion, known = this.empty): Promise<Stored<Value>> {

@@ -41,7 +41,7 @@ async function readPauses({ database, logId, systemStreams }: NetworkServices): 
   for await (const commits of systemStreams.log.read(membersOnlyStream))
     for (const { commit, events } of commits) {
       if (first !== undefined) pauses.push([first, commit - 1]);
-      first = events.at(-1)!.type === 'MembersOnlyEnabled' ? commit : undefined;
+      first = events.at(-1)!.type === 'MembersOnlyDisabled' ? undefined : commit;
     }
   if (first !== undefined) pauses.push([first, Infinity]);
   return pauses.sort(([one], [other]) => one - other);
@@ -53,7 +53,7 @@ export async function findSuspensionStart(log: Pick<EventLog, 'read'>, host: str
   let start: number | undefined;
   for await (const commits of log.read(domainRulesStream))
     for (const { commit, events } of commits) {
-      for (const event of events) rules.apply(event as RuleEvent);
+      for (const event of events) if (event.type !== 'EventErased') rules.apply(event as RuleEvent);
       start = rules.allows(host) ? undefined : (start ?? commit);
     }
   return start;

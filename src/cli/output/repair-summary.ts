@@ -1,0 +1,66 @@
+import type { EventType } from '../../events/event-types.ts';
+import { nameCommits } from '../../operations/log-repair/commits.ts';
+import type { Loss } from '../../operations/log-repair/give-up/give-up.ts';
+import type { BackupUse } from '../../operations/log-repair/plan-repair.ts';
+import type { RepairReport } from '../../operations/log-repair/repair-log.ts';
+import { groupBy } from '../../platform/group-by.ts';
+import { counted } from '../../text/counted.ts';
+
+const precautionTexts: Partial<Record<EventType, string>> = {
+  AccountSuspended: 'suspended',
+  PasswordChanged: 'password removed',
+  MembersOnlyEnabled: 'members-only access turned on',
+  RegistrationModeChanged: 'registration closed',
+  OperatorsChanged: 'appointed operators removed',
+  SmallCommunitySet: 'small-community mode turned off',
+  LinkPreviewsSet: 'link previews turned off',
+  ChannelCreatorsSet: 'creation of channels turned off',
+  OutboundBlocked: 'outbound traffic blocked',
+};
+
+export function describeRepair({ total, backups, corrected, isEndInDoubt, loss, databaseFailure, isRepaired }: RepairReport): string[] {
+  const damaged = backups.reduce((sum, { taken }) => sum + taken.length, corrected.length + (loss?.commits.length ?? 0));
+  return [
+    `Checked ${counted(total, 'commit')}: ${damaged === 0 ? 'none' : damaged.toLocaleString('en-US')} damaged or missing.`,
+    ...backups.map(describeBackup),
+    ...(corrected.length > 0 ? [`The checksum located a flipped bit in ${nameCommits(corrected)}, so no backup is needed for that.`] : []),
+    ...(isEndInDoubt ? [`The end of the log was damaged. There is no trace of a commit after number ${total}.`] : []),
+    ...(databaseFailure ? [`The database could not be opened, so the log was not compared with it: ${databaseFailure}`] : []),
+    ...(loss ? describeLoss(loss, isRepaired) : []),
+  ];
+}
+
+function describeBackup({ name, taken, problem }: BackupUse): string {
+  if (taken.length > 0) return `Found ${nameCommits(taken)} in ${name}.`;
+  if (problem === 'unreadable') return `${name} contains no readable event log.`;
+  return problem ? `${name} is from another site, or from a copy that has diverged.` : `${name} has no commit that the log lacks.`;
+}
+
+function describeLoss({ commits, types, recreated, precautions, nameOf }: Loss, isDone: boolean): string[] {
+  const lines = [`${isDone ? 'Gave up' : 'No backup has'} ${counted(commits.length, 'commit')}:`];
+  for (const [stream, own] of groupBy(commits, (commit) => commit.stream)) {
+    const legible = [...new Set(own.flatMap(({ legibleTypes }) => legibleTypes))].join(', ');
+    const what = `${nameCommits(own.map(({ commit }) => commit))}, written after ${new Date(own[0]!.time).toISOString()}`;
+    lines.push(`  ${stream ? nameOf(stream) : 'unknown owner'}: ${what}${legible && ` (${legible})`}`);
+  }
+  if (types.size > 0) lines.push(`Lost events: ${[...types].map(([type, count]) => `${count} ${type}`).join(', ')}.`);
+  const unknown = commits.filter(({ isWitnessed }) => !isWitnessed).map(({ commit }) => commit);
+  if (unknown.length > 0) lines.push(`The read models do not know what ${nameCommits(unknown)} held.`);
+
+  const sections = [
+    [`These events ${isDone ? 'were' : 'would be'} recreated from the read models:`, recreated, {}],
+    [
+      `A restriction may be lost, so these precautions ${isDone ? 'were' : 'would be'} taken (see docs/running/repair.md):`,
+      precautions,
+      precautionTexts,
+    ],
+  ] as const;
+  for (const [heading, additions, texts] of sections) {
+    if (additions.length > 0) lines.push(heading);
+    for (const [stream, own] of groupBy(additions, (addition) => addition.stream)) {
+      const names = own.map(({ event }) => (texts as typeof precautionTexts)[event.type] ?? event.type);
+      lines.push(`  ${nameOf(stream)}: ${[...new Set(names)].join(', ')}`);
+    }
+  }
+  return lines;
+}

@@ -1,0 +1,134 @@
+import type { EventType } from '../../../events/event-types.ts';
+
+/**
+ * Recreates lost events from the difference between two sets of tables: `live`, which applied them, and `rebuilt`, which did not.
+ * An event that is neither harmless to lose nor listed here suspends its account, so a new feature is safe without an entry.
+ */
+export interface Restriction {
+  readonly type: EventType;
+  /** Selects the `owner` of the stream, or else its name as `stream`, and the event's fields. Null fields are omitted. */
+  readonly sql: string;
+  /** Fields whose null is a value. */
+  readonly nullable?: readonly string[];
+}
+
+const difference =
+  (one: string, other: string) =>
+  (type: EventType, table: string, columns: string, where = 'true') => ({
+    type,
+    sql: `select ${columns} from ${one}.${table} where ${where} except select ${columns} from ${other}.${table} where ${where}`,
+  });
+
+/** The lost event added or changed these rows. */
+const added = difference('live', 'rebuilt');
+const removed = difference('rebuilt', 'live');
+
+const user = 'user_id as owner';
+
+/** In the order in which the events are appended. */
+export const restrictions: readonly Restriction[] = [
+  added('AccountDeleted', 'absences', user, `state <> 'suspended'`),
+  added('AccountSuspended', 'absences', user, `state = 'suspended'`),
+  added('AccountLimited', 'limitations', user),
+  added('AccountLocked', 'locks', user, 'ended is null'),
+  added('PrivacyChosen', 'privacy', `${user}, choice, true as "on"`),
+  removed('PrivacyChosen', 'privacy', `${user}, choice, false as "on"`),
+  removed('RoleTaken', 'moderators', `${user}, user_id as "by"`),
+
+  added('PasswordChanged', 'users', 'id as owner, password_hash as "passwordHash"'),
+  {
+    type: 'SessionsEnded',
+    sql: 'select id as owner from live.users a join rebuilt.users b using (id, password_hash) where a.sessions_from > b.sessions_from',
+  },
+  removed('RecoveryCodeUsed', 'recovery_codes', user),
+  added('RecoveryCodeMade', 'recovery_codes', `${user}, code_hash as "codeHash"`),
+  removed('PasskeyRemoved', 'passkeys', `${user}, key_id as "keyId"`),
+  removed('IdentityUnlinked', 'identities', user),
+  added('IdentityLinked', 'identities', `${user}, identity`),
+  added('ExternalIdLinked', 'external_users', `${user}, external_id as "externalId"`, 'external_id is not null'),
+  added('EmailAddressRemoved', 'email_addresses', `${user}, revision`, `address = ''`),
+  added('EmailAddressSet', 'email_addresses', `${user}, revision, address, language, trusted_since as "trustedSince"`, `address <> ''`),
+  added('InvitationEnded', 'ended_invitations', `'invitation-' || id as stream, id as "invitationId"`),
+
+  added('UserBlocked', 'blocks', 'blocker as owner, blocked as "blockedId"'),
+  added('UserMuted', 'mutes', 'muter as owner, muted as "mutedId"'),
+  added('DomainBlocked', 'domain_blocks', `${user}, domain`),
+  removed('FollowerRemoved', 'follows', 'followee as owner, follower as "followerId"'),
+  {
+    // An invitation that was withdrawn, declined or used must not admit anyone.
+    type: 'FollowerRemoved',
+    sql: `${removed('FollowerRemoved', 'channel_invitations', 'channel_id as owner, user_id as "followerId"').sql}
+      except select followee, follower from live.follows`,
+  },
+  added('ChannelRulesChanged', 'channels', 'id as owner, access, posting'),
+  removed('ChannelManagerRemoved', 'channel_managers', 'channel_id as owner, user_id as "userId"'),
+  added('ChannelManagerAdded', 'channel_managers', 'channel_id as owner, user_id as "userId"'),
+  {
+    // Otherwise a channel whose creation was lost would have a manager who is no member.
+    type: 'FollowerAccepted',
+    sql: `${added('FollowerAccepted', 'follows', 'followee as owner, follower as "followerId"').sql}
+      except (select followee, follower from live.follows except select followee, follower from rebuilt.follow_requests)`,
+  },
+  removed('ChannelLinkEnded', 'channel_links', 'channel_id as owner, code'),
+  removed('GroupRejoinForbidden', 'rejoin_permissions', `${user}, conversation as "conversationId"`),
+  {
+    type: 'MessageSent',
+    sql: `with departed as (
+        select * from (select distinct on (conversation, user_id) * from live.group_members order by conversation, user_id, place desc) a
+        where not is_member and not exists (select from rebuilt.group_members b
+          where (b.conversation, b.user_id) = (a.conversation, a.user_id) and b.place >= a.place and not b.is_member))
+      select user_id as owner, overlay(gen_random_uuid()::text placing left(message_id::text, 15) from 1) as "messageId", '' as text,
+        conversation as "conversationId", '{"kind": "leave"}'::json as change,
+        (select array_remove(people, user_id::text) from live.sent_messages where id = message_id) as "to"
+      from departed`,
+  },
+
+  {
+    ...added(
+      'ProfileChanged',
+      'users',
+      `id as owner, name, bio, avatar::jsonb, header::jsonb, coalesce(profile_fields, '[]')::jsonb as fields, bot, user_data as data`,
+    ),
+    nullable: ['avatar', 'header', 'data'],
+  },
+  { ...added('ProfileChanged', 'channels', 'id as owner, name, description as bio, picture::jsonb as avatar'), nullable: ['avatar'] },
+  removed('PostDeleted', 'posts', 'author_id as owner, id as "postId"'),
+  // The post itself is lost. Its deletion tells other servers, and lets an erasure reach its edits.
+  added('PostDeleted', 'posts', 'author_id as owner, id as "postId"'),
+  {
+    type: 'PostEdited',
+    sql: `select a.author_id as owner, id as "postId", a.edit_count as number, a.text, b.place as "createdAt",
+        array(select handle from live.mentions where post_id = id) as "formerHandles",
+        (select jsonb_object_agg(key, value) from jsonb_each(jsonb_build_object(
+          'contentWarning', a.content_warning, 'sensitive', nullif(a.sensitive, false), 'language', a.language, 'media', a.media::jsonb,
+          'data', a.data, 'mentions', a.listed_mentions::jsonb, 'remote', a.remote::jsonb, 'topics', string_to_array(a.topics, ' '),
+          'poll', nullif(a.poll, b.poll)::jsonb)) where value <> 'null') as details
+      from live.posts a join rebuilt.posts b using (id) where a.edit_count > coalesce(b.edit_count, 0) or a.poll <> b.poll`,
+  },
+  added('LinkPreviewRemoved', 'removed_previews', 'author_id as owner, post_id as "postId"'),
+  added('AnswerHidden', 'hidden_answers', `${user}, post_id as "postId"`, 'hides'),
+  removed('RepostUndone', 'reposts join rebuilt.posts on id = post_id', `${user}, post_id as "postId", author_id as "authorId"`),
+  removed('PostUnliked', 'likes join rebuilt.posts on id = post_id', `${user}, post_id as "postId", author_id as "authorId"`),
+  removed('MessageDeleted', 'messages', 'sender as owner, id as "messageId"'),
+  removed('RecordDeleted', 'records', `${user}, id as "recordId", collection, key`),
+  removed('ScheduledPostCanceled', 'scheduled_posts', 'author_id as owner, id as "scheduleId", revision'),
+];
+
+/** A recovery has rules for these events, but they only lift a restriction, or have an effect that an entry above detects. */
+export const typesWithoutRisk: readonly EventType[] = [
+  'AccountRestored',
+  'AccountUnlocked',
+  'AppealMade',
+  'ChannelModerated',
+  'DomainUnblocked',
+  'GroupRejoinAllowed',
+  'ModerationDecided',
+  'MuteTimed',
+  'PostScheduled',
+  'ReportMade',
+  'RoleGiven',
+  'RowMigrated',
+  'ScheduledPostPublished',
+  'UserUnblocked',
+  'UserUnmuted',
+];

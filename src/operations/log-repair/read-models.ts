@@ -1,0 +1,72 @@
+import { readProgramSearch } from '../../config/config.ts';
+import type { DatabaseTarget } from '../../config/addresses/database.ts';
+import type { EventType } from '../../events/event-types.ts';
+import type { LogId } from '../../events/ids.ts';
+import { unpackCommitNumber } from '../../events/position.ts';
+import { features } from '../../network/registry.ts';
+import { networkProjection } from '../../network/tables.ts';
+import { postgresFolder, type DataDirectory } from '../../platform/disk/data-directory.ts';
+import type { Database } from '../../projections/postgres/database.ts';
+import { findEmbeddedPostgres, startEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
+import { openDatabase } from '../../projections/postgres/pg-database.ts';
+import type { Projection } from '../../projections/projection.ts';
+import { statisticsProjection } from '../../projections/statistics/projection.ts';
+import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
+import type { RecoveryContext } from '../recover/source.ts';
+
+/** The read models applied most commits before they were damaged, so they know things that the log has lost. */
+export interface ReadModels {
+  readonly database: Database;
+  readonly logId: LogId;
+  /** The last commit that any of them has applied. */
+  readonly last: number;
+  readonly network: Applied;
+  readonly statistics: Applied;
+  /** Whether a row that this event added still exists. */
+  hasRowOf(type: EventType, place: number): Promise<boolean>;
+}
+
+interface Applied {
+  /** It can be that of an earlier release, because an upgrade stops at the damage. */
+  readonly schema: string;
+  readonly last: number;
+}
+
+/** Returns undefined if the site has no read models yet. */
+export async function openReadModels(directory: DataDirectory, { config, ports, stack }: RecoveryContext): Promise<ReadModels | undefined> {
+  async function startEmbedded(): Promise<DatabaseTarget | undefined> {
+    const folder = directory.inside(postgresFolder);
+    if ((await findEmbeddedPostgres(folder)) === undefined) return undefined;
+    const postgres = await startEmbeddedPostgres({ directory: folder, ...ports, environment: readProgramSearch() });
+    stack.push('PostgreSQL', () => postgres.stop());
+    return postgres.connection;
+  }
+
+  const target = config.databaseUrl === undefined ? await startEmbedded() : { url: config.databaseUrl };
+  if (target === undefined) return undefined;
+  const database = await openDatabase(target, { logger: ports.logger, applicationName: 'starling log repair', readOnly: true });
+  stack.push('database', () => database.close());
+  return findReadModels(database);
+}
+
+export async function findReadModels(database: Database): Promise<ReadModels | undefined> {
+  const logId = await readDatabaseLogId(database);
+  if (logId === undefined) return undefined;
+  const checkpoints = await database.query<{ schema: string; place: string }>({
+    text: `select projection as schema, place from starling.checkpoints
+      where place is not null and to_regnamespace(projection) is not null order by place desc, version desc`,
+  });
+  function furthest({ schema, formerSchemas = [] }: Projection): Applied {
+    const found = checkpoints.find((each) => [schema, ...formerSchemas].includes(each.schema));
+    return { schema: found?.schema ?? schema, last: unpackCommitNumber(found?.place ?? '0') };
+  }
+  const [network, statistics] = [furthest(networkProjection), furthest(statisticsProjection)];
+
+  async function hasRowOf(type: EventType, place: number): Promise<boolean> {
+    const table = features.flatMap(({ tables = [] }) => tables).find(({ addedBy }) => type in addedBy);
+    if (table === undefined || network.last === 0) return false;
+    return (await database.query({ text: `select from ${network.schema}.${table.name} where place = $1`, values: [place] })).length > 0;
+  }
+
+  return { database, logId, last: Math.max(network.last, statistics.last), network, statistics, hasRowOf };
+}

@@ -1,0 +1,97 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { StoreAddress } from '../../config/addresses/media-store.ts';
+import { noteLogRepaired } from '../../network/instance/damage/notes.ts';
+import { createShutdownStack } from '../../node/shutdown-stack.ts';
+import { logFolder, openDataDirectory, requireDataDirectory } from '../../platform/disk/data-directory.ts';
+import { findLockHolder } from '../../platform/disk/directory-lock.ts';
+import { createPrivateFile } from '../../platform/disk/private-file.ts';
+import { syncPath } from '../../platform/disk/sync-path.ts';
+import { assertDatabaseMatchesLog } from '../../projections/runner/checkpoints.ts';
+import { parseSystemAddress } from '../log-copy/system-location.ts';
+import type { RecoveryContext } from '../recover/source.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
+import { openDamagedLog } from './damaged-log.ts';
+import { openBackups } from './open-backups.ts';
+import { planRepair, type RepairFindings } from './plan-repair.ts';
+import { openReadModels } from './read-models.ts';
+import { createFolder, replaceLogFile, requireSpaceForCopy, scratchFolder, writeVerified } from './replace-file.ts';
+
+// A repair writes a whole new log beside the damaged one, reads it back, and renames it into place. It never resumes, and can be repeated.
+
+export interface RepairRequest {
+  readonly from: readonly (string | StoreAddress)[];
+  readonly isDryRun: boolean;
+  readonly mayGiveUp: boolean;
+}
+
+export interface RepairReport extends RepairFindings {
+  readonly isRepaired: boolean;
+  /** Why the read models could not be consulted. */
+  readonly databaseFailure: string | undefined;
+}
+
+/** This file exists from giving up commits until the read models have been rebuilt without them. */
+export const replayMarkerOf = (dataDirectory: string): string => join(dataDirectory, logFolder, 'replay-needed');
+
+/**
+ * Repairs the embedded log of a stopped site.
+ * @throws {OperationFailed}
+ * @throws {DataDirectoryError}
+ */
+export async function repairLog(request: RepairRequest, context: Omit<RecoveryContext, 'stack'>): Promise<RepairReport> {
+  const { config, ports } = context;
+  const { dataDirectory } = config;
+  if (config.logEngine !== 'lmdb' || (await parseSystemAddress(dataDirectory, config)).engine !== 'lmdb')
+    throw new OperationFailed('BAD_REQUEST', 'only the embedded event log can be repaired. For a cluster, see docs/running/repair.md');
+  await requireDataDirectory(dataDirectory);
+  const pid = await findLockHolder(dataDirectory);
+  if (pid !== undefined)
+    throw new OperationFailed('BAD_REQUEST', `Starling is running on ${dataDirectory} (pid ${pid}): stop it, and run the command again`);
+  const stack = createShutdownStack(ports.logger);
+  return repair(request, { ...context, stack }).finally(() => stack.stop());
+}
+
+async function repair({ from, isDryRun, mayGiveUp }: RepairRequest, context: RecoveryContext): Promise<RepairReport> {
+  const { config, ports, operation, stack } = context;
+  const directory = await openDataDirectory(config.dataDirectory);
+  stack.push('data directory', () => directory.release());
+  const folder = await createFolder(directory.inside(logFolder));
+  const scratch = join(folder, scratchFolder);
+  const removeScratch = () => rm(scratch, { recursive: true, force: true });
+  await removeScratch();
+  await createFolder(scratch);
+  stack.push('scratch folder', removeScratch);
+
+  let databaseFailure: string | undefined;
+  // The same disk may have damaged the database, which cannot be rebuilt until the log is sound.
+  const readModels = await openReadModels(directory, context).catch((error: Error) => void (databaseFailure = error.message));
+  const damaged = await openDamagedLog(folder, operation.signal);
+  stack.push('damaged log', damaged.close);
+  const storedId = damaged.descriptor?.id;
+  if (readModels && storedId && !isAlike(storedId, readModels.logId)) await assertDatabaseMatchesLog(readModels.database, storedId);
+
+  const sources = { damaged, backups: openBackups(from, scratch, context), readModels, now: Math.floor(ports.clock.now()) };
+  const { commits, descriptor, findings } = await planRepair(sources, operation);
+  if ((findings.loss || findings.isEndInDoubt) && databaseFailure !== undefined)
+    throw new OperationFailed(
+      'LOG_UNREPAIRABLE',
+      `commits may be lost, and the database, which knows about them, cannot be opened (${databaseFailure}). Make it available, or replace it with an empty one. Nothing was changed`,
+    );
+  if (isDryRun || (findings.loss && !mayGiveUp)) return { ...findings, databaseFailure, isRepaired: false };
+
+  await requireSpaceForCopy(folder);
+  await writeVerified(commits, descriptor, scratch, context);
+  operation.signal.throwIfAborted();
+  if (findings.loss) {
+    await rm(directory.inside('snapshots'), { recursive: true, force: true });
+    createPrivateFile(replayMarkerOf(directory.path));
+    for (const path of [directory.path, folder]) await syncPath(path);
+  }
+  await replaceLogFile(folder, scratch);
+  await noteLogRepaired(directory.path, ports.clock);
+  return { ...findings, databaseFailure, isRepaired: true };
+}
+
+/** Log ids are random, so two that differ in one character are one id and its damaged copy. */
+const isAlike = (one: string, other: string): boolean => one.split('').filter((character, index) => character !== other[index]).length <= 1;

@@ -1,0 +1,187 @@
+import { execFile } from 'node:child_process';
+import { mkdir, readdir, readFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { EventType } from '../../../../src/events/event-types.ts';
+import { openEnvironment } from '../../../../src/events/lmdb/environment.ts';
+import { commitKey } from '../../../../src/events/lmdb/format.ts';
+import { formatPosition } from '../../../../src/events/position.ts';
+import { findReadModels } from '../../../../src/operations/log-repair/read-models.ts';
+import { scratchFolder } from '../../../../src/operations/log-repair/replace-file.ts';
+import { findBackups } from '../../../../src/operations/backup/find-backups.ts';
+import { runCommand } from '../../../support/command-line.ts';
+import { eventually } from '../../../support/wait-for.ts';
+import { createTempDir, tempDir, type TempDir } from '../../../support/temp-dir.ts';
+import { userClient } from '../../../support/user-client.ts';
+import { readWholeLog } from '../../../support/whole-log.ts';
+import { startWholeSystem } from '../../../support/whole-system.ts';
+import { usePostgres } from '../../projections/setup.ts';
+import { logOf, operation } from '../../redaction/erase.ts';
+import { createInspector } from './exposure.ts';
+import { repair, without } from './plans.ts';
+import { createSite, type Site } from './site.ts';
+
+const postgres = usePostgres();
+let folder: TempDir;
+let site: Site;
+
+beforeAll(async () => {
+  folder = await createTempDir('repair');
+  site = await createSite(folder.path);
+});
+afterAll(() => folder.remove());
+
+const numberOf = (type: EventType) => site.history.commits.find(({ events }) => events[0].type === type)!.commit;
+
+async function copySite() {
+  const data = join(await tempDir('repair'), 'data');
+  await promisify(execFile)('cp', ['-a', site.data, data]);
+  // It may still have a second copy of the commits.
+  await truncate(join(data, 'log/journal'));
+  return { data, file: join(data, 'log/log.mdb') };
+}
+
+async function run(...words: string[]) {
+  const printed = vi.spyOn(console, 'log');
+  const exitCode = await runCommand(words);
+  const output = printed.mock.calls.join('\n');
+  printed.mockRestore();
+  return { exitCode, output };
+}
+
+/** Zeroes the text or its page everywhere, because LMDB keeps outdated copies of its pages. */
+async function zero(file: string, text: string, pageBytes?: number): Promise<void> {
+  const bytes = await readFile(file);
+  expect(bytes.includes(text)).toBe(true);
+  for (let at = bytes.indexOf(text); at >= 0; at = bytes.indexOf(text)) {
+    const start = at - (at % (pageBytes ?? 1));
+    bytes.fill(0, start, start + (pageBytes ?? text.length));
+  }
+  await writeFile(file, bytes);
+}
+
+/** In 0.4.0, a reader could make LMDB overwrite a transaction. The file is intact, but lacks those commits. */
+async function leaveGap(file: string, ...numbers: number[]): Promise<void> {
+  const environment = openEnvironment(file, false);
+  const commits = environment.openDB('commits', { encoding: 'binary', keyEncoding: 'binary' });
+  for (const number of numbers) await commits.remove(commitKey(number));
+  await environment.backup(`${file}.compact`, true);
+  await environment.close();
+  await promisify(execFile)('mv', [`${file}.compact`, file]);
+}
+
+test('takes a damaged commit and a gap from a truncated backup, and keeps the id and the later commits', async () => {
+  const { data, file } = await copySite();
+  await leaveGap(file, numberOf('UserFollowed'));
+  await zero(file, 'A post by dan');
+  const backup = join(data, '../truncated.tar.gz');
+  await writeFile(backup, (await readFile(site.backup)).subarray(0, -100));
+  const damaged = await readFile(file);
+  expect(await run('log', 'repair', '--data', data, '--from', backup, '--dry-run')).toMatchObject({ exitCode: 0 });
+  expect((await readFile(file)).equals(damaged)).toBe(true);
+
+  await mkdir(join(data, 'log', scratchFolder));
+  await writeFile(join(data, 'log', scratchFolder, 'log.mdb'), 'left by a killed repair');
+  expect(await run('log', 'repair', '--data', data, '--from', backup)).toMatchObject({ exitCode: 0 });
+  expect(await readWholeLog(data)).toMatchObject({ id: site.history.id, commits: site.history.commits });
+  expect(await readdir(join(data, 'log'))).not.toContain(scratchFolder);
+  expect((await stat(file)).mode & 0o777).toBe(0o600);
+});
+
+test('refills an empty file from a continuous backup, and refuses while the site is running', async () => {
+  const { data, file } = await copySite();
+  const backupTo = await tempDir('continuous');
+  const system = await startWholeSystem({ data, backupTo });
+  await userClient(system.urls[0], 'ann', site.annToken).post('After the start');
+  expect(await run('log', 'repair', '--data', data)).toMatchObject({ exitCode: 1, output: expect.stringContaining('stop it') });
+  await eventually(
+    () =>
+      findBackups(backupTo, { clock: system.node.clock, ...operation }).then(
+        ([first]) => first,
+        () => undefined,
+      ),
+    'a full backup',
+  );
+  await system.stop();
+  const { id, commits } = await readWholeLog(data);
+  await truncate(file);
+  expect(await run('log', 'repair', '--data', data, '--from', backupTo)).toMatchObject({ exitCode: 0 });
+  expect(await readWholeLog(data)).toMatchObject({ id, commits });
+});
+
+test('does not fill an empty file from the backup of another site, even without a database', async () => {
+  const { data, file } = await copySite();
+  await truncate(file);
+  await rm(join(data, 'postgres'), { recursive: true });
+  await writeFile(join(data, 'site.key'), 'ab'.repeat(32));
+  const refused = { exitCode: 1, output: expect.stringContaining('no backup of this log') };
+  expect(await run('log', 'repair', '--data', data, '--from', site.backup)).toMatchObject(refused);
+});
+
+test('gives up commits only on request, and the site then works and keeps its block', async () => {
+  const { data, file } = await copySite();
+  await leaveGap(file, numberOf('UserBlocked'), numberOf('ChannelCreated'));
+  await zero(file, 'Nothing to see');
+  const damaged = await readFile(file);
+  const refused = await run('log', 'repair', '--data', data, '--from', site.backup);
+  expect(refused).toMatchObject({ exitCode: 1, output: expect.stringMatching(/@ann: commits[^]*1 UserBlocked[^]*Nothing was changed/) });
+  expect((await readFile(file)).equals(damaged)).toBe(true);
+  expect(await run('log', 'repair', '--data', data, '--give-up')).toMatchObject({ exitCode: 0 });
+  expect((await readWholeLog(data)).events('UserBlocked')).toEqual(site.history.events('UserBlocked'));
+
+  await mkdir(join(data, 'log', scratchFolder));
+  const system = await startWholeSystem({ data });
+  onTestFinished(() => system.stop());
+  expect(await readdir(join(data, 'log'))).not.toContain(scratchFolder);
+  await userClient(system.urls[0], 'ann', site.annToken).post('Still here');
+  for (const words of [['verify'], ['replay'], ['backup', join(data, '../new.tar.gz')]])
+    expect(await run(...words, '--data', data)).toMatchObject({ exitCode: 0 });
+  await system.runOperation({ job: 'erase', arguments: { graceMs: 0 } }, operation);
+  expect((await readFile(file)).includes('A regretted post')).toBe(false);
+});
+
+test('recovers to a point before a zeroed page, with the restrictions that are readable', async () => {
+  const { data, file } = await copySite();
+  await zero(file, 'For followers', 4096);
+  const [to, until] = [join(data, '../recovered'), formatPosition({ logId: site.history.id, commit: 3, index: 0 })];
+  const warned = { exitCode: 0, output: expect.stringMatching(/commits \d+ to \d+ cannot be read/) };
+  expect(await run('recover', data, '--until', until, '--dry-run')).toMatchObject(warned);
+  expect(await run('recover', data, to, '--until', 'end')).toMatchObject({ exitCode: 1, output: expect.stringContaining('log repair') });
+  expect(await run('recover', data, to, '--until', until)).toMatchObject(warned);
+  expect((await readWholeLog(to)).events('MembersOnlyEnabled')).toHaveLength(1);
+});
+
+describe('whichever commit is given up, nobody can read or do more, and the log is sound', () => {
+  test.for(['with', 'without'])('%s read models', async (mode) => {
+    const { history } = site;
+    const log = await logOf(history.commits);
+    const { database, reach } = await postgres.project(log);
+    await reach((await log.tail())!.position);
+    const readModels = mode === 'with' ? await findReadModels(database) : undefined;
+    const inspect = await createInspector(await postgres.createDatabase());
+    const before = await inspect(history);
+    expect(before.filter((line) => line.includes('For followers'))).toHaveLength(1);
+
+    const numbers = history.commits.map(({ commit }) => commit);
+    for (const lost of [...numbers.map((number) => [number]), ...(readModels ? [numbers.slice(3, 20), numbers.slice(12)] : [])]) {
+      // With read models, not even the index is needed to tell whose commit it was.
+      const damaged = { ...without(history, ...lost), ...(readModels && { heads: () => [] }) };
+      const { commits, loss } = await repair(damaged, [], readModels);
+      const title = `${lost.join()} ${history.commits[lost[0]! - 1]!.events[0].type}`;
+      expect
+        .soft(
+          (await inspect({ ...history, commits })).filter((line) => !before.includes(line)),
+          title,
+        )
+        .toEqual([]);
+      if (readModels)
+        expect
+          .soft(
+            loss!.precautions.filter(({ stream }) => stream.startsWith('user-')),
+            title,
+          )
+          .toEqual([]);
+    }
+  });
+});

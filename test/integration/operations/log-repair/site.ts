@@ -1,0 +1,55 @@
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { directWrites } from '../../../support/direct-writes.ts';
+import { createFreshData } from '../../../support/fresh-data.ts';
+import { signUp } from '../../../support/user-client.ts';
+import { readWholeLog } from '../../../support/whole-log.ts';
+import { startWholeSystem } from '../../../support/whole-system.ts';
+import { operation } from '../../redaction/erase.ts';
+
+/** Creates a stopped site whose members have taken back or restricted many things, and a backup from before they did. */
+export async function createSite(folder: string) {
+  const [data, backup] = [await createFreshData(join(folder, 'data')), join(folder, 'backup.tar.gz')];
+  const system = await startWholeSystem({ data });
+  const { send, idOf, post } = directWrites(system.node);
+  const [ann, bob, cat, dan, eve] = await signUp(system.urls[0], 'ann', 'bob', 'cat', 'dan', 'eve');
+  async function act(user: typeof ann, mutation: string, input = ''): Promise<void> {
+    await system.caughtUp();
+    expect(await user.act(mutation, input), mutation).toBeUndefined();
+  }
+
+  const [regretted, edited] = [await ann.post('A regretted post'), await ann.post('A secret that was edited out')];
+  for (const user of [dan, eve]) await user.post(`A post by ${user.handle}`);
+  await act(cat, 'follow', 'handle: "bob"');
+  await system.runOperation({ job: 'backup', arguments: { file: backup } }, operation);
+
+  await act(ann, 'deletePost', `id: "${regretted.id}"`);
+  await act(ann, 'editPost', `id: "${edited.id}", text: "Nothing to see"`);
+  await act(bob, 'lockAccount');
+  await act(ann, 'follow', 'handle: "bob"');
+  await bob.post('For followers', { visibility: 'FOLLOWERS' });
+  await act(bob, 'removeFollower', 'handle: "cat"');
+
+  await send('bob', { type: 'SetRole', moderator: true, by: idOf('ann') });
+  await system.caughtUp();
+  const created = await bob.ask('mutation { createChannel(input: { name: "Club", access: APPROVAL }) { channel { id } } }');
+  const channel = created.createChannel.channel.id;
+  await act(ann, 'joinChannel', `id: "${channel}"`);
+  for (const role of ['MEMBER', 'NONE']) await act(bob, 'setChannelRole', `id: "${channel}", user: "${idOf('ann')}", role: ${role}`);
+  await post('bob', { text: 'For the channel', channel });
+
+  const sent = await ann.ask('mutation { sendMessage(input: { to: ["bob", "cat"], text: "Hello" }) { message { conversation { id } } } }');
+  await act(cat, 'leaveGroup', `id: "${sent.sendMessage.message.conversation.id}"`);
+  await act(ann, 'block', 'handle: "cat"');
+  await send('cat', { type: 'ChangePassword', passwordHash: 'new' });
+  await send('dan', { type: 'SuspendAccount', byOperator: true });
+  await send('eve', { type: 'DeleteAccount' });
+  await system.runOperation({ job: 'members-only', arguments: { enabled: true } }, operation);
+  await system.setRegistration('INVITED');
+  await ann.post('The last post');
+  await system.caughtUp();
+  await system.stop();
+  return { data, backup, annToken: ann.token, history: await readWholeLog(data) };
+}
+
+export type Site = Awaited<ReturnType<typeof createSite>>;
