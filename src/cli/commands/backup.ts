@@ -54,7 +54,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     context.terminal.print(`The media store is missing ${counted(lacking, 'image')}. Run "starling verify --media" for details.`);
   for (const { name, reason } of skipped)
     context.terminal.notice(`Warning: the read model "${name}" was left out (${reason}). A restore will rebuild it from the event log.`);
-  if (unreadable && !saved.damage?.some(({ reason }) => reason === unreadable))
+  if (unreadable && !saved.damage?.some(({ part }) => part === 'log'))
     context.terminal.notice(
       `Warning: this version cannot rebuild the read models from the backup (${unreadable}). If another version wrote that commit, restore with that version. Otherwise, keep your older backups and run "starling verify".`,
     );

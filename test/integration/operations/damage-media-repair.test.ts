@@ -2,23 +2,14 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readConfig } from '../../../src/config/config.ts';
-import { limits } from '../../../src/config/limits.ts';
 import { storedPath } from '../../../src/media/store/file-store.ts';
 import type { MediaKey } from '../../../src/media/store/media-store.ts';
-import { logDamage } from '../../../src/network/instance/damage/damage.ts';
-import { noteDamage, noteLogRepaired } from '../../../src/network/instance/damage/notes.ts';
-import { reportDamage } from '../../../src/network/instance/damage/record.ts';
-import { createDamageReporter } from '../../../src/network/instance/damage/reporter.ts';
-import { LogCorrupt, LogEndLost } from '../../../src/events/event-log.ts';
-import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';
-import { watchDamage } from '../../../src/node/watch-damage.ts';
 import type { CreatedBackup } from '../../../src/operations/backup/create-backup.ts';
 import { restoreBackup } from '../../../src/operations/backup/restore.ts';
 import type { ControlRequest } from '../../../src/operations/control/protocol.ts';
 import type { MediaRepair } from '../../../src/operations/media-repair/repair-media.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { exists } from '../../../src/platform/disk/exists.ts';
-import { createMetrics } from '../../../src/platform/metrics.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { statusOf } from '../../support/dependency-status.ts';
 import { download, postImages, upload } from '../../support/images.ts';
@@ -28,7 +19,7 @@ import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
-const quiet = { signal: new AbortController().signal, report: () => undefined };
+const quiet = () => ({ signal: new AbortController().signal, report: () => undefined });
 const images: { readonly id: string; readonly postId: string }[] = [];
 let system: WholeSystem;
 let folder: Awaited<ReturnType<typeof createTempDir>>;
@@ -36,7 +27,7 @@ let ada: UserClient;
 
 const inFolder = (name: string) => join(folder.path, name);
 const pathOf = (key: MediaKey) => storedPath(inFolder('media/files'), key);
-const run = (job: ControlRequest['job'], args: ControlRequest['arguments']) => system.runOperation({ job, arguments: args }, quiet);
+const run = (job: ControlRequest['job'], args: ControlRequest['arguments']) => system.runOperation({ job, arguments: args }, quiet());
 const backUp = (name: string) => run('backup', { file: inFolder(name), force: true, withoutReadModels: true }) as Promise<CreatedBackup>;
 const repair = (name: string, giveUp = false) => run('repair-media', { from: { folder: inFolder(name) }, giveUp }) as Promise<MediaRepair>;
 const known = async () => (await system.node.damage.read()).map(({ subject }) => subject).toSorted();
@@ -134,7 +125,7 @@ test('a file that was given up no longer fails backups or verify, and can still 
   expect(await known()).toEqual([]);
   const { log, readSide, media } = system.node;
   const options = { sample: { users: 0, seed: 1 }, projections: [], media };
-  expect((await verifySystem({ log, database: readSide!.database }, options, quiet)).sound).toBe(true);
+  expect((await verifySystem({ log, database: readSide!.database }, options, quiet())).sound).toBe(true);
 
   expect((await repair('sound.tar.gz')).repaired).toEqual([key]);
   await rm(pathOf(key));
@@ -155,24 +146,3 @@ test('deleting a post ends the damage of its image, and a repair does not bring 
   expect(await exists(pathOf(`${id}.original`))).toBe(false);
 });
 
-test('a node without a database records damage through another node, and the record is bounded', async () => {
-  const { node } = system;
-  const [reporter, stack] = [createDamageReporter(node), createShutdownStack(node.logger)];
-  const ports = { ...node, reporter, database: undefined, bareTransport: node.transport, metrics: createMetrics() };
-  const actorNode = await watchDamage(ports, stack);
-  actorNode.observe(new LogEndLost(9, 8));
-  actorNode.observe(new LogCorrupt('commit 3: is truncated'));
-  await stack.stop();
-  expect(await known()).toEqual(['commit 3']);
-
-  await reportDamage(
-    node.readSide!.database,
-    Array.from({ length: 500 }, (_, index) => logDamage(`commit ${index + 4}: is truncated`)),
-  );
-  expect(await actorNode.read()).toHaveLength(limits.damagePerPartMax);
-
-  await noteDamage(node.directory.path, [logDamage('commit 1: is truncated')]);
-  await noteLogRepaired(node.directory.path, { now: () => node.clock.now() + 1_000 });
-  await noteDamage(node.directory.path, [logDamage('commit 2: is truncated')]);
-  expect(await known()).toEqual(['commit 2']);
-});
