@@ -26,12 +26,12 @@ export async function* openBackups(
   scratch: string,
   context: RecoveryContext,
 ): AsyncGenerator<OpenBackup> {
-  const { config, ports, operation, stack } = context;
+  const { config, operation, stack } = context;
   const readKey = (directory: string) => readSiteKey({ directory }).catch(() => undefined);
   const ourKey = await readKey(config.dataDirectory);
   let count = 0;
   for (const location of locations)
-    for (const backup of await findBackups(location, { ...ports, signal: operation.signal })) {
+    for (const backup of await listBackups(location, context)) {
       await requireSpaceForCopy(dirname(scratch));
       const folder = await createFolder(join(scratch, `backup-${(count += 1)}`));
       await unpackLog(backup, folder, context).catch((error: unknown) => {
@@ -43,6 +43,17 @@ export async function* openBackups(
       const hasOtherKey = ourKey !== undefined && ourKey !== ((await readKey(folder)) ?? ourKey);
       yield { name: nameOfBackup(backup), log, hasOtherKey, discard: () => log.close().then(() => rm(folder, { recursive: true })) };
     }
+}
+
+/** The configured location is empty if the log was damaged before its first backup. An empty one that the operator typed is a mistake. */
+async function listBackups(location: string | StoreAddress, { ports, operation }: RecoveryContext): Promise<Backup[]> {
+  try {
+    return await findBackups(location, { ...ports, signal: operation.signal });
+  } catch (error) {
+    if (typeof location === 'string' || !(error instanceof OperationFailed && error.code === 'NO_BACKUP')) throw error;
+    ports.logger.warn({}, error.message);
+    return [];
+  }
 }
 
 async function unpackLog(backup: Backup, folder: string, { ports, operation }: RecoveryContext): Promise<void> {

@@ -127,7 +127,8 @@ test('gives up commits only on request, and the site then works and keeps its bl
   const refused = await run('log', 'repair', '--data', data, '--from', site.backup);
   expect(refused).toMatchObject({ exitCode: 1, output: expect.stringMatching(/@ann: commits[^]*1 UserBlocked[^]*Nothing was changed/) });
   expect((await readFile(file)).equals(damaged)).toBe(true);
-  expect(await run('log', 'repair', '--data', data, '--give-up')).toMatchObject({ exitCode: 0 });
+  vi.stubEnv('STARLING_BACKUP_TO', await tempDir('empty'));
+  expect(await run('log', 'repair', '--data', data, '--give-up').finally(() => vi.unstubAllEnvs())).toMatchObject({ exitCode: 0 });
   expect((await readWholeLog(data)).events('UserBlocked')).toEqual(site.history.events('UserBlocked'));
 
   await mkdir(join(data, 'log', scratchFolder));
