@@ -24,7 +24,7 @@ export const spec: CommandSpec = {
   },
   settings: ['data', 'logLevel'],
   environment: [...systemSettings.environment, 'log', 'backupTo'],
-  settingDescriptions: { backupTo: 'the continuous backup to use without --from', logLevel: 'log level (default warn)' },
+  settingDescriptions: { backupTo: 'the continuous backup to use by default', logLevel: 'log level (default warn)' },
   notes: [
     'Stop Starling first. The log keeps its id, so positions, sessions and the database stay valid. Erased content does not come back.',
     'The damaged log is replaced only after the repaired one has been verified. If the command is interrupted, run it again.',

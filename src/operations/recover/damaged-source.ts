@@ -3,7 +3,7 @@ import { LogCorrupt, type EventLog } from '../../events/event-log.ts';
 import type { StreamName } from '../../events/ids.ts';
 import { formatPosition } from '../../events/position.ts';
 import { logFolder } from '../../platform/disk/data-directory.ts';
-import { openLogToRead, type LogAddress } from '../log-copy/log-address.ts';
+import { openLogToRead, type LogAddress, type LogPorts } from '../log-copy/log-address.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { asLog, commitsOf, fillGaps } from '../log-repair/commits.ts';
 import { openDamagedLog } from '../log-repair/damaged-log.ts';
@@ -12,7 +12,7 @@ import { createPlaceholders } from '../log-repair/give-up/placeholders.ts';
 import { correctFlippedBit } from '../log-repair/remains.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
 import { exceeds, type Bounds } from './point.ts';
-import type { RecoveryContext } from './source.ts';
+import type { OperationContext } from '../runtime/context.ts';
 
 export interface SourceDamage {
   /** The commits that placeholders stand for. */
@@ -27,7 +27,10 @@ interface SourceLog {
   readonly damage?: SourceDamage | undefined;
 }
 
-type Context = Pick<RecoveryContext, 'ports' | 'operation'>;
+interface Context {
+  readonly ports: LogPorts;
+  readonly operation: OperationContext;
+}
 
 /** A recovery also reads the commits after its point, to keep their restrictions. In an embedded log, it skips the damaged ones. */
 export async function openSourceLog(address: LogAddress, { ports, operation }: Context): Promise<SourceLog> {

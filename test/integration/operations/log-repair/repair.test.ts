@@ -3,9 +3,13 @@ import { mkdir, readdir, readFile, rm, stat, truncate, writeFile } from 'node:fs
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { EventType } from '../../../../src/events/event-types.ts';
+import type { DomainEvent, EventType } from '../../../../src/events/event-types.ts';
 import { openEnvironment } from '../../../../src/events/lmdb/environment.ts';
 import { commitKey } from '../../../../src/events/lmdb/format.ts';
+import { openLmdbLog } from '../../../../src/events/lmdb/log.ts';
+import { eventTypes } from '../../../../src/network/events.ts';
+import { silentLogger } from '../../../../src/platform/logger.ts';
+import { systemRandom } from '../../../../src/platform/random.ts';
 import { formatPosition } from '../../../../src/events/position.ts';
 import { findReadModels } from '../../../../src/operations/log-repair/read-models.ts';
 import { scratchFolder } from '../../../../src/operations/log-repair/replace-file.ts';
@@ -144,13 +148,20 @@ test('gives up commits only on request, and the site then works and keeps its bl
 
 test('recovers to a point before a zeroed page, with the restrictions that are readable', async () => {
   const { data, file } = await copySite();
-  await zero(file, 'For followers', 4096);
-  const [to, until] = [join(data, '../recovered'), formatPosition({ logId: site.history.id, commit: 3, index: 0 })];
-  const warned = { exitCode: 0, output: expect.stringMatching(/commits \d+ to \d+ cannot be read/) };
+  const log = await openLmdbLog({ eventTypes, directory: join(data, 'log'), random: systemRandom, logger: silentLogger });
+  const { stream } = site.history.events('UserRegistered')[0]!;
+  const append = async (event: DomainEvent) => log.append(stream, await log.head(stream), { time: Date.now(), events: [event] });
+  for (let count = 0; count < 40; count += 1) await append({ type: 'ProfileChanged', bio: `Bio ${count}`.padEnd(500) });
+  await append({ type: 'AccountLocked' });
+  await log.close();
+  await truncate(join(data, 'log/journal'));
+  await zero(file, 'Bio 20', 4096);
+  const [to, until] = [join(data, '../recovered'), formatPosition({ logId: site.history.id, commit: numberOf('PostCreated'), index: 0 })];
+  const warned = { exitCode: 0, output: expect.stringMatching(/commits \d+ to \d+ cannot be read.*@ann/) };
   expect(await run('recover', data, '--until', until, '--dry-run')).toMatchObject(warned);
   expect(await run('recover', data, to, '--until', 'end')).toMatchObject({ exitCode: 1, output: expect.stringContaining('log repair') });
   expect(await run('recover', data, to, '--until', until)).toMatchObject(warned);
-  expect((await readWholeLog(to)).events('MembersOnlyEnabled')).toHaveLength(1);
+  expect((await readWholeLog(to)).events('AccountLocked')).toContainEqual({ type: 'AccountLocked', stream });
 });
 
 describe('whichever commit is given up, nobody can read or do more, and the log is sound', () => {
