@@ -139,6 +139,22 @@ describe('opening', () => {
   });
 });
 
+test('appends are refused rather than overwrite a page that damage has marked as free', async () => {
+  const { directory, path } = await copyOfLog();
+  const log = await open(directory);
+  const leaf = Math.floor(offsetOf(path, 'commits', commitKey(50)) / 4096);
+  const list = inspect(path, (snapshot) => snapshot.page(snapshot.meta.free, snapshot.meta.free.root, 1));
+  const lastEntry = list.valueAt(list.count - 1) + list.valueBytes(list.count - 1) - 8;
+  overwrite(path, list.number * 4096 + lastEntry, Buffer.of(leaf));
+  await appendPost(log, 0, 'kept in the journal');
+  expect((await backUp(log)).findings.log).toContain('both in use and free');
+  await expect(appendPost(log, 0, 'refused')).rejects.toThrow(remedy);
+  expect(await log.readOnlyReason!()).toMatch(remedy);
+  await log.close();
+  await expect(open(directory)).rejects.toThrow(remedy);
+  expect((await salvage(directory)).commits.filter(Boolean)).toHaveLength(original.length + 1);
+});
+
 describe('a damaged index', () => {
   test.each([
     ['key', -1, 1],

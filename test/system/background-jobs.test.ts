@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readdir, readFile, readlink, stat, writeFile } from 'node:fs/promises';
 import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -30,8 +30,12 @@ async function loaderOf(pid: number): Promise<number | undefined> {
 const hasIdlePolicy = async (pid: number) => (await readFile(`/proc/${pid}/stat`, 'utf8')).split(') ')[1]!.split(' ')[38] === '5';
 
 /** Returns the inode of the LMDB file that a process has open. */
-async function mappedLogOf(pid: number): Promise<string | undefined> {
-  return /(\d+) +\S+\/log\.mdb$/m.exec(await readFile(`/proc/${pid}/maps`, 'utf8'))?.[1];
+async function openLogOf(pid: number): Promise<number | undefined> {
+  for (const fd of await readdir(`/proc/${pid}/fd`)) {
+    const link = `/proc/${pid}/fd/${fd}`;
+    if ((await readlink(link).catch(() => '')).endsWith('/log.mdb')) return (await stat(link).catch(() => undefined))?.ino;
+  }
+  return undefined;
 }
 
 /** Makes the log large enough to be replayed in a separate process. */
@@ -109,13 +113,13 @@ test(
     expect(failedErasure.output()).toContain('exited unexpectedly (SIGKILL)');
     expect(await findMarkers([data], [marker])).toHaveProperty(marker);
 
-    const oldFile = await mappedLogOf(node.pid);
+    const oldFile = await openLogOf(node.pid);
     const erasure = await begin('erase', '--grace', '0');
-    const loadedFile = await eventually(() => mappedLogOf(erasure.loader), 'the process has opened a log', 120_000);
+    const loadedFile = await eventually(() => openLogOf(erasure.loader), 'the process has opened a log', 120_000);
     expect(await erasure.ended, erasure.output()).toBe(0);
     // Rows that were loaded from the original log would prove nothing about the copy.
     expect(loadedFile).not.toBe(oldFile);
-    expect(await mappedLogOf(node.pid)).toBe(loadedFile);
+    expect(await openLogOf(node.pid)).toBe(loadedFile);
     await writer.finish();
     expect(await findMarkers([data], [marker])).toEqual({});
     expect(await readTotal(node.url, run)).toBe(5);

@@ -33,13 +33,15 @@ export function assertNotTruncated(fd: number): void {
 }
 
 /**
- * Checks the pages that any transaction may read.
+ * Checks the pages that any transaction may read, and returns a hash of the free ones.
  * @throws {LogCorrupt}
  */
-export function assertWritable(snapshot: Snapshot): void {
+export function checkWritePath(snapshot: Snapshot): number {
   lastCommitOf(snapshot);
   snapshot.seek(snapshot.tables.about, 'last');
-  visitFreePages(snapshot, () => {});
+  let hash = 0;
+  visitFreePages(snapshot, (first, count) => (hash = Math.imul(Math.imul(hash, 31) + first, 31) + count));
+  return hash;
 }
 
 /**

@@ -56,9 +56,6 @@ export async function toOpenError(thrown: unknown, directory: string): Promise<E
   if (code === ENOSPC || code === EDQUOT) return unavailable('no space left for the event log: free some disk space');
   if (code === ENOENT) return unavailable('there is no event log here');
   if (code !== undefined && corruptionCodes.has(code)) return toDamage(error, directory);
-  // LMDB identifies its readers by pid, and the first processes of two containers have the same one.
-  if (messageOf(error).includes('No transaction to renew'))
-    return unavailable("the event log is in use, probably in another container: run this command in the server's container");
   return unavailable(`the event log cannot be opened: ${messageOf(error)}`);
 }
 

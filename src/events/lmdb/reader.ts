@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';
 import { parseDescriptor, type LogDescriptor } from '../log-descriptor.ts';
 import { decodeAbout } from './about.ts';
-import { assertNotTruncated, assertPagesAllocated, assertWritable } from './check-file.ts';
+import { assertNotTruncated, assertPagesAllocated, checkWritePath } from './check-file.ts';
 import { damaged, withRemedy } from './damage.ts';
 import { findHead } from './find-head.ts';
 import { commitKey } from './format.ts';
@@ -88,7 +88,7 @@ export function checkStructure(path: string): void {
   try {
     withRemedy(path, () => {
       assertNotTruncated(file.fd);
-      file.read((snapshot) => (assertWritable(snapshot), assertPagesAllocated(snapshot)));
+      file.read((snapshot) => (checkWritePath(snapshot), assertPagesAllocated(snapshot)));
     });
   } finally {
     file.close();

@@ -1,13 +1,13 @@
 import { open as openFile } from 'node:fs/promises';
 import type { RootDatabase } from 'lmdb';
-import type { StreamHead } from '../event-log.ts';
+import { LogCorrupt, type StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { createPrivateFile } from '../../platform/disk/private-file.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { assertFreeSpace, isFull, toOpenError, toWriteError } from './failures.ts';
-import { assertNotTruncated, assertWritable, isMissingOrEmpty } from './check-file.ts';
+import { assertNotTruncated, checkWritePath, isMissingOrEmpty } from './check-file.ts';
 import type { LogDescriptor } from '../log-descriptor.ts';
 import { openCommitMutex, type CommitMutex } from './commit-mutex.ts';
 import { unlessDamaged, withRemedy } from './damage.ts';
@@ -72,7 +72,7 @@ export async function openLmdbStore(options: LmdbStoreOptions): Promise<LmdbStor
   let file: LogFile | undefined;
   try {
     createPrivateFile(path, directory);
-    file = new LogFile(path);
+    file = new LogFile(path, { isWriter: true });
     const stored = inspectFile(file, path);
     createPrivateFile(lockFileOf(path), directory);
     // Check that the files are writable, because LMDB would crash otherwise.
@@ -120,14 +120,23 @@ function createStore(tables: WritableTables, file: LogFile, options: LmdbStoreOp
   const { last } = reader;
   /** The heads that belong into damaged pages. They stay in memory, and the next start finds them by reindexing. */
   const unwritable = new Map<StreamName, Buffer>();
+  const readFreePages = () => file.read((snapshot) => ({ transaction: snapshot.meta.transaction, hash: checkWritePath(snapshot) }));
+  let free = unlessDamaged(readFreePages);
   let failing = false;
+
+  function afterTransaction(): void {
+    file.forget();
+    free = unlessDamaged(readFreePages);
+  }
 
   /** Checks the pages that LMDB is about to read, as they are now. */
   function checkPages(slice: HeadSlice | undefined): void {
-    file.clearCache();
+    file.forget();
     withRemedy(path, () => {
       assertNotTruncated(file.fd);
-      file.read(assertWritable);
+      const now = readFreePages();
+      // A wrong number in this list looks like any other, and would make LMDB overwrite a page that is in use.
+      if (now.transaction === free?.transaction && now.hash !== free.hash) throw new LogCorrupt('the list of free pages is damaged');
     });
     for (const [stream, head] of slice?.heads ?? []) {
       const isIntact = unlessDamaged(() => file.read((snapshot) => (snapshot.seek(snapshot.tables.heads, Buffer.from(stream)), true)));
@@ -147,7 +156,7 @@ function createStore(tables: WritableTables, file: LogFile, options: LmdbStoreOp
       for (const [stream, head] of slice?.heads ?? []) if (!unwritable.has(stream)) void heads.put(stream, encodeHead(head));
       if (checkpoint !== before) tables.putCheckpoint(checkpoint);
     };
-    return (first === undefined ? commits.batch(puts) : commits.ifNoExists(commitKey(first), puts)).finally(() => file.clearCache());
+    return (first === undefined ? commits.batch(puts) : commits.ifNoExists(commitKey(first), puts)).finally(afterTransaction);
   }
 
   return {
@@ -155,7 +164,7 @@ function createStore(tables: WritableTables, file: LogFile, options: LmdbStoreOp
     head: (stream) => unwritable.get(stream) ?? reader.head(stream),
     async writeDescriptor(changed) {
       checkPages(undefined);
-      await tables.putDescriptor(changed);
+      await tables.putDescriptor(changed).finally(afterTransaction);
       await syncPath(directory);
     },
     async write(group, slice) {

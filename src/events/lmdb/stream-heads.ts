@@ -12,6 +12,9 @@ export const unindexedCommitsMax = 32_768;
 /** A flush also starts when this many heads are buffered, at about 200 bytes each. As many again may accumulate during the flush. */
 export const bufferedHeadsMax = 16_384;
 
+/** Enough for the streams of two full groups of appends. */
+const lookupsCachedMax = 4_096;
+
 /** The minimum slice size, so that the heads in a slice share pages. */
 const headsPerSliceMin = 32;
 
@@ -36,17 +39,29 @@ export function createStreamHeads(options: { indexed: number; headOnDisk: (strea
   /** The sorted heads of `older`, of which the first `done` are on disk. Once all are, the index covers every commit up to `last`. */
   let flush: { heads: [StreamName, StreamHead][]; last: number; done: number } | undefined;
 
+  /** An actor looks up its head to load its stream, and again to append. Later heads are in `newest` until a flush, which clears this. */
+  let lookedUp = new Map<StreamName, StreamHead | undefined>();
+
+  function lookUp(stream: StreamName): StreamHead | undefined {
+    if (lookedUp.has(stream)) return lookedUp.get(stream);
+    const head = options.headOnDisk(stream);
+    if (lookedUp.size >= lookupsCachedMax) lookedUp = new Map();
+    lookedUp.set(stream, head);
+    return head;
+  }
+
   const startFlush = () => {
     // String order is close enough to LMDB's key order, because only locality matters.
     const heads = [...newest].toSorted(([a], [b]) => (a < b ? -1 : 1));
     flush = { heads, last, done: 0 };
     older = newest;
     newest = new Map();
+    lookedUp = new Map();
     return flush;
   };
 
   return {
-    get: (stream) => newest.get(stream) ?? older.get(stream) ?? options.headOnDisk(stream),
+    get: (stream) => newest.get(stream) ?? older.get(stream) ?? lookUp(stream),
     record(stream, head) {
       newest.set(stream, head);
       last = head.position.commit;

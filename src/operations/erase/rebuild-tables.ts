@@ -27,7 +27,6 @@ export async function rebuildTables(
     // Commits past the target are neither compared nor read from the draft. A PostgreSQL crash can move a checkpoint back.
     if (shadows.some(({ targetCommit }) => targetCommit < scope.cutoff))
       throw new OperationFailed('ERASURE_BLOCKED', 'the read models have fallen behind. Nothing was erased: run "starling erase" again');
-    // The draft's folder has no commit mutex, so its writes must end before a child process opens it.
     await catchUp();
     return (background?.load ?? load)(shadows, { ...options, log: draft.log });
   };

@@ -16,7 +16,11 @@ interface StreamEnd {
 /**
  * Checks that each stream's chain is complete and in order, that its head matches the log's index, and that no command was applied twice.
  */
-export function createLogCheck(log: Partial<Pick<LmdbEventLog, 'indexedHead'>>, findings: Findings, sorting: SortContext): Visitor & Check {
+export function createLogCheck(
+  log: Partial<Pick<LmdbEventLog, 'indexedHead' | 'findStructuralDamage'>>,
+  findings: Findings,
+  sorting: SortContext,
+): Visitor & Check {
   const links = createSorter<Link>(sorting);
   const unreadable = new Set<number>();
   const seen = { commits: 0, events: 0, streams: 0 };
@@ -71,6 +75,8 @@ export function createLogCheck(log: Partial<Pick<LmdbEventLog, 'indexedHead'>>, 
           end: () => checkEnd(stream as StreamName, end!),
         };
       });
+      const damage = log.findStructuralDamage?.();
+      if (damage !== undefined) findings.addFault('undecodable', damage);
       findings.markChecked('log', seen);
     },
   };

@@ -38,7 +38,7 @@ export interface VerifyOptions {
 }
 
 export interface System {
-  readonly log: EventLog & Partial<Pick<LmdbEventLog, 'indexedHead'>>;
+  readonly log: EventLog & Partial<Pick<LmdbEventLog, 'indexedHead' | 'findStructuralDamage'>>;
   /** Undefined if there are no read models or their database is unknown. */
   readonly database: Database | undefined;
   /** The database for rebuilt rows, if `database` does not allow temporary tables. */

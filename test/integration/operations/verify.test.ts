@@ -517,7 +517,7 @@ describe('the log', () => {
   test('detects missing commits', async () => {
     const report = await verify(await forged((commits) => commits.filter(({ commit }) => commit !== 24)));
     expect(faultsOf(report)).toEqual({ undecodable: 1 });
-    expect(report.faults[0]!.examples).toEqual(['commit 24 is missing from the log']);
+    expect(report.faults[0]!.examples).toEqual([expect.stringContaining('commit 24 is missing from the log')]);
   });
 });
 

@@ -3,6 +3,7 @@ import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
 import { unlessDamaged } from '../damage.ts';
 import { commitOfKey, isSound, numberBytes } from '../format.ts';
 import { damagedHeader, readMetas, transactionAt } from './meta.ts';
+import { PageCache } from './page-cache.ts';
 import { damagedPage, pageHeaderBytes, readBytes, transactionOf, uint64At } from './page.ts';
 import { Snapshot } from './snapshot.ts';
 
@@ -19,9 +20,13 @@ export class LogFile {
   #fd: number | undefined;
   #snapshot: Snapshot | undefined;
   #synced: number | undefined;
+  readonly #isWriter: boolean;
+  readonly #cache = new PageCache();
   readonly #transaction = Buffer.alloc(8);
 
-  constructor(path: string) {
+  /** The writer calls `forget` after each of its transactions, so its reads need not look for a newer one. */
+  constructor(path: string, { isWriter = false } = {}) {
+    this.#isWriter = isWriter;
     this.#fd = openSync(path, 'r');
   }
 
@@ -36,23 +41,24 @@ export class LogFile {
    */
   read<T>(read: (snapshot: Snapshot) => T): T {
     for (;;) {
-      const snapshot = (this.#snapshot ??= readSnapshot(this.fd));
+      const snapshot = (this.#snapshot ??= readSnapshot(this.fd, this.#cache));
       const { reads } = snapshot;
       try {
         const result = read(snapshot);
-        if (snapshot.reads === reads || this.#isLatest(snapshot)) return result;
+        if (this.#isWriter || snapshot.reads === reads || this.#isLatest(snapshot)) return result;
       } catch (error) {
         if (this.#isLatest(snapshot)) throw error;
       }
-      this.clearCache();
+      this.forget();
     }
   }
 
   refresh(): void {
-    if (this.#snapshot && !this.#isLatest(this.#snapshot)) this.clearCache();
+    if (this.#snapshot && !this.#isLatest(this.#snapshot)) this.forget();
   }
 
-  clearCache(): void {
+  /** Makes the next reads look at the file again. */
+  forget(): void {
     this.#snapshot = undefined;
   }
 
@@ -83,12 +89,12 @@ export class LogFile {
  * Returns the latest transaction.
  * @throws {LogCorrupt}
  */
-export function readSnapshot(fd: number): Snapshot {
+export function readSnapshot(fd: number, cache?: PageCache): Snapshot {
   for (let failures = 0, failed: number | undefined; ;) {
     try {
       const [newest, previous] = readMetas(fd);
       if (newest.transaction !== failed) [failures, failed] = [0, newest.transaction];
-      const snapshot = new Snapshot(fd, newest);
+      const snapshot = new Snapshot(fd, newest, cache);
       void snapshot.tables;
       // One flipped bit can make the newer meta page look like the older one, but its list of tables still has the true transaction.
       const { pageBytes, lastPage, main } = previous;

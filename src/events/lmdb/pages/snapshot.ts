@@ -1,12 +1,10 @@
 import { damagedHeader, parseTable, tableRecordBytes, type Meta, type Table } from './meta.ts';
+import { PageCache } from './page-cache.ts';
 import { damagedPage, nodeFlags, Page, pageHeaderBytes, pageTypes, readBytes, transactionOf, typeOf, uint64At } from './page.ts';
 
 const tableNames = ['about', 'commits', 'heads'] as const;
 export type Tables = Readonly<Record<(typeof tableNames)[number], Table>>;
 export const emptyTable: Table = { kind: 'named', depth: 0, root: 0, entries: 0 };
-
-/** Enough for all branches of a log of two million commits. */
-const cachedBytesMax = 4 * 1024 * 1024;
 
 export interface PageNode {
   readonly page: Page;
@@ -24,10 +22,11 @@ export class Snapshot {
   /** How often the file was read. */
   reads = 0;
   readonly #fd: number;
-  #cache = new Map<number, Page>();
+  readonly #cache: PageCache;
   #tables: Tables | undefined;
 
-  constructor(fd: number, meta: Meta) {
+  constructor(fd: number, meta: Meta, cache = new PageCache()) {
+    this.#cache = cache;
     this.#fd = fd;
     this.meta = meta;
   }
@@ -63,12 +62,15 @@ export class Snapshot {
 
   /** `height` is 1 for a leaf. */
   page(table: Table, number: number, height: number): Page {
-    let page = this.#cache.get(number);
+    const { pageBytes } = this.meta;
+    const cached = this.#cache.get(number);
+    if (cached && cached.seenBy !== this && cached.page.bytes.equals(this.#read(number, pageBytes, this.#cache.scratch(pageBytes))))
+      cached.seenBy = this;
+    let page = cached?.seenBy === this ? cached.page : undefined;
     if (page === undefined) {
-      page = new Page(this.#read(number, this.meta.pageBytes), number);
+      page = new Page(this.#read(number, pageBytes), number);
       if (!belongsTo(table, page)) throw damagedPage(number);
-      if (this.#cache.size * this.meta.pageBytes >= cachedBytesMax) this.#cache = new Map();
-      this.#cache.set(number, page);
+      this.#cache.set({ page, seenBy: this });
     }
     if (page.isLeaf !== (height === 1)) throw damagedPage(number);
     return page;
@@ -85,12 +87,12 @@ export class Snapshot {
     return bytes.subarray(pageHeaderBytes);
   }
 
-  #read(number: number, length: number): Buffer {
+  #read(number: number, length: number, into?: Buffer): Buffer {
     const { pageBytes, lastPage, transaction } = this.meta;
     const end = number * pageBytes + length;
     if (end > (lastPage + 1) * pageBytes || !Number.isSafeInteger(end)) throw damagedPage(number);
     this.reads += 1;
-    const bytes = readBytes(this.#fd, number * pageBytes, length);
+    const bytes = readBytes(this.#fd, number * pageBytes, length, into);
     if (transactionOf(bytes) > transaction) throw damagedPage(number);
     return bytes;
   }
