@@ -55,8 +55,8 @@ export class Page {
   /** Compares a node's key with another. This loop is several times faster than `Buffer.compare` for short keys. */
   compare(index: number, other: Buffer, from = 0, to = other.length): number {
     const { bytes } = this;
-    const end = this.valueAt(index);
     let at = this.#node(index) + nodeHeaderBytes;
+    const end = at + this.#uint16(at - 2);
     for (; at < end && from < to; at += 1, from += 1) if (bytes[at] !== other[from]) return bytes[at]! - other[from]!;
     return end - at - (to - from);
   }

@@ -23,6 +23,8 @@ export class Snapshot {
   reads = 0;
   readonly #fd: number;
   readonly #cache: PageCache;
+  /** Where the last lookup ended. Most lookups are for the next commit. */
+  #cursor: { readonly table: Table; readonly page: Page; index: number } | undefined;
   #tables: Tables | undefined;
 
   constructor(fd: number, meta: Meta, cache = new PageCache()) {
@@ -36,8 +38,12 @@ export class Snapshot {
   }
 
   get(table: Table, key: Buffer): Buffer | undefined {
+    const cursor = this.#cursor;
+    if (cursor?.table === table && (cursor.index += 1) < cursor.page.count && cursor.page.compare(cursor.index, key) === 0)
+      return this.value(cursor);
     const place = this.seek(table, key);
-    return place && place.index >= 0 && place.page.compare(place.index, key) === 0 ? this.value(place) : undefined;
+    if (place === undefined || place.index < 0 || place.page.compare(place.index, key) !== 0) return undefined;
+    return this.value((this.#cursor = { table, page: place.page, index: place.index }));
   }
 
   /** Finds the last entry of a named table whose key is at most `key`. Its index is -1 if all keys are greater. */
