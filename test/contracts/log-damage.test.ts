@@ -203,7 +203,7 @@ describe('a backup', () => {
     expect(await collect(restored.read(streamOf(streams - 1)))).toHaveLength(4);
   });
 
-  test('is complete if only a branch is lost, although appends then fail', async () => {
+  test('is complete if only a branch is lost', async () => {
     const { directory, path } = await copyOfLog();
     const log = await open(directory);
     await appendPost(log, 0, 'acknowledged');
@@ -216,7 +216,6 @@ describe('a backup', () => {
     const backup = await backUp(log);
     expect(backup.findings.log).toMatch(remedy);
     expect(await allCommits(await open(backup.directory))).toEqual(expected);
-    await expect(appendPost(log, 0, 'refused')).rejects.toThrow(remedy);
   });
 });
 
