@@ -43,7 +43,8 @@ export class Snapshot {
       return this.value(cursor);
     const place = this.seek(table, key);
     if (place === undefined || place.index < 0 || place.page.compare(place.index, key) !== 0) return undefined;
-    return this.value((this.#cursor = { table, page: place.page, index: place.index }));
+    this.#cursor = { table, page: place.page, index: place.index };
+    return this.value(place);
   }
 
   /** Finds the last entry of a named table whose key is at most `key`. Its index is -1 if all keys are greater. */

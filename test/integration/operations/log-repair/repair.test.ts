@@ -67,7 +67,7 @@ async function zero(file: string, text: string, pageBytes?: number): Promise<voi
 
 /** In 0.4.0, a reader could make LMDB overwrite a transaction. The file is intact, but lacks those commits. */
 async function leaveGap(file: string, ...numbers: number[]): Promise<void> {
-  const environment = openEnvironment(file, false);
+  const environment = openEnvironment(file);
   const commits = environment.openDB('commits', { encoding: 'binary', keyEncoding: 'binary' });
   for (const number of numbers) await commits.remove(commitKey(number));
   await environment.backup(`${file}.compact`, true);
