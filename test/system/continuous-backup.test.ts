@@ -1,4 +1,4 @@
-import { rm } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { waitForBackup } from '../support/continuous-backup.ts';
@@ -108,4 +108,27 @@ test('a full destination shows as lag, and a server with workers copies its last
   const restored = join(await tempDir(), 'data');
   expect(await run('restore', join(disk, 'backup'), '--data', restored)).toContain('1 session');
   expect(await postsIn(restored)).toEqual(['while it is full', 'just before the end']);
+});
+
+test('a damaged log is repaired from the location, and so is the restore of a damaged backup file', async () => {
+  const folder = await tempDir();
+  const { start, run } = backedUpTo(join(folder, 'backup'));
+  const data = await freshData('repaired');
+  const node = await start(data);
+  await waitForBackup(data);
+  const [ada] = await signUp(node.url, 'ada');
+  for (const text of ['Zugzwang', 'later']) await ada.post(text);
+  await node.stop();
+  const file = join(data, 'log/log.mdb');
+  await writeFile(file, (await readFile(file, 'latin1')).replaceAll('Zugzwang', '########'), 'latin1');
+  await rm(join(data, 'log/journal'));
+
+  const [saved, restored] = [join(folder, 'damaged.tar.gz'), join(folder, 'restored')];
+  expect(await runStarling(['backup', saved, '--data', data])).toMatchObject({ exitCode: 1 });
+  await run('restore', saved, '--data', restored);
+  expect(await readFile(join(restored, 'damage.ndjson'), 'utf8')).toContain('checksum');
+  for (const directory of [data, restored]) {
+    await run('log', 'repair', '--data', directory);
+    expect(await postsIn(directory)).toEqual(['Zugzwang', 'later']);
+  }
 });

@@ -83,6 +83,8 @@ async function restoreToDirectory(
   const { manifest, dataDirectory, media } = restored;
   printParts(terminal, restored, { target: dataDirectory, media, loads: 'The first start loads' });
   for (const warning of restoreWarnings(manifest.createdAt, dataDirectory)) terminal.notice(warning);
+  if (restored.lacksRewind)
+    terminal.notice('Warning: the restored log is too damaged to start. Run "starling log repair", and then "starling mark-restored".');
   return restored;
 }
 

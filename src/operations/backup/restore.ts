@@ -21,10 +21,15 @@ import { recoveredMarker } from '../recover/isolation.ts';
 import { recordRewind } from '../../network/instance/rewinds/record.ts';
 import type { OperationContext } from '../runtime/context.ts';
 import type { Backup } from './find-backups.ts';
+import { unlessDamaged } from '../../network/instance/damage/damage.ts';
+import { damageNotesName, noteDamage } from '../../network/instance/damage/notes.ts';
+import { inheritedDamage } from './manifest.ts';
 
 export interface Restored extends UnpackedBackup {
   readonly dataDirectory: string;
   readonly media: StoreAddress;
+  /** True if the log is too damaged to be appended to. The operator must repair it, and then record the rewind. */
+  readonly lacksRewind: boolean;
 }
 
 interface RestoreOptions {
@@ -54,10 +59,11 @@ export async function restoreBackup(
     await clearRestore(directory);
     await mkdir(folder, { mode: 0o700 });
     let unpacked: UnpackedBackup;
+    let lacksRewind: boolean;
     try {
       const logger = createLogger(config.logLevel);
       unpacked = await unpackBackup(backup, folder, { withoutReadModels, logger, operation });
-      if (!isForReading) await markRewound(folder, clock, logger);
+      lacksRewind = !isForReading && !(await unlessDamaged(markRewound(folder, clock, logger), false));
       // This also moves the journal's commits into the log's file.
       const logId = await renewLogId({ eventTypes, directory: folder, random: systemRandom, logger });
       await assignReadModels(folder, unpacked.snapshots, logId);
@@ -75,10 +81,11 @@ export async function restoreBackup(
     await rename(join(folder, savedSessionsName), directory.inside(savedSessionsName));
     await rename(join(folder, logFileName), join(log, logFileName));
     if (snapshots.usable.size > 0) await rename(join(folder, snapshotFolder), directory.inside(snapshotFolder));
+    await noteDamage(directory.path, inheritedDamage(manifest));
     await syncPath(log);
     await rm(folder, { recursive: true, force: true });
     await syncPath(directory.path);
-    return { ...unpacked, dataDirectory: directory.path, media };
+    return { ...unpacked, dataDirectory: directory.path, media, lacksRewind };
   } finally {
     await (isUnpacked ? directory.release() : directory.discard());
   }
@@ -87,7 +94,7 @@ export async function restoreBackup(
 /** Removes what an interrupted restore or recovery has written. The marker goes last, so that no node can start on the remains. */
 export async function clearRestore(directory: DataDirectory): Promise<void> {
   const files = [siteKeyFile, copiedTablesName].flatMap((name) => [name, `${name}.new`]);
-  const names = [logFolder, snapshotFolder, savedSessionsName, ...files, recoveredMarker, unfinishedRestore];
+  const names = [logFolder, snapshotFolder, savedSessionsName, ...files, damageNotesName, recoveredMarker, unfinishedRestore];
   // The media folder itself may be a mount point or a link.
   const media = (await exists(directory.inside('media'))) ? await listMedia(directory.path) : [];
   for (const path of [...media, ...names.map((name) => directory.inside(name))])
@@ -95,7 +102,8 @@ export async function clearRestore(directory: DataDirectory): Promise<void> {
   await rmdir(directory.inside('media')).catch(() => undefined);
 }
 
-async function markRewound(folder: string, clock: Clock, logger: Logger): Promise<void> {
+async function markRewound(folder: string, clock: Clock, logger: Logger): Promise<true> {
   const log = await openLmdbLog({ eventTypes, directory: folder, random: systemRandom, logger });
   await recordRewind(log, 'restore', clock).finally(() => log.close());
+  return true;
 }
