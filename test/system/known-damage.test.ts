@@ -60,7 +60,9 @@ test('a damaged commit stays visible across restarts, fails backups and spares t
   const third = await start();
   await untilMetric(third.url, 'starling_damage{part="log"} 1');
   await untilMetric(third.url, 'starling_ready 1');
-  expect(await run(1, 'status')).toMatch(/NOT WELL\s+the event log is damaged \(commit \d+: [\w ]+\): stop Starling and run .starling log repair/);
+  expect(await run(1, 'status')).toMatch(
+    /NOT WELL\s+the event log is damaged \(commit \d+: [\w ]+\): stop Starling and run .starling log repair/,
+  );
   expect(await run(1, 'backup', file, '--force')).toMatch(/backup\.damaged\.tar\.gz.*the event log is damaged.*NOT SOUND/s);
   expect(await run(0, 'status', '--health-check')).toContain(soundAt);
   const verdict = await run(1, 'verify');

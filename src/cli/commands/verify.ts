@@ -140,8 +140,11 @@ function table(report: Report, terminal: Terminal): string[] {
     `The extension tables in ${schema} were not checked: pass their module as --extension, while a node is updating them.`,
   ]);
   const damage = damageIn(report);
-  const hasConsequences = damage.some(({ part }) => part === 'log') && faults.some((fault) => fault.section === 'read models' && fault.count > 0);
-  const caveat = hasConsequences ? ['The read models may differ only because the log is damaged. Keep them, and verify again after the repair.'] : [];
+  const hasConsequences =
+    damage.some(({ part }) => part === 'log') && faults.some((fault) => fault.section === 'read models' && fault.count > 0);
+  const caveat = hasConsequences
+    ? ['The read models may differ only because the log is damaged. Keep them, and verify again after the repair.']
+    : [];
   const remedies = [...caveat, ...describeRemedies(damage)].flatMap((sentence) => ['', sentence]);
   return [
     ...lines.slice(1),

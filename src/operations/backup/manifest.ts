@@ -40,7 +40,7 @@ export interface Manifest {
 
 /** The damage that a restored site has too. A damaged index or read model was left out of the backup, and is rebuilt. */
 export function inheritedDamage({ damage }: Pick<Manifest, 'damage'>): Damage[] {
-  return parseDamage(damage).filter(({ part }) => part !== 'index' && part === 'log' || part === 'media');
+  return parseDamage(damage).filter(({ part }) => part === 'log' || part === 'media');
 }
 
 /** Files are named relative to the folder of the first one. */

@@ -145,4 +145,3 @@ test('deleting a post ends the damage of its image, and a repair does not bring 
   expect((await repair('sound.tar.gz')).repaired).toEqual([]);
   expect(await exists(pathOf(`${id}.original`))).toBe(false);
 });
-

@@ -16,8 +16,8 @@ export interface Damage {
 
 /** Takes the message of a `LogCorrupt`. */
 export function logDamage(message: string): Damage {
-// The embedded log appends its file and a remedy, which every report adds by itself.
-const reason = message.replace(/ \([^()]*\)\. Stop the server.*$/, '');
+  // The embedded log appends its file and a remedy, which every report adds by itself.
+  const reason = message.replace(/ \([^()]*\)\. Stop the server.*$/, '');
   if (/\bthe index\b/.test(reason)) return { part: 'index', subject: '', reason };
   return { part: 'log', subject: /commit \d+/.exec(reason)?.[0] ?? '', reason };
 }

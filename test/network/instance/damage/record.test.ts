@@ -11,9 +11,9 @@ import { createMetrics } from '../../../../src/platform/metrics.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 
 test('a node without a database records damage through another node, and the record is bounded', { tags: 'journey' }, async () => {
-const { node, stop } = await startWholeSystem();
-onTestFinished(stop);
-const known = async () => (await node.damage.read()).map(({ subject }) => subject);
+  const { node, stop } = await startWholeSystem();
+  onTestFinished(stop);
+  const known = async () => (await node.damage.read()).map(({ subject }) => subject);
   const [reporter, stack] = [createDamageReporter(node), createShutdownStack(node.logger)];
   const ports = { ...node, reporter, database: undefined, bareTransport: node.transport, metrics: createMetrics() };
   const actorNode = await watchDamage(ports, stack);
