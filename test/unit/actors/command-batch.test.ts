@@ -167,7 +167,7 @@ describe('queued commands', () => {
     const ann = await node.register('ann');
     await node.register('cid');
     isDamaged = true;
-    const unavailable = { outcome: 'unavailable', reason: 'log-unavailable' };
+    const unavailable = { outcome: 'unavailable', reason: 'log-unavailable', isDamaged: true };
     expect(await Promise.all([node.send(ann, post()), node.send(ann, followBob)])).toEqual([unavailable, unavailable]);
     isDamaged = false;
     expect(await node.send(ann, followBob)).toMatchObject({ outcome: 'accepted' });
