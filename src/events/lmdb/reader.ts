@@ -1,5 +1,7 @@
 import { statSync } from 'node:fs';
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';
+import type { EventTypes } from '../event-types.ts';
+import type { StreamName } from '../ids.ts';
 import { parseDescriptor, type LogDescriptor } from '../log-descriptor.ts';
 import { decodeAbout } from './about.ts';
 import { assertNotTruncated, assertPagesAllocated, checkWritePath } from './check-file.ts';
@@ -9,13 +11,13 @@ import { commitKey } from './format.ts';
 import { assertReadable, parseIndexCheckpoint, type IndexCheckpoint } from './index-checkpoint.ts';
 import { lastCommitOf, LogFile } from './pages/log-file.ts';
 import type { Snapshot } from './pages/snapshot.ts';
-import type { LmdbStore, LmdbStoreOptions } from './store.ts';
 
-export type ReaderOptions = Pick<LmdbStoreOptions, 'path' | 'eventTypes'>;
-
-export interface TableReader extends LmdbStore {
-  checkpoint(): IndexCheckpoint;
+interface ReaderOptions {
+  readonly path: string;
+  readonly eventTypes: EventTypes;
 }
+
+export type TableReader = ReturnType<typeof createReader>;
 
 /**
  * Opens a file that another process may be writing.
@@ -43,8 +45,8 @@ export function openForReading(options: ReaderOptions): TableReader {
   }
 }
 
-/** Returns a store that rejects writes. */
-export function createReader(file: LogFile, { path, eventTypes }: ReaderOptions): TableReader {
+/** Returns an `LmdbStore` that rejects writes. */
+export function createReader(file: LogFile, { path, eventTypes }: ReaderOptions) {
   const readLatest = <T>(read: (snapshot: Snapshot) => T) => withRemedy(path, () => (file.refresh(), file.read(read)));
   const { descriptor } = readLatest((snapshot) => readDescriptor(snapshot, path));
   const checkpoint = () => readLatest(readCheckpoint);
@@ -59,14 +61,14 @@ export function createReader(file: LogFile, { path, eventTypes }: ReaderOptions)
     checkpoint,
     last: () => readLatest(lastCommitOf),
     indexed: () => checkpoint().indexed,
-    commit(commit) {
+    commit(commit: number) {
       try {
         return file.read((snapshot) => snapshot.get(snapshot.tables.commits, commitKey(commit)));
       } catch (cause) {
         throw cause instanceof LogCorrupt ? damaged(path, `commit ${commit}: ${cause.message}`, { commit }) : cause;
       }
     },
-    head(stream) {
+    head(stream: StreamName) {
       try {
         return file.read((snapshot) => findHead(snapshot, stream));
       } catch (cause) {
