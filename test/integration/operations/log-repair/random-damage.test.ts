@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { cp, readdir, rm, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -23,7 +24,7 @@ beforeAll(async () => {
   site = await createSite(folder.path);
   // The backup opens the log, which clears its journal.
   await cp(join(site.data, logFolder, journalFileName), join(folder.path, journalFileName));
-  expect(await runCommand(['backup', site.backup, '--force', '--without-read-models', '--data', site.data])).toBe(0);
+  assert.equal(await runCommand(['backup', site.backup, '--force', '--without-read-models', '--data', site.data]), 0);
   original = await readLog(site.data);
   await cp(join(folder.path, journalFileName), join(site.data, logFolder, journalFileName));
   // A repair is faster without the database, and gets no help from it.
