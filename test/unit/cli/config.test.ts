@@ -7,6 +7,7 @@ describe('readConfig', () => {
   it('has a default for every setting', () => {
     expect(readConfig({}, {}, false)).toEqual({
       backendOnly: false,
+      backupDays: 7,
       serverKeys: [],
       dataDirectory: resolve('data'),
       dataDirectoryGiven: false,

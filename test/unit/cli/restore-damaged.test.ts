@@ -9,6 +9,11 @@ import type { CommandContext } from '../../../src/cli/command.ts';
 import { run } from '../../../src/cli/commands/restore.ts';
 import { logFileName } from '../../../src/events/lmdb/log.ts';
 import { tempDir } from '../../support/temp-dir.ts';
+import { openTerminal } from '../../../src/cli/terminal/terminal.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+
+const terminal = { ...openTerminal(), motion: false, notice: (_line: string): void => undefined };
+const context = { terminal, clock: systemClock, interrupts: { signal: new AbortController().signal } } as CommandContext;
 
 const given = (file: string, data: string) => ({
   help: false,
@@ -29,7 +34,7 @@ it('a truncated backup fails with BACKUP_DAMAGED, and leaves no files behind', a
   await writeFile(truncated, (await readFile(whole)).subarray(0, -20));
   const data = join(folder, 'data');
   for (let time = 0; time < 100; time++) {
-    await expect(run(given(truncated, data), {} as CommandContext)).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
+    await expect(run(given(truncated, data), context)).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
     await expect(readdir(data)).rejects.toMatchObject({ code: 'ENOENT' });
   }
 });
@@ -42,7 +47,7 @@ it.each([
   await writeFile(join(folder, 'letter.txt'), 'Dear flock');
   await mkdir(join(folder, 'empty'));
   for (const data of ['empty', 'new', 'new/below']) {
-    await expect(run(given(join(folder, name), join(folder, data)), {} as CommandContext)).rejects.toMatchObject({ code });
+    await expect(run(given(join(folder, name), join(folder, data)), context)).rejects.toMatchObject({ code });
     expect((await readdir(folder, { recursive: true })).toSorted()).toEqual(['empty', 'letter.txt']);
   }
 });
@@ -56,7 +61,7 @@ it('a restore to a full disk reports the path, and can be rerun once there is sp
   await pack(staging, [logFileName], file, { replace: false, signal: new AbortController().signal });
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'tmpfs', data]);
   onTestFinished(() => void execFileSync('umount', ['-l', data]));
-  await expect(run(given(file, data), {} as CommandContext)).rejects.toThrow(/^the disk is full at .*: free some space and restore again$/);
+  await expect(run(given(file, data), context)).rejects.toThrow(/^the disk is full at .*: free some space and restore again$/);
   execFileSync('mount', ['-o', 'remount,size=1m', data]);
-  await expect(run(given(file, data), {} as CommandContext)).rejects.toThrow('it has no manifest');
+  await expect(run(given(file, data), context)).rejects.toThrow('it has no manifest');
 });

@@ -14,14 +14,14 @@ const commitsPerAppend = 5_000;
 
 /** Appends the segments that continue the log. It stops at a gap, because later commits may depend on the missing ones. */
 export async function appendSegments(
-  log: LogImport,
+  copy: LogImport,
   store: BackupStore,
   segments: readonly Segment[],
   operation: OperationContext,
 ): Promise<void> {
   let left = segments;
   for (;;) {
-    const unusable = await appendChain(log, store, findChain(left, log.count()), operation);
+    const unusable = await appendChain(copy, store, findChain(left, copy.count()), operation);
     if (unusable === undefined) return;
     // Another segment may have the same commits.
     left = left.filter((segment) => segment !== unusable);
@@ -29,11 +29,11 @@ export async function appendSegments(
 }
 
 /** Returns the first segment that is damaged, or belongs to another history. */
-async function appendChain(log: LogImport, store: BackupStore, chain: readonly Segment[], { signal, report }: OperationContext) {
+async function appendChain(copy: LogImport, store: BackupStore, chain: readonly Segment[], { signal, report }: OperationContext) {
   const read = async (segment: Segment) => ({ segment, commits: await readSegment(store, segment).catch(explainNewer) });
   const downloads: AsyncIterable<Awaited<ReturnType<typeof read>>> = Readable.from(chain).map(read, { concurrency, signal });
-  const first = log.count();
-  let end = markOf((await log.last())!);
+  const first = copy.count();
+  let end = markOf((await copy.last())!);
   const pending: RecordedCommit[] = [];
   let unusable: Segment | undefined;
   for await (const { segment, commits } of downloads) {
@@ -44,10 +44,10 @@ async function appendChain(log: LogImport, store: BackupStore, chain: readonly S
     }
     for (const commit of commits.slice(known)) pending.push(commit);
     end = segment.last;
-    if (pending.length >= commitsPerAppend) await log.append(pending.splice(0));
+    if (pending.length >= commitsPerAppend) await copy.append(pending.splice(0));
     report({ phase: 'adding the later commits', done: end.commit - first, total: chain.at(-1)!.last.commit - first, unit: 'commits' });
   }
-  if (pending.length > 0) await log.append(pending);
+  if (pending.length > 0) await copy.append(pending);
   return unusable;
 }
 

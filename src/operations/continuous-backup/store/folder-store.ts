@@ -1,10 +1,11 @@
-import { createHash, randomUUID } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { mkdir, open, readdir, rename, rm, rmdir, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { freeBytes } from '../../../platform/disk/disk-space.ts';
 import { syncPath } from '../../../platform/disk/sync-path.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { temporaryFolder, type BackupStore, type StreamedContent } from './backup-store.ts';
+import { systemRandom } from '../../../platform/random.ts';
 
 export interface FolderOptions {
   readonly signal?: AbortSignal;
@@ -90,7 +91,7 @@ export function openFolderStore(folder: string, { signal, reservedBytes = 0 }: F
 
   return {
     async put(name, content) {
-      const [path, draft] = [join(folder, name), join(folder, temporaryFolder, randomUUID())];
+      const [path, draft] = [join(folder, name), join(folder, temporaryFolder, Buffer.from(systemRandom.bytes(8)).toString('hex'))];
       const bytes = Buffer.isBuffer(content) ? content.length : content.bytes;
       const file = await run(async () => {
         await createFolder(dirname(draft));
