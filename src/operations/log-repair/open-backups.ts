@@ -46,9 +46,9 @@ export async function* openBackups(
 }
 
 /** The configured location is empty if the log was damaged before its first backup. An empty one that the operator typed is a mistake. */
-async function listBackups(location: string | StoreAddress, { ports, operation }: RecoveryContext): Promise<Backup[]> {
+async function listBackups(location: string | StoreAddress, { config, ports, operation }: RecoveryContext): Promise<Backup[]> {
   try {
-    return await findBackups(location, { ...ports, signal: operation.signal });
+    return await findBackups(location, { ...ports, signal: operation.signal, backupTo: config.backupTo });
   } catch (error) {
     if (typeof location === 'string' || !(error instanceof OperationFailed && error.code === 'NO_BACKUP')) throw error;
     ports.logger.warn({}, error.message);
