@@ -49,6 +49,7 @@ import {
   parseQuotaMegabytes,
 } from './parse-settings.ts';
 import { findFederationObstacle } from './federation.ts';
+import { parseBackupAddress } from './addresses/backup-location.ts';
 
 /** The parsed settings. Only this file reads the environment. */
 export interface Config {
@@ -258,7 +259,7 @@ export function readConfig(
     timelineMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultTimelineMemoryMb(),
     postsMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultPostsMemoryMb(),
     media: read('media', parseStoreAddress),
-    backupTo: read('backupTo', parseStoreAddress),
+    backupTo: read('backupTo', parseBackupAddress),
     backupDays: read('backupDays', parseDays) ?? 7,
     ffmpeg: readFfmpegPaths(),
     mediaUrl: read('mediaUrl', parsePublicUrl),

@@ -38,5 +38,5 @@ function lowestValueOf(title: string): number {
   // These are differences of resident memory. At a small scale, they are smaller than its noise.
   if (title.startsWith('home timeline index') || title.includes('added memory')) return -Infinity;
   // The small database fits in memory, so nothing has to be read from the disk.
-  return /^(retained after|commands that failed|pages read from the disk)/.test(title) ? 0 : Number.MIN_VALUE;
+  return /^(retained after|commands that failed|pages read from the disk|continuous backup, an idle)/.test(title) ? 0 : Number.MIN_VALUE;
 }

@@ -75,6 +75,10 @@ test('a site survives its disk in S3, through kill -9, dropped connections and a
   expect(first.output() + second.output()).not.toContain('secret');
   await rm(data, { recursive: true });
 
+  const recovered = join(await tempDir(), 'data');
+  await run('recover', bucket.href, recovered, '--until', point);
+  expect(await postsIn(recovered)).toEqual(acknowledged.slice(0, 2));
+
   expect(await run('restore', '--data', data)).toContain('Restored 1 image');
   const restored = await postsIn(data);
   expect(restored).toEqual(acknowledged.slice(0, Math.max(copied, restored.length)));
@@ -82,10 +86,6 @@ test('a site survives its disk in S3, through kill -9, dropped connections and a
   await userClient(third.url, 'ada', ada.token).post('still logged in');
   expect((await download(`${third.url}/media/${image.id}/original`)).bytes.equals(bytes)).toBe(true);
   await run('verify', '--media', '--data', data);
-
-  const recovered = join(await tempDir(), 'data');
-  await run('recover', bucket.href, recovered, '--until', point);
-  expect(await postsIn(recovered)).toEqual(acknowledged.slice(0, 2));
 });
 
 test('a full destination shows as lag, and a server with workers copies its last commits when it stops', async ({ skip }) => {

@@ -68,15 +68,15 @@ export async function run(
   };
   const display = createProgressDisplay(terminal, clock);
   const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
-  const backupWarnings: string[] = [];
-  const onUnpacked = ({ continuous }: UnpackedBackup) => void backupWarnings.push(...continuousWarnings(continuous));
+  let backup: UnpackedBackup | undefined;
+  const onUnpacked = (unpacked: UnpackedBackup) => void (backup = unpacked);
   const context = { config, ports, onUnpacked, operation: { signal: interrupts.signal, report: display.show } };
 
   if (switches.has('dry-run')) {
     const preview = await previewRecovery(from, request, context).finally(display.finish);
-    for (const line of [...describePoint(preview), ...backupWarnings, ...findWarnings(preview), ...describeImports(preview)])
+    for (const line of [...describePoint(preview), ...continuousWarnings(backup), ...findWarnings(preview), ...describeImports(preview)])
       terminal.print(line);
-    return 0;
+    return backup?.continuous?.lostCommits ? 1 : 0;
   }
 
   if (positionals[1] === undefined || text['until'] === undefined)
@@ -87,7 +87,7 @@ export async function run(
   const recovered = await recoverSystem(from, to.directory, request, context).finally(display.finish);
   const lines = [
     ...describePoint(recovered),
-    ...backupWarnings,
+    ...continuousWarnings(backup),
     ...findWarnings(recovered, to.directory),
     '',
     'Start the recovered system, with another --port if the original is running:',
@@ -96,5 +96,5 @@ export async function run(
     `  ${commandInDirectory('outbound allow', to.directory)}`,
   ];
   for (const line of lines) terminal.print(line);
-  return 0;
+  return backup?.continuous?.lostCommits ? 1 : 0;
 }

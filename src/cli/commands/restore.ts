@@ -59,12 +59,9 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     signal: interrupts.signal,
     backupTo: config.backupTo,
   });
-  const { manifest, continuous } = await (isDirectory ? restoreToDirectory : restoreToCluster)(
-    { backup, config, withoutReadModels },
-    context,
-  );
-  for (const warning of [...restoredDamageWarnings(manifest), ...continuousWarnings(continuous)]) terminal.notice(warning);
-  return continuous?.lostCommits ? 1 : 0;
+  const restored = await (isDirectory ? restoreToDirectory : restoreToCluster)({ backup, config, withoutReadModels }, context);
+  for (const warning of [...restoredDamageWarnings(restored.manifest), ...continuousWarnings(restored)]) terminal.notice(warning);
+  return restored.continuous?.lostCommits ? 1 : 0;
 }
 
 interface Request {

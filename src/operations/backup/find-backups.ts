@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { nameOfStore, parseStoreAddress, type StoreAddress } from '../../config/addresses/media-store.ts';
 import { UsageError } from '../../config/usage-error.ts';
@@ -6,6 +7,7 @@ import { chooseSeries, readLocation, type ContinuousBackup } from '../continuous
 import { subfolder, type StoreOptions } from '../continuous-backup/store/open-store.ts';
 import { seriesPattern } from '../continuous-backup/format/series.ts';
 import { versionFile } from '../../platform/disk/format-version.ts';
+import { hasCredentials, parseBackupAddress } from '../../config/addresses/backup-location.ts';
 
 /** The path of a backup file, or a continuous backup. */
 export type Backup = string | ContinuousBackup;
@@ -23,6 +25,7 @@ interface Options extends StoreOptions {
 /** Tells a backup from the other sources of a recovery. */
 export async function isBackupLocation(text: string): Promise<boolean> {
   if (text.startsWith(configuredBackup) || /^(?:https?|s3):\/\//.test(text)) return true;
+  if (hasCredentials(text) && !/^(?:lmdb|cluster):/.test(text) && !existsSync(text)) return true;
   const names = await readdir(text).catch((): string[] => []);
   return (
     names.some((name) => ['full', 'backup.json'].includes(name) || RegExp(`^${seriesPattern}$`).test(name)) && !names.includes(versionFile)
@@ -65,13 +68,13 @@ async function read(location: Location, options: Options): Promise<string | Cont
 
 /** @throws {UsageError} */
 export function parseBackupLocation(text: string, { backupTo }: Pick<Options, 'backupTo'>): StoreAddress {
-  if (text.startsWith(configuredBackup)) {
+  if (text.startsWith(configuredBackup) && !hasCredentials(text) && !existsSync(text)) {
     if (backupTo === undefined) throw new UsageError('name a backup file, a directory or an S3 URL, or set STARLING_BACKUP_TO');
     const folder = text.slice(configuredBackup.length).replaceAll(/^\/|\/$/g, '');
     return folder === '' ? backupTo : subfolder(backupTo, folder);
   }
   try {
-    return parseStoreAddress(text);
+    return existsSync(text) ? parseStoreAddress(text) : parseBackupAddress(text);
   } catch (cause) {
     throw new UsageError(`the location of the backup is invalid: ${(cause as Error).message}`);
   }

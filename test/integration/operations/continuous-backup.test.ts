@@ -1,4 +1,4 @@
-import { cp, mkdir, readdir, readFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rm, stat, symlink, truncate, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -22,6 +22,8 @@ import { signUp, userClient, type UserClient } from '../../support/user-client.t
 import { readAll } from '../../support/whole-log.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { readDamage } from '../../../src/network/instance/damage/record.ts';
+import { canMount, fill, mountDisk } from '../../support/small-disk.ts';
+import { saveProgress } from '../../../src/network/instance/continuous-backup/table.ts';
 
 const { signal } = new AbortController();
 const operation = { signal, report: () => undefined };
@@ -37,8 +39,8 @@ beforeAll(async () => {
 afterAll(() => system.stop());
 
 /** A location with its own calendar. The tests run the writer's tasks themselves. */
-async function newLocation() {
-  const folder = await tempDir('continuous');
+async function newLocation(at?: string) {
+  const folder = at ?? (await tempDir('continuous'));
   let aheadMs = 0;
   const clock = { ...systemClock, now: () => Date.now() + aheadMs };
   async function files(part = ''): Promise<string[]> {
@@ -208,6 +210,42 @@ describe('damage', () => {
     expect(await location.unpack()).toMatchObject({ log: await liveLog(), lostCommits: 0 });
   });
 
+  test.for([
+    ['part-', flipBit],
+    ['/commits/', flipBit],
+    ['.original', (path: string) => truncate(path)],
+  ] as const)('a server that starts replaces a damaged %s file', async ([part, damage]) => {
+    const location = await newLocation();
+    const writer = await location.open();
+    await postImage();
+    await writer.round();
+    await damage((await location.files(part))[0]!);
+    await location.open();
+    expect(await location.unpack()).toMatchObject({ log: await liveLog(), lostCommits: 0, missingImages: 0, damagedFullBackups: [] });
+  });
+
+  test('a server that starts with a full destination still deletes what has expired', async ({ skip }) => {
+    skip(!canMount(), 'needs root to mount a small disk');
+    const location = await newLocation(await mountDisk('size=8m'));
+    const writer = await location.open();
+    await ada.post('day two');
+    location.passDays(2);
+    await writer.round();
+    await fill(join(location.folder, 'filler'));
+    location.passDays(6);
+    await location.open();
+    expect(await location.files('backup.json')).toHaveLength(1);
+  });
+
+  test('nothing is written below the mount point of a missing disk, or through a link into the data directory', async () => {
+    const location = await newLocation();
+    const progress = { startedAt: 1, sharesDisk: false };
+    await saveProgress(system.services.database, { location: location.folder, holder: 'test', leaseMs: 0, progress });
+    await expect(location.open()).rejects.toThrow('no longer mounted');
+    await symlink(system.node.directory.path, join(location.folder, 'link'));
+    await expect((await newLocation(join(location.folder, 'link/backup'))).open()).rejects.toThrow('leads into the data directory');
+  });
+
   test('a restore needs neither server.json nor a sound copy of the state tables', async () => {
     const location = await newLocation();
     await location.open();
@@ -264,6 +302,7 @@ describe('two servers', () => {
     const [successor, idleCopy, busyCopy] = [await lost.open(copy), await idle.open(copy), await busy.open(copy)];
     await userClient(copy.urls[0], 'ada', ada.token).post('on the copy');
 
+    await expect(lost.unpack()).rejects.toThrow('several servers');
     lost.passDays(6);
     await successor.round();
     expect(await originalOf(lost)).toBeDefined();

@@ -74,3 +74,10 @@ test('the location can be beside the data directory, but not in it', () => {
   expect(check('/srv/site-backups')).not.toThrow();
   expect(check('/srv/site/backups')).toThrow('inside the data directory');
 });
+
+test.for(['KEY:hunter2@s3.example/bucket', 'https:/KEY:hunter2@s3.example/bucket'])(
+  '%s is refused without showing its secret',
+  (backupTo) => {
+    expect(() => readConfig({ backupTo }, {}, false)).toThrow(/^(?!.*hunter2).*must begin with https/);
+  },
+);

@@ -23,6 +23,7 @@ export interface BackupProgress {
   /** When the copy of the state tables was last known to be current. */
   readonly stateTablesAt?: number | null;
   readonly mediaWaitingSince?: number | null;
+  readonly sharesDisk?: boolean;
   readonly failure?: string | null;
   /** What the operator should know, although the backup works. */
   readonly notes?: readonly string[];
@@ -55,4 +56,9 @@ export async function saveProgress(db: Queryable, { location, holder, leaseMs, p
 export async function forgetProgress(db: Queryable): Promise<string | undefined> {
   const text = 'delete from starling.continuous_backup where lease_ends <= now() returning location';
   return (await db.query<{ location: string }>({ text }))[0]?.location;
+}
+
+export async function wasOnOtherDisk(db: Queryable, location: string): Promise<boolean> {
+  const text = `select from starling.continuous_backup where location = $1 and progress->>'sharesDisk' = 'false'`;
+  return (await db.query({ text, values: [location] })).length > 0;
 }

@@ -59,11 +59,11 @@ export async function readFullBackup(
   }
 }
 
-/** Does not read the parts. */
+/** Compares only their sizes. */
 export async function hasAllParts(store: BackupStore, full: Snapshot): Promise<boolean> {
-  const names = new Set(await collect(store.list(fullFolder(full))));
+  const sizes = new Map(await collect(store.listSizes(fullFolder(full))));
   const index = await readJson<{ parts: Digest[] }>(store, indexName(full));
-  return index?.parts.every((_, at) => names.has(partName(full, at))) ?? false;
+  return index?.parts.every(({ bytes }, at) => sizes.get(partName(full, at)) === bytes) ?? false;
 }
 
 const damaged = (name: string) => new OperationFailed('BACKUP_DAMAGED', `${name} is missing or damaged`);

@@ -10,7 +10,7 @@ import type { BackupStore } from '../store/backup-store.ts';
 //                          backup.json         the checksums of the parts; without it, the folder does not count
 //           commits/MARK_MARK.gz               the commits after the first mark, up to the second
 //           state/TIME_MARK.gz                 the state tables
-//           media/KE/KEY_SHA256_TIME           a media file
+//           media/KE/KEY_SHA256_BYTES_TIME     a media file
 //
 // Only server.json is ever replaced. The other names depend on their content, so writers with different histories cannot overwrite each
 // other's files, even on a store that has no locks or conditional writes.

@@ -5,6 +5,7 @@ import { OperationFailed } from '../../runtime/operation-failed.ts';
 import { markPattern, timePattern } from '../format/names.ts';
 import { describeEnd, listSeries, seriesPattern, summarize, type SeriesSummary } from '../format/series.ts';
 import { openBackupStore, type StoreOptions } from '../store/open-store.ts';
+import { limits } from '../../../config/limits.ts';
 
 /** A series to restore. Its `fullBackups` are tried in order. */
 export interface ContinuousBackup extends SeriesSummary {
@@ -53,8 +54,11 @@ export async function readLocation(address: StoreAddress, options: StoreOptions)
  * @throws {OperationFailed} with the choices.
  */
 export function chooseSeries(all: readonly ContinuousBackup[]): ContinuousBackup {
-  const continued = new Set(all.flatMap(({ record }) => record?.continues ?? []));
-  const choices = all.filter((series) => !continued.has(describeEnd(series)));
+  // Until a server has missed its sign of life, it may only be idle.
+  const seenAt = ({ record }: ContinuousBackup) => Date.parse(record?.seenAt ?? '');
+  const succeeds = (next: ContinuousBackup, series: ContinuousBackup) =>
+    next.record?.continues.includes(describeEnd(series)) && seenAt(next) - seenAt(series) > 2 * limits.backupUpkeepIntervalMs;
+  const choices = all.filter((series) => !all.some((next) => succeeds(next, series)));
   if (choices.length === 1) return choices[0]!;
   const lines = choices.map(({ name, end, record }) => {
     const server = record ? `, from ${record.server}, active at ${formatMinute(Date.parse(record.seenAt))} UTC or up to an hour later` : '';

@@ -40,7 +40,8 @@ export async function downloadMedia(
   for (const store of stores) {
     if (saved.size === total) break;
     const wanted = new Map<MediaKey, MediaFile>();
-    for await (const file of scanMedia(store)) if (ids.has(imageIdOf(file.key)) && !saved.has(file.key)) wanted.set(file.key, file);
+    for await (const file of scanMedia(store))
+      if (file.isWhole && ids.has(imageIdOf(file.key)) && !saved.has(file.key)) wanted.set(file.key, file);
     await Readable.from(wanted.values()).forEach((file: MediaFile) => download(store, file), { concurrency, signal });
   }
   return new Set([...ids].filter((id) => variants.every((variant) => saved.has(`${id}.${variant}`))));

@@ -9,6 +9,8 @@ export interface BackupStore {
   open(name: string): Promise<AsyncIterable<Buffer> | undefined>;
   /** The files whose names begin with `start`, in any order. */
   list(start: string): AsyncIterable<string>;
+  /** Like `list`, but slower in a directory. */
+  listSizes(start: string): AsyncIterable<readonly [name: string, bytes: number]>;
   /** The folders at the top. */
   listFolders(): AsyncIterable<string>;
   /** Succeeds if the file does not exist. */

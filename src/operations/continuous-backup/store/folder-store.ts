@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { mkdir, open, readdir, rename, rm, rmdir, type FileHandle } from 'node:fs/promises';
+import { mkdir, open, readdir, rename, rm, rmdir, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { freeBytes } from '../../../platform/disk/disk-space.ts';
 import { syncPath } from '../../../platform/disk/sync-path.ts';
@@ -118,6 +118,12 @@ export function openFolderStore(folder: string, { signal, reservedBytes = 0 }: F
       return file && readChunks(file);
     },
     list,
+    async *listSizes(start) {
+      for await (const name of list(start)) {
+        const found = await run(() => stat(join(folder, name)).catch(ifMissing));
+        if (found) yield [name, found.size];
+      }
+    },
     async *listFolders() {
       for (const entry of await readFolder('')) if (!entry.isFile()) yield entry.name;
     },

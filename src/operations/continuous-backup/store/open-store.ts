@@ -32,6 +32,9 @@ function openBucketStore(bucket: Bucket, options: StoreOptions): BackupStore {
     async *list(start) {
       for await (const { key } of objects.list(start)) yield key;
     },
+    async *listSizes(start) {
+      for await (const { key, bytes } of objects.list(start)) yield [key, bytes];
+    },
     listFolders: () => objects.listFolders(),
     delete: (name) => objects.delete(name),
   };

@@ -1,5 +1,3 @@
-import { mkdir, stat } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { limits } from '../../../config/limits.ts';
 import { isInLog, markAt, type Mark } from '../format/names.ts';
 import {
@@ -16,7 +14,7 @@ import {
   type SeriesSummary,
 } from '../format/series.ts';
 import { deleteAll, temporaryFolder } from '../store/backup-store.ts';
-import { onBackupDisk } from '../store/folder-store.ts';
+import { prepareFolder } from './prepare-folder.ts';
 import type { StoreOptions } from '../store/open-store.ts';
 import type { ContinuousSource } from './source.ts';
 
@@ -45,7 +43,7 @@ export class ClaimLost extends Error {
 
 export async function claimSeries(source: ContinuousSource, signal: AbortSignal): Promise<Claim> {
   const { log, location, server, retentionMs, clock, random } = source;
-  const sharesDisk = 'folder' in location && (await onBackupDisk(() => prepareFolder(location.folder, source.dataDirectory), signal));
+  const sharesDisk = 'folder' in location && (await prepareFolder(location.folder, source, signal));
   const options = { clock, signal, retriesItself: true, reservedBytes: sharesDisk ? limits.backupFreeBytesMin : 0 };
   const { own, contained } = await findContainedSeries(source, options);
   const tail = await log.tail();
@@ -55,21 +53,21 @@ export async function claimSeries(source: ContinuousSource, signal: AbortSignal)
   const series = openSeries(location, own?.name ?? newSeriesName(clock.now(), log.id, random), options);
   const writer = Buffer.from(random.bytes(8)).toString('hex');
   const continues = own?.record?.continues ?? contained.map(describeEnd);
-  const write = () =>
-    putRecord(series.store, {
-      namespace: log.namespace,
-      server,
-      writer,
-      seenAt: new Date(clock.now()).toISOString(),
-      retentionMs,
-      continues,
-    });
+  /** The token that the record still has if it could not be replaced. */
+  let inherited = own?.record?.writer;
+  async function write(): Promise<void> {
+    const seenAt = new Date(clock.now()).toISOString();
+    await putRecord(series.store, { namespace: log.namespace, server, writer, seenAt, retentionMs, continues });
+    inherited = undefined;
+  }
   async function confirm(): Promise<void> {
-    if ((await readRecord(series.store))?.writer !== writer)
-      throw new ClaimLost('its files were deleted, or another server has written to them');
+    const accepted = [writer, inherited];
+    const record = await readRecord(series.store);
+    if (!record || !accepted.includes(record.writer)) throw new ClaimLost('its files were deleted, or another server has written to them');
   }
   await deleteAll(series.store, temporaryFolder);
-  await write();
+  // A full destination gets room only when the upkeep deletes expired files. The upkeep then repeats this write, and reports its failure.
+  await write().catch((error: unknown) => inherited ?? Promise.reject(error));
   return { ...series, options, start, sharesDisk, confirm, renew: () => confirm().then(write) };
 }
 
@@ -90,13 +88,4 @@ async function findContainedSeries({ log, location }: ContinuousSource, options:
 /** Another site's series may be unreadable for us, or have a newer format. */
 export async function isOfSite({ store }: Series, namespace: string): Promise<boolean> {
   return (await readRecord(store).catch(() => undefined))?.namespace === namespace;
-}
-
-/** Returns whether the folder is on the disk of the data directory. */
-async function prepareFolder(folder: string, dataDirectory: string): Promise<boolean> {
-  await mkdir(folder, { mode: 0o700 }).catch((cause: NodeJS.ErrnoException) => {
-    if (cause.code === 'ENOENT') throw new Error(`${dirname(folder)} does not exist: create it, or mount its disk`, { cause });
-    if (cause.code !== 'EEXIST') throw cause;
-  });
-  return (await stat(folder)).dev === (await stat(dataDirectory)).dev;
 }

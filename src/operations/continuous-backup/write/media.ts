@@ -36,7 +36,7 @@ export function createMediaCopier(source: ContinuousSource, claim: Claim): Media
 
   async function listCopies(id?: string): Promise<Set<MediaKey>> {
     const keys = new Set<MediaKey>();
-    for await (const { key } of scanMedia(claim.store, id)) keys.add(key);
+    for await (const { key, isWhole } of scanMedia(claim.store, id)) if (isWhole) keys.add(key);
     return keys;
   }
 

@@ -80,7 +80,7 @@ export function runWriter(source: ContinuousSource): RunningWriter {
         failures.clear();
         await runTasks(writer);
       } catch (error) {
-        noteFailure('use the location', error);
+        noteFailure('begin', error);
         await clock.sleep(limits.backupCommitsIntervalMs, stopping.signal);
       }
     }

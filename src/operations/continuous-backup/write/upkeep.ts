@@ -1,14 +1,8 @@
 import { limits } from '../../../config/limits.ts';
-import {
-  deleteFullBackup,
-  deleteIncompleteBackups,
-  hasAllParts,
-  isDamagedBackup,
-  listFullBackups,
-  readFullBackup,
-} from '../format/full-backups.ts';
+import { nameOfStore } from '../../../config/addresses/media-store.ts';
+import { deleteIncompleteBackups, listFullBackups } from '../format/full-backups.ts';
 import { isInLog, type Snapshot } from '../format/names.ts';
-import { findChain, listSegments } from '../format/segments.ts';
+import { createInspector } from './inspect.ts';
 import type { Claim } from './claim.ts';
 import type { CommitCopier } from './commits.ts';
 import { expireBackups, isExpired } from './expire.ts';
@@ -17,7 +11,7 @@ import type { MediaCopier } from './media.ts';
 import { deleteSeries, reviewOtherSeries } from './other-series.ts';
 import type { ContinuousSource } from './source.ts';
 
-/** Renews the full backup, notices missing files and deletes expired ones. A run that has nothing to do sends no request. */
+/** Renews the full backup, notices missing or damaged files and deletes expired ones. A run that has nothing to do sends no request. */
 export interface Upkeep {
   /** Null if there is none from which a restore reaches the last copied commit. Undefined if that is not known yet. */
   fullBackup(): Snapshot | null | undefined;
@@ -25,53 +19,41 @@ export interface Upkeep {
   run(signal: AbortSignal): Promise<void>;
 }
 
+const keptForMedia =
+  'has expired and may contain erased content, but is kept until this server has backed up all media, or you have repaired them';
+
 export function createUpkeep(source: ContinuousSource, claim: Claim, commits: CommitCopier, media: MediaCopier): Upkeep {
   const { log, clock, logger } = source;
   const { store } = claim;
+  const inspector = createInspector(store);
   let full: Snapshot | null | undefined;
   let checkedAt = -Infinity;
   let notes: readonly string[] = [];
 
-  async function findUsable(all: readonly Snapshot[]): Promise<Snapshot | null> {
-    const copied = commits.copied().commit;
-    for (const candidate of all) {
-      if (!(await isInLog(log, candidate.mark)) || !(await hasAllParts(store, candidate))) continue;
-      const { commit } = candidate.mark;
-      if ((findChain(await listSegments(store, commit), commit).at(-1)?.last.commit ?? commit) >= copied) return candidate;
-      logger.warn({}, 'files are missing from the continuous backup; creating a new full backup');
-      break;
-    }
+  async function findNewestOwn(all: readonly Snapshot[]): Promise<Snapshot | null> {
+    for (const candidate of all) if (await isInLog(log, candidate.mark)) return candidate;
     return null;
-  }
-
-  async function isSound(candidate: Snapshot): Promise<boolean> {
-    try {
-      await readFullBackup(store, candidate, () => undefined);
-      return true;
-    } catch (error) {
-      if (!isDamagedBackup(error)) throw error;
-      logger.warn({ error: error.message }, 'the continuous backup is damaged; creating a new full backup');
-      return false;
-    }
   }
 
   async function check(): Promise<void> {
     await claim.confirm();
     await deleteIncompleteBackups(store);
     const all = await listFullBackups(store);
-    full = await findUsable(all);
-    const others = await reviewOtherSeries(source, claim, commits.copied().commit);
-    ({ notes } = others);
-    // They may have the only copy of a media file.
-    const superseded = media.waitingSince() === null && !media.hasSkipped() ? others.superseded : [];
-    if (full && (superseded.length > 0 || all.some((each) => each !== full && isExpired(each.time, source)))) {
-      if (await isSound(full)) {
-        await expireBackups(source, claim, full);
-        for (const series of superseded) await deleteSeries(series);
-      } else {
-        await deleteFullBackup(store, full);
-        full = null;
-      }
+    const [newest, copied] = [await findNewestOwn(all), commits.copied().commit];
+    // Reading it back can take minutes, during which the progress of the commits should show.
+    if (full === undefined) full = newest;
+    const others = await reviewOtherSeries(source, claim, copied);
+    const hasAllMedia = media.waitingSince() === null && !media.hasSkipped();
+    const superseded = hasAllMedia ? others.superseded : [];
+    notes = [...others.notes, ...(hasAllMedia ? [] : others.superseded).map(({ address }) => `${nameOfStore(address)} ${keptForMedia}`)];
+
+    const isDeleting = superseded.length > 0 || all.some((each) => each !== newest && isExpired(each.time, source));
+    const problem = newest && (await inspector.findProblem(newest, copied, isDeleting));
+    if (problem) logger.warn({ problem }, 'the continuous backup is damaged; creating a new full backup');
+    full = problem ? null : newest;
+    if (full && isDeleting) {
+      await expireBackups(source, claim, full);
+      for (const series of superseded) await deleteSeries(series);
     }
     if (media.hasSkipped()) media.compareAll();
     await claim.renew();

@@ -23,7 +23,7 @@ const sameDiskNote = 'the continuous backup is on the same disk as the data dire
 /** `signal` aborts the writer's requests. */
 export async function openWriter(source: ContinuousSource, signal: AbortSignal): Promise<Writer> {
   // A copy that is only being inspected must not look like the site's successor.
-  if (await isOutboundBlocked(source.log)) throw new Error('it begins once you run "starling outbound allow"');
+  if (await isOutboundBlocked(source.log)) throw new Error('this copy of the site makes no backup until you run "starling outbound allow"');
   const claim = await claimSeries(source, signal);
   await rm(join(source.dataDirectory, stagingFolder), { recursive: true, force: true });
   await mkdir(join(source.dataDirectory, stagingFolder), { mode: 0o700 });
@@ -41,6 +41,7 @@ export async function openWriter(source: ContinuousSource, signal: AbortSignal):
       fullBackupAt: full && full.time,
       stateTablesAt: full && Math.max(full.time, state.currentAt() ?? 0),
       mediaWaitingSince: media.waitingSince(),
+      sharesDisk: claim.sharesDisk,
       notes: [...(claim.sharesDisk ? [sameDiskNote] : []), ...upkeep.notes()],
     };
   }
