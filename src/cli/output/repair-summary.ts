@@ -18,13 +18,21 @@ const precautionTexts: Partial<Record<EventType, string>> = {
   OutboundBlocked: 'outbound traffic blocked',
 };
 
-export function describeRepair({ total, backups, corrected, isEndInDoubt, loss, databaseFailure, isRepaired }: RepairReport): string[] {
-  const damaged = backups.reduce((sum, { taken }) => sum + taken.length, corrected.length + (loss?.commits.length ?? 0));
+export function describeRepair(report: RepairReport): string[] {
+  const { total, backups, corrected, withheld, isEndInDoubt, isEndUnknown, loss, databaseFailure, isRepaired } = report;
+  const end = isEndUnknown
+    ? `The end of the log is lost, and no database shows how long it was: set DATABASE_URL if the site has one. Commit ${total} stands for everything after ${new Date(loss!.commits.at(-1)!.time).toISOString()}. Giving it up undoes all of that as a restore does, including deletions, erasures and blocks.`
+    : `The end of the log was damaged. There is no trace of a commit after number ${total}.`;
+  const damaged = backups.reduce((sum, { taken }) => sum + taken.length, corrected.length - withheld.length + (loss?.commits.length ?? 0));
   return [
     `Checked ${counted(total, 'commit')}: ${damaged === 0 ? 'none' : damaged.toLocaleString('en-US')} damaged or missing.`,
     ...backups.map(describeBackup),
+    ...(loss && backups.length === 0 ? ['No backup was consulted. If you have one, name it with --from.'] : []),
+    ...(withheld.length > 0
+      ? [`The content of ${nameCommits(withheld)} may have been deleted and erased since, so it is not taken from the backup.`]
+      : []),
     ...(corrected.length > 0 ? [`The checksum located a flipped bit in ${nameCommits(corrected)}, so no backup is needed for that.`] : []),
-    ...(isEndInDoubt ? [`The end of the log was damaged. There is no trace of a commit after number ${total}.`] : []),
+    ...(isEndInDoubt ? [end] : []),
     ...(databaseFailure ? [`The database could not be opened, so the log was not compared with it: ${databaseFailure}`] : []),
     ...(loss ? describeLoss(loss, isRepaired) : []),
   ];

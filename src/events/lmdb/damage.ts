@@ -8,7 +8,7 @@ export function damaged(path: string, problem: string, options?: LogCorruptOptio
 
 export function lostLog(path: string): LogCorrupt {
   return new LogCorrupt(
-    `${path} is ${existsSync(path) ? 'empty' : 'missing'}, but this data directory has had an event log. Put the file back, run "starling log repair --from BACKUP", or restore a backup into a new directory with "starling restore"`,
+    `${path} is ${existsSync(path) ? 'empty' : 'missing'}, but this data directory has had an event log. Put the file back, run "starling log repair --from BACKUP", or restore a backup into a new directory with "starling restore". For a new site, use a new data directory`,
   );
 }
 

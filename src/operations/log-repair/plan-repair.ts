@@ -12,6 +12,10 @@ import type { ReadModels } from './read-models.ts';
 import { correctFlippedBit } from './remains.ts';
 import { repeatErasures } from './repeat-erasures.ts';
 import { findSharedEnd } from './shared-history.ts';
+import { encodeStored } from '../../events/lmdb/format.ts';
+import { eventTypes } from '../../network/events.ts';
+import { erasureStreams } from '../../network/instance/erasure/events.ts';
+import { findPossiblyErased } from './give-up/possibly-erased.ts';
 
 export interface RepairSources {
   readonly damaged: DamagedLog;
@@ -29,6 +33,10 @@ export interface RepairFindings {
   readonly corrected: readonly number[];
   /** True if more commits may have followed. */
   readonly isEndInDoubt: boolean;
+  /** True if nothing shows whether they did. The last lost commit then stands for them. */
+  readonly isEndUnknown: boolean;
+  /** Commits that a backup has, but that are given up because they may have been erased. */
+  readonly withheld: readonly number[];
   /** Set if some commits have no sound copy. */
   readonly loss: Loss | undefined;
 }
@@ -59,18 +67,37 @@ export async function planRepair(sources: RepairSources, operation: OperationCon
       'the event log has lost its id, and no backup of this log was found: pass one with --from, or use "starling restore". Nothing was changed',
     );
   const corrected = joined.gaps.missing.flatMap((number) => correctFlippedBit(number, damaged.remainsOf(number)) ?? []);
-  const found = fillGaps(joined.commits, commitsOf(corrected));
-  const isComplete = corrected.length === joined.gaps.missing.length;
-  const { commits, loss } = isComplete
-    ? { commits: found, loss: undefined }
-    : await giveUp({ commits: found, damaged, descriptor, readModels, now }, operation);
+  const known = fillGaps(joined.commits, commitsOf(corrected));
+  // Only the read models can confirm where such a log ended. Without them, one unknown commit stands for whatever followed.
+  const isEndUnknown = isEndInDoubt && !readModels?.last;
+  const found = isEndUnknown ? { ...known, last: known.last + 1 } : known;
+  const isComplete = corrected.length === joined.gaps.missing.length && !isEndUnknown;
+  const evidence = { commits: found, damaged, descriptor, readModels, now };
+  let { commits, loss } = isComplete ? { commits: found, loss: undefined } : await giveUp(evidence, operation);
 
-  const taken = backups.flatMap((backup) => backup.taken);
-  const lostErasure = loss?.types.has('ErasureStarted') ? { cutoff: commits.last, deletedBy: Infinity, now } : undefined;
+  const offered = joined.backups.flatMap((backup) => backup.taken);
+  const withheld = findPossiblyErased(offered, loss?.commits ?? [], found, joined.gaps);
+  if (withheld.size > 0) {
+    const at = (number: number) => (withheld.has(number) ? undefined : found.at(number));
+    const remainsOf = (number: number) => (withheld.has(number) ? encodeStored(found.at(number)!, eventTypes) : damaged.remainsOf(number));
+    ({ commits, loss } = await giveUp({ ...evidence, commits: { ...found, at }, damaged: { ...damaged, remainsOf } }, operation));
+  }
+
+  const taken = offered.filter((number) => !withheld.has(number));
+  const hasLostErasure = loss?.types.has('ErasureStarted') || loss?.commits.some(({ stream }) => stream === erasureStreams.ErasureStarted);
+  const lostErasure = hasLostErasure ? { cutoff: commits.last, deletedBy: Infinity, now } : undefined;
   return {
     commits: await repeatErasures({ commits, log: asLog(commits, descriptor), sound: damaged, taken, readModels, lostErasure }, operation),
     descriptor,
-    findings: { total: found.last, backups, corrected: corrected.map(({ commit }) => commit), isEndInDoubt, loss },
+    findings: {
+      total: found.last,
+      backups,
+      corrected: corrected.map(({ commit }) => commit),
+      withheld: [...withheld].toSorted((a, b) => a - b),
+      isEndInDoubt,
+      isEndUnknown,
+      loss,
+    },
   };
 }
 

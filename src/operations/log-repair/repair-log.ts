@@ -14,8 +14,11 @@ import { OperationFailed } from '../runtime/operation-failed.ts';
 import { openDamagedLog } from './damaged-log.ts';
 import { openBackups } from './open-backups.ts';
 import { planRepair, type RepairFindings } from './plan-repair.ts';
-import { openReadModels } from './read-models.ts';
+import { openReadModels, type ReadModels } from './read-models.ts';
 import { createFolder, replaceLogFile, requireSpaceForCopy, scratchFolder, writeVerified } from './replace-file.ts';
+import { readBackupLocation } from '../../network/instance/continuous-backup/table.ts';
+import { exists } from '../../platform/disk/exists.ts';
+import { renewalMarkerOf } from '../continuous-backup/write/source.ts';
 
 // A repair writes a whole new log beside the damaged one, reads it back, and renames it into place. It never resumes, and can be repeated.
 
@@ -71,7 +74,8 @@ async function repair({ from, isDryRun, mayGiveUp }: RepairRequest, context: Rec
   const storedId = damaged.descriptor?.id;
   if (readModels && storedId && !isAlike(storedId, readModels.logId)) await assertDatabaseMatchesLog(readModels.database, storedId);
 
-  const sources = { damaged, backups: openBackups(from, scratch, context), readModels, now: Math.floor(ports.clock.now()) };
+  const locations = from.length > 0 ? from : await findRecordedBackup(readModels);
+  const sources = { damaged, backups: openBackups(locations, scratch, context), readModels, now: Math.floor(ports.clock.now()) };
   const { commits, descriptor, findings } = await planRepair(sources, operation);
   if ((findings.loss || findings.isEndInDoubt) && databaseFailure !== undefined)
     throw new OperationFailed(
@@ -85,12 +89,19 @@ async function repair({ from, isDryRun, mayGiveUp }: RepairRequest, context: Rec
   operation.signal.throwIfAborted();
   if (findings.loss) {
     await rm(directory.inside('snapshots'), { recursive: true, force: true });
-    createPrivateFile(replayMarkerOf(directory.path));
+    for (const marker of [replayMarkerOf, renewalMarkerOf]) createPrivateFile(marker(directory.path));
     for (const path of [directory.path, folder]) await syncPath(path);
   }
   await replaceLogFile(folder, scratch);
   await noteLogRepaired(directory.path, ports.clock);
   return { ...findings, databaseFailure, isRepaired: true };
+}
+
+/** The server may have been given its location as a flag. Only a directory can be used, because no credentials are recorded. */
+async function findRecordedBackup(readModels: ReadModels | undefined): Promise<StoreAddress[]> {
+  // The database of an earlier release lacks the table.
+  const folder = readModels && (await readBackupLocation(readModels.database).catch(() => undefined));
+  return folder && (await exists(folder)) ? [{ folder }] : [];
 }
 
 /** Log ids are random, so two that differ in one character are one id and its damaged copy. */

@@ -24,6 +24,7 @@ import { startWholeSystem, type WholeSystem } from '../../support/whole-system.t
 import { readDamage } from '../../../src/network/instance/damage/record.ts';
 import { canMount, fill, mountDisk } from '../../support/small-disk.ts';
 import { saveProgress } from '../../../src/network/instance/continuous-backup/table.ts';
+import { renewalMarkerOf } from '../../../src/operations/continuous-backup/write/source.ts';
 
 const { signal } = new AbortController();
 const operation = { signal, report: () => undefined };
@@ -244,6 +245,15 @@ describe('damage', () => {
     await expect(location.open()).rejects.toThrow('no longer mounted');
     await symlink(system.node.directory.path, join(location.folder, 'link'));
     await expect((await newLocation(join(location.folder, 'link/backup'))).open()).rejects.toThrow('leads into the data directory');
+  });
+
+  test('a repair that has given up commits causes one new full backup', async () => {
+    const location = await newLocation();
+    const writer = await location.open();
+    await writeFile(renewalMarkerOf(system.node.directory.path), '');
+    await writer.round();
+    await writer.round();
+    expect(await location.files('backup.json')).toHaveLength(2);
   });
 
   test('a restore needs neither server.json nor a sound copy of the state tables', async () => {

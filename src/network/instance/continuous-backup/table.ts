@@ -62,3 +62,7 @@ export async function wasOnOtherDisk(db: Queryable, location: string): Promise<b
   const text = `select from starling.continuous_backup where location = $1 and progress->>'sharesDisk' = 'false'`;
   return (await db.query({ text, values: [location] })).length > 0;
 }
+
+export async function readBackupLocation(db: Queryable): Promise<string | undefined> {
+  return (await db.query<{ location: string }>({ text: 'select location from starling.continuous_backup' }))[0]?.location;
+}

@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { limits } from '../../../config/limits.ts';
-import type { EventLog } from '../../../events/event-log.ts';
+import { exists } from '../../../platform/disk/exists.ts';
 import { lastCompletion } from '../../../network/instance/erasure/state.ts';
 import { createBackup } from '../../backup/create-backup.ts';
 import { deleteIncompleteBackups, putFullBackup } from '../format/full-backups.ts';
@@ -9,15 +9,16 @@ import { markAt, snapshotOf, type Snapshot } from '../format/names.ts';
 import { openBackupStore } from '../store/open-store.ts';
 import type { Claim } from './claim.ts';
 import { listUsedMedia } from './media.ts';
-import { stagingFolder, type ContinuousSource } from './source.ts';
+import { renewalMarkerOf, stagingFolder, type ContinuousSource } from './source.ts';
 import { readDamage } from '../../../network/instance/damage/record.ts';
 
 const damagedLog = 'the event log is damaged, so the last sound backup is kept until you have repaired it';
 
 /** After an erasure, a new full backup is due at once, so that a restore does not bring the content back. */
-export async function isRenewalDue(log: EventLog, { time, mark }: Snapshot, now: number): Promise<boolean> {
+export async function isRenewalDue({ log, clock, dataDirectory }: ContinuousSource, { time, mark }: Snapshot): Promise<boolean> {
+  if (await exists(renewalMarkerOf(dataDirectory))) return true;
   if ((await log.tail())?.position.commit === mark.commit) return false;
-  return Math.abs(now - time) >= limits.backupRenewalMs || ((await lastCompletion.read(log)).value?.commit ?? 0) > mark.commit;
+  return Math.abs(clock.now() - time) >= limits.backupRenewalMs || ((await lastCompletion.read(log)).value?.commit ?? 0) > mark.commit;
 }
 
 /** Creates an ordinary backup file in the data directory, and uploads it. A slow destination therefore holds no lock or transaction. */
@@ -42,6 +43,7 @@ export async function addFullBackup(source: ContinuousSource, claim: Claim, sign
           .catch(() => undefined);
       throw error;
     });
+    await rm(renewalMarkerOf(source.dataDirectory), { force: true });
     return full;
   } finally {
     await rm(file, { force: true });

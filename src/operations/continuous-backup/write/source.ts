@@ -1,3 +1,5 @@
+import { join } from 'node:path';
+import { logFolder } from '../../../platform/disk/data-directory.ts';
 import type { StoreAddress } from '../../../config/addresses/media-store.ts';
 import type { BackupSource } from '../../backup/source.ts';
 import type { ReadSide } from '../../../node/read-side.ts';
@@ -13,3 +15,6 @@ export interface ContinuousSource extends BackupSource, Pick<ReadSide, 'caughtUp
 
 /** The folder in the data directory where a full backup and the state tables wait to be uploaded. */
 export const stagingFolder = 'backup-staging';
+
+/** A repair leaves this file if it has given up commits, because the backup may still have the originals. */
+export const renewalMarkerOf = (dataDirectory: string): string => join(dataDirectory, logFolder, 'full-backup-needed');

@@ -65,7 +65,7 @@ export function createUpkeep(source: ContinuousSource, claim: Claim, commits: Co
     notes: () => notes,
     async run(signal) {
       if (Math.abs(clock.now() - checkedAt) >= limits.backupUpkeepIntervalMs) await check();
-      if (full && !(await isRenewalDue(log, full, clock.now()))) return;
+      if (full && !(await isRenewalDue(source, full))) return;
       full = await addFullBackup(source, claim, signal);
       logger.info({ commits: full.mark.commit }, 'added a full backup to the continuous backup');
       await check();

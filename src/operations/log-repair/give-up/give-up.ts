@@ -63,7 +63,8 @@ export async function giveUp(sources: Sources, operation: OperationContext): Pro
   }));
   const found = readModels && gaps.missing[0]! <= applied ? await recreateEvents(log, readModels, operation) : undefined;
   const uncovered = [...counts.keys()].filter((type) => !found?.covered.has(type as EventType));
-  const closing = await findPrecautions(lost, uncovered, log);
+  const suspects = lost.filter(({ commit, isWitnessed }) => !isWitnessed || !traces.get(commit)?.isHarmless);
+  const closing = await findPrecautions(suspects, uncovered, log);
   const current: Addition[] = [];
   for (const addition of found?.additions ?? [])
     // The tables do not know the stream's latest commits, which their values would overwrite.

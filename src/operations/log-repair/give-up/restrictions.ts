@@ -52,6 +52,7 @@ export const restrictions: readonly Restriction[] = [
 
   added('UserBlocked', 'blocks', 'blocker as owner, blocked as "blockedId"'),
   added('UserMuted', 'mutes', 'muter as owner, muted as "mutedId"'),
+  { ...added('WordMuted', 'muted_words', `${user}, word, until`), nullable: ['until'] },
   added('DomainBlocked', 'domain_blocks', `${user}, domain`),
   removed('FollowerRemoved', 'follows', 'followee as owner, follower as "followerId"'),
   {
@@ -104,6 +105,18 @@ export const restrictions: readonly Restriction[] = [
           'data', a.data, 'mentions', a.listed_mentions::jsonb, 'remote', a.remote::jsonb, 'topics', string_to_array(a.topics, ' '),
           'poll', nullif(a.poll, b.poll)::jsonb)) where value <> 'null') as details
       from live.posts a join rebuilt.posts b using (id) where a.edit_count > coalesce(b.edit_count, 0) or a.poll <> b.poll`,
+  },
+  {
+    type: 'AnswerRuleChanged',
+    sql: `select starter as owner, thread_id as "postId", rule
+      from (select distinct on (thread_id) * from live.answer_rules order by thread_id, place desc) a
+      where exists (select from rebuilt.posts where id = a.thread_id)
+        and not exists (select from rebuilt.answer_rules b where (b.thread_id, b.place) = (a.thread_id, a.place))`,
+  },
+  {
+    type: 'QuotePolicyChanged',
+    sql: `select a.author_id as owner, id as "postId", coalesce(a.quote_policy, 'everybody') as policy
+      from live.posts a join rebuilt.posts b using (id) where a.quote_policy is distinct from b.quote_policy`,
   },
   added('LinkPreviewRemoved', 'removed_previews', 'author_id as owner, post_id as "postId"'),
   added('AnswerHidden', 'hidden_answers', `${user}, post_id as "postId"`, 'hides'),

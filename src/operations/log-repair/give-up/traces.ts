@@ -11,6 +11,8 @@ import type { ReadModels } from '../read-models.ts';
 /** What a row says about the missing commit that added it. */
 export interface Trace {
   readonly stream: StreamName;
+  /** True for a post, a like or a repost, whose commit restricts nothing else. */
+  readonly isHarmless: boolean;
   /** Set if the commit created an account or a channel. */
   readonly firstEvent: DomainEvent | null;
 }
@@ -38,7 +40,9 @@ export async function findTraces(missing: readonly number[], readModels: ReadMod
         db.query<{ id: UserId; place: string; event: DomainEvent | null }>({ text, values: [plainArray(missing)] }),
       )
       .catch((error: unknown) => (isMissingTable(error) || findCorruption(error) ? [] : Promise.reject(error)));
-    for (const { id, place, event } of rows) traces.set(unpackCommitNumber(place), { stream: userStreamOf(id), firstEvent: event });
+    const isHarmless = ['posts', 'likes', 'reposts'].includes(table);
+    for (const { id, place, event } of rows)
+      traces.set(unpackCommitNumber(place), { stream: userStreamOf(id), isHarmless, firstEvent: event });
   }
   return traces;
 }

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
-import { cp, readdir, rm, truncate } from 'node:fs/promises';
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { cp, readdir, rename, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { LogCorrupt } from '../../../../src/events/event-log.ts';
@@ -14,6 +16,7 @@ import { damageAtRandom } from '../../../support/file-damage.ts';
 import { seedsToRun } from '../../../support/seeds.ts';
 import { createTempDir, tempDir, type TempDir } from '../../../support/temp-dir.ts';
 import { createSite, type Site } from './site.ts';
+import { salvageLog } from '../../../../src/events/lmdb/salvage/salvage-log.ts';
 
 let folder: TempDir;
 let site: Site;
@@ -27,8 +30,8 @@ beforeAll(async () => {
   assert.equal(await runCommand(['backup', site.backup, '--force', '--without-read-models', '--data', site.data]), 0);
   original = await readLog(site.data);
   await cp(join(folder.path, journalFileName), join(site.data, logFolder, journalFileName));
-  // A repair is faster without the database, and gets no help from it.
-  await rm(join(site.data, postgresFolder), { recursive: true });
+  // A repair is faster without the database, and needs it only to confirm the end of the log.
+  await rename(join(site.data, postgresFolder), join(folder.path, postgresFolder));
 });
 afterAll(() => folder.remove());
 
@@ -55,6 +58,9 @@ test.each(seedsToRun(40))('random damage is harmless or reported, and a repair r
   if (read instanceof LogCorrupt) expect(read.message, damage).toContain('starling log repair --from BACKUP');
   else expect(read, damage).toEqual(original);
 
+  const salvaged = await salvageLog(join(data, logFolder));
+  await salvaged.close();
+  if (!salvaged.isEndCertain) await promisify(execFile)('cp', ['-a', join(folder.path, postgresFolder), data]);
   expect(await runCommand(['log', 'repair', '--from', site.backup, '--data', data]), damage).toBe(0);
   expect(await readLog(data), damage).toEqual(original);
   expect(await readdir(join(data, logFolder))).toEqual(logFiles);

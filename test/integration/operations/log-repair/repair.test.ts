@@ -18,13 +18,14 @@ import { runCommand } from '../../../support/command-line.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { createTempDir, tempDir, type TempDir } from '../../../support/temp-dir.ts';
 import { userClient } from '../../../support/user-client.ts';
-import { readWholeLog } from '../../../support/whole-log.ts';
+import { readAll, readWholeLog } from '../../../support/whole-log.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import { usePostgres } from '../../projections/setup.ts';
 import { logOf, operation } from '../../redaction/erase.ts';
 import { createInspector } from './exposure.ts';
 import { repair, without } from './plans.ts';
 import { createSite, type Site } from './site.ts';
+import { erasureStreams } from '../../../../src/network/instance/erasure/events.ts';
 
 const postgres = usePostgres();
 let folder: TempDir;
@@ -93,7 +94,7 @@ test('takes a damaged commit and a gap from a truncated backup, and keeps the id
   expect((await stat(file)).mode & 0o777).toBe(0o600);
 });
 
-test('refills an empty file from a continuous backup, and refuses while the site is running', async () => {
+test('refills an empty file from the continuous backup that the server last used, and refuses while the site is running', async () => {
   const { data, file } = await copySite();
   const backupTo = await tempDir('continuous');
   const system = await startWholeSystem({ data, backupTo });
@@ -110,7 +111,7 @@ test('refills an empty file from a continuous backup, and refuses while the site
   await system.stop();
   const { id, commits } = await readWholeLog(data);
   await truncate(file);
-  expect(await run('log', 'repair', '--data', data, '--from', backupTo)).toMatchObject({ exitCode: 0 });
+  expect(await run('log', 'repair', '--data', data)).toMatchObject({ exitCode: 0 });
   expect(await readWholeLog(data)).toMatchObject({ id, commits });
 });
 
@@ -123,9 +124,30 @@ test('does not fill an empty file from the backup of another site, even without 
   expect(await run('log', 'repair', '--data', data, '--from', site.backup)).toMatchObject(refused);
 });
 
+test('without a database, an old backup replaces an empty file only on request, and the site is then closed', async () => {
+  const { data, file } = await copySite();
+  await truncate(file);
+  await rm(join(data, 'postgres'), { recursive: true });
+  const refused = { exitCode: 1, output: expect.stringMatching(/end of the log is lost[^]*members-only[^]*Nothing was changed/) };
+  expect(await run('log', 'repair', '--data', data, '--from', site.backup)).toMatchObject(refused);
+});
+
+test('a post is not taken from a backup if an unknown commit may have deleted it before an erasure', async () => {
+  const log = await logOf(site.history.commits);
+  const lost = [numberOf('PostCreated'), numberOf('PostDeleted')];
+  const backup = without({ ...site.history, commits: site.history.commits.slice(0, lost[1]! - 1) });
+  expect(await repair(without(site.history, ...lost), [backup])).toMatchObject({ withheld: [] });
+  const started = { type: 'ErasureStarted', attempt: 1, deletedBy: Date.now() } as const;
+  await log.append(erasureStreams.ErasureStarted, 'no-stream', { time: Date.now(), events: [started] });
+  const { commits, withheld } = await repair(without({ ...site.history, commits: await readAll(log) }, ...lost), [backup]);
+  expect(withheld).toEqual([lost[0]]);
+  expect(JSON.stringify(commits)).not.toContain('A regretted post');
+});
+
 test('gives up commits only on request, and the site then works and keeps its block', async () => {
   const { data, file } = await copySite();
-  await leaveGap(file, numberOf('UserBlocked'), numberOf('ChannelCreated'));
+  const recreated = ['UserBlocked', 'AnswerRuleChanged', 'WordMuted'] as const;
+  await leaveGap(file, ...recreated.map(numberOf), numberOf('ChannelCreated'));
   await zero(file, 'Nothing to see');
   const damaged = await readFile(file);
   const refused = await run('log', 'repair', '--data', data, '--from', site.backup);
@@ -133,7 +155,8 @@ test('gives up commits only on request, and the site then works and keeps its bl
   expect((await readFile(file)).equals(damaged)).toBe(true);
   vi.stubEnv('STARLING_BACKUP_TO', await tempDir('empty'));
   expect(await run('log', 'repair', '--data', data, '--give-up').finally(() => vi.unstubAllEnvs())).toMatchObject({ exitCode: 0 });
-  expect((await readWholeLog(data)).events('UserBlocked')).toEqual(site.history.events('UserBlocked'));
+  for (const type of recreated) expect((await readWholeLog(data)).events(type)).toEqual(site.history.events(type));
+  expect(await readdir(join(data, 'log'))).toContain('full-backup-needed');
 
   await mkdir(join(data, 'log', scratchFolder));
   const system = await startWholeSystem({ data });

@@ -25,6 +25,8 @@ export async function createSite(folder: string) {
 
   await act(ann, 'deletePost', `id: "${regretted.id}"`);
   await act(ann, 'editPost', `id: "${edited.id}", text: "Nothing to see"`);
+  await act(ann, 'setWhoMayAnswer', `id: "${edited.id}", whoMayAnswer: NOBODY`);
+  await act(ann, 'muteWord', 'word: "spoiler"');
   await act(bob, 'lockAccount');
   await act(ann, 'follow', 'handle: "bob"');
   await bob.post('For followers', { visibility: 'FOLLOWERS' });
