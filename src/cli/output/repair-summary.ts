@@ -29,7 +29,9 @@ export function describeRepair(report: RepairReport): string[] {
     ...backups.map(describeBackup),
     ...(loss && backups.length === 0 ? ['No backup was consulted. If you have one, name it with --from.'] : []),
     ...(withheld.length > 0
-      ? [`The content of ${nameCommits(withheld)} may have been deleted and erased since, so it is not taken from the backup.`]
+      ? [
+          `The content of ${nameCommits(withheld)} may have been deleted and erased since, so that copy cannot be used. A newer backup would save it.`,
+        ]
       : []),
     ...(corrected.length > 0 ? [`The checksum located a flipped bit in ${nameCommits(corrected)}, so no backup is needed for that.`] : []),
     ...(isEndInDoubt ? [end] : []),
@@ -45,7 +47,7 @@ function describeBackup({ name, taken, problem }: BackupUse): string {
 }
 
 function describeLoss({ commits, types, recreated, precautions, nameOf }: Loss, isDone: boolean): string[] {
-  const lines = [`${isDone ? 'Gave up' : 'No backup has'} ${counted(commits.length, 'commit')}:`];
+  const lines = [`${isDone ? 'Gave up' : 'There is no usable copy of'} ${counted(commits.length, 'commit')}:`];
   for (const [stream, own] of groupBy(commits, (commit) => commit.stream)) {
     const legible = [...new Set(own.flatMap(({ legibleTypes }) => legibleTypes))].join(', ');
     const what = `${nameCommits(own.map(({ commit }) => commit))}, written after ${new Date(own[0]!.time).toISOString()}`;
