@@ -1,4 +1,4 @@
-import { readdir, readFile, readlink, stat, writeFile } from 'node:fs/promises';
+import { lstat, readdir, readFile, readlink, stat, writeFile } from 'node:fs/promises';
 import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -29,11 +29,12 @@ async function loaderOf(pid: number): Promise<number | undefined> {
 /** Field 41 of /proc/PID/stat is the scheduling policy, and 5 is SCHED_IDLE. */
 const hasIdlePolicy = async (pid: number) => (await readFile(`/proc/${pid}/stat`, 'utf8')).split(') ')[1]!.split(' ')[38] === '5';
 
-/** Returns the inode of the LMDB file that a process has open. */
+/** Returns the inode of the LMDB file that a process reads. A child also inherits the descriptor through which LMDB writes. */
 async function openLogOf(pid: number): Promise<number | undefined> {
   for (const fd of await readdir(`/proc/${pid}/fd`)) {
     const link = `/proc/${pid}/fd/${fd}`;
-    if ((await readlink(link).catch(() => '')).endsWith('/log.mdb')) return (await stat(link).catch(() => undefined))?.ino;
+    const isWritable = ((await lstat(link).catch(() => undefined))?.mode ?? 0) & 0o200;
+    if (!isWritable && (await readlink(link).catch(() => '')).endsWith('/log.mdb')) return (await stat(link).catch(() => undefined))?.ino;
   }
   return undefined;
 }
