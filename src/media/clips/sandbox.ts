@@ -15,6 +15,7 @@ export interface FileAccess {
 
 /** The numbers of system calls on x86-64 and ARM64. */
 const prctl = [157, 167];
+const close = [3, 57];
 const clone = [56, 220];
 const deniedCalls = {
   socket: [41, 198],
@@ -44,8 +45,11 @@ const auditArchitectures = [0xc0_00_00_3e, 0xc0_00_00_b7];
 /** Landlock's access rights. Writing includes reading and truncating. */
 const rights = { execute: 0b101, read: 0b100, write: 0b110 | (1 << 14) };
 
+/** It first closes inherited files, which no rule restricts. LMDB leaves the event log open for writing in every child process. */
 const launcher = `
-  my ($prctl, $filter, $count) = splice @ARGV, 0, 3;
+  my ($prctl, $close, $filter, $count) = splice @ARGV, 0, 4;
+  my @open = do { my $folder; opendir($folder, '/proc/self/fd') ? readdir $folder : 3 .. 65535 };
+  syscall($close + 0, $_ + 0) for grep { $_ > 2 } @open;
   syscall($prctl + 0, 1, 9, 0, 0, 0) == 0 or die "PR_SET_PDEATHSIG: $!";
   syscall($prctl + 0, 38, 1, 0, 0, 0) == 0 or die "PR_SET_NO_NEW_PRIVS: $!";
   if ($count) {
@@ -73,7 +77,8 @@ export function sandboxPrefix(sandbox: Sandbox, access: FileAccess): string[] {
   if (sandbox === 'none') return [];
   const kinds = sandbox === 'seccomp' ? [] : (['execute', 'read', 'write'] as const);
   const rules = kinds.flatMap((kind) => access[kind].map((path) => `${rights[kind]}:${path}`));
-  return ['/usr/bin/perl', '-e', launcher, String(prctl[architecture]), seccompFilter().toString('hex'), String(rules.length), ...rules];
+  const calls = [prctl, close].map((numbers) => String(numbers[architecture]));
+  return ['/usr/bin/perl', '-e', launcher, ...calls, seccompFilter().toString('hex'), String(rules.length), ...rules];
 }
 
 /** A classic BPF program. See seccomp(2). */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { findFfmpeg, type Ffmpeg } from '../../../../src/media/clips/find-ffmpeg.ts';
 import { probe } from '../../../../src/media/clips/probe.ts';
@@ -10,6 +10,7 @@ import { systemClock } from '../../../../src/platform/clock.ts';
 import { ffmpeg, ffmpegMissing, generateClip, tone } from '../../../support/clips.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 import { createTempDir } from '../../../support/temp-dir.ts';
+import { openEnvironment } from '../../../../src/events/lmdb/environment.ts';
 
 const perl = '/usr/bin/perl';
 const missing = ffmpegMissing || ((process.platform !== 'linux' || !existsSync(perl)) && 'needs Linux and Perl');
@@ -46,6 +47,14 @@ test('a confined program cannot create a socket, start a process or send a signa
   const script = 'print join " ", map { $_ ? "yes" : "no" } scalar socket(my $s, 2, 1, 0), system("/bin/true") == 0, kill(0, $$)';
   expect((await run([perl, '-e', script], { sandbox: 'none' })).stdout).toBe('yes yes yes');
   expect((await run([perl, '-e', script], { sandbox: 'seccomp' })).stdout).toBe('no no no');
+});
+
+test('a confined program does not inherit the open event log', async () => {
+  const environment = openEnvironment(join(folder.path, 'log.mdb'));
+  onTestFinished(() => environment.close());
+  const listFiles = ['/bin/ls', '-l', '/proc/self/fd/'];
+  expect((await run(listFiles, { sandbox: 'none' })).stdout).toContain('log.mdb');
+  expect(await run(listFiles, { sandbox: 'seccomp' })).toMatchObject({ status: 0, stdout: expect.not.stringContaining('log.mdb') });
 });
 
 test('even without a sandbox, a playlist cannot refer to another file', async () => {
