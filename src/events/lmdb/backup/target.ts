@@ -12,7 +12,7 @@ import { openTables } from '../tables.ts';
 
 /** Each transaction is synced, and a large sync would delay the appends to a log on the same disk. */
 const transactionBytesMax = 1024 * 1024;
-const headEntryBytes = transactionBytesMax / bufferedHeadsMax;
+const headEntryBytes = Math.ceil(transactionBytesMax / bufferedHeadsMax);
 
 /** Buffers writes to a new log file. A method returns a promise if the caller must wait for the disk. */
 export interface CopyTarget {
@@ -31,6 +31,8 @@ export async function createCopyTarget(path: string): Promise<CopyTarget> {
   const tables = openTables(openEnvironment(path));
   let puts: (() => unknown)[] = [];
   let bytes = 0;
+  // Buffers that wait for their transaction would live long enough to need a full garbage collection.
+  const waiting = Buffer.allocUnsafeSlow(transactionBytesMax);
 
   async function flush(): Promise<void> {
     await assertFreeSpace(directory, bytes).catch(fail);
@@ -45,7 +47,12 @@ export async function createCopyTarget(path: string): Promise<CopyTarget> {
   }
 
   return {
-    putCommit: (commit, stored) => add(stored.length, () => tables.commits.put(commitKey(commit), stored)),
+    putCommit(commit, stored) {
+      const [start, end] = [bytes, bytes + stored.length];
+      const last = end > waiting.length ? stored : undefined;
+      if (last === undefined) waiting.set(stored, start);
+      return add(stored.length, () => tables.commits.put(commitKey(commit), last ?? waiting.subarray(start, end)));
+    },
     putHead: (stream, head) => add(headEntryBytes, () => tables.heads.put(stream, encodeHead(head))),
     finish(descriptor, checkpoint) {
       puts.push(() => (tables.putCheckpoint(checkpoint), tables.putDescriptor(descriptor)));

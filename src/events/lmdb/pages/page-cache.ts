@@ -9,8 +9,17 @@ export interface CachedPage {
   seenBy: object;
 }
 
+interface Slot {
+  readonly bytes: Buffer;
+  page?: Page | undefined;
+  seenBy?: object;
+}
+
+const slotCount = 512;
+
 /** Keeps the recently used pages of one file. */
 export class PageCache {
+  readonly #slots: (Slot | undefined)[] = Array.from({ length: slotCount });
   #newer = new Map<number, CachedPage>();
   #older = new Map<number, CachedPage>();
   #scratch: Buffer | undefined;
@@ -31,5 +40,13 @@ export class PageCache {
   /** Returns a reusable buffer for one page, because allocating one costs as much as reading it. */
   scratch(pageBytes: number): Buffer {
     return this.#scratch?.length === pageBytes ? this.#scratch : (this.#scratch = Buffer.allocUnsafeSlow(pageBytes));
+  }
+
+  /**
+   * A reusable buffer for a leaf of commits. If those were cached like other pages, a scan would leave 50 MB of evicted buffers, which only
+   * a full garbage collection frees.
+   */
+  slot(number: number, pageBytes: number): Slot {
+    return (this.#slots[number % slotCount] ??= { bytes: Buffer.allocUnsafeSlow(pageBytes) });
   }
 }

@@ -37,22 +37,28 @@ export class Snapshot {
     return (this.#tables ??= this.#readTables());
   }
 
+  /** Returns a copy of the value. */
   get(table: Table, key: Buffer): Buffer | undefined {
     const cursor = this.#cursor;
     if (cursor?.table === table && (cursor.index += 1) < cursor.page.count && cursor.page.compare(cursor.index, key) === 0)
-      return this.value(cursor);
-    const place = this.seek(table, key);
+      return Buffer.from(this.value(cursor));
+    this.#cursor = undefined;
+    const place = this.#seek(table, key, true);
     if (place === undefined || place.index < 0 || place.page.compare(place.index, key) !== 0) return undefined;
     this.#cursor = { table, page: place.page, index: place.index };
-    return this.value(place);
+    return Buffer.from(this.value(place));
   }
 
   /** Finds the last entry of a named table whose key is at most `key`. Its index is -1 if all keys are greater. */
   seek(table: Table, key: Buffer | 'last'): Place | undefined {
+    return this.#seek(table, key, false);
+  }
+
+  #seek(table: Table, key: Buffer | 'last', borrowsLeaf: boolean): Place | undefined {
     let first: PageNode | undefined;
     let next: PageNode | undefined;
     for (let height = table.depth, number = table.root; height > 0; height -= 1) {
-      const page = this.page(table, number, height);
+      const page = borrowsLeaf && height === 1 ? this.#borrowLeaf(table, number) : this.page(table, number, height);
       const index = key === 'last' ? page.count - 1 : page.search(key);
       if (page.isLeaf) {
         // Nothing is ever deleted from these tables, so a leaf starts with exactly the key that leads to it.
@@ -81,6 +87,17 @@ export class Snapshot {
     }
     if (page.isLeaf !== (height === 1)) throw damagedPage(number);
     return page;
+  }
+
+  /** The page is valid only until the next call. */
+  #borrowLeaf(table: Table, number: number): Page {
+    const slot = this.#cache.slot(number, this.meta.pageBytes);
+    if (slot.page?.number === number && slot.seenBy === this) return slot.page;
+    slot.page = undefined;
+    const page = new Page(this.#read(number, this.meta.pageBytes, slot.bytes), number);
+    if (!page.isLeaf || !belongsTo(table, page)) throw damagedPage(number);
+    slot.seenBy = this;
+    return (slot.page = page);
   }
 
   value({ page, index }: PageNode): Buffer {
