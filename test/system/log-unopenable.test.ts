@@ -11,7 +11,8 @@ test('a truncated, empty or vanished log is named, no new one is created, and Po
   const path = join(data, 'log/log.mdb');
   async function expectFailure(words: string[], problem: string): Promise<void> {
     const { exitCode, results, messages } = await runScripted([...words, '--data', data]);
-    for (const text of [path, problem, 'starling log repair']) expect(results + messages).toContain(text);
+    const subject = words[0] === 'verify' ? 'the event log is damaged' : path;
+    for (const text of [subject, problem, 'starling log repair']) expect(results + messages).toContain(text);
     expect(exitCode).toBe(1);
     expect(existsSync(join(data, 'postgres/cluster/postmaster.pid'))).toBe(false);
   }
