@@ -37,8 +37,9 @@ test.each([
   expect((await download(`${node.url}/media?wait=false`, request)).status).toBe(202);
   await eventually(async () => (await commandsThatMention(incoming)).some((command) => /^[^\0]*ffmpeg/.test(command)), 'ffmpeg runs');
   await node[end]();
-  await eventually(async () => (await commandsThatMention(incoming)).length === 0, 'ffmpeg and the watchdog have exited');
-  expect(await readdir(incoming)).toEqual([]);
+  // Both are polled, because the watchdog has no command line for a moment while it becomes `rm`.
+  const remains = async () => [...(await commandsThatMention(incoming)), ...(await readdir(incoming))];
+  await expect.poll(remains, { timeout: 10_000 }).toEqual([]);
 });
 
 test('a video in S3 is served in ranges, verified, backed up and restored', async ({ skip }) => {
