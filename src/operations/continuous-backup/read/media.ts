@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { createWriteStream } from 'node:fs';
 import { appendFile, mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -22,8 +21,6 @@ export async function downloadMedia(
   folder: string,
   { signal, report }: OperationContext,
 ): Promise<Set<string>> {
-  // Each download adds listeners.
-  setMaxListeners(0, signal);
   const saved = new Set<MediaKey>();
   const total = ids.size * variants.length;
   await writeFile(join(folder, digestsName), '');
