@@ -21,6 +21,8 @@ import type { Siblings } from '../gateway/siblings.ts';
 import type { StateTableSql } from '../projections/migrate-schema.ts';
 import type { Tracer } from '../platform/tracing/tracer.ts';
 import type { IsBuilt } from '../projections/runner/initial-build.ts';
+import type { KnownDamage } from '../platform/damage.ts';
+import type { DataDirectory } from '../platform/disk/data-directory.ts';
 
 /** An application that runs on the engine, such as the social network in `network.ts`. */
 export interface Application {
@@ -33,10 +35,34 @@ export interface Application {
   readonly stateTableSql?: readonly StateTableSql[];
   /** Lets the application write its defaults to a new log. A node calls it before its first append. */
   initializeLog?(log: EventLog, clock: Clock): Promise<void>;
+  /** Called once in each process, before it opens the database. */
+  watchDamage?(ports: { readonly clock: Clock; readonly logger: Logger }): DamageWatch;
   /** Starts background tasks on the nodes that have the `projections` role. */
   startBackgroundTasks?(ports: BackgroundTaskPorts, config: Config, stack: ShutdownStack): Promise<void>;
   /** Called only on gateways, concurrently with the rest of startup, because GraphQL is the slowest part to load. */
   loadApi(): Promise<ApiModule>;
+}
+
+/** Keeps a record of the damaged data that a process meets. */
+export interface DamageWatch {
+  /** Gets every error of the log and the database. It must not throw. */
+  readonly observe: (error: unknown) => void;
+  /** Called in each process that has a database, once that is migrated. */
+  recordIn(database: Database, stack: ShutdownStack): void;
+  /** Called in a node's main process. */
+  start(ports: DamagePorts, stack: ShutdownStack): Promise<NodeDamage>;
+}
+
+export interface DamagePorts extends Pick<BackgroundTaskPorts, 'log' | 'clock' | 'logger' | 'metrics'> {
+  readonly database: Database | undefined;
+  readonly directory: DataDirectory;
+  readonly bareTransport: Transport;
+  readonly space: string;
+}
+
+export interface NodeDamage extends Pick<DamageWatch, 'observe'> {
+  /** Returns the known damage of the whole site. While the record is out of reach, it returns what this node knows. */
+  read(): Promise<readonly KnownDamage[]>;
 }
 
 export interface BackgroundTaskPorts {

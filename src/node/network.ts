@@ -6,6 +6,7 @@ import { stateTableSql, projections } from '../network/tables.ts';
 import { scheduleNewLog } from '../network/instance/erasure/schedule.ts';
 import { startJobs } from './start-jobs.ts';
 import { loadProjectionNodeJobs } from '../network/jobs.ts';
+import { watchDamage } from './watch-damage.ts';
 
 /** The social network, packaged as an application for the engine. */
 const network: Application = {
@@ -14,6 +15,7 @@ const network: Application = {
   projections,
   stateTableSql,
   initializeLog: scheduleNewLog,
+  watchDamage,
   async startBackgroundTasks(ports, config, stack) {
     await startJobs(await loadProjectionNodeJobs(ports, config), ports, stack);
   },

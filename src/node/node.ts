@@ -37,7 +37,7 @@ import { openReadSide, withoutOptional, type ReadSide } from './read-side.ts';
 import { createReadiness } from './readiness.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { startActors } from './start-actors.ts';
-import type { Application } from './application.ts';
+import type { Application, NodeDamage } from './application.ts';
 import { traceCommands } from '../actors/traced-commands.ts';
 import { traceTransport } from '../transport/traced-transport.ts';
 import { startTracing } from './start-tracing.ts';
@@ -45,8 +45,6 @@ import type { Decider } from '../actors/decider.ts';
 import { scaledToMemory } from '../platform/machine-memory.ts';
 import { isStandalone } from '../projections/runner/lease.ts';
 import { observeErrors } from '../events/observe-damage.ts';
-import { createDamageReporter } from '../network/instance/damage/reporter.ts';
-import { watchDamage, type NodeDamage } from './watch-damage.ts';
 
 // A node is one Starling process, plus its worker processes if the machine has enough cores. This file wires its components together, in
 // the order below. A single node runs all of them. In a cluster, a node's roles select which of the last three it runs.
@@ -131,9 +129,10 @@ export async function startNode(application: Application, config: Config, option
   const tracer = await startTracing({ nodeId: id, roles: ownRoles, clock, logger }, stack);
   const logPorts = { eventTypes, clock, random, logger, metrics };
   const { logFailed, space, ...bare } = await openLog(config, directory, logPorts, stack, options.database);
-  const reporter = createDamageReporter({ clock, logger });
-  const embeddedLog = bare.embeddedLog && observeErrors(bare.embeddedLog, reporter.observe);
-  const log = embeddedLog ?? observeErrors(bare.log, reporter.observe);
+  const damageWatch = application.watchDamage?.({ clock, logger });
+  const observe = (error: unknown) => damageWatch?.observe(error);
+  const embeddedLog = bare.embeddedLog && observeErrors(bare.embeddedLog, observe);
+  const log = embeddedLog ?? observeErrors(bare.log, observe);
 
   const bareTransport = await openTransport(config, { nodeId: id, clock, random, logger, metrics }, stack);
   const transport = traceTransport(measureTransport(bareTransport, clock, metrics), tracer);
@@ -182,7 +181,7 @@ export async function startNode(application: Application, config: Config, option
   // Open the database before starting the actors, so that a database that is ahead of the log is rejected before anything is appended.
   const target = await options.database?.target;
   const readSide = target && (await startReadSide(target));
-  const damage = await watchDamage({ ...ports, reporter, database: readSide?.database }, stack);
+  const damage = (await damageWatch?.start({ ...ports, database: readSide?.database }, stack)) ?? { observe, read: async () => [] };
   await application.initializeLog?.(log, clock);
 
   const openSnapshots = await prepareSnapshots(config, ports, stack);
@@ -227,7 +226,7 @@ export async function startNode(application: Application, config: Config, option
     const { databaseConnections = Math.max(limits.databaseConnectionsMin, scaledToMemory(limits.databaseConnections)) } = config;
     return {
       ...ports,
-      reporter,
+      damageWatch,
       roles: ownRoles,
       beforeServing: options.beforeServing,
       stateTableSql: application.stateTableSql ?? [],

@@ -33,8 +33,7 @@ import { traceCaughtUp } from '../projections/runner/traced-caught-up.ts';
 import { subscribeTracedCommits } from '../transport/traced-commits.ts';
 import type { Transport } from '../transport/transport.ts';
 import { announceWaiters, watchWaiters } from './projection-waiters.ts';
-import { reportDamage } from '../network/instance/damage/record.ts';
-import type { DamageReporter } from '../network/instance/damage/reporter.ts';
+import type { DamageWatch } from './application.ts';
 
 /** The response timeout for a projection batch. It is long because a batch has thousands of rows and the server may be busy. */
 const batchTimeoutMs = 30_000;
@@ -84,8 +83,7 @@ export interface ReadSidePorts {
   readonly transport: Transport;
   readonly space: string;
   readonly throttle?: Throttle;
-  /** Gets the errors of the database, and delivers to it. */
-  readonly reporter?: DamageReporter;
+  readonly damageWatch?: DamageWatch | undefined;
   /** The folder in which a restore leaves the snapshots of read models. */
   readonly snapshotDirectory?: string;
   /** Called with the number of events in each applied batch. */
@@ -105,18 +103,14 @@ export interface ReadSidePorts {
  * @throws {DatabaseUnavailable} with a suggested fix.
  */
 export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts, stack: ShutdownStack): Promise<ReadSide> {
-  const { log, projections, stateTableSql = [], roles, clock, logger, reporter } = ports;
+  const { log, projections, stateTableSql = [], roles, clock, logger, damageWatch } = ports;
   const share = shareConnections(ports);
-  const database = await openDatabase(target, { logger, clock, poolSize: share.requests, onError: reporter?.observe });
+  const database = await openDatabase(target, { logger, clock, poolSize: share.requests, onError: damageWatch?.observe });
   stack.push('database', () => database.close());
   await migrateSchema(database, stateTableSql).catch((cause: unknown) => {
     throw 'url' in target ? explainDatabaseUrlError(cause) : cause;
   });
-  if (reporter)
-    stack.push(
-      'reports of damage',
-      reporter.deliverTo((found) => reportDamage(database, found)),
-    );
+  damageWatch?.recordIn(database, stack);
   // A node that only runs a job accepts read models that are ahead of the log, because a replay is how they are repaired.
   if (roles.includes('actors') || roles.includes('projections')) await assertSameHistory(database, log, projections);
   else await assertDatabaseMatchesLog(database, log.id);
@@ -174,7 +168,7 @@ async function startProjections(
     poolSize,
     idleInTransactionMs: leaseIdleInTransactionMs,
     responseTimeoutMs: batchTimeoutMs,
-    onError: ports.reporter?.observe,
+    onError: ports.damageWatch?.observe,
   });
   stack.push('database of the projections', () => own.close());
   const byName = new Map<unknown, RunningProjection>();

@@ -1,35 +1,15 @@
-import type { EventLog } from '../events/event-log.ts';
 import { readBackupStatus } from '../network/instance/damage/backups.ts';
-import { damageParts, parseDamage, type Damage } from '../network/instance/damage/damage.ts';
+import { damageParts, parseDamage, type Damage, type KnownDamage } from '../platform/damage.ts';
 import { remedies } from '../network/instance/damage/describe.ts';
 import { applyNotes } from '../network/instance/damage/notes.ts';
-import { readDamage, reportDamage, type KnownDamage } from '../network/instance/damage/record.ts';
-import type { DamageReporter } from '../network/instance/damage/reporter.ts';
+import { readDamage, reportDamage } from '../network/instance/damage/record.ts';
+import { createDamageReporter, type DamageReporter } from '../network/instance/damage/reporter.ts';
 import { settlesWithin, type Clock } from '../platform/clock.ts';
-import type { DataDirectory } from '../platform/disk/data-directory.ts';
-import type { Logger } from '../platform/logger.ts';
-import type { Metrics } from '../platform/metrics.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import { damageSubject } from '../transport/subjects.ts';
 import type { Transport } from '../transport/transport.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
-
-export interface NodeDamage extends Pick<DamageReporter, 'observe'> {
-  /** Returns the known damage of the whole site. While the record is out of reach, it returns what this node knows. */
-  read(): Promise<readonly KnownDamage[]>;
-}
-
-interface Ports {
-  readonly reporter: DamageReporter;
-  readonly database: Database | undefined;
-  readonly log: EventLog;
-  readonly directory: DataDirectory;
-  readonly bareTransport: Transport;
-  readonly space: string;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly metrics: Metrics;
-}
+import type { DamagePorts, DamageWatch, NodeDamage } from './application.ts';
 
 const requestTimeoutMs = 1_000;
 /** The metrics are needed most while PostgreSQL hangs. */
@@ -37,9 +17,21 @@ const scrapeTimeoutMs = 500;
 
 const toMessage = (body: readonly Damage[]) => ({ type: 'Damage', format: 1, body });
 
+export function watchDamage(base: Pick<DamagePorts, 'clock' | 'logger'>): DamageWatch {
+  const reporter = createDamageReporter(base);
+  return {
+    observe: reporter.observe,
+    recordIn(database, stack) {
+      const stop = reporter.deliverTo((found) => reportDamage(database, found));
+      stack.push('reports of damage', stop);
+    },
+    start: (ports, stack) => connectNode(reporter, ports, stack),
+  };
+}
+
 /** Connects a node to the record of known damage. A node without a database reaches it through any node that has one. */
-export async function watchDamage(ports: Ports, stack: ShutdownStack): Promise<NodeDamage> {
-  const { reporter, database, directory, bareTransport: transport, space, clock, logger, metrics } = ports;
+async function connectNode(reporter: DamageReporter, ports: DamagePorts, stack: ShutdownStack): Promise<NodeDamage> {
+  const { database, directory, bareTransport: transport, space, clock, logger, metrics } = ports;
   let known: readonly KnownDamage[] = [];
 
   const takeNotes = (db: Database) =>
@@ -85,7 +77,7 @@ export function addUnrecorded(known: readonly KnownDamage[], found: readonly Dam
   return [...known, ...unrecorded.map((damage) => ({ ...damage, foundAt, remedy: remedies[damage.part] }))];
 }
 
-async function sampleBackups(database: Database, { log, clock, metrics }: Ports): Promise<void> {
+async function sampleBackups(database: Database, { log, clock, metrics }: DamagePorts): Promise<void> {
   const { soundAt, continuous } = await readBackupStatus(database, log, clock);
   metrics.soundBackupTime.set(soundAt === null ? 0 : Date.parse(soundAt) / 1000);
   metrics.backupLag.set(continuous?.lagSeconds ?? 0);

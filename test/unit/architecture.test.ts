@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { adapterViolations } from '../support/adapter-rules.ts';
 import { importCycles, importOrderViolations } from '../support/import-order.ts';
-import { sourceFiles } from '../support/source-files.ts';
+import { importsOf, sourceFiles } from '../support/source-files.ts';
 
 const files = sourceFiles('src');
 
@@ -22,6 +22,19 @@ describe('the import order', () => {
   ] as const)('is broken by %s', ([, path, text]) => {
     const declaration = { path: 'src/network/feeds/b/feature.ts', text: '  interface NetworkServices {\n    readonly late: Late;\n  }' };
     expect(importOrderViolations([declaration, { path, text }])).toEqual([expect.stringContaining(path)]);
+  });
+});
+
+describe('the engine', () => {
+  it('starts a node and its workers without importing the social network', () => {
+    const byPath = new Map(files.map((file) => [file.path, file]));
+    const reached = new Set(['src/node/launch.ts', 'src/node/cores/worker.ts']);
+    const violations: string[] = [];
+    for (const path of reached)
+      for (const { target = '', line } of importsOf(byPath.get(path)!))
+        if (target.startsWith('src/network/')) violations.push(`${path}:${line} imports ${target}`);
+        else if (byPath.has(target)) reached.add(target);
+    expect(violations, 'Add a hook to src/node/application.ts.').toEqual([]);
   });
 });
 

@@ -26,7 +26,6 @@ import { openRemoteTransport } from './remote-transport.ts';
 import { traceCommands } from '../../actors/traced-commands.ts';
 import { traceTransport } from '../../transport/traced-transport.ts';
 import { startTracing } from '../start-tracing.ts';
-import { createDamageReporter } from '../../network/instance/damage/reporter.ts';
 
 export type WorkerRole = 'gateway' | 'projections';
 
@@ -95,11 +94,12 @@ export async function runWorker(loadApplication: (config: Config) => Promise<App
 
 /** Opens the dependencies that both kinds of worker need. */
 async function openPorts(
-  { eventTypes, projections, stateTableSql = [] }: Application,
+  application: Application,
   { config, target, connections, nodeId, space, number }: Assignment,
   { role, pipe, metrics }: { readonly role: WorkerRole; readonly pipe: Pipe; readonly metrics: Metrics },
   stack: ShutdownStack,
 ) {
+  const { eventTypes, projections, stateTableSql = [] } = application;
   const logger = createLogger(config.logLevel);
   const tracer = await startTracing({ nodeId, roles: [role], worker: number, clock, logger }, stack);
   const log = await openRemoteLog(pipe, eventTypes);
@@ -121,7 +121,7 @@ async function openPorts(
       projections,
       stateTableSql,
       throttle,
-      reporter: createDamageReporter(ports),
+      damageWatch: application.watchDamage?.(ports),
       roles: [role],
       databaseConnections: connections,
       snapshotDirectory: join(config.dataDirectory, snapshotFolder),

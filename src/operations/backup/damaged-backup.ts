@@ -1,4 +1,4 @@
-import type { Damage } from '../../network/instance/damage/damage.ts';
+import type { Damage } from '../../platform/damage.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { assertReplaceable } from './archive.ts';
 

@@ -1,6 +1,6 @@
 import type { Digest } from '../../media/digest.ts';
 import type { MediaKey, MediaStore } from '../../media/store/media-store.ts';
-import type { Damage } from '../../network/instance/damage/damage.ts';
+import type { Damage } from '../../platform/damage.ts';
 import { compareFile, findExpectedFiles } from '../../network/instance/media/expected-files.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 

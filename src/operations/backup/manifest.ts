@@ -5,7 +5,7 @@ import { dirname, join, relative, sep } from 'node:path';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import { OperationFailed } from '../runtime/operation-failed.ts';
-import { parseDamage, type Damage } from '../../network/instance/damage/damage.ts';
+import { parseDamage, type Damage } from '../../platform/damage.ts';
 
 export const manifestName = 'manifest.json';
 

@@ -18,7 +18,8 @@ import { estimateSnapshotBytes, saveSnapshot, type SavePorts } from '../../proje
 import { megabytes } from '../../text/megabytes.ts';
 import { findFileProblem, type Manifest } from './manifest.ts';
 import { packingFactor } from './require-space.ts';
-import { damageOf, type Damage } from '../../network/instance/damage/damage.ts';
+import type { Damage } from '../../platform/damage.ts';
+import { damageOf } from '../../network/instance/damage/damage.ts';
 import { locateDamage } from '../../network/instance/damage/record.ts';
 
 // Snapshots of the read models only save time, so a problem with one never stops a backup or a restore. A restore leaves them in the data

@@ -2,7 +2,7 @@ import type { StoreAddress } from '../../config/addresses/media-store.ts';
 import { openStorage, storeAt, type Storage } from '../../media/storage.ts';
 import type { MediaKey } from '../../media/store/media-store.ts';
 import { readFiles } from '../../media/store/read-files.ts';
-import type { Damage } from '../../network/instance/damage/damage.ts';
+import type { Damage } from '../../platform/damage.ts';
 import { clearDamage, clearMediaDamage, reportDamage } from '../../network/instance/damage/record.ts';
 import {
   compareFile,

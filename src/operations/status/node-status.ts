@@ -29,7 +29,7 @@ import { federationWarnings } from '../../network/federation/stores/peers/monito
 import { unlessDamaged } from '../../network/instance/damage/damage.ts';
 import { readBackupStatus, type BackupStatus } from '../../network/instance/damage/backups.ts';
 import { describeDamage } from '../../network/instance/damage/describe.ts';
-import type { KnownDamage } from '../../network/instance/damage/record.ts';
+import type { KnownDamage } from '../../platform/damage.ts';
 
 /** The sampling interval for the command rate. */
 const statusSampleMs = 250;

@@ -1,4 +1,4 @@
-import type { Damage } from '../../network/instance/damage/damage.ts';
+import type { Damage } from '../../platform/damage.ts';
 
 /** Every kind of fault that verify counts, in report order. In a sound system, all counts are 0. */
 export const faultKinds = {

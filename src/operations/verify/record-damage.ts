@@ -1,5 +1,6 @@
 import { describesDamage } from '../../events/observe-damage.ts';
-import { logDamage, type Damage, type DamagePart } from '../../network/instance/damage/damage.ts';
+import type { Damage, DamagePart } from '../../platform/damage.ts';
+import { logDamage } from '../../network/instance/damage/damage.ts';
 import { noteDamage } from '../../network/instance/damage/notes.ts';
 import { clearDamage, reportDamage } from '../../network/instance/damage/record.ts';
 import type { Logger } from '../../platform/logger.ts';

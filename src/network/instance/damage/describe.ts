@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { printableReason } from '../health/describe.ts';
-import { damageParts, type Damage, type DamagePart } from './damage.ts';
+import { damageParts, type Damage, type DamagePart } from '../../../platform/damage.ts';
 
 const headlines: Readonly<Record<DamagePart, string>> = {
   log: 'the event log is damaged',

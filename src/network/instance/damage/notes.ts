@@ -4,7 +4,7 @@ import { createPrivateFile } from '../../../platform/disk/private-file.ts';
 import { parseRecord } from '../../../platform/json.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Clock } from '../../../platform/clock.ts';
-import { parseDamage, type Damage } from './damage.ts';
+import { parseDamage, type Damage } from '../../../platform/damage.ts';
 import { clearDamage, limitDamage, reportDamage } from './record.ts';
 
 // A command that works on a data directory without its database leaves a note there, which the node moves into the record.

@@ -5,7 +5,7 @@ import { plainArray, textArray, type Queryable } from '../../../projections/post
 import { isMissingTable } from '../../../projections/postgres/failures.ts';
 import { printableReason } from '../health/describe.ts';
 import { findExpectedFiles } from '../media/expected-files.ts';
-import { damageParts, type Damage, type DamagePart } from './damage.ts';
+import { damageParts, type Damage, type DamagePart, type KnownDamage } from '../../../platform/damage.ts';
 import { remedies } from './describe.ts';
 
 // The record of known damage. A repair or a complete check removes an entry. An entry also stops counting when its subject is gone: when a
@@ -26,12 +26,6 @@ create table if not exists starling.damage (
   last_found_at timestamptz not null default now(),
   primary key (part, subject))`,
 };
-
-export interface KnownDamage extends Damage {
-  /** In ISO 8601. */
-  readonly foundAt: string;
-  readonly remedy: string;
-}
 
 const isFileInUse = `(filenode is null or exists (select from pg_class whole where whole.oid = table_oid
   and format('%s.%I', relnamespace::regnamespace, relname) = subject and exists (select from pg_class where pg_relation_filenode(oid) = filenode)))`;

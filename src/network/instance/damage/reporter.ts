@@ -2,7 +2,8 @@ import { limits } from '../../../config/limits.ts';
 import { settlesWithin, type Clock } from '../../../platform/clock.ts';
 import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import type { Logger } from '../../../platform/logger.ts';
-import { damageOf, type Damage } from './damage.ts';
+import type { Damage } from '../../../platform/damage.ts';
+import { damageOf } from './damage.ts';
 
 /** Carries the damage that a process meets into the record, however long that is out of reach. */
 export interface DamageReporter {

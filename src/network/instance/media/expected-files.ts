@@ -4,7 +4,7 @@ import type { MediaKey } from '../../../media/store/media-store.ts';
 import { findCorruption } from '../../../projections/postgres/corruption.ts';
 import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { isMissingTable } from '../../../projections/postgres/failures.ts';
-import type { Damage } from '../damage/damage.ts';
+import type { Damage } from '../../../platform/damage.ts';
 import { isInUse } from './sweeper.ts';
 import { wasUsed } from './uploads.ts';
 
