@@ -111,7 +111,7 @@ describe('a snapshot', () => {
         write: (_, writing) => writing,
         ...more,
       });
-      expect(result).toEqual({ saved: [], skipped: [{ name: 'network', reason: expect.stringMatching(reason) }] });
+      expect(result).toEqual({ saved: [], damage: [], skipped: [{ name: 'network', reason: expect.stringMatching(reason) }] });
       expect(await exists(join(snapshotDirectory, 'read-models'))).toBe(false);
     }
   });
