@@ -9,6 +9,8 @@ import { systemSettings, type CommandContext } from '../command.ts';
 import { describeRepair } from '../output/repair-summary.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
+import { markRestoredOperation } from '../../operations/backup/mark-restored.ts';
+import { readPendingRewind } from '../../operations/backup/pending-rewind.ts';
 
 export const spec: CommandSpec = {
   name: 'log repair',
@@ -59,6 +61,7 @@ export async function run({ text, switches, flags }: Arguments, context: Command
     if (omittedSchemas.length > 0)
       terminal.print('To rebuild the tables of your extension, run "starling replay --force" after the start.');
   }
+  if (await readPendingRewind(config.dataDirectory)) await context.doOperation(markRestoredOperation, {}, { config });
   terminal.print('The log is repaired and verified, and has a new index. You can start Starling.');
   return 0;
 }

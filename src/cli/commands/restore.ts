@@ -81,7 +81,7 @@ async function restoreToDirectory(
   printParts(terminal, restored, { target: dataDirectory, media, loads: 'The first start loads' });
   for (const warning of restoreWarnings(manifest.createdAt, dataDirectory)) terminal.notice(warning);
   if (restored.lacksRewind)
-    terminal.notice('Warning: the restored log is too damaged to start. Run "starling log repair", and then "starling mark-restored".');
+    terminal.notice('Warning: the restored log is too damaged to start. Run "starling log repair --from BACKUP" with another backup.');
   return restored;
 }
 

@@ -24,11 +24,12 @@ import type { Backup } from './find-backups.ts';
 import { unlessDamaged } from '../../network/instance/damage/damage.ts';
 import { damageNotesName, noteDamage } from '../../network/instance/damage/notes.ts';
 import { inheritedDamage } from './manifest.ts';
+import { notePendingRewind } from './pending-rewind.ts';
 
 export interface Restored extends UnpackedBackup {
   readonly dataDirectory: string;
   readonly media: StoreAddress;
-  /** True if the log is too damaged to be appended to. The operator must repair it, and then record the rewind. */
+  /** True if the log is too damaged to be appended to. Its repair then records the rewind. */
   readonly lacksRewind: boolean;
 }
 
@@ -82,6 +83,7 @@ export async function restoreBackup(
     await rename(join(folder, logFileName), join(log, logFileName));
     if (snapshots.usable.size > 0) await rename(join(folder, snapshotFolder), directory.inside(snapshotFolder));
     await noteDamage(directory.path, inheritedDamage(manifest));
+    if (lacksRewind) await notePendingRewind(directory.path, manifest.logId);
     await syncPath(log);
     await rm(folder, { recursive: true, force: true });
     await syncPath(directory.path);

@@ -22,6 +22,8 @@ export interface RepairSources {
   /** Read only as far as needed. */
   readonly backups: AsyncIterable<OpenBackup> | Iterable<OpenBackup>;
   readonly readModels: ReadModels | undefined;
+  /** The log's id before a restore that has not recorded its rewind yet. */
+  readonly originalId?: string | undefined;
   readonly now: number;
 }
 
@@ -101,7 +103,7 @@ export async function planRepair(sources: RepairSources, operation: OperationCon
   };
 }
 
-async function joinBackups({ damaged, backups: candidates, readModels }: RepairSources, operation: OperationContext) {
+async function joinBackups({ damaged, backups: candidates, readModels, originalId }: RepairSources, operation: OperationContext) {
   let commits: Commits = { last: Math.max(damaged.last, readModels?.last ?? 0), at: damaged.at };
   let gaps = await findGaps(commits, operation);
   let id = readModels?.logId ?? damaged.descriptor?.id;
@@ -111,7 +113,7 @@ async function joinBackups({ damaged, backups: candidates, readModels }: RepairS
 
   if (gaps.missing.length > 0 || isEndInDoubt || descriptor === undefined)
     for await (const { name, log: backup, hasOtherKey, discard } of candidates) {
-      const hasSameId = id === undefined ? !hasOtherKey : id === backup.descriptor?.id;
+      const hasSameId = id === undefined ? !hasOtherKey : [id, originalId ?? id].some((each) => each === backup.descriptor?.id);
       const shared = await findSharedEnd({ commits, gaps, damaged, backup, hasSameId }, operation);
       // If the log's end is certain, a longer backup belongs to a copy that went on without it.
       const last = isEndInDoubt ? shared : Math.min(shared, commits.last);

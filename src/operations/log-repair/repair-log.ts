@@ -19,6 +19,7 @@ import { createFolder, replaceLogFile, requireSpaceForCopy, scratchFolder, write
 import { readBackupLocation } from '../../network/instance/continuous-backup/table.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { renewalMarkerOf } from '../continuous-backup/write/source.ts';
+import { readPendingRewind } from '../backup/pending-rewind.ts';
 
 // A repair writes a whole new log beside the damaged one, reads it back, and renames it into place. It never resumes, and can be repeated.
 
@@ -75,7 +76,14 @@ async function repair({ from, isDryRun, mayGiveUp }: RepairRequest, context: Rec
   if (readModels && storedId && !isAlike(storedId, readModels.logId)) await assertDatabaseMatchesLog(readModels.database, storedId);
 
   const locations = from.length > 0 ? from : await findRecordedBackup(readModels);
-  const sources = { damaged, backups: openBackups(locations, scratch, context), readModels, now: Math.floor(ports.clock.now()) };
+  const originalId = await readPendingRewind(directory.path);
+  const sources = {
+    damaged,
+    backups: openBackups(locations, scratch, context),
+    readModels,
+    originalId,
+    now: Math.floor(ports.clock.now()),
+  };
   const { commits, descriptor, findings } = await planRepair(sources, operation);
   if ((findings.loss || findings.isEndInDoubt) && databaseFailure !== undefined)
     throw new OperationFailed(
