@@ -9,6 +9,7 @@ import { freshData } from '../support/fresh-data.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { signUp, userClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
+import { download, formOf, postImages, sample, upload } from '../support/images.ts';
 
 const marker = 'Zugzwang';
 const slow = { timeout: 300_000 };
@@ -63,7 +64,7 @@ test('a damaged commit stays visible across restarts, fails backups and spares t
   expect(await run(1, 'status')).toMatch(
     /NOT WELL\s+the event log is damaged \(commit \d+: [\w ]+\): stop Starling and run .starling log repair/,
   );
-  expect(await run(1, 'backup', file, '--force')).toMatch(/backup\.damaged\.tar\.gz.*the event log is damaged.*NOT SOUND/s);
+  expect(await run(1, 'backup', file, '--force')).toMatch(/the event log is damaged.*was not replaced.*NOT SOUND/s);
   expect(await run(0, 'status', '--health-check')).toContain(soundAt);
   const verdict = await run(1, 'verify');
   expect(verdict).toMatch(/Because the event log is damaged.*starling log repair.*NOT SOUND/s);
@@ -103,4 +104,38 @@ test('a damaged page of a read model is reported by a worker, verify and a backu
   await eve.post('Afterwards');
   await untilMetric(url, 'starling_ready 1');
   expect(await run(0, 'status')).toContain('all is well');
+});
+
+test('a backup of damaged state tables has every post and image, and never enters a continuous backup', slow, async () => {
+  const { data, file, start, run, node, ada, post } = await startSite();
+  const image = await upload(node.url, ada.token!, formOf(sample('location.jpg'), { description: marker }));
+  await postImages(node.url, ada.token!, [{ id: image.id }]);
+  const database = await openDatabase((await findEmbeddedPostgres(join(data, 'postgres')))!, { logger });
+  await database.query({
+    text: `insert into starling.addresses select user_id, '${marker}@example.org', 'en' from starling.sessions limit 1`,
+  });
+  const text = `select pg_relation_filepath(unnest('{starling.addresses, starling.uploads}'::regclass[])) as path`;
+  const tables = await database.query<{ path: string }>({ text }).finally(() => database.close());
+  await node.stop();
+  for (const { path } of tables) await flipBit(join(data, 'postgres/cluster', path));
+
+  const second = await start('--backup-to', join(data, '../location'));
+  const output = await run(1, 'backup', file);
+  expect(output).toContain('1 image and 0 sessions');
+  expect(output).toMatch(/the database is damaged.*starling.addresses.*NOT SOUND/s);
+  await untilMetric(second.url, 'starling_backup_failing 1');
+  expect(await run(1, 'status')).toMatch(/last sound backup +none recorded.*its full backup +not complete yet/s);
+  await second.stop();
+
+  const restored = join(data, '../restored');
+  expect((await runStarling(['restore', file, '--data', restored])).output).toContain('may lack the state tables');
+  const copy = await startStarling({ dataDirectory: restored });
+  onTestFinished(() => copy.kill().then(() => endOrphans(restored)));
+  await eventually(
+    async () => (await download(`${copy.url}/media/${image.id}/original`)).status === 200,
+    'the image is served',
+    60_000,
+    200,
+  );
+  expect(await userClient(copy.url, 'visitor').ask(`{ post(id: "${post.id}") { text } }`)).toEqual({ post: { text: marker } });
 });

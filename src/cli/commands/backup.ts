@@ -37,7 +37,7 @@ export const spec: CommandSpec = {
   },
   notes: [
     'With the snapshot of the read models, the first start after a restore applies only the events that follow it. A read model that cannot be saved is left out with a warning. docs/reference/data.md lists everything that a backup includes.',
-    'If the event log, a read model or an image is damaged, the command still writes the backup, names the damage and exits with code 1. Delete older backups only after an exit code of 0.',
+    'If the event log, the database or an image is damaged, the command still writes the backup, names the damage and exits with code 1. Delete older backups only after an exit code of 0.',
     'The command fails before writing anything if the backup would not fit, or would nearly fill the disk that holds the data directory.',
     "To back up a cluster, run the command on any machine with the settings of the cluster's gateways. The file is the same as for a single server, and contains every write that was acknowledged before the command began.",
   ],

@@ -35,6 +35,7 @@ import { clearDamage, limitDamage, reportDamage } from '../../network/instance/d
 import { imageIdOf } from '../../network/instance/media/expected-files.ts';
 import { chooseReplaceable } from './damaged-backup.ts';
 import { createImageInspection } from './image-inspection.ts';
+import { collectDatabaseDamage, type DatabaseDamage } from './database-damage.ts';
 
 export interface BackupOptions {
   readonly file: string;
@@ -101,10 +102,8 @@ async function save(
   if (images?.count && !source.media) throw new MediaStoreUnavailable('STARLING_MEDIA is not set');
   const sizes = { logBytes: await estimateLogBytes(source), imageBytes: images?.bytes ?? 0 };
   const spareBytes = await requireSpace(file, source.dataDirectory, sizes);
-  await deleteOrphanedTrackers(database);
-  await applyRetention(source);
-  const sessionsFile = await open(join(folder, savedSessionsName), 'wx', 0o600);
-  const { sessions, others } = await saveSessions(database, sessionsFile, log.dense).finally(() => sessionsFile.close());
+  const inDatabase = collectDatabaseDamage(database);
+  const { sessions, others } = await saveState(source, folder, inDatabase);
 
   const projections = withoutReadModels || !log.dense ? [] : source.projections;
   if (projections.length > 0) step('saving read models');
@@ -132,6 +131,7 @@ async function save(
     source,
     withoutMedia ? undefined : source.media,
     folder,
+    inDatabase,
     context,
   );
   const siteKey = await saveSiteKey(source, folder);
@@ -156,7 +156,7 @@ async function save(
   /** Images are checked as they are packed, behind the manifest. If that reveals damage, the archive is packed again with a new manifest. */
   async function packWithDamage(): Promise<{ readonly manifest: Manifest; readonly target: string }> {
     const inImages = await findDamage();
-    const damage = limitDamage([...inLog, ...inReadModels, ...inImages]);
+    const damage = limitDamage([...inLog, ...inReadModels, ...inDatabase.found(), ...inImages]);
     await record(source, damage);
     const manifest = { ...contents, ...(damage.length > 0 && { damage }) };
     await writeFile(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
@@ -178,7 +178,9 @@ async function save(
     );
   }
   const { manifest, target } = await packWithDamage();
-  if (pictures > 0) await clearDamage(database, ['media'], clock.monotonicMs() - startedAt).catch(() => undefined);
+  // Without their rows, the images were not checked.
+  if (pictures > 0 && inDatabase.found().length === 0)
+    await clearDamage(database, ['media'], clock.monotonicMs() - startedAt).catch(() => undefined);
   // The backup is already complete, so errors are ignored: the copy is then removed with its folder.
   if (throttle.isThrottling())
     for (const name of [logFileName, ...optional]) await truncateGradually(join(folder, name), clock, signal).catch(() => undefined);
@@ -200,6 +202,20 @@ function record({ database, logger }: BackupSource, damage: readonly Damage[]): 
   return reportDamage(database, damage).catch((error: unknown) => logger.warn({ error: String(error) }, 'could not record damage'));
 }
 
+/** The tables refer to each other, so none is saved if one is damaged. A restore is then like a start with an empty database. */
+async function saveState(source: BackupSource, folder: string, { tolerate }: DatabaseDamage) {
+  await tolerate(deleteOrphanedTrackers(source.database));
+  await tolerate(applyRetention(source));
+  const file = await open(join(folder, savedSessionsName), 'wx', 0o600);
+  try {
+    const counts = await tolerate(saveSessions(source.database, file, source.log.dense));
+    if (counts === undefined) await file.truncate();
+    return counts ?? { sessions: 0, others: 0 };
+  } finally {
+    await file.close();
+  }
+}
+
 /**
  * Saves the rows of uploads. The files are read later, while they are packed.
  * @throws {MediaStoreUnavailable}
@@ -208,13 +224,14 @@ async function collectImages(
   { database, clock }: BackupSource,
   media: StoreAddress | undefined,
   folder: string,
+  { tolerate }: DatabaseDamage,
   context: OperationContext,
 ) {
   const listed = media && (await listImageIds(media, clock, context.signal));
-  const { rows, unlisted } = await saveUploads(database, join(folder, savedSessionsName), listed);
+  const { rows = 0, unlisted = [] } = (await tolerate(saveUploads(database, join(folder, savedSessionsName), listed))) ?? {};
   if (!media || !listed) return { rows, pictures: 0, lacking: 0, entries: () => undefined, findDamage: async () => [] };
   const store = storeAt(media, clock, context);
-  const inspection = createImageInspection(database, store);
+  const inspection = createImageInspection(database, store, tolerate);
   for (const id of unlisted) {
     context.signal.throwIfAborted();
     for (const variant of variants) await inspection.add(`${id}.${variant}`, undefined);

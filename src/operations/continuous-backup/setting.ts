@@ -12,7 +12,9 @@ export function checkBackupSetting({ backupTo, logEngine, dataDirectory }: Confi
   if (logEngine === 'eventstoredb')
     throw new ConfigError('STARLING_BACKUP_TO: a log in EventStoreDB has no continuous backup: schedule "starling backup" instead');
   if ('folder' in backupTo && (backupTo.folder + sep).startsWith(dataDirectory + sep))
-    throw new ConfigError('STARLING_BACKUP_TO: a backup inside the data directory would be lost with it: choose another disk or a bucket');
+    throw new ConfigError(
+      'STARLING_BACKUP_TO: a backup inside the data directory would be lost with it: name a path outside it, on another disk, or a bucket',
+    );
 }
 
 /** Starts the continuous backup of a gateway, if it has one. Returns a function that stops it. */

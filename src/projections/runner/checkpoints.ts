@@ -67,6 +67,19 @@ export async function assertSameHistory(db: Queryable, log: EventLog, projection
   if (lost !== undefined) throw lost;
 }
 
+export async function findFurthestCheckpoint(
+  db: Queryable,
+  logId: LogId,
+  projections: readonly Projection[],
+): Promise<Position | undefined> {
+  const [furthest] = await db.query<{ place: string | null }>({
+    name: 'find furthest checkpoint',
+    text: 'select max(place) as place from starling.checkpoints where projection = any($1)',
+    values: [projections.map(({ schema }) => schema)],
+  });
+  return furthest?.place == null ? undefined : unpackPosition(logId, furthest.place);
+}
+
 /**
  * Returns an error if a checkpoint is past the end of the log.
  * @throws {DatabaseUnavailable}
@@ -77,13 +90,8 @@ export async function detectLostCommits(
   log: EventLog,
   projections: readonly Projection[],
 ): Promise<DatabaseAheadOfLog | undefined> {
-  const [furthest] = await db.query<{ place: string | null }>({
-    name: 'find furthest checkpoint',
-    text: 'select max(place) as place from starling.checkpoints where projection = any($1)',
-    values: [projections.map(({ schema }) => schema)],
-  });
-  if (furthest?.place == null) return undefined;
-  const applied = unpackPosition(log.id, furthest.place);
+  const applied = await findFurthestCheckpoint(db, log.id, projections);
+  if (applied === undefined) return undefined;
   // Any replica of the log can serve this lookup, so the common case needs no leader.
   if (await hasCommit(log, applied)) return undefined;
   const end = (await confirmedEnd(log))?.position.commit ?? 0;

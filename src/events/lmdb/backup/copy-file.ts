@@ -35,7 +35,7 @@ export interface LogFindings {
   hasUnknownHead?: true;
 }
 
-const lostCommit = Buffer.alloc(1);
+export const lostCommit = Buffer.alloc(1);
 
 /** Writes a synced copy that only its owner can read, with every commit that was acknowledged before this call. `to` must not exist. */
 export async function copyLogFile(to: string, options: CopyOptions): Promise<LogFindings> {

@@ -23,7 +23,7 @@ const reasonsShownMax = 5;
 /** Returns one sentence for each damaged part, with its remedy. */
 export function describeDamage(damage: readonly Damage[]): string[] {
   return damageParts.flatMap((part) => {
-    const reasons = damage.filter((each) => each.part === part).map(({ reason }) => printableReason(reason));
+    const reasons = [...new Set(damage.filter((each) => each.part === part).map(({ reason }) => printableReason(reason)))];
     if (reasons.length === 0) return [];
     const more = `and ${reasons.length >= limits.damagePerPartMax ? 'at least ' : ''}${reasons.length - reasonsShownMax} more`;
     const shown = reasons.length > reasonsShownMax ? [...reasons.slice(0, reasonsShownMax), more] : reasons;

@@ -28,8 +28,10 @@ export async function addFullBackup(source: ContinuousSource, claim: Claim, sign
   await claim.confirm();
   try {
     const options = { file, force: true, withoutMedia: true, withoutReadModels: false };
-    const { createdAt, commits, unreadable } = await createBackup(source, options, { signal, report: () => undefined });
+    const { createdAt, commits, unreadable, damage } = await createBackup(source, options, { signal, report: () => undefined });
     if (unreadable) throw new Error(`the event log cannot be read (${unreadable}), so the earlier backups are kept`);
+    const table = damage?.find(({ part }) => part === 'database');
+    if (table) throw new Error(`the database is damaged (${table.reason}), so the earlier backups are kept`);
     const full = snapshotOf(Date.parse(createdAt), (await markAt(source.log, commits))!);
     // Waiting out an outage is cheaper than creating the file again.
     const store = openBackupStore(claim.address, { ...claim.options, signal, retriesItself: false });
