@@ -1,4 +1,4 @@
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { waitForBackup } from '../support/continuous-backup.ts';
@@ -131,4 +131,23 @@ test('a damaged log is repaired from the location, and so is the restore of a da
     await run('log', 'repair', '--data', directory);
     expect(await postsIn(directory)).toEqual(['Zugzwang', 'later']);
   }
+});
+
+test('testing a backup with recover fails if a file of commits is damaged', async () => {
+  const location = join(await tempDir(), 'backup');
+  const { start, run } = backedUpTo(location);
+  const data = await freshData('tested');
+  const node = await start(data);
+  await waitForBackup(data);
+  await signUp(node.url, 'ada');
+  await node.stop();
+  await run('recover', location, '--dry-run');
+
+  const segments = (await readdir(location, { recursive: true })).filter((name) => /commits\/.*\.gz$/.test(name));
+  for (const name of segments) await writeFile(join(location, name), 'damaged');
+  for (const args of [['--dry-run'], [join(location, '../copy'), '--until', 'end']])
+    expect(await runStarling(['recover', location, ...args])).toMatchObject({
+      exitCode: 1,
+      output: expect.stringContaining('the result lacks the last'),
+    });
 });
