@@ -67,7 +67,8 @@ export function createEnds({ api, space, edition, logId, commits, leadership, cl
   async function tail(): ReturnType<EventLog['tail']> {
     assertOpen();
     const message = await orUnavailable(api.lastMessage(stream));
-    if (message === undefined || message.sequence === descriptorSequence) return undefined;
+    if (message === undefined) return assertEmpty();
+    if (message.sequence === descriptorSequence) return undefined;
     try {
       const last = commits.decode(message);
       return { position: lastPositionOf(logId, last), time: last.time };
@@ -75,6 +76,13 @@ export function createEnds({ api, space, edition, logId, commits, leadership, cl
       if (!(cause instanceof LogCorrupt)) throw cause;
       return { position: { logId, commit: commitOf(message.sequence), index: 0 }, time: message.storedAt ?? clock.now() };
     }
+  }
+
+  /** NATS reports no last message if that one is damaged, although it still counts it. */
+  async function assertEmpty(): Promise<undefined> {
+    const { messages, last_seq: last } = (await orUnavailable(api.streamInfo(stream))).state;
+    if (messages <= 1 || (await orUnavailable(api.messageFromLeader(stream, last))) !== undefined) return undefined;
+    throw new LogCorrupt(`commit ${commitOf(last)} is missing from the log`, { commit: commitOf(last) });
   }
 
   /**

@@ -15,6 +15,7 @@ import { lockFileOf } from '../../events/lmdb/environment.ts';
 import { isLogDamage } from '../../events/observe-damage.ts';
 import { unlessDamaged } from '../../network/instance/damage/damage.ts';
 import { findFurthestCheckpoint } from '../../projections/runner/checkpoints.ts';
+import { LogCorrupt, type EventLog } from '../../events/event-log.ts';
 
 // A backup always contains an embedded log, whichever engine it comes from. Every backup can therefore be restored to every engine.
 
@@ -54,7 +55,15 @@ async function saveExternalLog(source: BackupSource, folder: string, operation: 
 
   const path = join(folder, logFileName);
   for (const file of [path, lockFileOf(path)]) await rm(file, { force: true });
-  const last = Math.max(applied, (await confirmedEnd(log))?.position.commit ?? 0);
+  const last = Math.max(applied, await findEnd(log));
   const onProgress = (done: number) => operation.report({ phase, done, total: last, unit: 'commits' });
   return { ...failure, ...(await copyReadableCommits(log, path, { last, eventTypes, signal: operation.signal, onProgress })) };
+}
+
+/** The last commit may be the damaged one. */
+function findEnd(log: EventLog): Promise<number> {
+  return confirmedEnd(log).then(
+    (end) => end?.position.commit ?? 0,
+    (error: unknown) => (error instanceof LogCorrupt && error.commit) || Promise.reject(error),
+  );
 }

@@ -44,6 +44,7 @@ import { observeErrors } from '../../events/observe-damage.ts';
 import { createDamageReporter } from '../../network/instance/damage/reporter.ts';
 import { readDamage } from '../../network/instance/damage/record.ts';
 import { addUnrecorded, askForRecord } from '../../node/watch-damage.ts';
+import { detectLostCommits } from '../../projections/runner/checkpoints.ts';
 
 /** The status of a cluster, read by a process that is not a member. */
 export interface ClusterReport extends Pick<
@@ -101,7 +102,10 @@ export async function readClusterStatus(
     signal.throwIfAborted();
     const nodes = members.map(toNodeStatus);
     const projections = statuses?.map(toReadModelStatus) ?? null;
-    const problems = [...findClusterProblems(nodes, projections ?? []), ...findMediaProblems(pictures)];
+    // An empty database has no table of checkpoints.
+    const hasCheckpoint = statuses?.some(({ position }) => position !== null);
+    const lost = database && hasCheckpoint && (await unlessDamaged(detectLostCommits(database, log, builtInProjections), undefined));
+    const problems = [...(lost ? [lost.message] : []), ...findClusterProblems(nodes, projections ?? []), ...findMediaProblems(pictures)];
     const backups = database ? await unlessDamaged(readBackupStatus(database, log, ports.clock), null) : null;
     const warnings = [
       ...unsupportedNodeWarnings(members),

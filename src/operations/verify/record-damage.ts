@@ -14,11 +14,14 @@ export function damageIn({ faults, unreadableTables = [] }: Report): Damage[] {
   const isLogComplete = faults.every(({ section, kind, count }) => section !== 'log' || kind === 'wrongEnds' || count === 0);
   const different = faults.find(({ section, kind, count }) => section === 'read models' && kind !== 'unreadable' && count > 0);
   // The examples of rows name users, so they are not recorded.
-  if (different && isLogComplete) found.push({ part: 'read-model', subject: '', reason: `verify found ${different.says}` });
+  if (different && isLogComplete && !found.some(({ part }) => part === 'log'))
+    found.push({ part: 'read-model', subject: '', reason: `verify found ${different.says}` });
   return [...found, ...unreadableTables];
 }
 
 function toDamage({ kind }: Fault, reason: string): Damage | undefined {
+  // A replay would destroy the last trace of the lost commits.
+  if (kind === 'beyondLog') return { part: 'log', subject: '', reason };
   if (kind === 'wrongEnds') return { part: 'index', subject: '', reason };
   if (kind === 'mediaMissing' || kind === 'mediaDamaged') {
     const subject = reason.split(' ')[0]!;

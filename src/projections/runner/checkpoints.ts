@@ -98,7 +98,7 @@ export async function detectLostCommits(
   if (applied.commit <= end) return undefined;
   return new DatabaseAheadOfLog(
     `the read models in this database are at commit ${applied.commit}, but the log ends at commit ${end}: it was restored from an older backup, or has ` +
-      'lost its latest commits. Restore the newer log, or run "npx starling replay --force" to rebuild the read models from the current log',
+      'lost its latest commits. Restore the newer log, repair it from a backup (see docs/running/repair.md), or run "npx starling replay --force" to rebuild the read models from the current log',
   );
 }
 

@@ -19,6 +19,7 @@ export interface ReplicasToCompare {
   readonly stream: string;
   /** The last sequence according to the leader. */
   readonly last: number;
+  readonly leader: string | undefined;
   readonly replicas: number;
   readonly clock: Clock;
 }
@@ -28,7 +29,7 @@ export interface ReplicasToCompare {
  * past the leader's end.
  * @throws {LogCorrupt} with recovery instructions if they differ.
  */
-export async function assertReplicasAgree({ api, stream, last, replicas, clock }: ReplicasToCompare): Promise<void> {
+export async function assertReplicasAgree({ api, stream, last, leader, replicas, clock }: ReplicasToCompare): Promise<void> {
   if (replicas === 1) return;
 
   async function differs(sequence: number): Promise<boolean> {
@@ -37,6 +38,11 @@ export async function assertReplicasAgree({ api, stream, last, replicas, clock }
     const found = (await Promise.all(reads)).filter((message) => message !== undefined);
     if (found.length === 0) return false;
     const expected = await readFromLeader(sequence);
+    // The leader counts the message, but cannot read it. Continuing with its data would destroy the sound copies.
+    if (expected === undefined && sequence <= last)
+      throw new LogCorrupt(
+        `commit ${commitOf(sequence)} is damaged on the NATS server ${leader}, but another server has it: replace the storage of ${leader}, as "In a cluster" in docs/running/repair.md describes`,
+      );
     return expected === undefined || found.some((message) => !isSame(message, expected));
   }
 

@@ -68,7 +68,7 @@ export async function openLogStream(options: LogStreamOptions): Promise<LogStrea
       assertStreamUsable(info, { ...options, stream });
       const descriptor = await findOrCreateDescriptor(options, edition);
       const { num_replicas: replicas, metadata } = info.config;
-      await assertReplicasAgree({ ...options, stream, last: info.state.last_seq, replicas });
+      await assertReplicasAgree({ ...options, stream, last: info.state.last_seq, leader: info.cluster?.leader, replicas });
       return { ...descriptor, edition, replicas, copyUnfinished: descriptor.copyOf !== undefined && metadata?.[copyKey] !== copyComplete };
     } catch (cause) {
       if (cause instanceof LogUnavailable || cause instanceof LogCorrupt) throw cause;
