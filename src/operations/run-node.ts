@@ -23,6 +23,7 @@ import { recordRewind } from '../network/instance/rewinds/record.ts';
 import { applyMoveMarker } from './move/marker.ts';
 import { startSnapshotBuilder } from './snapshots/build-if-missing.ts';
 import { applyBackupSetting, checkBackupSetting } from './continuous-backup/setting.ts';
+import { recordPendingRewind } from './backup/pending-rewind.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface LocalNode {
@@ -53,6 +54,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     async beforeServing(opened, database, log, started) {
       // It stops after the gateway and the actors, so that it copies their last commits.
       started.push('continuous backup', () => stopBackup?.());
+      await recordPendingRewind(opened.path, log, systemClock);
       await loadSavedSessions(opened, database, logger);
       await loadCopiedTables(opened, database, config.databaseUrl !== undefined);
       await detectStateLoss(database, log, logger, async () => {

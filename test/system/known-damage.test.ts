@@ -10,6 +10,7 @@ import { endOrphans, runStarling, startStarling } from '../support/starling-proc
 import { signUp, userClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
 import { download, formOf, postImages, sample, upload } from '../support/images.ts';
+import { readWholeLog } from '../support/whole-log.ts';
 
 const marker = 'Zugzwang';
 const slow = { timeout: 300_000 };
@@ -74,6 +75,10 @@ test('a damaged commit stays visible across restarts, fails backups and spares t
   const restored = join(data, '../restored');
   const { output } = await runStarling(['restore', join(data, '../backup.damaged.tar.gz'), '--data', restored]);
   expect(output).toContain('in this backup, the event log is damaged');
+  const copy = await startStarling({ dataDirectory: restored });
+  await copy.stop();
+  await flipBit(join(restored, 'log/log.mdb'));
+  expect((await readWholeLog(restored)).commits.filter(({ events }) => events[0].type === 'SiteRewound')).toHaveLength(1);
 
   await flipBit(join(data, 'log/log.mdb'));
   await run(0, 'verify');

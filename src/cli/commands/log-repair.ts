@@ -9,8 +9,6 @@ import { systemSettings, type CommandContext } from '../command.ts';
 import { describeRepair } from '../output/repair-summary.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
-import { markRestoredOperation } from '../../operations/backup/mark-restored.ts';
-import { readPendingRewind } from '../../operations/backup/pending-rewind.ts';
 
 export const spec: CommandSpec = {
   name: 'log repair',
@@ -20,6 +18,10 @@ export const spec: CommandSpec = {
       placeholder: 'BACKUP',
       description:
         'a backup file, or the directory or S3 URL of a continuous backup; separate several with commas (default STARLING_BACKUP_TO)',
+    },
+    'original-database': {
+      placeholder: 'URL',
+      description: "for a restored backup of a damaged log: the original site's PostgreSQL database, which is only read",
     },
     'give-up': { description: 'replace the commits that no backup has with placeholders; this cannot be undone' },
     'dry-run': { description: 'change nothing, but show what would be repaired or given up' },
@@ -38,7 +40,12 @@ export async function run({ text, switches, flags }: Arguments, context: Command
   const { terminal, clock, interrupts } = context;
   const config = readConfig(flags, undefined, undefined, { logLevel: 'warn' });
   const from = text['from'] === undefined ? [config.backupTo ?? []].flat() : await splitLocations(text['from']);
-  const request = { from, isDryRun: switches.has('dry-run'), mayGiveUp: switches.has('give-up') };
+  const request = {
+    from,
+    isDryRun: switches.has('dry-run'),
+    mayGiveUp: switches.has('give-up'),
+    originalDatabase: text['original-database'],
+  };
   const display = createProgressDisplay(terminal, clock);
   const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
   const operation = { signal: interrupts.signal, report: display.show };
@@ -61,7 +68,6 @@ export async function run({ text, switches, flags }: Arguments, context: Command
     if (omittedSchemas.length > 0)
       terminal.print('To rebuild the tables of your extension, run "starling replay --force" after the start.');
   }
-  if (await readPendingRewind(config.dataDirectory)) await context.doOperation(markRestoredOperation, {}, { config });
   terminal.print('The log is repaired and verified, and has a new index. You can start Starling.');
   return 0;
 }

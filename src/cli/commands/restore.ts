@@ -81,7 +81,9 @@ async function restoreToDirectory(
   printParts(terminal, restored, { target: dataDirectory, media, loads: 'The first start loads' });
   for (const warning of restoreWarnings(manifest.createdAt, dataDirectory)) terminal.notice(warning);
   if (restored.lacksRewind)
-    terminal.notice('Warning: the restored log is too damaged to start. Run "starling log repair --from BACKUP" with another backup.');
+    terminal.notice(
+      'Warning: the restored log lacks commits. Before you start Starling, run "starling log repair --from BACKUP" with another backup.',
+    );
   return restored;
 }
 

@@ -18,6 +18,9 @@ const precautionTexts: Partial<Record<EventType, string>> = {
   OutboundBlocked: 'outbound traffic blocked',
 };
 
+const withoutOriginalDatabase =
+  'Warning: a restored log has no database, so giving up commits can undo deletions, erasures and blocks. If the original site still exists, repair that instead or, for a cluster, repair a fresh restore with --original-database.';
+
 export function describeRepair(report: RepairReport): string[] {
   const { total, backups, corrected, withheld, isEndInDoubt, isEndUnknown, loss, databaseFailure, isRepaired } = report;
   const end = isEndUnknown
@@ -37,6 +40,7 @@ export function describeRepair(report: RepairReport): string[] {
     ...(isEndInDoubt ? [end] : []),
     ...(databaseFailure ? [`The database could not be opened, so the log was not compared with it: ${databaseFailure}`] : []),
     ...(loss ? describeLoss(loss, isRepaired) : []),
+    ...(loss && report.lacksOriginalDatabase ? [withoutOriginalDatabase] : []),
   ];
 }
 

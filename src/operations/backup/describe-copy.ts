@@ -6,7 +6,7 @@ import { eventTypes } from '../../network/events.ts';
 import { systemRandom as random } from '../../platform/random.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
-import type { Manifest } from './manifest.ts';
+import { inheritedDamage, type Manifest } from './manifest.ts';
 
 interface CopyDescription extends Pick<Manifest, 'logId' | 'commits' | 'position'> {
   /** Describes the first commit that this version cannot decode. */
@@ -23,6 +23,12 @@ export async function describeCopy(folder: string, signal: AbortSignal, pauseIfD
   } finally {
     await copy.close();
   }
+}
+
+/** A backup may have salvaged every commit of a damaged log. */
+export async function hasLostCommits(unpacked: string, manifest: Manifest): Promise<boolean> {
+  if (!inheritedDamage(manifest).some(({ part }) => part === 'log')) return false;
+  return (await describeCopy(unpacked, new AbortController().signal, () => undefined)).unreadable !== undefined;
 }
 
 /** A running node does not notice such a commit if its projections have already passed it, but a restore would stop there. */

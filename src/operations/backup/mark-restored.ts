@@ -4,7 +4,6 @@ import { stateTables } from '../../network/state-tables.ts';
 import { assertSameHistory } from '../../projections/runner/checkpoints.ts';
 import { defineOperation, requireReadSide } from '../runtime/operation.ts';
 import { systemStreamsOf } from '../runtime/system-streams.ts';
-import { clearPendingRewind } from './pending-rewind.ts';
 
 /** Does for a copy that other tools have restored what `starling restore` does for a backup file. */
 export const markRestoredOperation = defineOperation('mark-restored', {}, async (node) => {
@@ -15,6 +14,5 @@ export const markRestoredOperation = defineOperation('mark-restored', {}, async 
     await pauseSweeper(db);
   });
   const { commit } = await rewinds.change(systemStreamsOf(node), () => [{ type: 'SiteRewound', cause: 'restore' }]);
-  await clearPendingRewind(node.directory.path);
   return { commit };
 });

@@ -31,7 +31,7 @@ import { checkSiteKey, type SiteKeyProblem } from './saved-site-key.ts';
 import { omitPositions, readRows } from './saved-tables.ts';
 import { unpackBackup, type UnpackedBackup } from './unpack-backup.ts';
 import type { Backup } from './find-backups.ts';
-import { inheritedDamage } from './manifest.ts';
+import { hasLostCommits } from './describe-copy.ts';
 
 // The cluster's log is marked as an unfinished copy until every other part is in place, so no node can start on half a restore. Each step can
 // be repeated, and a restore that is run again continues the log where it stopped.
@@ -88,7 +88,7 @@ async function restore(context: Restore, assertLockHeld: () => Promise<void>): P
   await mkdir(folder, { mode: 0o700 });
   const withoutReadModels = context.withoutReadModels || hasNewPositions;
   const unpacked = await unpackBackup(backup, folder, { withoutReadModels, logger: ports.logger, operation });
-  if (inheritedDamage(unpacked.manifest).some(({ part }) => part === 'log'))
+  if (await hasLostCommits(folder, unpacked.manifest))
     refuse('the event log in this backup is damaged: repair it in a data directory first (see "In a cluster" in docs/running/repair.md)');
   await requireSettings(config, unpacked.manifest, folder);
   const log = await openLmdbLog({ eventTypes, directory: folder, ...ports });

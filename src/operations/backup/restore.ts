@@ -25,11 +25,12 @@ import { unlessDamaged } from '../../network/instance/damage/damage.ts';
 import { damageNotesName, noteDamage } from '../../network/instance/damage/notes.ts';
 import { inheritedDamage } from './manifest.ts';
 import { notePendingRewind } from './pending-rewind.ts';
+import { hasLostCommits } from './describe-copy.ts';
 
 export interface Restored extends UnpackedBackup {
   readonly dataDirectory: string;
   readonly media: StoreAddress;
-  /** True if the log is too damaged to be appended to. Its repair then records the rewind. */
+  /** True if the log is damaged. Its repair or its first start then records the rewind. */
   readonly lacksRewind: boolean;
 }
 
@@ -64,7 +65,7 @@ export async function restoreBackup(
     try {
       const logger = createLogger(config.logLevel);
       unpacked = await unpackBackup(backup, folder, { withoutReadModels, logger, operation });
-      lacksRewind = !isForReading && !(await unlessDamaged(markRewound(folder, clock, logger), false));
+      lacksRewind = !isForReading && !(await unlessDamaged(markRewound(folder, unpacked, clock, logger), false));
       // This also moves the journal's commits into the log's file.
       const logId = await renewLogId({ eventTypes, directory: folder, random: systemRandom, logger });
       await assignReadModels(folder, unpacked.snapshots, logId);
@@ -104,7 +105,9 @@ export async function clearRestore(directory: DataDirectory): Promise<void> {
   await rmdir(directory.inside('media')).catch(() => undefined);
 }
 
-async function markRewound(folder: string, clock: Clock, logger: Logger): Promise<true> {
+/** Returns false if the log has lost commits. */
+async function markRewound(folder: string, { manifest }: UnpackedBackup, clock: Clock, logger: Logger): Promise<boolean> {
+  if (await hasLostCommits(folder, manifest)) return false;
   const log = await openLmdbLog({ eventTypes, directory: folder, random: systemRandom, logger });
   await recordRewind(log, 'restore', clock).finally(() => log.close());
   return true;

@@ -106,7 +106,7 @@ export async function planRepair(sources: RepairSources, operation: OperationCon
 async function joinBackups({ damaged, backups: candidates, readModels, originalId }: RepairSources, operation: OperationContext) {
   let commits: Commits = { last: Math.max(damaged.last, readModels?.last ?? 0), at: damaged.at };
   let gaps = await findGaps(commits, operation);
-  let id = readModels?.logId ?? damaged.descriptor?.id;
+  let id = readModels && readModels.logId !== originalId ? readModels.logId : damaged.descriptor?.id;
   let descriptor = fitsUsers(damaged.descriptor, damaged) ? damaged.descriptor : undefined;
   const isEndInDoubt = !damaged.isEndCertain || commits.last > damaged.last;
   const backups: BackupUse[] = [];

@@ -13,6 +13,7 @@ import type { Projection } from '../../projections/projection.ts';
 import { statisticsProjection } from '../../projections/statistics/projection.ts';
 import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
 import type { RecoveryContext } from '../recover/source.ts';
+import { OperationFailed } from '../runtime/operation-failed.ts';
 
 /** The read models applied most commits before they were damaged, so they know things that the log has lost. */
 export interface ReadModels {
@@ -33,7 +34,8 @@ interface Applied {
 }
 
 /** Returns undefined if the site has no read models yet. */
-export async function openReadModels(directory: DataDirectory, { config, ports, stack }: RecoveryContext): Promise<ReadModels | undefined> {
+export async function openReadModels(directory: DataDirectory, context: RecoveryContext): Promise<ReadModels | undefined> {
+  const { config, ports, stack } = context;
   async function startEmbedded(): Promise<DatabaseTarget | undefined> {
     const folder = directory.inside(postgresFolder);
     if ((await findEmbeddedPostgres(folder)) === undefined) return undefined;
@@ -43,7 +45,25 @@ export async function openReadModels(directory: DataDirectory, { config, ports, 
   }
 
   const target = config.databaseUrl === undefined ? await startEmbedded() : { url: config.databaseUrl };
-  if (target === undefined) return undefined;
+  return target && connect(target, context);
+}
+
+/** @throws {OperationFailed} unless the database belongs to the log that `originalId` names. */
+export async function openOriginalReadModels(url: string, originalId: string | undefined, context: RecoveryContext): Promise<ReadModels> {
+  if (originalId === undefined)
+    throw new OperationFailed(
+      'BAD_REQUEST',
+      '--original-database needs a damaged backup that was restored, but not started or repaired since: restore it again, or leave the option out',
+    );
+  const readModels = await connect({ url }, context);
+  if (readModels?.logId === originalId) return readModels;
+  throw new OperationFailed(
+    'BAD_REQUEST',
+    '--original-database belongs to another site: give the DATABASE_URL with which the damaged backup was made',
+  );
+}
+
+async function connect(target: DatabaseTarget, { ports, stack }: RecoveryContext): Promise<ReadModels | undefined> {
   const database = await openDatabase(target, { logger: ports.logger, applicationName: 'starling log repair', readOnly: true });
   stack.push('database', () => database.close());
   return findReadModels(database);

@@ -14,12 +14,14 @@ import { OperationFailed } from '../runtime/operation-failed.ts';
 import { openDamagedLog } from './damaged-log.ts';
 import { openBackups } from './open-backups.ts';
 import { planRepair, type RepairFindings } from './plan-repair.ts';
-import { openReadModels, type ReadModels } from './read-models.ts';
+import { openOriginalReadModels, openReadModels, type ReadModels } from './read-models.ts';
 import { createFolder, replaceLogFile, requireSpaceForCopy, scratchFolder, writeVerified } from './replace-file.ts';
 import { readBackupLocation } from '../../network/instance/continuous-backup/table.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { renewalMarkerOf } from '../continuous-backup/write/source.ts';
-import { readPendingRewind } from '../backup/pending-rewind.ts';
+import { readOriginalId, recordPendingRewind } from '../backup/pending-rewind.ts';
+import { openLmdbLog } from '../../events/lmdb/log.ts';
+import { eventTypes } from '../../network/events.ts';
 
 // A repair writes a whole new log beside the damaged one, reads it back, and renames it into place. It never resumes, and can be repeated.
 
@@ -27,12 +29,16 @@ export interface RepairRequest {
   readonly from: readonly (string | StoreAddress)[];
   readonly isDryRun: boolean;
   readonly mayGiveUp: boolean;
+  /** The URL of the database of the site whose damaged backup was restored here. */
+  readonly originalDatabase?: string | undefined;
 }
 
 export interface RepairReport extends RepairFindings {
   readonly isRepaired: boolean;
   /** Why the read models could not be consulted. */
   readonly databaseFailure: string | undefined;
+  /** True for a restored log that was not compared with the database of its original. */
+  readonly lacksOriginalDatabase: boolean;
 }
 
 /** This file exists from giving up commits until the read models have been rebuilt without them. */
@@ -56,7 +62,7 @@ export async function repairLog(request: RepairRequest, context: Omit<RecoveryCo
   return repair(request, { ...context, stack }).finally(() => stack.stop());
 }
 
-async function repair({ from, isDryRun, mayGiveUp }: RepairRequest, context: RecoveryContext): Promise<RepairReport> {
+async function repair({ from, isDryRun, mayGiveUp, originalDatabase }: RepairRequest, context: RecoveryContext): Promise<RepairReport> {
   const { config, ports, operation, stack } = context;
   const directory = await openDataDirectory(config.dataDirectory);
   stack.push('data directory', () => directory.release());
@@ -67,16 +73,18 @@ async function repair({ from, isDryRun, mayGiveUp }: RepairRequest, context: Rec
   await createFolder(scratch);
   stack.push('scratch folder', removeScratch);
 
+  const originalId = await readOriginalId(directory.path);
+  const original = originalDatabase === undefined ? undefined : await openOriginalReadModels(originalDatabase, originalId, context);
   let databaseFailure: string | undefined;
   // The same disk may have damaged the database, which cannot be rebuilt until the log is sound.
-  const readModels = await openReadModels(directory, context).catch((error: Error) => void (databaseFailure = error.message));
+  const readModels = original ?? (await openReadModels(directory, context).catch((error: Error) => void (databaseFailure = error.message)));
   const damaged = await openDamagedLog(folder, operation.signal);
   stack.push('damaged log', damaged.close);
   const storedId = damaged.descriptor?.id;
-  if (readModels && storedId && !isAlike(storedId, readModels.logId)) await assertDatabaseMatchesLog(readModels.database, storedId);
+  if (!original && readModels && storedId && !isAlike(storedId, readModels.logId))
+    await assertDatabaseMatchesLog(readModels.database, storedId);
 
   const locations = from.length > 0 ? from : await findRecordedBackup(readModels);
-  const originalId = await readPendingRewind(directory.path);
   const sources = {
     damaged,
     backups: openBackups(locations, scratch, context),
@@ -90,7 +98,8 @@ async function repair({ from, isDryRun, mayGiveUp }: RepairRequest, context: Rec
       'LOG_UNREPAIRABLE',
       `commits may be lost, and the database, which knows about them, cannot be opened (${databaseFailure}). Make it available, or replace it with an empty one. Nothing was changed`,
     );
-  if (isDryRun || (findings.loss && !mayGiveUp)) return { ...findings, databaseFailure, isRepaired: false };
+  const report = { ...findings, databaseFailure, lacksOriginalDatabase: originalId !== undefined && !original };
+  if (isDryRun || (findings.loss && !mayGiveUp)) return { ...report, isRepaired: false };
 
   await requireSpaceForCopy(folder);
   await writeVerified(commits, descriptor, scratch, context);
@@ -102,7 +111,11 @@ async function repair({ from, isDryRun, mayGiveUp }: RepairRequest, context: Rec
   }
   await replaceLogFile(folder, scratch);
   await noteLogRepaired(directory.path, ports.clock);
-  return { ...findings, databaseFailure, isRepaired: true };
+  if (originalId !== undefined) {
+    const log = await openLmdbLog({ eventTypes, directory: folder, ...ports });
+    await recordPendingRewind(directory.path, log, ports.clock).finally(() => log.close());
+  }
+  return { ...report, isRepaired: true };
 }
 
 /** The server may have been given its location as a flag. Only a directory can be used, because no credentials are recorded. */
