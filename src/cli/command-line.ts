@@ -2,7 +2,7 @@ import { systemClock } from '../platform/clock.ts';
 import { ConfigError, unknownVariables } from '../config/config.ts';
 import { readVersion } from '../platform/version.ts';
 import { UsageError } from '../config/usage-error.ts';
-import { helpText, parseArguments, section, unknownVariableText } from './terminal/arguments.ts';
+import { hideCredentials, helpText, parseArguments, section, unknownVariableText } from './terminal/arguments.ts';
 import { hint } from '../text/spelling-hint.ts';
 import type { CommandContext, CommandGroup, CommandModule } from './command.ts';
 import { watchInterrupts } from './terminal/interrupts.ts';
@@ -132,14 +132,15 @@ async function find([name, ...rest]: readonly string[]): Promise<{ command: Comm
   const [action, others] = [rest[at], rest.toSpliced(at, 1)];
   if (!('actions' in command) || action === undefined || action.startsWith('-')) return { command, rest };
   if (Object.hasOwn(command.actions, action)) return { command: command.actions[action]!, rest: others };
-  throw new UsageError(`unknown command "${name} ${action}"${hint(action, Object.keys(command.actions), `${name} `)}`);
+  throw new UsageError(`unknown command "${name} ${hideCredentials(action)}"${hint(action, Object.keys(command.actions), `${name} `)}`);
 }
 
 async function load(name: string): Promise<CommandModule | CommandGroup> {
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (command !== undefined) return command.load();
-  if (name.startsWith('-')) throw new UsageError(`put the command before ${name}, as in: starling start ${name}`);
-  throw new UsageError(`unknown command "${name}"${hint(name, Object.keys(commands))}`);
+  const shown = hideCredentials(name);
+  if (name.startsWith('-')) throw new UsageError(`put the command before ${shown}, as in: starling start ${shown}`);
+  throw new UsageError(`unknown command "${shown}"${hint(name, Object.keys(commands))}`);
 }
 
 function overview(): string {

@@ -68,7 +68,7 @@ export function parseArguments(spec: CommandSpec, argv: readonly string[]): Argu
   const help = switches.has('help');
   const expected = spec.positionals ?? [];
   if (!help && positionals.length > expected.length)
-    throw new UsageError(`unexpected argument "${positionals[expected.length]}"${fileOptionsHint(spec)}`);
+    throw new UsageError(`unexpected argument "${hideCredentials(positionals[expected.length]!)}"${fileOptionsHint(spec)}`);
   const missing = expected.find((positional, index) => !positional.optional && positionals[index] === undefined);
   if (!help && missing) throw new UsageError(`missing argument ${missing.name} (${missing.description})`);
   return { help, positionals, text, switches, flags };
@@ -152,4 +152,9 @@ export function describeSetting(spec: CommandSpec, name: SettingName): string {
 
 function describe(option: KnownOption): string {
   return option.setting ? `${option.description} [env: ${settings[option.setting].environment}]` : option.description;
+}
+
+/** An argument that an error repeats may be a URL in the wrong place. */
+export function hideCredentials(argument: string): string {
+  return argument.replace(/:\/\/.*@/, '://…@').replace(/(?<=[?&]password=)[^&]*/, '…');
 }

@@ -39,6 +39,7 @@ describe('parseArguments', () => {
     [['south', '--height', '--fast'], '--height needs a value: --height METRES'],
     [[], 'missing argument WHERE (the place)'],
     [['a', 'b', 'c'], 'unexpected argument "c"'],
+    [['a', 'b', 'postgres://me:s@cret@host/db?password=secret'], 'unexpected argument "postgres://…@host/db?password=…"'],
   ])('rejects %j', (argv, message) => {
     const parse = () => parseArguments(spec, argv);
     expect(parse).toThrow(UsageError);
