@@ -89,6 +89,8 @@ test('a log in JetStream with a gap is backed up, repaired and restored with its
   await run(0, single, 'restore', at('damaged.tar.gz'));
   const repair = ['log', 'repair', '--from', at('sound.tar.gz'), '--original-database'];
   expect(await run(1, single, ...repair, repaired.DATABASE_URL)).toContain('belongs to another site');
+  const mistyped = Object.assign(new URL(original.DATABASE_URL), { pathname: '/mistyped' }).href;
+  expect(await run(1, single, ...repair, mistyped)).toMatch(/--original-database cannot be opened: .*"mistyped" does not exist.*Correct/);
   await run(0, single, ...repair, original.DATABASE_URL);
   await run(0, single, 'backup', at('repaired.tar.gz'));
   await run(0, repaired, 'restore', at('repaired.tar.gz'));

@@ -53,13 +53,17 @@ export async function openOriginalReadModels(url: string, originalId: string | u
   if (originalId === undefined)
     throw new OperationFailed(
       'BAD_REQUEST',
-      '--original-database needs a damaged backup that was restored, but not started or repaired since: restore it again, or leave the option out',
+      '--original-database needs a freshly restored damaged backup. If this directory has been repaired or started since, leave the option out',
     );
-  const readModels = await connect({ url }, context);
+  const readModels = await connect({ url }, context).catch((error: Error) => {
+    // The outer error gives advice about DATABASE_URL.
+    const { message } = error.cause instanceof Error ? error.cause : error;
+    throw new OperationFailed('BAD_REQUEST', `--original-database cannot be opened: ${message}. Correct the URL, or start that server`);
+  });
   if (readModels?.logId === originalId) return readModels;
   throw new OperationFailed(
     'BAD_REQUEST',
-    '--original-database belongs to another site: give the DATABASE_URL with which the damaged backup was made',
+    '--original-database is empty or belongs to another site: give the DATABASE_URL with which the damaged backup was made',
   );
 }
 

@@ -52,7 +52,7 @@ interface Destination {
 export async function recordFindings(report: Report, ageMs: number, { database, dataDirectory, logger }: Destination): Promise<void> {
   const damage = damageIn(report);
   const warn = (error: unknown) =>
-    logger.warn({ error: String(error) }, 'could not record the damage, so "starling status" will not show it');
+    logger.warn({ error: String(error) }, 'could not record the damage, so "starling status" may not show it');
   try {
     if (database === undefined) throw new Error('the database is not open');
     await clearDamage(database, soundParts(report, damage), ageMs);
