@@ -56,7 +56,7 @@ export async function copyReadableCommits(
     let indexed = 0;
     while (readable.has(indexed + 1) || superseded.has(indexed + 1)) indexed += 1;
     await target.finish({ id: log.id, namespace: log.namespace, copyOf: log.id }, { ...checkpoint, indexed });
-    return { ...findings, ...(indexed < last && { hasUnknownHead: true }) };
+    return findings;
   } finally {
     await target.close();
   }
