@@ -1,6 +1,5 @@
 // Prints the Node.js options of `npm start`, which src/operations/cluster/node-options.ts explains. They trade up to 150 MB for speed, so a
 // small machine gets Node's own heap sizes, which follow its memory.
-import { totalmem } from 'node:os';
+import { isSmallMachine } from './small-machine.js';
 
-const isSmall = Math.min(totalmem(), process.constrainedMemory?.() || Infinity) < 1.5e9;
-console.log(isSmall ? '--v8-pool-size=0' : '--max-semi-space-size=64 --v8-pool-size=0 --no-memory-reducer');
+console.log(isSmallMachine ? '--v8-pool-size=0' : '--max-semi-space-size=64 --v8-pool-size=0 --no-memory-reducer');

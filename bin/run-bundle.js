@@ -1,5 +1,6 @@
 // Runs the bundled program. Compilation is a large part of startup, so a successful command saves V8's code cache next to the bundle.
 import { createRequire } from 'node:module';
+import { isSmallMachine } from './small-machine.js';
 
 const bundle = new URL('../dist/bundle/script.js', import.meta.url);
 const require = createRequire(bundle);
@@ -11,8 +12,9 @@ const args = process.argv.slice(2);
 globalThis.navigator ??= { userAgent: 'Node.js/20' };
 
 // Use the ES modules for help, which needs few of them, and for source maps, which work only for code that Node loads itself.
+// A small machine uses them too, because the script keeps the whole program in memory, which costs a command 30 MB.
 const isHelp = !/^[a-z]+$/.test(args[0] ?? '') || args.some((word) => ['help', '--help', '-h'].includes(word));
-const run = isHelp || process.sourceMapsEnabled ? undefined : compile();
+const run = isHelp || isSmallMachine || process.sourceMapsEnabled ? undefined : compile();
 if (run) run(require, bundle.href, (url) => import(url));
 else await import('../dist/bundle/main.js');
 

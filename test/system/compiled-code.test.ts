@@ -27,3 +27,17 @@ test('a command caches its compiled code per build, and works when the cache is 
   await writeFile(script, `/*another build*/ () => console.log('new');`.padEnd((await readFile(script)).length));
   expect(await run()).toEqual({ exitCode: 0, output: 'new\n' });
 });
+
+test('on a small machine, a command loads only the modules that it needs, and not the script of the whole program', async () => {
+  const folder = await tempDir('modules');
+  for (const path of ['package.json', 'bin', 'dist/bundle', 'dist/network/model/schema.graphql'])
+    await cp(new URL(`../../${path}`, import.meta.url), join(folder, path), {
+      recursive: true,
+      filter: (file) => !/(\/script\.js|\/compiled|\.map)$/.test(file),
+    });
+  const env = { NODE_OPTIONS: '--import=data:text/javascript,process.constrainedMemory=()=>512e6' };
+  expect(await runStarling(['schema'], { program: join(folder, 'bin/starling.js'), env })).toEqual({
+    exitCode: 0,
+    output: expect.stringContaining('type Query'),
+  });
+});
