@@ -24,6 +24,7 @@ export const networkProjection = createProjection({
   weight: 6,
   tables,
   afterBatch: features.flatMap(({ afterBatch = [] }) => afterBatch),
+  functions: features.flatMap(({ functions = [] }) => functions),
   cleanUp: accountCleanup(tables),
 });
 

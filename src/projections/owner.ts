@@ -2,7 +2,7 @@ import type { Queryable } from './postgres/database.ts';
 import type { Projection, SchemaName } from './projection.ts';
 
 /**
- * Transfers a schema and its tables to the role that Starling runs as, which is the owner of the checkpoints table. A replay or upgrade may
+ * Transfers a schema, its tables and its functions to the role that Starling runs as, which is the owner of the checkpoints table. A replay or upgrade may
  * be run by another role, such as an administrator's, and the nodes could not otherwise read the new tables.
  * If the current role cannot transfer ownership, it grants all privileges instead.
  */
@@ -13,6 +13,7 @@ export async function transferOwnership(db: Queryable, schema: string): Promise<
       declare
         owner name := (select pg_get_userbyid(relowner) from pg_class where oid = 'starling.checkpoints'::regclass);
         relation record;
+        routine regprocedure;
       begin
         begin
           if exists (select from pg_namespace where nspname = '${schema}' and pg_get_userbyid(nspowner) not in (owner, 'pg_database_owner')) then
@@ -23,6 +24,9 @@ export async function transferOwnership(db: Queryable, schema: string): Promise<
             where relnamespace = (select oid from pg_namespace where nspname = '${schema}') and relkind in ('r', 'p', 'v') and pg_get_userbyid(relowner) <> owner
           loop
             execute format('alter table ${schema}.%I owner to %I', relation.relname, owner);
+          end loop;
+          for routine in select oid from pg_proc where pronamespace = to_regnamespace('${schema}') and pg_get_userbyid(proowner) <> owner loop
+            execute format('alter function %s owner to %I', routine, owner);
           end loop;
         exception when insufficient_privilege then
           if current_user <> owner then

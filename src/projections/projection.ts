@@ -2,6 +2,7 @@ import type { RecordedCommit } from '../events/event-log.ts';
 import type { EventType } from '../events/event-types.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Queryable } from './postgres/database.ts';
+import type { SqlFunction } from './sql-functions.ts';
 
 /** The schema that a projection writes to: the live one, the shadow that a replay builds, or the one kept for a rollback. */
 export type SchemaName = string;
@@ -34,6 +35,7 @@ export interface Projection {
   /** The cost of running it relative to other projections, as a positive integer. Clusters balance their nodes by it. Defaults to 1. */
   readonly weight?: number;
   readonly tables: readonly TableSql[];
+  readonly functions?: readonly SqlFunction[];
   /** Applies commits to a schema in log order. Must be idempotent. Replays pass no logger, because they would repeat old messages. */
   write(db: Queryable, schema: SchemaName, commits: readonly RecordedCommit[], logger?: Logger): Promise<void>;
   readonly cleanUp?: CleanUp;

@@ -12,6 +12,7 @@ import type { ReadModelTable } from './declarations/table.ts';
 import type { AnyFollowedSetting, AnySiteSetting } from './settings/site-setting.ts';
 import type { Jobs, ProjectionNodeServices } from './jobs/job.ts';
 import type { LogConsumer } from './jobs/log-consumer.ts';
+import type { SqlFunction } from '../../projections/sql-functions.ts';
 import type { Config } from '../../config/config.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Undoable } from './declarations/undo-rule.ts';
@@ -33,6 +34,8 @@ export interface FeatureParts {
   /** Tables that are built from the log. */
   readonly tables?: readonly ReadModelTable[];
   readonly afterBatch?: readonly AfterBatchHook[];
+  /** Functions that the feature's queries call. */
+  readonly functions?: readonly SqlFunction[];
   /** Tables outside the log, for secrets and for state that is not worth an event. List a table after the tables that it references. */
   readonly state?: { readonly migrations: readonly StateTableSql[]; readonly tables: readonly StateTable[] };
   /** Moves the settings that earlier versions kept in state tables into the log. */

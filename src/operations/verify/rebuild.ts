@@ -3,6 +3,7 @@ import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { Database, Queryable, Statement } from '../../projections/postgres/database.ts';
 import { inSchema } from '../../projections/tables/table-sql.ts';
 import { tableSql, type Projection } from '../../projections/projection.ts';
+import { createFunctionSql } from '../../projections/sql-functions.ts';
 import { eventsPerReplayBatchMax } from '../../projections/replay/catch-up.ts';
 import { startLoad } from '../../projections/replay/shadow.ts';
 import { createLogWalk } from './log-walk.ts';
@@ -56,6 +57,7 @@ export function withRebuildConnection(
     // A failed rebuild may have left its tables on the connection.
     await db.query({ text: `discard temp; set temp_buffers = '128MB'; ${nextTransaction}` });
     for (const table of projection.tables) await query({ text: inSchema(table.indexedAfterLoad ? table.create : tableSql(table), schema) });
+    for (const each of projection.functions ?? []) await query({ text: createFunctionSql(schema, each) });
     await work({ query, advanceTo: createCatchUp({ query }, projection, context) });
     await db.query({ text: 'discard temp' });
   });

@@ -4,6 +4,7 @@ import type { LogId } from '../../events/ids.ts';
 import { unpackPosition, positionOrNull, type Position } from '../../events/position.ts';
 import type { Database, Queryable, Write } from '../postgres/database.ts';
 import { transferOwnership } from '../owner.ts';
+import { installFunctions } from '../sql-functions.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { tableSql, type Projection, type ProjectionName, type SchemaName } from '../projection.ts';
 
@@ -126,7 +127,7 @@ export async function deleteOrphanedCheckpoint(db: Queryable, schema: SchemaName
   await db.query({ text: 'delete from starling.checkpoints where projection = $1 and to_regnamespace($1) is null', values: [schema] });
 }
 
-/** Creates a projection's schema, the tables in `sql`, and an empty checkpoint. */
+/** Creates a projection's schema, the tables in `sql`, its functions and an empty checkpoint. */
 export async function createSchema(
   db: Queryable,
   projection: Projection,
@@ -137,6 +138,7 @@ export async function createSchema(
   await rejectForeignSchema(db, schema);
   await db.query({ text: `create schema ${schema}` });
   await db.query({ text: inSchema(sql.join(';\n'), schema) });
+  await installFunctions(db, schema, projection.functions);
   await transferOwnership(db, schema);
   await db.query({
     text: 'insert into starling.checkpoints (projection, log_id, version, epoch, is_building) values ($1, $2, $3, 0, $4)',
@@ -196,7 +198,7 @@ export async function dropOutdated(database: Database, projections: readonly Pro
 }
 
 /**
- * Creates the live schema if it does not exist.
+ * Creates the live schema if it does not exist, and updates its functions.
  * @throws {DatabaseOfAnotherLog}
  * @throws {ProjectionOutdated}
  */
@@ -215,6 +217,8 @@ async function ensure(db: Queryable, projection: Projection, logId: LogId): Prom
     throw new ProjectionOutdated(
       `the rows of ${projection.name} have version ${found.version}, but this Starling uses version ${projection.version}: run "npx starling replay ${projection.name}"`,
     );
+  } else {
+    await installFunctions(db, projection.schema, projection.functions);
   }
 }
 

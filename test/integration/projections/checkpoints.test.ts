@@ -8,7 +8,7 @@ import { replay } from '../../../src/projections/replay/replay.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { allProjections, usePostgres } from './setup.ts';
 import { createWriter } from './writer.ts';
-import { projections } from '../../../src/network/tables.ts';
+import { networkProjection, projections } from '../../../src/network/tables.ts';
 
 const postgres = usePostgres();
 
@@ -84,4 +84,22 @@ it('does not claim a projection if the lease is lost during the claim', async ()
   expect(await claimed).toBeUndefined();
   expect(await epoch()).toBe(before);
   expect(await claim(database, projection, log.id, 'next')).toMatchObject({ projection: live });
+});
+
+it('updates the functions of a read model at startup, and keeps them through a replay', async () => {
+  const writer = createWriter();
+  const { database, reach } = await postgres.project(writer.log);
+  await reach(await writer.register(1));
+  const counting = (table: string) => ({
+    ...networkProjection,
+    functions: [{ name: 'count_rows', parameters: 'int', body: `begin return query select $1 + count(*)::int from ${live}.${table}; end` }],
+  });
+  const call = () => database.query({ text: `select * from ${live}.count_rows(10) as counted (rows int)` });
+
+  await ensureLive(database, counting('posts'), writer.log.id);
+  expect(await call()).toEqual([{ rows: 10 }]);
+  await ensureLive(database, counting('users'), writer.log.id);
+  expect(await call()).toEqual([{ rows: 11 }]);
+  await replay({ projections: [counting('users')], log: writer.log, database, clock: systemClock, logger: silentLogger });
+  expect(await call()).toEqual([{ rows: 11 }]);
 });
