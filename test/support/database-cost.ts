@@ -40,7 +40,7 @@ interface PlanNode {
 
 const startExplaining = `load 'auto_explain'; set auto_explain.log_min_duration = 0; set auto_explain.log_analyze = on;
   set auto_explain.log_buffers = on; set auto_explain.log_timing = off; set auto_explain.log_format = json;
-  set auto_explain.log_level = notice`;
+  set auto_explain.log_level = notice; set auto_explain.log_nested_statements = on`;
 const stopExplaining = 'set auto_explain.log_min_duration = -1';
 
 // These run on timers, so their number depends on how long the action takes.
@@ -91,12 +91,15 @@ function explainStatements(onPlan: (text: string, plan: PlanNode) => void): () =
   const pools = pg.Pool.prototype as { connect: (this: pg.Pool) => Promise<pg.PoolClient> };
   const { connect } = pools;
   const releases: Promise<void>[] = [];
-  const onNotice = ({ message = '' }: { readonly message?: string | undefined }) => {
-    if (!message.startsWith('duration:')) return;
-    const explained = JSON.parse(message.slice(message.indexOf('{')));
-    onPlan(explained['Query Text'], explained.Plan);
-  };
   pools.connect = async function () {
+    // The queries of a function are reported before the statement that called it, whose buffers include theirs.
+    const nested: PlanNode[] = [];
+    const onNotice = ({ message = '', where }: { readonly message?: string | undefined; readonly where?: string | undefined }) => {
+      if (!message.startsWith('duration:')) return;
+      const { 'Query Text': text, Plan: plan } = JSON.parse(message.slice(message.indexOf('{')));
+      if (where?.includes('PL/pgSQL function')) nested.push(plan);
+      else onPlan(text, { ...plan, Plans: [...(plan.Plans ?? []), ...nested.splice(0)] });
+    };
     const client = await connect.call(this);
     const release = client.release.bind(client);
     await client.query(startExplaining).catch((cause: unknown) => {

@@ -24,8 +24,6 @@ export const contentLimits = {
   mentionsMax: 50,
   /** Notifications beyond the read marker that a user can mark as read one by one. After that, the marker moves up to the oldest of them. */
   readNotificationsMax: 500,
-  /** Pending follow requests whose notifications are looked up one by one. With more, a list of requests searches the user's follow notifications. */
-  requestLookupsMax: 100,
   /** Muted words per user. */
   mutedWordsMax: 200,
   /** Characters in a muted word, filter title or filter keyword. */

@@ -30,10 +30,12 @@ export function isWithheld(viewer: string, author: UserSql): string {
 }
 
 export function isInAudience(viewer: UserSql, post: string): string {
-  return `(not ${isHiddenFromVisitor(viewer, post)} and (${isInBaseAudience(viewer, post)}
-    or exists (select from ${live}.mentions named join ${live}.users reader using (handle)
-      where named.post_id = ${post}.id and not ${hasCustomAudience(post)} and reader.id = ${viewer} offset 0)))`;
+  return `(not ${isHiddenFromVisitor(viewer, post)} and (${isInBaseAudience(viewer, post)} or ${isAddedByMention(viewer, post)}))`;
 }
+
+const isAddedByMention = (viewer: UserSql, post: string): string =>
+  `exists (select from ${live}.mentions named join ${live}.users reader using (handle)
+    where named.post_id = ${post}.id and not ${hasCustomAudience(post)} and reader.id = ${viewer} offset 0)`;
 
 export function isHiddenFromVisitor(viewer: string, post: string): string {
   return `(${viewer}::uuid is null and exists (select from ${live}.remote_actors chooser where chooser.user_id = ${post}.author_id
@@ -70,6 +72,12 @@ export function canReadChannel(viewer: UserSql, post: string): string {
  */
 export function isShutOutOfChannel(viewer: UserSql, postId: string): string {
   return `exists (select from ${live}.posts inside where inside.id = ${postId} and inside.in_channel and not ${canReadChannel(viewer, 'inside')} offset 0)`;
+}
+
+/** `isInAudience` and not `isShutOutOfChannel` in half as many lookups, for a viewer who is logged in. */
+export function canBeNotifiedOf(viewer: UserSql, post: string): string {
+  return `(${viewer} = ${post}.author_id and not ${post}.in_channel
+    or ${byAudience(post, readerRules(viewer, post))} or ${isAddedByMention(viewer, post)})`;
 }
 
 /**

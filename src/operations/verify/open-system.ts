@@ -3,6 +3,7 @@ import { readProgramSearch, type Config } from '../../config/config.ts';
 import { openDataDirectory, postgresFolder } from '../../platform/disk/data-directory.ts';
 import { DirectoryInUse } from '../../platform/disk/directory-lock.ts';
 import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.ts';
+import { stateTableSql } from '../../network/tables.ts';
 import { migrateSchema } from '../../projections/migrate-schema.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { findEmbeddedPostgres, startEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
@@ -54,8 +55,8 @@ async function scratchDatabase(ports: LogPorts, stack: ShutdownStack): Promise<D
   stack.push('scratch PostgreSQL', () => postgres.stop());
   const database = await openDatabase(postgres.connection, { logger: ports.logger });
   stack.push('scratch database', () => database.close());
-  // Page queries read the checkpoints table.
-  await migrateSchema(database);
+  // Page queries read checkpoints and read markers.
+  await migrateSchema(database, stateTableSql);
   return database;
 }
 

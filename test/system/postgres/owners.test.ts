@@ -40,10 +40,13 @@ async function startAs(app: string) {
 }
 
 it('keeps working after a replay by a superuser or a member of its role', async () => {
-  const { admin, openAs, lastPost, replayAs, own } = await startAs('app');
+  const { admin, openAs, lastPost, replayAs, own, log } = await startAs('app');
   expect(await lastPost(1)).toBe(1);
   await replayAs(admin);
   expect(await lastPost(2)).toBe(2);
+  // An upgrade may change a function, which only its owner can do.
+  const functions = networkProjection.functions!.map((each) => ({ ...each, body: `${each.body} -- changed` }));
+  await ensureLive(own, { ...networkProjection, functions }, log.id);
   await replayAs(own);
   expect(await lastPost(3)).toBe(3);
 

@@ -1,5 +1,5 @@
 import type { Context } from '../../../network/model/context.ts';
-import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
+import type { Notification } from '../../../network/feeds/notifications/notification.ts';
 import { toAccount } from './account.ts';
 import { mastodonTypeOf } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { toPostStatus } from './status.ts';
@@ -8,7 +8,7 @@ import { toDirectNotification } from './direct.ts';
 import { groupKeyOf, type NotificationSource } from '../notifications/group-key.ts';
 
 /** Returns null if the post is no longer available, because apps fail on a notification without its status. */
-export async function toNotification(row: NotificationRow, context: Context) {
+export async function toNotification(row: Notification, context: Context) {
   const { position, kind, createdAt, actor, postId } = row;
   const [account, status] = await Promise.all([
     toAccount(actor, context),

@@ -1,12 +1,12 @@
 import { groupPeriodMs, type ReactionGroup } from '../../../network/feeds/notifications/filter.ts';
-import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
+import type { Notification } from '../../../network/feeds/notifications/notification.ts';
 import { mastodonTypeByKind, mastodonTypeOf } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import { parsePostId } from '../../../network/model/values/post-id.ts';
 import type { NumericIds } from '../../../events/numeric-ids.ts';
 
 /** Apps are notified of a direct message as a mention. */
-export type NotificationSource = NotificationRow | MessageRow;
+export type NotificationSource = Notification | MessageRow;
 
 export const actorOf = (row: NotificationSource) => ('sender' in row ? row.sender : row.actor);
 export const typeOf = (row: NotificationSource) => ('sender' in row ? 'mention' : mastodonTypeOf(row.kind));

@@ -34,7 +34,7 @@ export async function findApprovalUri(db: Queryable, { interaction, postId, user
 export async function findAwaitedApprover(db: Queryable, { interaction, postId, userId }: Interacted): Promise<UserId | undefined> {
   const text =
     interaction === 'reply'
-      ? `select parent_author_id as id from ${live}.posts where id = $1 and author_id = $2 and ${replyAwaitsApproval('posts.id')}`
+      ? `select parent_author_id as id from ${live}.posts where id = $1 and author_id = $2 and ${replyAwaitsApproval('posts')}`
       : `select author_id as id from ${live}.posts where id = $1 and ${repostNeedsApproval('posts.id', '$2::uuid')}`;
   return (await db.query<{ id: UserId }>({ name: `awaited-approver ${interaction}`, text, values: [postId, userId] }))[0]?.id;
 }

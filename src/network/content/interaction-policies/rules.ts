@@ -19,11 +19,10 @@ export const forbiddenInteractions = (post: string, user: UserSql): string => `a
   select permit.interaction from ${live}.interaction_rules permit
   where permit.post_id = ${post} and not ${needsNoApproval(user)} and not ${mayRequest(user)} order by 1)`;
 
-/** Whether the author of a reply's parent has yet to approve it. A rule applies only to the replies that follow it. */
-export const replyAwaitsApproval = (post: string): string => `exists (
-  select from ${live}.posts asking join ${live}.interaction_rules permit on permit.post_id = asking.in_reply_to
-  where asking.id = ${post} and permit.interaction = 'reply' and permit.place < asking.place and not ${needsNoApproval('asking.author_id')}
-    and not exists (select from ${live}.interaction_approvals given where given.post_id = asking.id and given.interaction = 'reply') offset 0)`;
+/** A condition on a row of `posts`: the author of the reply's parent has yet to approve it. A rule applies only to the replies that follow it. */
+export const replyAwaitsApproval = (post: string): string => `exists (select from ${live}.interaction_rules permit
+  where permit.post_id = ${post}.in_reply_to and permit.interaction = 'reply' and permit.place < ${post}.place and not ${needsNoApproval(`${post}.author_id`)}
+    and not exists (select from ${live}.interaction_approvals given where given.post_id = ${post}.id and given.interaction = 'reply') offset 0)`;
 
 export const repostNeedsApproval = (post: string, user: UserSql): string => `exists (
   select from ${live}.interaction_rules permit where permit.post_id = ${post} and permit.interaction = 'repost' and not ${needsNoApproval(user)})`;

@@ -1,3 +1,4 @@
+import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 import { profileImageKinds } from '../../identity/accounts/events.ts';
 import { createdAtOf, editedElsewhereAt } from './history.ts';
@@ -287,7 +288,8 @@ export const hashtags = readModelTable({
 
 const toMentionRows = (post: PostContent) => mentionedHandles(post).map((handle, number) => ({ post_id: post.postId, handle, number }));
 
-const toNewMentionRows = (post: PostContent) => toMentionRows(post).map((mention) => ({ silent: isSilent(post), ...mention }));
+const toNewMentionRows = (post: PostContent, author: UserId, time: number) =>
+  toMentionRows(post).map((mention) => ({ silent: isSilent(post), mentioned_by: author, mentioned_at: time, ...mention }));
 
 /** The handles that each post mentions. A handle only counts if its account existed when the mention was written. */
 export const mentions = readModelTable({
@@ -300,13 +302,16 @@ export const mentions = readModelTable({
     number: 'int not null',
     // The mention was imported, so it causes no notification.
     silent: 'boolean not null',
+    mentioned_by: 'uuid not null',
+    // Milliseconds since the epoch.
+    mentioned_at: 'bigint not null',
   },
   key: ['post_id', 'handle'],
   indexes: { mentions_by_handle: '(handle, place)' },
   addedBy: {
-    PostCreated: toNewMentionRows,
+    PostCreated: (post, { user, time }) => toNewMentionRows(post, user, createdAtOf(post, time)),
     // A mention that survives an edit keeps its position, so nobody is notified twice.
-    PostEdited: (edit) => toNewMentionRows(edit).filter(({ handle }) => !edit.formerHandles?.includes(handle)),
+    PostEdited: (edit, { user, time }) => toNewMentionRows(edit, user, time).filter(({ handle }) => !edit.formerHandles?.includes(handle)),
   },
   changedBy: { PostEdited: toMentionRows },
   unless: 'not exists (select from schema.users where users.handle = new.handle and users.place < new.place)',

@@ -18,7 +18,7 @@ export const loadLine = createPostLoader<ThreadLine>(
       (select bool_or(user_id = $2) from ${live}.hidden_answers where post_id = wanted.id and hides),
       ${starterOf('wanted.id')} = $2, false) as "viewerMayUnhide"
   from unnest($1::uuid[]) with ordinality as wanted (id, number) left join ${live}.posts on posts.id = wanted.id
-  cross join lateral (select ${isHiddenReply('posts.id')} as hidden, ${canHide('$2')} as may offset 0) state
+  cross join lateral (select ${isHiddenReply('posts')} as hidden, ${canHide('$2')} as may offset 0) state
   order by wanted.number`,
 );
 

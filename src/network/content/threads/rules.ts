@@ -26,17 +26,17 @@ export const ruleAllows = (user: UserSql, isFollowed: string): string => `(reply
  * saw the new rule. Past follows are not stored, so the gateway's check of `followed` is trusted. Imported replies are exempt.
  */
 const violatesReplyRule = (post: string): string => `(
-  select not ${ruleAllows(`(select late.author_id from ${live}.posts late where late.id = reply.post_id)`, 'true')}
+  select not ${ruleAllows(`${post}.author_id`, 'true')}
   from ${live}.thread_links reply cross join lateral (
     select * from ${live}.answer_rules where thread_id = reply.thread_id and place < reply.place order by place desc limit 1) reply_rule
-  where reply.post_id = ${post} and not exists (select from ${live}.history_dates dated where dated.place = reply.place))`;
+  where reply.post_id = ${post}.id and not ${post}.history)`;
 
 /**
  * Whether the reply is collapsed for everyone. A reply that violates the reply controls is collapsed until someone unhides it, and one that needs
- * the approval of a remote author until it has that.
+ * the approval of a remote author until it has that. `post` is the alias of a row of `posts`.
  */
 export const isHiddenReply = (post: string): string =>
-  `coalesce((select bool_or(mark.hides) from ${live}.hidden_answers mark where mark.post_id = ${post}), 
+  `coalesce((select bool_or(mark.hides) from ${live}.hidden_answers mark where mark.post_id = ${post}.id),
     ${violatesReplyRule(post)} is true or ${replyAwaitsApproval(post)})`;
 
 /** A much cheaper condition that holds whenever `isHiddenReply` does. For an existing reply, only `AnswerHidden` can make it true. */
@@ -65,7 +65,3 @@ export const canHide = (
 /** Whether the user left the post's thread before the log position `place`. */
 export const hadLeftThread = (user: string, post: string, place: string): string => `exists (
   select from ${live}.left_threads quit where quit.user_id = ${user} and quit.thread_id = ${threadOf(post)} and quit.place < ${place})`;
-
-/** Users are not notified about hidden replies, or about anything in a thread after they leave it. */
-export const isNotificationSuppressed = (recipient: string, kind: string, post: string, place: string): string =>
-  `(${hadLeftThread(recipient, post, place)} or (${kind} in ('REPLY', 'CONVERSATION', 'MENTION') and ${isHiddenReply(post)}))`;

@@ -97,6 +97,7 @@ function rangeOf(logId: LogId, { firstPlace, lastPlace }: Digest): PageRange {
   return {
     take: 'first',
     count: examinedMax,
+    isOneWay: true,
     after: unpackPosition(logId, String(lastPlace + 1)),
     before: unpackPosition(logId, String(firstPlace - 1)),
   };

@@ -1,5 +1,5 @@
 import { Edge, toConnection, pageRange } from '../../../gateway/connections.ts';
-import { selectsCounts } from '../../model/graphql/selects-counts.ts';
+import { selectsCounts } from '../../model/graphql/selects-fields.ts';
 import { fromEnum, toEnum } from '../../model/graphql/enums.ts';
 import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';

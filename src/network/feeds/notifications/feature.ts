@@ -2,9 +2,10 @@ import type { Feature } from '../../model/feature.ts';
 import { pollPatterns, postPatterns } from './pattern-tables.ts';
 import { postUpdates } from './post-updates.ts';
 import { readMarkersTable, type ReadMarkers, singleMarksTable } from './read-markers.ts';
-import { unfollows } from './repeated-requests.ts';
+import { unfollows } from './requests.ts';
 import { notifications } from './table.ts';
 import { acceptedSenders } from './accepted-senders.ts';
+import { candidateFunctions } from './candidates-sql.ts';
 import { notificationCommands } from './commands.ts';
 import { notificationEvents } from './events.ts';
 import { clampPositions } from '../../model/declarations/recovery.ts';
@@ -16,6 +17,7 @@ export const notificationsFeature: Feature<'notifications'> = {
   events: notificationEvents,
   commands: [notificationCommands],
   tables: [postPatterns, pollPatterns, postUpdates, notifications, recordNotifications, channelNotifications, unfollows, acceptedSenders],
+  functions: candidateFunctions,
   state: {
     migrations: [readMarkersTable, singleMarksTable],
     tables: [

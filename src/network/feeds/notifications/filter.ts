@@ -4,8 +4,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { everyInclusion, selectedKinds, type KindSelection, type NotificationKind, type NotificationList } from './notification.ts';
 
-// The notification statements are large, and every connection keeps their plans. All lists and filters therefore share one statement, and
-// differ only in its parameters. The kinds about channels need a second one, and short-list-sql.ts has a shortcut for common pages.
+// Every connection keeps the plans of its statements. All lists and filters therefore share one statement, and differ only in its parameters.
 
 export interface NotificationFilter extends KindSelection {
   /** The default is `ALL`. */

@@ -6,8 +6,10 @@ import { plainArray, type Queryable } from '../../../projections/postgres/databa
 import { hadLeftThread } from '../../content/threads/rules.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { userColumns, userRow, type UserColumns } from '../../model/rows/user-row.ts';
-import { hiddenFrom } from '../../visibility/accounts-sql.ts';
+import { blocksDomainOf, hiddenFrom, isInactive, isMutedOrBlocked } from '../../visibility/accounts-sql.ts';
+import { isShutOutOfChannel } from '../../visibility/sql.ts';
 import {
+  filterParameters,
   filterValues,
   groupKeySql,
   groupPeriodMs,
@@ -16,9 +18,9 @@ import {
   type NotificationFilter,
   type ReactionGroup,
 } from './filter.ts';
-import { isFromWantedActor, oneReader } from './list-sql.ts';
-import type { NotificationRow } from './notification.ts';
-import { selectStored } from './sources-sql.ts';
+import type { Notification } from './notification.ts';
+import { passesRulesOfActor } from './rules-sql.ts';
+import { selectStored } from './stored.ts';
 
 export type Bounds = Pick<PageRange, 'after' | 'before'>;
 
@@ -26,7 +28,7 @@ export interface GroupSummary {
   /** The members on the page, and those that are older. */
   readonly count: number;
   /** The newest of them, newest first. */
-  readonly sample: readonly NotificationRow[];
+  readonly sample: readonly Notification[];
   readonly oldestOnPage: Position | null;
 }
 
@@ -41,19 +43,23 @@ interface Columns extends UserColumns {
   readonly oldest: string | null;
 }
 
+/** A summary examines thousands of rows, so it reads the hidden users only once, and a row's post only if that can matter. */
+const isActorHidden = `(${isMutedOrBlocked('event.actor')} or ${isInactive('event.actor')} or ${blocksDomainOf('$3', 'event.actor')})`;
+const isPostHidden = `(event.post_id is not null and (exists (select from ${live}.channels) and ${isShutOutOfChannel('$3', 'event.post_id')}
+  or exists (select from ${live}.left_threads where user_id = $3) and ${hadLeftThread('$3', 'event.post_id', 'event.place')}))`;
+
 /**
  * `$10` has the groups' keys, and `$11` is the start of their first period. For each kind, at most `$12` rows are examined, which are newer
  * than the position `$13`.
  */
 const summarySql = `with ${hiddenFrom('$3')}, members as (
     select place, actor, notified_at, ${groupKeySql} as key from unnest($4::text[]) wanted (wanted_kind) cross join lateral (
-      ${selectStored('$3', true)} and kind = wanted_kind and place < $1 and place > greatest($13::bigint, (
+      ${selectStored('$3')} and kind = wanted_kind and place < $1 and place > greatest($13::bigint, (
         select place from (select place, notified_at from ${live}.notifications
           where recipient = $3 and kind = wanted_kind and place < $1 order by place desc limit $12::int) recent
         where notified_at < $11 and place <= $2 limit 1))
       order by place desc limit $12::int) event
-    where (${groupKeySql} = any($10::text[]) and ${isFromWantedActor(oneReader)} and not (event.post_id is not null
-      and exists (select from ${live}.left_threads where user_id = $3) and ${hadLeftThread('$3', 'event.post_id', 'event.place')})) is true)
+    where (${groupKeySql} = any($10::text[]) and ${passesRulesOfActor('$3', filterParameters, isActorHidden)} and not ${isPostHidden}) is true)
   select key, sampled.place, notified_at, members, oldest, actor.* from (
     select *, row_number() over (whole order by place desc) as number, count(*) over whole as members,
       min(place) filter (where place > $2) over whole as oldest

@@ -7,8 +7,8 @@ export function groupOf({ kind, postId, record }: NotificationRow, { includeReco
   return includeRecords && record && postId ? `${kind}-${postId}-${record.collection}` : null;
 }
 
-/** `groupOf` for the row `record`. */
-export const recordGroupSql = `('RECORD-' || record.post_id || '-' || record.collection)`;
+/** `groupOf` for the row `event` of `recordSource`. */
+export const recordGroupSql = `('RECORD-' || event.post_id || '-' || event.collection)`;
 
 export function isGroup(text: string): boolean {
   return /^(?:LIKE|REPOST)-[\da-f-]{36}$/.test(text) || isCollectionName(/^RECORD-[\da-f-]{36}-(.+)$/.exec(text)?.[1]);

@@ -1,17 +1,15 @@
-import { mergeByPlace } from '../../model/sql/merge-by-place.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { hadLeftThread } from '../../content/threads/rules.ts';
-import { postPattern, type PostText } from '../../graph/filters/patterns.ts';
-import { selectHidingPatterns } from '../../graph/filters/queries.ts';
+import { isSilent } from '../../content/posts/details.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { clockSkewMsMax, idTimestamp } from '../../model/values/post-id.ts';
-import { isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
-import { wasNotifiedAt } from './table.ts';
-import { isSilent } from '../../content/posts/details.ts';
-import { isWithheld, isInAudienceAsFollower } from '../../visibility/sql.ts';
-import type { Order } from '../../../projections/pages.ts';
+import { postPattern, type PostText } from '../../graph/filters/patterns.ts';
+import { selectHidingPatterns } from '../../graph/filters/queries.ts';
+import { isHidden, isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
 import { isInChannel, isOnAuthorsTimeline } from '../../visibility/timelines-sql.ts';
+import { ofPost, type Source, type SourceScope } from './source.ts';
+import { isAlsoMention } from './stored.ts';
+import { wasNotifiedAt } from './table.ts';
 
 // Notifications for the follow option `notify`. Like the home timeline, they are merged on read, so a post costs no additional row however
 // many followers it notifies.
@@ -31,39 +29,36 @@ const approvedAt = `(select least(locks.ended, (select yes.place from ${live}.ac
 /** As in `postTime`, an id that is much older than its commit belongs to an imported post. */
 const isImported = `(posts.migrated_id is not null or posts.remote is null and posts.created_at - ('x' || left(replace(posts.id::text, '-', ''), 12))::bit(48)::bigint >= ${clockSkewMsMax})`;
 
-/** `author.id` is a user or a channel, so one of the two is empty. */
-const selectPosts = (actor: string, condition: string): string[] =>
-  [
-    `author_id = author.id and (author.id = ${actor}) is not false and ${isOnAuthorsTimeline}
-      and (in_reply_to is null or parent_author_id = author_id)`,
-    `${isInChannel('author.id')} and in_reply_to is null`,
-  ].map((source) => `select * from ${live}.posts where ${source} and place > author.since and ${condition}`);
+const chosenBy = (recipient: UserSql): string =>
+  `${live}.follow_options chosen where chosen.follower = ${recipient} and chosen.option = 'notify'`;
 
-/** A post that also mentions, quotes or addresses the recipient counts only as that. `actor` may be null. */
-export const newPostsFor = (
-  recipient: UserSql,
-  hides: (other: UserSql) => string,
-  actor: string,
-  condition: string,
-  order: Order,
-  limit: string,
-): string => `
-  select newest.* from (
-    select chosen.followee as id, (select greatest(chosen.place, ${approvedAt}) from ${live}.follows
+/** A post that also mentions, quotes or addresses the recipient counts only as that. */
+export const newPostSource: Source = {
+  kinds: ['POST'],
+  hasRows: ({ recipient }) => `exists (select from ${chosenBy(recipient)})`,
+  rows: selectNewPosts,
+  isValid: ({
+    recipient,
+  }) => `event.actor <> ${recipient} and not ${wasNotifiedAt(recipient, 'event.place')} and not ${isAlsoMention(recipient)}
+    and not exists (select from ${live}.mentions join ${live}.users named using (handle)
+      where mentions.post_id = event.post_id and (${isHidden(recipient, 'named.id')} and not ${isInactive('named.id')}) is true offset 0)`,
+  details: ({ recipient }) => `(select json_build_object('filterCheck', ${ofPost(filterCheck)})
+    from (select array(${selectHidingPatterns(recipient)}) as patterns offset 0) hiding where patterns <> '{}')`,
+};
+
+function selectNewPosts({ recipient, filter, nearest }: SourceScope): string {
+  const selectPosts = (condition: string) =>
+    nearest(`select place, 'POST'::text as kind, author_id as actor, id as post_id, created_at as notified_at from ${live}.posts
+      where ${condition} and place > followed.since and not ${isImported}`);
+  const ofUser = `author_id = followed.id and (followed.id = ${filter.actor}) is not false and ${isOnAuthorsTimeline}
+    and (in_reply_to is null or parent_author_id = author_id)`;
+  // `followed.id` is a user or a channel, so one of the two lists is empty.
+  return `select found.* from (
+      select chosen.followee as id, (select greatest(chosen.place, ${approvedAt}) from ${live}.follows
         where (follows.follower, follows.followee) = (chosen.follower, chosen.followee)) as since
-    from ${live}.follow_options chosen
-    where chosen.follower = ${recipient} and chosen.option = 'notify' and not ${hides('chosen.followee')} offset 0
-  ) author cross join lateral (
-    select place, 'POST'::text, author_id, posts.id, created_at from (${mergeByPlace(selectPosts(actor, condition), order)}) posts
-    where ${isInAudienceAsFollower(recipient)} and (channel_id is null or (author_id <> ${recipient} and (author_id = ${actor}) is not false
-        and not ${hides('posts.author_id')} and not ${isWithheld(recipient, 'posts.author_id')}))
-      -- The OR keeps PostgreSQL from planning a join, which would lose the index order and read all of the author's posts.
-      and not (${isImported} or ${hadLeftThread(recipient, 'posts.id', 'posts.place')})
-      and not ${wasNotifiedAt(recipient, 'posts.place')}
-      and not exists (select from ${live}.mentions join ${live}.users named using (handle) where mentions.post_id = posts.id
-        and ((named.id = ${recipient} and mentions.place = posts.place) or (${hides('named.id')} and not ${isInactive('named.id')})) offset 0)
-    order by place ${order} limit ${limit}
-  ) newest`;
+      from ${chosenBy(recipient)} and ${isHidden(recipient, 'chosen.followee')} is not true offset 0) followed
+    cross join lateral (${selectPosts(ofUser)} union all ${selectPosts(`${isInChannel('followed.id')} and in_reply_to is null`)}) found`;
+}
 
 /**
  * A post and the patterns that would hide it. SQL cannot compare them, because `post_patterns` omits plain posts to keep posting cheap.
@@ -72,17 +67,10 @@ export interface FilterCheck extends PostText {
   readonly patterns: readonly string[];
 }
 
-/** An SQL condition on the notification `page`. */
-export const needsFilterCheck = (recipient: UserSql): string => `(page.kind = 'POST' and exists (${selectHidingPatterns(recipient)}))`;
+const filterCheck = `json_build_object('text', text, 'contentWarning', content_warning, 'poll', poll::json,
+  'media', coalesce(media, '[]')::json, 'patterns', hiding.patterns)`;
 
-/** The `FilterCheck` of the notification `page`, or null if it needs none. */
-export const filterCheckSql = (recipient: UserSql): string => `case when ${needsFilterCheck(recipient)} then (
-  select json_build_object('text', text, 'contentWarning', content_warning, 'poll', poll::json, 'media', coalesce(media, '[]')::json,
-    'patterns', array(${selectHidingPatterns(recipient)}))
-  from ${live}.posts where posts.id = page.post_id) end`;
-
-export function passesFilters(check: FilterCheck | null): boolean {
-  if (check === null) return true;
-  const text = postPattern(check);
-  return !check.patterns.some((pattern) => text.includes(pattern));
+export function passesFilters({ patterns, ...post }: FilterCheck): boolean {
+  const text = postPattern(post);
+  return !patterns.some((pattern) => text.includes(pattern));
 }

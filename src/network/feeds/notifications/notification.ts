@@ -49,7 +49,7 @@ export const isCommonKind = (kind: NotificationKind): kind is CommonKind => (not
 
 export const isChannelKind = (kind: NotificationKind): kind is ChannelKind => (channelKinds as readonly string[]).includes(kind);
 
-export interface NotificationRow {
+export interface Notification {
   readonly recipient: UserId;
   readonly kind: NotificationKind;
   readonly actor: UserRow;
@@ -59,6 +59,13 @@ export interface NotificationRow {
   readonly channel?: ChannelNotice;
   readonly createdAt: number;
   readonly position: Position;
+}
+
+export interface NotificationRow extends Notification {
+  /** It is the follow with which a new member's account was created, from the recipient's invitation. */
+  readonly isArrival: boolean;
+  /** The recipient's read marker, and whether they have marked this notification by itself. */
+  readonly read: { readonly upTo: Position; readonly isMarked: boolean };
 }
 
 export interface NotifyingRecord {

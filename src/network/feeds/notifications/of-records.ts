@@ -2,8 +2,8 @@ import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
 import { canViewPost } from '../../visibility/sql.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { recordGroupSql } from './group.ts';
+import { ofPost, type Source } from './source.ts';
 
 /**
  * The first time that a user's collection and key notified someone. The row outlives its record, and counts only while a record with that key
@@ -28,19 +28,15 @@ export const recordNotifications = readModelTable({
   onAccountDeletion: { deleteBy: ['actor', 'recipient'] },
 });
 
-const currentRecord = `from ${live}.records where (records.user_id, records.subject, notified_id) = (sent.actor, sent.subject, sent.recipient) limit 1`;
-
-/** A source for sources-sql.ts. It applies the `excluded` groups itself, because the merged rows have no collection. */
-export const selectRecords = (recipient: UserSql, excluded: string): string => `
-  select place, 'RECORD', actor, record.post_id, notified_at, record.id is not null and (${excluded} ? ${recordGroupSql}) is not true, false
-  from ${live}.record_notifications sent left join lateral (select id, post_id, collection ${currentRecord}) record on true
-  where recipient = ${recipient}`;
-
-/** An SQL condition on the notification `event`: its record has no post, or one that the recipient can see. */
-export const showsRecordPost = (recipient: UserSql): string =>
-  `(event.post_id is null or (select ${canViewPost(recipient, 'about')} from ${live}.posts about where about.id = event.post_id) is true)`;
-
-/** The `NotifyingRecord` of the notification `page`, or null. */
-export const recordSql = (recipient: UserSql): string => `case when page.kind = 'RECORD' then (
-  select (select json_build_object('collection', collection, 'key', key, 'data', data) ${currentRecord})
-  from ${live}.record_notifications sent where (sent.recipient, sent.place) = (${recipient}, page.place)) end`;
+export const recordSource: Source = {
+  kinds: ['RECORD'],
+  hasRows: ({ recipient }) => `exists (select from ${live}.record_notifications where recipient = ${recipient})`,
+  rows: ({ recipient }) => `select sent.place, 'RECORD'::text as kind, actor, notified_at, record.*
+    from ${live}.record_notifications sent left join lateral (select post_id, collection, key, data from ${live}.records
+      where (records.user_id, records.subject, notified_id) = (sent.actor, sent.subject, sent.recipient) limit 1) record on true
+    where recipient = ${recipient}`,
+  // `matchesFilter` cannot exclude the groups of records, because it does not know the collection.
+  isValid: ({ recipient, filter }) => `event.collection is not null and (${filter.excluded} ? ${recordGroupSql}) is not true
+    and (event.post_id is null or ${ofPost(canViewPost(recipient, 'post'))})`,
+  details: () => `json_build_object('record', json_build_object('collection', collection, 'key', key, 'data', data))`,
+};

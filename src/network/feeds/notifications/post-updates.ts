@@ -1,7 +1,11 @@
 import { readModelTable } from '../../model/declarations/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { selectRewordings } from '../../content/polls/versions.ts';
+import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
+import { isMeantFor } from '../../visibility/sql.ts';
+import { forEachKind, ofPost, type Source } from './source.ts';
+import { isAlsoMention } from './stored.ts';
 
 /** The event does not list its recipients. It adds one template row, which `completedBy` expands to one row per recipient. */
 const templateRow =
@@ -54,3 +58,22 @@ export const postUpdates = readModelTable({
   completedAfterLoad: 'true',
   onAccountDeletion: { deleteBy: ['recipient'] },
 });
+
+const kinds = ['EDIT', 'POLL'] as const;
+const selectUpdates = (recipient: string): string => `select * from ${live}.post_news where recipient = ${recipient}`;
+
+/**
+ * There is one notification per post and kind, plus one for each rewording of a poll. `is true` keeps PostgreSQL from looking for an earlier
+ * one in the index by kind.
+ */
+const isFirstOrRewording = `(event.cause like '#%' or not exists (select from ${live}.post_news first
+  where (first.post_id, first.recipient) = (event.post_id, event.recipient) and (first.kind = event.kind) is true
+    and (first.place, first.cause) < (event.place, event.cause) offset 0))`;
+
+export const postUpdateSource: Source = {
+  kinds,
+  hasRows: ({ recipient }) => `exists (${selectUpdates(recipient)})`,
+  rows: (scope) => forEachKind(scope, kinds, selectUpdates(scope.recipient)),
+  isValid: ({ recipient }) => `${isFirstOrRewording} and not ${isAlsoMention(recipient)}
+    and ${ofPost(isMeantFor(recipient, 'post'))}`,
+};

@@ -1,28 +1,14 @@
-import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/values/post-id.ts';
-import { positionParameter, unpackPosition, positionOrNull, shifted, type Position } from '../../../events/position.ts';
-import { boundsOf, readPage, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
-import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { hiddenFrom, isHidden, type UserSql } from '../../visibility/accounts-sql.ts';
-import { userColumns, userRow, type UserColumns } from '../../model/rows/user-row.ts';
-import { live } from '../../model/sql/live-schema.ts';
-import {
-  isChannelKind,
-  selectedKinds,
-  type KindSelection,
-  type NotificationKind,
-  type NotificationRow,
-  type NotifyingRecord,
-  type ChannelNotice,
-} from './notification.ts';
-import { notificationsSql, notificationList, type ReaderSql } from './list-sql.ts';
-import { shortNotificationList } from './short-list-sql.ts';
-import { filterValues, noFilter, withoutCleared, type NotificationFilter } from './filter.ts';
-import { filterCheckSql, needsFilterCheck, passesFilters, type FilterCheck } from './new-posts.ts';
 import { limits } from '../../../config/limits.ts';
-import { recordSql } from './of-records.ts';
-import { channelNoticeSql } from './of-channels/sql.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { positionParameter, positionOrNull, shifted, type Position } from '../../../events/position.ts';
+import { boundsOf, readPage, type List, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { filterValues, withoutCleared, type NotificationFilter } from './filter.ts';
+import { selectPage, selectWanted } from './list-sql.ts';
+import type { KindSelection, NotificationRow } from './notification.ts';
 import type { ReadState } from './read-markers.ts';
+import { joinActor, notificationColumns, toCheckedRow, type CheckedRow, type NotificationColumns } from './row-sql.ts';
 
 /** Identifies a notification. An event notifies each user at most once. */
 export interface NotificationKey {
@@ -35,68 +21,11 @@ export interface NotificationsAsOf {
   readonly notifications: readonly (NotificationRow | null)[];
 }
 
-interface Columns extends UserColumns {
-  readonly kind: NotificationKind;
-  readonly recipient: UserId;
-  readonly notified_post: PostId | null;
-  readonly notified_at: string;
-  readonly record: NotifyingRecord | null;
-  readonly channel?: ChannelNotice | null;
-  readonly filter_check: FilterCheck | null;
-}
+/** `$10` is the number of rows. Building this SQL takes too long to repeat it for each page. */
+const listByOrder = { desc: selectPage('desc', '$10::int'), asc: selectPage('asc', '$10::int') };
 
-const commonColumnsOf = (recipient: UserSql): string =>
-  `page.place, page.kind, ${recipient} as recipient, page.post_id as notified_post, page.notified_at, ${userColumns}`;
-
-const columnsOf = (recipient: UserSql, readsChannels: boolean): string => `${commonColumnsOf(recipient)},
-  ${recordSql(recipient)} as record, ${readsChannels ? `${channelNoticeSql(recipient)} as channel,` : ''} ${filterCheckSql(recipient)} as filter_check`;
-
-const rows: Omit<Rows<Columns, NotificationRow>, 'columns'> = {
-  from: `join ${live}.users on users.id = page.actor`,
-  toRow: (logId, found) => ({
-    recipient: found.recipient,
-    kind: found.kind,
-    actor: userRow(found),
-    postId: found.notified_post,
-    ...(found.record && { record: found.record }),
-    ...(found.channel && { channel: found.channel }),
-    createdAt: Number(found.notified_at),
-    position: unpackPosition(logId, found.place),
-  }),
-};
-
-interface CheckedRow {
-  readonly row: NotificationRow;
-  readonly passes: boolean;
-}
-
-function defineVariant(readsChannels: boolean) {
-  const checkedRows: Rows<Columns, CheckedRow> = {
-    ...rows,
-    columns: columnsOf('$3::uuid', readsChannels),
-    toRow: (logId, found) => ({ row: rows.toRow(logId, found), passes: passesFilters(found.filter_check) }),
-  };
-  return { list: notificationList(readsChannels), checkedRows };
-}
-
-const [plain, withChannels] = [defineVariant(false), defineVariant(true)];
-const variantFor = (selection: KindSelection) => (selectedKinds(selection).some(isChannelKind) ? withChannels : plain);
-
-const shortRows: Rows<Columns & { readonly is_certain: boolean }, NotificationRow | undefined> = {
-  ...rows,
-  // The row after the page counts too, because it decides whether there is a next page.
-  columns: `${commonColumnsOf('$3::uuid')}, not exists (select from page where kind is null) as is_certain`,
-  toRow: (logId, found) => (found.is_certain ? rows.toRow(logId, found) : undefined),
-};
-
-/** Returns undefined if the page needs the full statement. */
-async function readCommonPage(db: Queryable, logId: LogId, recipient: UserId, range: PageRange, filter: NotificationFilter) {
-  // Only the full statement has the index lookups for one actor.
-  if (range.take !== 'first' || range.count === 0 || filter.actorId) return undefined;
-  const values = [recipient, ...filterValues(filter)];
-  const page = await readPage(db, logId, shortNotificationList, shortRows, withoutCleared(range, filter), values);
-  return page.rows.every((row) => row !== undefined) ? { ...page, rows: page.rows } : undefined;
-}
+const list: List = { name: 'notifications', schema: live, pageOfAnySize: (order) => listByOrder[order] };
+const rows: Rows<NotificationColumns, CheckedRow> = { columns: notificationColumns('$3::uuid'), from: joinActor, toRow: toCheckedRow };
 
 export async function readNotifications(
   db: Queryable,
@@ -105,10 +34,8 @@ export async function readNotifications(
   range: PageRange,
   filter: NotificationFilter = {},
 ): Promise<Page<NotificationRow>> {
-  const { list, checkedRows } = variantFor(filter);
-  const read = (part: PageRange) =>
-    readPage(db, logId, list, checkedRows, withoutCleared(part, filter), [recipient, ...filterValues(filter)]);
-  const page = (await readCommonPage(db, logId, recipient, range, filter)) ?? (await fillPage(read, range));
+  const read = (part: PageRange) => readPage(db, logId, list, rows, withoutCleared(part, filter), [recipient, ...filterValues(filter)]);
+  const page = await fillPage(read, range);
   const { take, after, before, isOneWay } = range;
   // Looking behind the cursor in the same statement would double the size of its plan.
   if (take === 'first' && after && !isOneWay)
@@ -142,32 +69,28 @@ async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow>>, r
   };
 }
 
-const wantedReader: ReaderSql = {
-  recipient: 'wanted.recipient',
-  hides: (other) => isHidden('wanted.recipient', other),
-  filter: noFilter,
-  readsChannels: true,
-};
+const notificationsAtSql = `
+  select always.read_at, rows.*
+  from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
+  left join (
+    select wanted.number, ${notificationColumns('wanted.recipient')}
+    from unnest($1::uuid[], $2::bigint[]) with ordinality as wanted (recipient, place, number)
+    cross join lateral (${selectWanted()}) page ${joinActor}
+  ) rows on true`;
 
 /** Returns one result per key, with null if the notification does not exist or is hidden from its recipient. */
 export async function findNotifications(db: Queryable, logId: LogId, keys: readonly NotificationKey[]): Promise<NotificationsAsOf> {
-  const found = await db.query<{ read_at: string | null } & ((Columns & { number: string; place: string }) | { number: null })>({
+  const found = await db.query<{ read_at: string | null } & ((NotificationColumns & { number: string }) | { number: null })>({
     name: 'notifications-at',
-    text: `
-      select always.read_at, rows.*
-      from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
-      left join (
-        select wanted.number, ${columnsOf('wanted.recipient', true)}
-        from unnest($1::uuid[], $2::bigint[]) with ordinality as wanted (recipient, place, number)
-        cross join lateral (${notificationsSql(wantedReader, 'place = wanted.place', 'asc', '1')}) page
-        join ${live}.users on users.id = page.actor
-      ) rows on true`,
+    text: notificationsAtSql,
     values: [plainArray(keys.map(({ recipient }) => recipient)), plainArray(keys.map(({ position }) => positionParameter(position)))],
   });
   const notifications = keys.map((): NotificationRow | null => null);
-  for (const columns of found)
-    if (columns.number !== null && passesFilters(columns.filter_check))
-      notifications[Number(columns.number) - 1] = rows.toRow(logId, columns);
+  for (const columns of found) {
+    if (columns.number === null) continue;
+    const { row, passes } = toCheckedRow(logId, columns);
+    if (passes) notifications[Number(columns.number) - 1] = row;
+  }
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), notifications };
 }
 
@@ -181,13 +104,11 @@ export async function countNotifications(
 ): Promise<number> {
   const range: PageRange = { take: 'first', count: max, before: read.upTo };
   const filter = { ...selection, except: read.singles.map((position) => ({ position })) };
-  const { list } = variantFor(selection);
-  const [found] = await db.query<{ count: string; needs_check: boolean | null }>({
-    name: `count-${list.name}`,
-    text: `with ${hiddenFrom('$3')} select count(*) as count, bool_or(${needsFilterCheck('$3')}) as needs_check
-      from (${list.pageOfAnySize('asc', '$10::int')}) page`,
+  const [found] = await db.query<{ count: string; checks: string }>({
+    name: 'count-notifications',
+    text: `select count(*) as count, count(details -> 'filterCheck') as checks from (${listByOrder.asc}) page`,
     values: [...boundsOf(range), recipient, ...filterValues(filter), max],
   });
-  if (!found?.needs_check) return Number(found?.count ?? 0);
+  if (Number(found!.checks) === 0) return Number(found!.count);
   return (await readNotifications(db, read.upTo.logId, recipient, range, filter)).rows.length;
 }

@@ -1,7 +1,7 @@
 import type { UserId, LogId } from '../../../events/ids.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import type { StateTableSql } from '../../../projections/migrate-schema.ts';
-import { type Position, unpackPosition, positionParameter, comparePositions } from '../../../events/position.ts';
+import { type Position, unpackPosition, positionParameter } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
 
 /** What a user has read: everything up to the marker, and some later notifications. */
@@ -31,6 +31,13 @@ export const singleMarksTable: StateTableSql = {
   schema: 'starling',
   sql: 'create table if not exists starling.read_notifications (user_id uuid not null, place bigint not null, primary key (user_id, place))',
 };
+
+/** An SQL expression for the position of a user's marker. */
+export const readMarkerSql = (user: string): string => `coalesce((select place from starling.read_marks where user_id = ${user}), 0)`;
+
+/** An SQL condition: the user has marked the notification at `place` by itself. */
+export const isMarkedSql = (user: string, place: string): string =>
+  `exists (select from starling.read_notifications single where (single.user_id, single.place) = (${user}, ${place}) offset 0)`;
 
 export function createReadMarkers(database: Database, logId: LogId): ReadMarkers {
   async function find(user: UserId): Promise<ReadState> {
@@ -67,8 +74,4 @@ export function createReadMarkers(database: Database, logId: LogId): ReadMarkers
       if (excess) await set(user, excess);
     },
   };
-}
-
-export function isRead({ upTo, singles }: ReadState, position: Position): boolean {
-  return comparePositions(position, upTo) <= 0 || singles.some((single) => comparePositions(single, position) === 0);
 }

@@ -14,7 +14,8 @@ import {
   markNotificationRead,
 } from './service.ts';
 import { groupOf } from './group.ts';
-import { isRead } from './read-markers.ts';
+import { comparePositions } from '../../../events/position.ts';
+import { selectsAnyOf } from '../../model/graphql/selects-fields.ts';
 import { loadChannel } from '../../content/channels/service/access.ts';
 import { idTimestamp } from '../../model/values/post-id.ts';
 import { decodeData } from '../../model/values/data.ts';
@@ -28,13 +29,17 @@ declare module '../../model/graphql/sources.ts' {
   }
 }
 
+const looksBehindCursor = { first: selectsAnyOf('hasPreviousPage'), last: selectsAnyOf('hasNextPage') };
+
 export const resolvers = {
   Query: {
-    async notifications(_, args, context) {
+    async notifications(_, args, context, info) {
       // A missing login is reported before an invalid cursor.
       viewerOf(context);
       const { logId } = context.services;
-      return toConnection(await listNotifications(context, pageRange(args, 'notifications', logId), args), logId, notificationEdge);
+      const range = pageRange(args, 'notifications', logId);
+      const isOneWay = !looksBehindCursor[range.take](info);
+      return toConnection(await listNotifications(context, { ...range, isOneWay }, args), logId, notificationEdge);
     },
     unreadNotifications: (_, args, context) => countUnreadNotifications(context, args),
     notificationsReadUpTo: (_, __, context) => getReadMarker(context),
@@ -59,9 +64,9 @@ export const resolvers = {
     channel: ({ channel }, _, context) => channel && loadChannel(context, channel.id),
     removal: ({ channel }) => channel?.removal && { reason: channel.removal.reason, postedAt: idTimestamp(channel.removal.postId) },
     group: groupOf,
-    async isNew({ position }, { since = null }, context) {
-      const read = await getReadState(context);
-      return !isRead({ ...read, upTo: resumePosition({ since }, 'notifications', context.services) ?? read.upTo }, position);
+    isNew({ position, read }, { since = null }, { services }) {
+      const upTo = resumePosition({ since }, 'notifications', services) ?? read.upTo;
+      return !read.isMarked && comparePositions(position, upTo) > 0;
     },
   },
 

@@ -1,4 +1,4 @@
-import { selectsCounts } from '../../model/graphql/selects-counts.ts';
+import { selectsCounts } from '../../model/graphql/selects-fields.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { getChannelTimeline, watchChannelTimeline } from './channel-service.ts';
 import {

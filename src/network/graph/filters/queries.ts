@@ -63,8 +63,7 @@ const selectMutedWords = (viewer: UserSql): string => `select from ${live}.muted
 const selectHidingFilters = (viewer: UserSql): string => `select from ${notificationFilters(viewer)} and filters.action = 'hide'`;
 
 /** An SQL condition: `hasMutedWord` can be true for this viewer. */
-export const hasHidingPatterns = (viewer: UserSql): string =>
-  `(exists (${selectMutedWords(viewer)}) or exists (${selectHidingFilters(viewer)}))`;
+const hasHidingPatterns = (viewer: UserSql): string => `(exists (${selectMutedWords(viewer)}) or exists (${selectHidingFilters(viewer)}))`;
 
 /** Selects the patterns that `hasMutedWord` looks for. */
 export const selectHidingPatterns = (viewer: UserSql): string => `

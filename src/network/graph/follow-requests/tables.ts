@@ -35,9 +35,10 @@ const acceptances = readModelTable({
 
 const followRequests: ReadModelTable = {
   name: 'follow_requests',
-  columns: follows.columns,
+  // The position and time of the request's notification, or null if it has none. See `notificationOfRequest`.
+  columns: { ...follows.columns, notified_place: 'bigint', notified_at: 'bigint' },
   key: follows.key,
-  indexes: { follow_requests_by_place: '(followee, place)' },
+  indexes: { follow_requests_by_place: '(followee, place)', follow_requests_by_notification: '(followee, notified_place)' },
   addedBy: {},
   removedBy: follows.removedBy!,
   onAccountDeletion: 'in-batches',

@@ -8,6 +8,7 @@ import { countingSql, collectCounts } from '../../../projections/tables/count-sq
 import { inSchema } from '../../../projections/tables/table-sql.ts';
 import { followStartEvents } from './effective-follows.ts';
 import { follows } from '../follows/table.ts';
+import { notificationOfRequest } from '../../feeds/notifications/requests.ts';
 
 function* transitionStatements(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Write> {
   const [followed, unlocked] = [new Set<UserId>(), new Set<UserId>()];
@@ -45,7 +46,8 @@ function withCounts(moved: string, change: string, sign: '+' | '-'): string {
 const demoteFollows = (condition: string) =>
   withCounts(
     `moved as (select * from schema.follows wanted where ${condition} and ${isPending}),
-      kept as (insert into schema.follow_requests select * from moved on conflict do nothing)`,
+      kept as (insert into schema.follow_requests
+        select moved.*, notified.* from moved left join lateral (${notificationOfRequest('moved')}) notified on true on conflict do nothing)`,
     'delete from schema.follows using moved where (follows.follower, follows.followee) = (moved.follower, moved.followee)',
     '-',
   );
@@ -55,7 +57,7 @@ const demoteNewFollows = demoteFollows('followee = any($1::uuid[]) and place >= 
 const promoteRequests = (condition: string) =>
   withCounts(
     `moved as (delete from schema.follow_requests wanted where ${condition} and not ${isPending} returning *)`,
-    'insert into schema.follows select * from moved on conflict do nothing',
+    `insert into schema.follows select ${Object.keys(follows.columns).join(', ')} from moved on conflict do nothing`,
     '+',
   );
 

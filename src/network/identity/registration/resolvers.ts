@@ -12,7 +12,6 @@ import { invite, listInvitedHandles, listOpenInvitations, revokeInvitation, getI
 import { getRegistrationMode, setRegistrationMode } from './service/mode.ts';
 import { isInvitationValid, register } from './service/register.ts';
 import { getShownCode, isCodeHidden } from './service/invitation-channels.ts';
-import { isArrival } from './invitations/arrivals.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -49,7 +48,7 @@ export const resolvers = {
 
   About: { joining: (_, __, context) => getRegistrationMode(context) },
 
-  Notification: { isNewMember: (notification, _, context) => isArrival(context, notification) },
+  Notification: { isNewMember: ({ isArrival }) => isArrival },
   Application: { cursor: cursorOf },
 
   WaysIn: { needsRecoveryCode: (_, __, context) => needsRecoveryCode(context.services, viewerOf(context)) },

@@ -57,3 +57,15 @@ it('a renewed follow request is listed once, behind first requests and repeated 
   expect(await readAll()).toEqual([...askers, returning, ...late].map(({ handle }) => handle).toReversed());
   expect(await owner.ask('{ unreadNotifications }')).toEqual({ unreadNotifications: 15 });
 });
+
+it('a notification disappears when its recipient leaves the audience of its post', async () => {
+  const [author, quoter] = await signUp(system.urls[0], 'author', 'quoter');
+  const read = async () => (await author.ask('{ notifications { edges { node { kind } } } }')).notifications.edges;
+  await author.act('follow', 'handle: "quoter"');
+  await quoter.post('Look', { quote: (await author.post('Hello')).id, visibility: 'FOLLOWERS' });
+  await system.caughtUp();
+  expect(await read()).toEqual([{ node: { kind: 'QUOTE' } }]);
+  await author.act('unfollow', 'handle: "quoter"');
+  await system.caughtUp();
+  expect(await read()).toEqual([]);
+});

@@ -8,7 +8,8 @@ import { enqueueActivities } from '../../delivery/outbox/enqueue.ts';
 import type { Publisher } from '../../delivery/outbox/publisher.ts';
 import type { FederatingServices } from '../../server/services.ts';
 
-const followsOf = `(select * from ${live}.follows union all select * from ${live}.follow_requests) pair where followee = $1`;
+const followsOf = `(select follower, followee, followed_at from ${live}.follows
+  union all select follower, followee, followed_at from ${live}.follow_requests) pair where followee = $1`;
 
 /** Sends the Follow of each local follower again, or `only` that of one. It is for a server that cannot be asked whom it counts. */
 export async function restateFollows(services: FederatingServices, followee: UserId, only?: UserId): Promise<void> {

@@ -1,67 +1,43 @@
-import type { Order } from '../../../../projections/pages.ts';
 import { isValidInvitation } from '../../../visibility/invitations-sql.ts';
 import { wasSmallCommunity } from '../../../instance/small-community/table.ts';
 import { live } from '../../../model/sql/live-schema.ts';
-import { doesFollow, isInactive, isLimited, type UserSql } from '../../../visibility/accounts-sql.ts';
+import { doesFollow, isInactive, type UserSql } from '../../../visibility/accounts-sql.ts';
 import { channelKinds } from '../notification.ts';
-import { selectWantedKinds, type SourceScope } from '../sources-sql.ts';
+import { forEachKind, type Source } from '../source.ts';
 import { unknownChannelName } from '../../../model/values/channel.ts';
 import { possibleDepartures } from '../../../content/channels/former-name.ts';
 
-const selectInvitation = (channel: string, user: string): string =>
+/** Selects the user's invitation as `open`, if it can be accepted. */
+export const selectInvitation = (channel: string, user: string): string =>
   `select from ${live}.channel_invitations open where (open.channel_id, open.user_id) = (${channel}, ${user}) and ${isValidInvitation('open')}`;
 
 const storedChannelKinds = channelKinds.filter((kind) => kind !== 'CHANNEL_REQUEST');
 
-/** A source like those in sources-sql.ts. */
-export const selectChannelNotifications = (scope: SourceScope): string => `
-  select place, kind, actor, null::uuid, notified_at, not ${isInactive('notice.channel_id')} and (kind <> 'CHANNEL_INVITATION' or exists (
-    ${selectInvitation('notice.channel_id', 'notice.recipient')} and coalesce(open.invited_by, open.user_id) = notice.actor offset 0)), false
-  from (${selectWantedKinds('channel_notifications', storedChannelKinds, scope)}) notice`;
-
-/**
- * An SQL condition on the row `request`: it is the user's first, or the first since they were last a member. Asking again and again therefore
- * pesters nobody. Each repeated follow comes with an unfollow, and that of a former member is not a repetition.
- */
-const isFirstRequest = `(select not exists (select from ${live}.unfollows
-    where (unfollows.follower, unfollows.followee) = (request.follower, request.followee) and unfollows.place > coalesce(joined.place, 0)
-    offset (joined.place is not null)::int)
-  from (select (select place from ${live}.acceptances yes where (yes.followee, yes.follower) = (request.followee, request.follower)) offset 0) joined)`;
-
-/**
- * The pending requests to the recipient's channels. They are merged on read, so a request costs no row for each manager. Accepting an
- * invitation and migrating a member pass through a request too, which is left out.
- */
-export const requestsFor = (
+/** The condition on the kind selects the partial index. */
+const selectNotices = (
   recipient: UserSql,
-  hides: (other: UserSql) => string,
-  condition: string,
-  order: Order,
-  limit: string,
-): string => `
-  select nearest.* from (select channel_id from ${live}.channel_managers own
-    where user_id = ${recipient} and ${isInactive('own.channel_id')} is not true offset 0) managed
-  cross join lateral (
-    select place, 'CHANNEL_REQUEST'::text, follower, null::uuid, followed_at from ${live}.follow_requests request
-    where followee = managed.channel_id and ${condition} and (migrated is null and follower <> ${recipient} and not ${hides('request.follower')}
-      and (not ${isLimited('request.follower')} or ${doesFollow(recipient, 'request.follower')}) and ${isFirstRequest}
-      and not exists (${selectInvitation('request.followee', 'request.follower')} offset 0)) is true
-    order by place ${order} limit ${limit}) nearest`;
+): string => `select place, kind, actor, null::uuid as post_id, notified_at, channel_id, about, reason
+  from ${live}.channel_notifications where recipient = ${recipient} and kind <> 'CHANNEL_REQUEST'`;
 
-/** The `ChannelNotice` of the notification `page`, or null. */
-export function channelNoticeSql(recipient: UserSql): string {
-  const isQuiet = `page.kind = 'CHANNEL_INVITATION' and page.actor <> ${recipient} and not ${doesFollow(recipient, 'page.actor')}
-    and not ${wasSmallCommunity(live, 'page.place', 'page.place')}`;
+const removal = `case event.kind when 'CHANNEL_POST_REMOVED' then json_build_object('postId', event.about, 'reason', event.reason) end`;
+
+export const channelSource: Source = {
+  kinds: storedChannelKinds,
+  hasRows: ({ recipient }) => `exists (${selectNotices(recipient)})`,
+  rows: (scope) => forEachKind(scope, storedChannelKinds, selectNotices(scope.recipient)),
+  isValid: ({ recipient }) => `not ${isInactive('event.channel_id')} and (event.kind <> 'CHANNEL_INVITATION' or exists (
+    ${selectInvitation('event.channel_id', recipient)} and coalesce(open.invited_by, open.user_id) = event.actor offset 0))`,
+  details: ({ recipient }) => channelNoticeSql(recipient, 'event.channel_id', removal),
+};
+
+/** The `Details` of the notification `event`, which is about the given channel. */
+export function channelNoticeSql(recipient: UserSql, channel: string, removalJson = 'null'): string {
+  const isQuiet = `event.kind = 'CHANNEL_INVITATION' and event.actor <> ${recipient} and not ${doesFollow(recipient, 'event.actor')}
+    and not ${wasSmallCommunity(live, 'event.place', 'event.place')}`;
   // Pushes, digests and the feed may be built after a renaming, and cannot look up the name that an outsider knew, as `getShownName` does.
-  const revealsName = `page.kind <> 'CHANNEL_INVITATION' and access = 'INVITATION' and not ${doesFollow(recipient, 'channels.id')}
+  const revealsName = `event.kind <> 'CHANNEL_INVITATION' and access = 'INVITATION' and not ${doesFollow(recipient, 'channels.id')}
     and exists (select from ${live}.profile_changes change where change.user_id = channels.id and field = 'name' and change.place >
       (${possibleDepartures('channels.id', recipient)} order by ended.place limit 1) offset 0)`;
-  const name = `(select case when ${revealsName} then '${unknownChannelName}' else name end from ${live}.channels where id = channel_id)`;
-  return `case when starts_with(page.kind, 'CHANNEL_') then (
-    select json_build_object('id', channel_id, 'name', ${name}, 'isQuiet', ${isQuiet},
-      'removal', case page.kind when 'CHANNEL_POST_REMOVED' then json_build_object('postId', about, 'reason', reason) end)
-    from (select channel_id, about, reason from ${live}.channel_notifications notice
-        where (notice.recipient, notice.kind, notice.place) = (${recipient}, page.kind, page.place) and notice.kind <> 'CHANNEL_REQUEST'
-      union all select followee, null, null from ${live}.follow_requests where (follower, follow_requests.place) = (page.actor, page.place)
-      limit 1) found) end`;
+  const name = `(select case when ${revealsName} then '${unknownChannelName}' else name end from ${live}.channels where id = ${channel})`;
+  return `json_build_object('channel', json_build_object('id', ${channel}, 'name', ${name}, 'isQuiet', ${isQuiet}, 'removal', ${removalJson}))`;
 }

@@ -67,7 +67,7 @@ export async function readSnapshot(
     case 'notifications': {
       const { position, rows } = await readModel.notifications(
         timeline.viewerId,
-        { take: 'last', count: limit + 1, before: after },
+        { take: 'last', count: limit + 1, before: after, isOneWay: true },
         { kinds: timeline.kinds },
       );
       return { position, view: createView(viewerId, []), missed: rows.toReversed().map((row) => NotificationItem.of(row)) };

@@ -1,11 +1,11 @@
-import type { List } from '../../../projections/pages.ts';
-import { hadLeftThread, mayBeHiddenReply } from '../../content/threads/rules.ts';
-import { hasHidingPatterns } from '../../graph/filters/queries.ts';
-import { live } from '../../model/sql/live-schema.ts';
-import { mergeByPlace } from '../../model/sql/merge-by-place.ts';
-import { hiddenFrom } from '../../visibility/accounts-sql.ts';
+import type { List } from '../../../../../src/projections/pages.ts';
+import { hadLeftThread, mayBeHiddenReply } from './thread-rules.ts';
+import { hasHidingPatterns } from './filter-queries.ts';
+import { live } from '../../../../../src/network/model/sql/live-schema.ts';
+import { mergeByPlace } from '../../../../../src/network/model/sql/merge-by-place.ts';
+import { hiddenFrom } from '../../../../../src/network/visibility/accounts-sql.ts';
 import { isFromWantedActor, oneReader, passesAudience } from './list-sql.ts';
-import { channelKinds, storedKinds, type NotificationKind } from './notification.ts';
+import { channelKinds, storedKinds, type NotificationKind } from '../../../../../src/network/feeds/notifications/notification.ts';
 import { hasRequests, selectMentions, selectStored, selectWantedKinds } from './sources-sql.ts';
 
 // PostgreSQL prepares every scan of a plan before it reads a row, and the statement in list-sql.ts has about 200. That takes most of its time,

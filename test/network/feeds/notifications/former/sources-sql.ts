@@ -1,13 +1,12 @@
-import { limits } from '../../../config/limits.ts';
-import type { Order } from '../../../projections/pages.ts';
-import { hasRequested } from '../../graph/follow-requests/queries.ts';
-import { live } from '../../model/sql/live-schema.ts';
-import { mergeByPlace } from '../../model/sql/merge-by-place.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
-import { isMeantFor } from '../../visibility/sql.ts';
-import type { FilterSql } from './filter.ts';
-import { storedKinds, type NotificationKind } from './notification.ts';
-import { wasNotifiedAt } from './table.ts';
+import type { Order } from '../../../../../src/projections/pages.ts';
+import { hasRequested } from '../../../../../src/network/graph/follow-requests/queries.ts';
+import { live } from '../../../../../src/network/model/sql/live-schema.ts';
+import { mergeByPlace } from '../../../../../src/network/model/sql/merge-by-place.ts';
+import type { UserSql } from '../../../../../src/network/visibility/accounts-sql.ts';
+import { isMeantFor } from '../../../../../src/network/visibility/sql.ts';
+import type { FilterSql } from '../../../../../src/network/feeds/notifications/filter.ts';
+import { storedKinds, type NotificationKind } from '../../../../../src/network/feeds/notifications/notification.ts';
+import { wasNotifiedAt } from '../../../../../src/network/feeds/notifications/table.ts';
 import { selectRecords } from './of-records.ts';
 
 // Each source selects (place, kind, actor, post_id, notified_at, is_valid, is_renewal). It flags a row as invalid instead of skipping it,
@@ -28,7 +27,7 @@ export function selectSources(scope: SourceScope): string[] {
   const { kinds, actor } = filter;
   const wants = (kind: string) => `'${kind}' = any(${kinds})`;
   // A request's notification is stored as a follow. A few requests are looked up one by one, instead of searching all follows for them.
-  const readsFollows = `(${wants('FOLLOW')} or ${wants('FOLLOW_REQUEST')} and ${hasRequests(recipient, limits.requestLookupsMax)})`;
+  const readsFollows = `(${wants('FOLLOW')} or ${wants('FOLLOW_REQUEST')} and ${hasRequests(recipient, 2)})`;
   const ofKind = (kind: (typeof storedKinds)[number]) => {
     const isWanted = kind === 'FOLLOW' ? readsFollows : wants(kind);
     return `${selectStored(recipient, kind === 'FOLLOW')} and kind = '${kind}' and ${isWanted} and ${actor} is null`;

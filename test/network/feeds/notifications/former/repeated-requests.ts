@@ -1,5 +1,5 @@
-import { readModelTable } from '../../model/declarations/table.ts';
-import { live } from '../../model/sql/live-schema.ts';
+import { readModelTable } from '../../../../../src/network/model/declarations/table.ts';
+import { live } from '../../../../../src/network/model/sql/live-schema.ts';
 
 // Following someone again reuses the first notification, so that nobody can pester a user by following and unfollowing. A request needs a decision, though.
 // It is therefore a new notification if an earlier request was accepted, or if the account has become private since the first follow.

@@ -1,0 +1,59 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { unpackPosition } from '../../../events/position.ts';
+import { isArrival } from '../../identity/registration/invitations/arrivals.ts';
+import { userColumns, userRow, type UserColumns } from '../../model/rows/user-row.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { PostId } from '../../model/values/post-id.ts';
+import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { passesFilters, type FilterCheck } from './new-posts.ts';
+import type { ChannelNotice, NotificationKind, NotificationRow, NotifyingRecord } from './notification.ts';
+import { isMarkedSql, readMarkerSql } from './read-markers.ts';
+
+export interface NotificationColumns extends UserColumns {
+  readonly place: string;
+  readonly kind: NotificationKind;
+  readonly recipient: UserId;
+  readonly notified_post: PostId | null;
+  readonly notified_at: string;
+  readonly details: Details | null;
+  readonly is_arrival: boolean;
+  readonly read_up_to: string;
+  readonly is_marked: boolean;
+}
+
+/** What a source adds to its notifications. */
+interface Details {
+  readonly record?: NotifyingRecord;
+  readonly channel?: ChannelNotice;
+  readonly filterCheck?: FilterCheck;
+}
+
+/** Selects everything that a client can ask about the notification `page`, apart from its post and channel. It needs `joinActor`. */
+export const notificationColumns = (recipient: UserSql): string => `
+  page.place, page.kind, ${recipient} as recipient, page.post_id as notified_post, page.notified_at, page.details, ${userColumns},
+  page.kind in ('FOLLOW', 'FOLLOW_REQUEST') and ${isArrival('page.actor', 'page.place')} as is_arrival,
+  ${readMarkerSql(recipient)} as read_up_to, ${isMarkedSql(recipient, 'page.place')} as is_marked`;
+
+export const joinActor = `join ${live}.users on users.id = page.actor`;
+
+export interface CheckedRow {
+  readonly row: NotificationRow;
+  /** False if a muted word or filter hides it. */
+  readonly passes: boolean;
+}
+
+export function toCheckedRow(logId: LogId, found: NotificationColumns): CheckedRow {
+  const { filterCheck, ...details } = found.details ?? {};
+  const row: NotificationRow = {
+    recipient: found.recipient,
+    kind: found.kind,
+    actor: userRow(found),
+    postId: found.notified_post,
+    ...details,
+    createdAt: Number(found.notified_at),
+    position: unpackPosition(logId, found.place),
+    isArrival: found.is_arrival,
+    read: { upTo: unpackPosition(logId, found.read_up_to), isMarked: found.is_marked },
+  };
+  return { row, passes: filterCheck === undefined || passesFilters(filterCheck) };
+}

@@ -1,0 +1,140 @@
+import { expect, test } from 'vitest';
+import type { UserId } from '../../../../src/events/ids.ts';
+import { startOfLog } from '../../../../src/gateway/connections.ts';
+import type { NotificationFilter } from '../../../../src/network/feeds/notifications/filter.ts';
+import { groupOf } from '../../../../src/network/feeds/notifications/group.ts';
+import { everyInclusion, selectedKinds, type NotificationRow } from '../../../../src/network/feeds/notifications/notification.ts';
+import { countNotifications, findNotifications, readNotifications } from '../../../../src/network/feeds/notifications/queries.ts';
+import { findRules } from '../../../../src/network/graph/filters/queries.ts';
+import type { Queryable } from '../../../../src/projections/postgres/database.ts';
+import { seededRandom } from '../../../../src/platform/random.ts';
+import type { PageRange } from '../../../../src/projections/pages.ts';
+import { directWrites } from '../../../support/direct-writes.ts';
+import { quietOperation, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
+import { seed } from '../../../support/seeds.ts';
+import { serverKey } from '../../../support/server-api.ts';
+import { gql } from '../../../support/graphql-client.ts';
+import { eventually } from '../../../support/wait-for.ts';
+import { isDeletionInProgress } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
+import { randomActions } from './random-actions.ts';
+import * as former from './former/queries.ts';
+
+const operations = Number(process.env['STARLING_OPERATIONS'] ?? 900);
+const operationsPerCheck = 150;
+const allKinds = selectedKinds(everyInclusion);
+
+const { site, join, decide } = useModeratedSite({ serverKeys: serverKey });
+const random = seededRandom(seed);
+const oneOf = <Item>(items: readonly Item[]): Item => items[Math.floor(random.float() * items.length)]!;
+
+test(
+  `every way to read notifications agrees with the whole list during ${operations} random operations (STARLING_SEED=${seed})`,
+  async () => {
+    const { system } = site;
+    const { idOf, send } = directWrites(system.node);
+    await gql(system.urls[0], 'mutation { setChannelCreators(creators: EVERYONE) { __typename } }', {}, serverKey);
+    const users: Member[] = [];
+    while (users.length < 6) users.push(await join());
+    const act = randomActions(system, users, random, (user, isLimited) => decide(site.mod, user, isLimited ? 'LIMIT' : 'UNLIMIT'));
+    const seen = new Set<string>();
+    async function checkEveryone(): Promise<void> {
+      await system.caughtUp();
+      for (const { handle } of users) for (const { kind } of await checkLists(idOf(handle))) seen.add(kind);
+    }
+
+    for (let done = 1; done <= operations; done++) {
+      await act();
+      if (done % operationsPerCheck === 0) await checkEveryone();
+    }
+    await send(users[0]!.handle, { type: 'SuspendAccount', byOperator: true });
+    await send(users[1]!.handle, { type: 'DeleteAccount' });
+    await system.caughtUp();
+    await eventually(async () => !(await isDeletionInProgress(system.services.database)), 'the account’s rows are gone');
+    await checkEveryone();
+
+    expect([...seen].toSorted()).toEqual(allKinds.toSorted());
+    const replayed = await system.runOperation({ job: 'replay', arguments: {} }, quietOperation);
+    expect(replayed).toMatchObject({ projections: [{ outcome: 'equal' }, { outcome: 'equal' }, { outcome: 'equal' }] });
+    await checkEveryone();
+  },
+  operations * 400 + 200_000,
+);
+
+/** Returns the whole list. */
+async function checkLists(recipient: UserId): Promise<readonly NotificationRow[]> {
+  const { database, logId } = site.system.services;
+  const hasMutedWords = (await findRules(database, recipient)).words.length > 0;
+  async function read(range: PageRange, filter: NotificationFilter) {
+    let statements = 0;
+    const counting: Queryable = { query: (statement) => (statements++, database.query(statement)) };
+    const page = await readNotifications(counting, logId, recipient, range, filter);
+    // A muted word in a new post can leave the first statement's page short.
+    if (range.isOneWay && !hasMutedWords) expect(statements).toBe(1);
+    return page;
+  }
+  const readWhole = async (filter: NotificationFilter) => (await read({ take: 'first', count: 10_000 }, filter)).rows;
+  const everything = { ...everyInclusion, includesStrangers: true };
+  const [all, ordinary] = [await readWhole(everything), await readWhole(everyInclusion)];
+  if (all.length === 0) return all;
+  expect(new Set(all.map(({ position }) => `${position.commit} ${position.index}`)).size, 'one notification per event').toBe(all.length);
+
+  const kinds = allKinds.filter(() => random.float() < 0.3);
+  const { actor, position } = oneOf(all);
+  const groups = all.flatMap((row) => (random.float() < 0.3 && groupOf(row, everyInclusion)) || []);
+  const cases: readonly (readonly [NotificationFilter, readonly NotificationRow[]])[] = [
+    [everyInclusion, ordinary],
+    [{ ...everything, kinds }, all.filter(({ kind }) => kinds.includes(kind))],
+    [{ includesStrangers: true, actorId: actor.id }, all.filter((row) => row.actor.id === actor.id && !row.record && !row.channel)],
+    [
+      { ...everything, except: [{ position }, ...groups.map((group) => ({ group }))] },
+      all.filter((row) => row.position !== position && !groups.includes(groupOf(row, everyInclusion)!)),
+    ],
+  ];
+  for (const [filter, expected] of cases) {
+    const count = oneOf([1, 3, 20]);
+    for (const take of ['first', 'last'] as const)
+      expect(await readInPages((range) => read(range, filter), take, count), `${take} ${count} of ${JSON.stringify(filter)}`).toEqual(
+        expected,
+      );
+  }
+
+  const bare = (rows: readonly (NotificationRow | null)[]) =>
+    rows.map((row) => row && (({ read: _, isArrival: __, ...rest }) => rest)(row));
+  const lists = (['MENTIONS', 'STRANGERS'] as const).map((list) => ({ ...everyInclusion, list }));
+  for (const filter of [{}, everything, ...lists, ...allKinds.map((kind) => ({ kinds: [kind] })), ...cases.map(([each]) => each)])
+    for (const range of [
+      { take: 'first', count: 10_000 },
+      { take: 'first', count: 5, after: position },
+      { take: 'last', count: 5, before: position },
+    ] as const) {
+      const page = await read(range, filter);
+      expect({ ...page, rows: bare(page.rows) }, JSON.stringify([range, filter])).toEqual(
+        await former.readNotifications(database, logId, recipient, range, filter),
+      );
+    }
+
+  const keys = all.map((row) => ({ recipient, position: row.position }));
+  const found = (await findNotifications(database, logId, keys)).notifications;
+  expect(found.filter((row) => row !== null)).toEqual(ordinary);
+  const recent = Array.from({ length: 300 }, (_, back) => ({
+    recipient,
+    position: { logId, commit: Math.max(1, all[0]!.position.commit - back), index: 0 },
+  }));
+  expect(bare((await findNotifications(database, logId, recent)).notifications)).toEqual(
+    (await former.findNotifications(database, logId, recent)).notifications,
+  );
+  const unread = { upTo: startOfLog(logId), singles: [] };
+  expect(await countNotifications(database, recipient, unread, 30, everyInclusion)).toBe(Math.min(ordinary.length, 30));
+  return all;
+}
+
+async function readInPages(read: (range: PageRange) => ReturnType<typeof readNotifications>, take: PageRange['take'], count: number) {
+  const rows: NotificationRow[] = [];
+  for (let range: PageRange = { take, count, isOneWay: true }; ;) {
+    const page = await read(range);
+    rows.splice(take === 'first' ? rows.length : 0, 0, ...page.rows);
+    if (!(take === 'first' ? page.hasNextPage : page.hasPreviousPage)) return rows;
+    expect(page.rows).toHaveLength(count);
+    range = { ...range, ...(take === 'first' ? { after: rows.at(-1)!.position } : { before: rows[0]!.position }) };
+  }
+}
