@@ -29,6 +29,8 @@ export interface Rate {
   readonly cpuMicros?: number;
   /** The same for each round of the warm-up. */
   readonly warmUpCpuMicros?: readonly number[];
+  /** The SQL statements per request. Those in the transactions of projections are counted separately. */
+  readonly statements?: { readonly requests: number; readonly projections: number };
 }
 
 export interface Target {

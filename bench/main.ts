@@ -63,7 +63,7 @@ async function runScenarios(options: Options): Promise<boolean> {
     }
   }
   // A run of selected scenarios must not overwrite the published results.
-  const isComplete = !options.quick && defaultScenarios.every((name) => options.scenarios.includes(name));
+  const isComplete = !options.quick && options.only === undefined && defaultScenarios.every((name) => options.scenarios.includes(name));
   const folder = options.out ?? (isComplete ? publishedFolder : undefined);
   if (folder !== undefined && results.length > 0) {
     writeResults(folder, run);
@@ -73,12 +73,12 @@ async function runScenarios(options: Options): Promise<boolean> {
   return failed.length === 0;
 }
 
-async function openTestbed({ quick, data, against, busyDay }: Options): Promise<Testbed> {
+async function openTestbed({ quick, data, against, only, busyDay }: Options): Promise<Testbed> {
   const sizes = quick ? quickSizes : fullSizes;
   const folder = openWorkspace();
   const input = await findInput({ data, generatedUsers: sizes.generatedUsers, folder, generate: quick && data === undefined });
   const texts = await readTexts(input, 1_000);
-  return createTestbed({ sizes, against, busyDay, input, folder, texts, progress: (text) => progress.show(text) });
+  return createTestbed({ sizes, against, only, busyDay, input, folder, texts, progress: (text) => progress.show(text) });
 }
 
 function print(text: string, stream: NodeJS.WriteStream = process.stdout): void {

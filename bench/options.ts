@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { scenarioNames, defaultScenarios, type ScenarioName } from './scenarios.ts';
+import { workloadNames, type Workload } from './traffic/workloads.ts';
 
 export interface Options {
   readonly scenarios: readonly ScenarioName[];
@@ -10,6 +11,8 @@ export interface Options {
   readonly out: string | undefined;
   /** The absolute path of the checkout for `compare`. */
   readonly against: string | undefined;
+  /** The part of `traffic` or `compare` to measure. */
+  readonly only: readonly Workload[] | undefined;
   readonly help: boolean;
   readonly busyDay: {
     readonly people: number;
@@ -28,6 +31,9 @@ Scenarios: ${scenarioNames.join(', ')}
   --quick         run a short smoke test, whose figures are not meaningful
   --out FOLDER    save each result here as it arrives (by default, a complete run updates bench/results at its end)
   --help          show this help
+
+For traffic and compare:
+  --only LIST     measure only some of ${workloadNames.join(',')}
 
 For compare:
   --against FOLDER  another checkout, installed and built
@@ -50,6 +56,7 @@ export function parseOptions(argv: readonly string[]): Options {
       out: { type: 'string' },
       help: { type: 'boolean', short: 'h' },
       against: { type: 'string' },
+      only: { type: 'string' },
       people: { type: 'string' },
       minutes: { type: 'string' },
       rate: { type: 'string' },
@@ -62,6 +69,9 @@ export function parseOptions(argv: readonly string[]): Options {
   if (positionals.includes('compare') !== (against !== undefined)) throw new Error('use compare and --against FOLDER together');
   if (against !== undefined && !existsSync(resolve(against, 'dist')))
     throw new Error(`--against: ${against} is not a built checkout: run "npm ci" in it`);
+  const only = values.only?.split(',');
+  if (only?.some((name) => !workloadNames.includes(name as Workload))) throw new Error(`--only: choose from ${workloadNames.join(', ')}`);
+  if (only && !positionals.includes('traffic') && !positionals.includes('compare')) throw new Error('use --only with traffic or compare');
   const count = (name: 'people' | 'minutes' | 'rate') => {
     const text = values[name];
     if (text !== undefined && !/^[1-9]\d*$/.test(text)) throw new Error(`--${name}: "${text}" is not a positive whole number`);
@@ -73,6 +83,7 @@ export function parseOptions(argv: readonly string[]): Options {
     quick: values.quick ?? false,
     out: values.out,
     against,
+    only: only && workloadNames.filter((name) => only.includes(name)),
     help: values.help ?? false,
     busyDay: {
       people: count('people') ?? (values.quick ? 1_000 : 137_000),

@@ -19,6 +19,16 @@ export interface TrafficSizes {
   readonly lowRateSchedule: Schedule;
   /** Ends a round early on a fast machine, which would otherwise use up the users with cold caches. */
   readonly requestsPerRoundMax: number;
+  /** Each operation alone. */
+  readonly operations: {
+    readonly schedule: Schedule;
+    /** Per round, so that writes do not change the network much. */
+    readonly requestsMax: number;
+    /** Per round. Each uses up a user with cold caches. */
+    readonly firstVisitsMax: number;
+    /** How many requests are sent to count their statements. */
+    readonly countedRequests: number;
+  };
   /** How many pages, how many writes and how many mixed requests are compared with the peers' responses. */
   readonly checkedRequests: number;
   readonly primingWrites: number;
@@ -58,7 +68,7 @@ export interface Sizes {
     readonly connections: number;
     readonly sessionsMax: number;
   };
-  /** `pairs` of systems are compared in turn. */
+  /** `compare` measures `pairs` of systems in turn. The schedule is that of `tracing`. */
   readonly overhead: { readonly pairs: number; readonly schedule: Schedule };
   readonly continuousBackup: { readonly schedule: Schedule; readonly settleMs: number; readonly idleMs: number };
   readonly million: SeedSize;
@@ -94,8 +104,14 @@ export const fullSizes: Sizes = {
   traffic: {
     history: { likes: 50_000, reposts: 5_000, replies: 5_000 },
     schedule: { warmUpRoundMs: 2_000, warmUpRoundsMax: 15, roundMs: 3_000, rounds: 5 },
-    lowRateSchedule: { warmUpRoundMs: 8_000, warmUpRoundsMax: 15, roundMs: 20_000, rounds: 5, isLowRate: true },
+    lowRateSchedule: { warmUpRoundMs: 8_000, warmUpRoundsMax: 8, roundMs: 20_000, rounds: 5, isLowRate: true },
     requestsPerRoundMax: 5_000,
+    operations: {
+      schedule: { warmUpRoundMs: 1_000, warmUpRoundsMax: 6, roundMs: 2_000, rounds: 5 },
+      requestsMax: 1_500,
+      firstVisitsMax: 400,
+      countedRequests: 100,
+    },
     checkedRequests: 300,
     primingWrites: 3_000,
   },
@@ -148,6 +164,7 @@ export const quickSizes: Sizes = {
     schedule: quickSchedule,
     lowRateSchedule: quickSchedule,
     requestsPerRoundMax: 200,
+    operations: { schedule: quickSchedule, requestsMax: 50, firstVisitsMax: 20, countedRequests: 10 },
     checkedRequests: 60,
     primingWrites: 20,
   },

@@ -15,6 +15,7 @@ import { timeErasure } from './erasure/timed-erasure.ts';
 import { addRemoteFollowers, type RemoteFollowers } from './federation/followers.ts';
 import { measureLogBaseline } from './log-baseline.ts';
 import type { Sample } from './measure/sides.ts';
+import { statementCalls } from './measure/statements.ts';
 import { addReactions, type SocialSizes } from './social-load.ts';
 import type { UserSession } from './testbed.ts';
 import { eventTypes } from '../src/network/events.ts';
@@ -58,6 +59,8 @@ interface StartOptions {
 }
 
 const handlers = {
+  ...statementCalls,
+
   /** `env` contains additional settings, as environment variables. */
   async start({ directory, env = {} }: StartOptions): Promise<{ port: number; baselinePort: number }> {
     const { readConfig } = await built('dist/config/config.js');

@@ -17,9 +17,11 @@ export function figure(value: number): string {
 const measure = (spread: Spread, unit: string) => `${figure(spread.median)}${unit === 'x' ? '' : ` ${unit}`}`;
 const rangeOf = (spread: Spread) => (spread.rounds.length < 2 ? '' : `${figure(spread.min)}–${figure(spread.max)}`);
 
-function withCpu({ median, unit, cpuMicros }: Rate): string {
+function describeRate({ median, unit, cpuMicros, statements }: Rate): string {
   const cpu = cpuMicros === undefined || cpuMicros === median ? '' : ` (${figure(cpuMicros)} µs CPU)`;
-  return `${figure(median)} ${unit}${cpu}`;
+  const sent = statements === undefined ? '' : `, ${figure(statements.requests)} statement${statements.requests === 1 ? '' : 's'}`;
+  const projected = statements?.projections ? ` and ${figure(statements.projections)} in projections` : '';
+  return `${figure(median)} ${unit}${cpu}${sent}${projected}`;
 }
 
 function verdict(result: Result): 'reached' | 'missed' | '' {
@@ -34,8 +36,8 @@ export function cells(result: Result): string[] {
   const { target, subject, floor: baseline } = result;
   return [
     result.title,
-    subject === undefined ? '' : withCpu(subject),
-    baseline === undefined ? '' : withCpu(baseline),
+    subject === undefined ? '' : describeRate(subject),
+    baseline === undefined ? '' : describeRate(baseline),
     measure(result.measured, result.unit),
     rangeOf(result.measured),
     target === undefined ? '' : `${target.kind === 'at least' ? '≥' : '≤'} ${figure(target.value)}`,

@@ -35,6 +35,7 @@ export interface Testbed {
   readonly sizes: Sizes;
   readonly busyDay: Options['busyDay'];
   readonly against: Options['against'];
+  readonly only: Options['only'];
   readonly input: Input;
   /** The working directory. */
   readonly folder: string;
@@ -64,6 +65,7 @@ export function createTestbed(options: {
   sizes: Sizes;
   busyDay: Options['busyDay'];
   against: Options['against'];
+  only: Options['only'];
   input: Input;
   folder: string;
   texts: readonly string[];
@@ -79,6 +81,7 @@ export function createTestbed(options: {
   const testbed: Testbed = {
     sizes,
     against: options.against,
+    only: options.only,
     busyDay: options.busyDay,
     input,
     folder,

@@ -1,5 +1,7 @@
 import { median, ratioResult, type RatioDescription, type Rate, type Result } from '../harness.ts';
+import { figure } from '../table.ts';
 import { cpuMicrosOf, rateOf, type Measurement, type Sample, type Work } from './sides.ts';
+import type { CountedRequests } from './statements.ts';
 import { isSteady } from './steady.ts';
 
 /** Compares two sides round by round, by default by their rates. */
@@ -15,6 +17,23 @@ export function comparisonResult<Done extends Work>(
     subject: { ...result.subject!, ...costOf(subject) },
     floor: { ...result.floor!, ...costOf(baseline) },
     warnings: [...warningsAbout(subject), ...warningsAbout(baseline, 'the baseline')],
+  };
+}
+
+/** Adds each side's statements per request, and a note that names those of the measured side. */
+export function withStatements(result: Result, { baseline, subject }: Readonly<Record<'baseline' | 'subject', CountedRequests>>): Result {
+  const perRequest = ({ sent, counts }: CountedRequests) => {
+    const mean = (byName: Readonly<Record<string, number>>) => Object.values(byName).reduce((sum, count) => sum + count, 0) / sent;
+    return { requests: mean(counts.requests), projections: mean(counts.projections) };
+  };
+  const named = Object.entries(subject.counts.requests)
+    .toSorted(([, a], [, b]) => b - a)
+    .map(([name, count]) => `${figure(count / subject.sent)} × ${name}`);
+  return {
+    ...result,
+    subject: { ...result.subject!, statements: perRequest(subject) },
+    floor: { ...result.floor!, statements: perRequest(baseline) },
+    notes: [...result.notes, ...(named.length === 0 ? [] : [`statements: ${named.join('; ')}`])],
   };
 }
 

@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Child } from '../calls.ts';
 import { tickSeconds } from '../processes.ts';
+import type { statementCalls } from './statements.ts';
 
 /** Starling, a peer or a baseline: all processes that serve a load, but not those that generate it. */
 export interface Server {
@@ -12,6 +14,9 @@ export interface Server {
 export interface HttpServer extends Server {
   readonly port: number;
 }
+
+/** A server that can count its SQL statements. */
+export type CountingServer = HttpServer & Pick<Child<typeof statementCalls>, 'call'>;
 
 const idleWindowMs = 100;
 

@@ -1,5 +1,6 @@
 import { readSchemaText } from '../../src/api/graphql/schema-text.ts';
 import { serveCalls } from '../calls.ts';
+import { statementCalls } from '../measure/statements.ts';
 import type { SiteData } from '../traffic/site-data.ts';
 import type { UserSession } from '../testbed.ts';
 import type { DatabaseAddress } from '../system-process.ts';
@@ -35,8 +36,10 @@ interface SiteOptions {
 let running: Pick<Peer, 'close'> | undefined;
 let gateway: PeerGateway | undefined;
 
-/** Each returns the gateway's port. */
+/** `start` and `startSite` return the gateway's port. */
 const handlers = {
+  ...statementCalls,
+
   async start({ name, directory, database, sessions }: StartOptions): Promise<number> {
     const peer = (running = await peers[name](directory));
     await peer.load(await readNetwork(database, sessions));

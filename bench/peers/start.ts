@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { nodeOptions } from '../../src/operations/cluster/node-options.ts';
 import { startChild, type Child } from '../calls.ts';
 import { cpuSecondsOf } from '../cpu.ts';
-import type { HttpServer } from '../measure/server.ts';
+import type { CountingServer, HttpServer } from '../measure/server.ts';
 import type { UserSession, Testbed } from '../testbed.ts';
 import type { PeerCalls, PeerName } from './peer-process.ts';
 
@@ -34,13 +34,13 @@ export class PeerGroup {
   }
 
   /** `serve` loads the data, and returns the port. */
-  async start(name: string, serve: (child: Child<PeerCalls>, directory: string) => Promise<number>): Promise<HttpServer> {
+  async start(name: string, serve: (child: Child<PeerCalls>, directory: string) => Promise<number>): Promise<CountingServer> {
     this.#testbed.progress(`peers: ${name} with the same data`);
     const directory = join(this.#testbed.folder, name);
     await mkdir(directory, { recursive: true });
     const child: Child<PeerCalls> = startChild(new URL('peer-process.ts', import.meta.url), { nodeOptions });
     this.#children.push(child);
-    return { port: await serve(child, directory), cpuSeconds: () => cpuSecondsOf(child.pid) };
+    return { call: child.call, port: await serve(child, directory), cpuSeconds: () => cpuSecondsOf(child.pid) };
   }
 
   async stop(): Promise<void> {

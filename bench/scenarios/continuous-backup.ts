@@ -11,10 +11,8 @@ import { atMost, spreadOf, type Result } from '../harness.ts';
 import { comparisonResult } from '../measure/results.ts';
 import { cpuMicrosOf, measureSides } from '../measure/sides.ts';
 import type { System, Testbed } from '../testbed.ts';
-import { Audience } from '../traffic/audience.ts';
-import { fullMix, Requests, writeMix } from '../traffic/requests.ts';
-import { SiteClient } from '../traffic/site-client.ts';
-import { fillSite } from '../traffic/sites.ts';
+import { fullMix } from '../traffic/requests.ts';
+import { prepareSite } from '../traffic/sites.ts';
 
 const scenario = 'continuous-backup';
 const requestsPerSecond = 50;
@@ -32,15 +30,9 @@ export async function* measureContinuousBackup(testbed: Testbed): AsyncGenerator
   const systems: System[] = [];
 
   async function startSite(name: string, env: Record<string, string>) {
-    const empty = await testbed.startSystem(name, env);
-    const { data, tokens } = await fillSite(testbed, empty);
-    const system = await empty.restart();
+    const { system, client } = await prepareSite(testbed, await testbed.startSystem(name, env));
     systems.push(system);
-    const client = new SiteClient(testbed, system, new Requests(data, new Audience(data), 3), tokens);
-    for (const mix of [writeMix, fullMix])
-      await client.load(client.requests.take(mix, testbed.sizes.traffic.primingWrites), { forMs: testbed.sizes.primeMsMax });
-    await system.settle();
-    return { system, side: client.side(fullMix, requestsPerSecond) };
+    return { system, side: client.side(fullMix, { ratePerSecond: requestsPerSecond }) };
   }
 
   try {

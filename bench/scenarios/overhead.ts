@@ -7,30 +7,34 @@ import { httpSide } from '../measure/http-side.ts';
 import { comparisonResult, warningsAbout } from '../measure/results.ts';
 import { cpuMicrosOf, measureSides, type Measurement, type Side } from '../measure/sides.ts';
 import type { System, Testbed } from '../testbed.ts';
+import { prepareSite } from '../traffic/sites.ts';
+import { measureWorkload, workloadNames, workloads, type Pair } from '../traffic/workloads.ts';
 
 // Compares the CPU time per operation of two systems, including their PostgreSQL. Both get the same data and the same requests.
 
 type Operation = 'page' | 'post';
-type Pair = Record<'baseline' | 'subject', Measurement>;
 
 /** Pages come first, because posts change the data. */
 const operations: readonly Operation[] = ['page', 'post'];
 const unit = 'µs CPU';
 
-/** Compares this checkout with the one in `--against`, both with their default settings. */
+/** Compares this checkout with the one in `--against` on the website's requests, both with their default settings. */
 export async function measureAgainstCheckout(testbed: Testbed): Promise<readonly Result[]> {
-  const pairs: Record<Operation, Pair>[] = [];
+  const measured = new Map((testbed.only ?? workloadNames).map((name) => [name, [] as Pair<Measurement>[]]));
   // Two processes of the same program can differ by a few percent for as long as they run, so one pair is not enough.
-  for (let pair = 0; pair < testbed.sizes.overhead.pairs; pair++)
-    pairs.push(await compare(testbed, await testbed.startSystem('other', {}, testbed.against), await testbed.startSystem('this')));
+  for (let pair = 0; pair < testbed.sizes.overhead.pairs; pair++) {
+    const other = await prepareSite(testbed, await testbed.startSystem('other', {}, testbed.against));
+    const own = await prepareSite(testbed, await testbed.startSystem('this'));
+    for (const [name, pairs] of measured) pairs.push(await measureWorkload(testbed, name, { baseline: other.client, subject: own.client }));
+    await Promise.all([other.system.stop(), own.system.stop()]);
+  }
   const about = { scenario: 'compare', unit, baselineDescription: 'the other checkout', target: atMost(1.03) } as const;
-  return operations.map((operation) => {
-    const measured = pairs.map((pair) => pair[operation]);
-    const pooled = (side: keyof Pair): Measurement => ({ samples: measured.flatMap((pair) => pair[side].samples) });
-    const title = `CPU per ${operation} vs. the other checkout`;
+  return [...measured].map(([name, pairs]) => {
+    const pooled = (side: keyof Pair<Measurement>): Measurement => ({ samples: pairs.flatMap((pair) => pair[side].samples) });
+    const title = `CPU per ${workloads[name].title} vs. the other checkout`;
     return {
       ...comparisonResult({ ...about, title }, { baseline: pooled('baseline'), subject: pooled('subject') }, cpuMicrosOf),
-      warnings: measured.flatMap(({ baseline, subject }) => [...warningsAbout(subject), ...warningsAbout(baseline, 'the baseline')]),
+      warnings: pairs.flatMap(({ baseline, subject }) => [...warningsAbout(subject), ...warningsAbout(baseline, 'the baseline')]),
     };
   });
 }
@@ -63,7 +67,7 @@ export async function* measureTracing(testbed: Testbed): AsyncGenerator<Result> 
 }
 
 /** Stops both systems afterwards. */
-async function compare(testbed: Testbed, baseline: System, subject: System): Promise<Record<Operation, Pair>> {
+async function compare(testbed: Testbed, baseline: System, subject: System): Promise<Record<Operation, Pair<Measurement>>> {
   try {
     const [onBaseline, onSubject] = await Promise.all([prepare(testbed, baseline), prepare(testbed, subject)]);
     const measure = (operation: Operation) => {

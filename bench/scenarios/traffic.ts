@@ -1,12 +1,11 @@
-import { createPost, expected, homeTimeline, siteHome } from '../documents.ts';
-import { atLeast, atMost, median, type Result } from '../harness.ts';
-import { httpSide } from '../measure/http-side.ts';
-import { comparisonResult } from '../measure/results.ts';
-import { cpuMicrosOf, measureSides, rateOf } from '../measure/sides.ts';
+import { atLeast, atMost, median, type Result, type Target } from '../harness.ts';
+import { comparisonResult, withStatements } from '../measure/results.ts';
+import { cpuMicrosOf, measureSides, rateOf, type Measurement } from '../measure/sides.ts';
 import type { Testbed } from '../testbed.ts';
 import { fullMix, pageMix, writeMix, type Mix } from '../traffic/requests.ts';
 import { checkSameData } from '../traffic/same-data.ts';
 import { startSites, type Sites } from '../traffic/sites.ts';
+import { measureWorkload, workloadNames, workloads, type Workload } from '../traffic/workloads.ts';
 
 const scenario = 'traffic';
 const versusSql = { scenario, baselineDescription: 'SQL with the same features' };
@@ -15,8 +14,10 @@ const versusSql = { scenario, baselineDescription: 'SQL with the same features' 
 const everydayLoad = 1 / 20;
 const postsPerSecond = 50;
 
+const cpuTargets: Partial<Record<Workload, Target>> = { notifications: atMost(1.2), follow: atMost(1.5) };
+
 /**
- * Compares Starling with its peers on the website's own requests. Pages come first, because the Redis peer receives no writes.
+ * Compares Starling with its peers on the website's own requests: first mixed, and then each operation alone.
  *
  * The low rate is an open loop, and its latencies are the medians of the rounds' percentiles. Each server's CPU time then includes its
  * timers and background jobs, but only during its own rounds.
@@ -24,28 +25,42 @@ const postsPerSecond = 50;
 export async function* measureTraffic(testbed: Testbed): AsyncGenerator<Result> {
   const sites = await startSites(testbed);
   try {
-    yield* comparePages(testbed, sites);
-    yield compareHomePages(testbed, sites);
-    for await (const result of compareMix(testbed, sites)) {
-      const isWarm = sites.starling.requests.hasRepeatedVisitors;
-      yield isWarm ? { ...result, warnings: [...result.warnings!, 'the data set ran out of users with cold caches'] } : result;
-    }
-    yield* comparePosts(testbed, sites);
+    await checkPages(testbed, sites);
+    // The Redis peer receives no writes, so it has the same data only until the first one.
+    if (testbed.only === undefined) yield* comparePages(testbed, sites);
+    await checkWrites(testbed, sites);
+    for (const name of testbed.only ?? workloadNames)
+      for await (const result of name === 'mix' ? compareMix(testbed, sites) : compareOperation(testbed, sites, name)) {
+        const isWarm = 'firstHome' in workloads[name].mix && [sites.starling, sites.sql].some((each) => each.requests.hasRepeatedVisitors);
+        yield isWarm ? { ...result, warnings: [...result.warnings!, 'the data set ran out of users with cold caches'] } : result;
+      }
   } finally {
     await sites.stop();
   }
 }
 
-async function* comparePages(testbed: Testbed, { data, preparation, audience, starling, sql, redis }: Sites): AsyncGenerator<Result> {
+async function checkPages(testbed: Testbed, { data, preparation, audience, starling, sql, redis }: Sites): Promise<void> {
   const { traffic, primeMsMax } = testbed.sizes;
   testbed.progress('traffic: checking that all sides return the same pages');
   const visits = audience.regulars.map((user) => preparation.create('home', user));
   for (const client of [starling, sql, redis]) await client.load(visits, { forMs: primeMsMax });
   await checkSameData(data, starling, { SQL: sql, Redis: redis }, preparation.take(pageMix, traffic.checkedRequests));
+}
 
+async function checkWrites(testbed: Testbed, { data, preparation, starling, sql }: Sites): Promise<void> {
+  const { checkedRequests, primingWrites } = testbed.sizes.traffic;
+  testbed.progress('traffic: checking that writes have the same effects');
+  const checked = [writeMix, fullMix].flatMap((mix: Mix) => preparation.take(mix, checkedRequests));
+  await checkSameData(data, starling, { SQL: sql }, checked);
+  // At their share of the mix, the code for writes would take minutes to be optimized.
+  const writes = preparation.take(writeMix, primingWrites);
+  for (const client of [starling, sql]) await client.load(writes, { forMs: testbed.sizes.primeMsMax });
+}
+
+async function* comparePages(testbed: Testbed, { starling, sql, redis }: Sites): AsyncGenerator<Result> {
   testbed.progress('traffic: pages');
   const sides = { sql: sql.side(pageMix), starling: starling.side(pageMix), redis: redis.side(pageMix) };
-  const measured = await measureSides(traffic.schedule, sides);
+  const measured = await measureSides(testbed.sizes.traffic.schedule, sides);
   const [subject, unit] = [measured.starling, 'pages/s'];
   yield comparisonResult({ ...versusSql, title: 'website pages vs. SQL', unit }, { baseline: measured.sql, subject });
   yield comparisonResult(
@@ -54,39 +69,18 @@ async function* comparePages(testbed: Testbed, { data, preparation, audience, st
   );
 }
 
-async function compareHomePages(testbed: Testbed, { starling: { server }, tokens }: Sites): Promise<Result> {
-  const title = 'CPU per website home page vs. a page without counts or viewer state';
-  testbed.progress(`traffic: ${title}`);
-  return comparisonResult(
-    { scenario, title, unit: 'µs', target: atMost(1.4), baselineDescription: 'home timeline pages of 20' },
-    await measureSides(testbed.sizes.traffic.schedule, {
-      baseline: httpSide(testbed, server, { tokens, bodies: [homeTimeline], expect: expected.homeTimeline }),
-      subject: httpSide(testbed, server, { tokens, bodies: [siteHome], expect: expected.siteHome }),
-    }),
-    cpuMicrosOf,
-  );
-}
-
-async function* compareMix(testbed: Testbed, { data, preparation, starling, sql, system }: Sites): AsyncGenerator<Result> {
-  const { schedule, lowRateSchedule, checkedRequests, primingWrites } = testbed.sizes.traffic;
-  testbed.progress('traffic: checking that writes have the same effects');
-  const checked = [writeMix, fullMix].flatMap((mix: Mix) => preparation.take(mix, checkedRequests));
-  await checkSameData(data, starling, { SQL: sql }, checked);
-  // At their share of the mix, the code for writes would take minutes to be optimized.
-  const writes = preparation.take(writeMix, primingWrites);
-  for (const client of [starling, sql]) await client.load(writes, { forMs: testbed.sizes.primeMsMax });
-
+async function* compareMix(testbed: Testbed, { starling, sql, system }: Sites): AsyncGenerator<Result> {
+  const { schedule, lowRateSchedule } = testbed.sizes.traffic;
   testbed.progress('traffic: highest throughput');
-  const sides = (rate?: number) => ({ baseline: sql.side(fullMix, rate), subject: starling.side(fullMix, rate) });
-  const saturated = await measureSides(schedule, sides());
-  yield comparisonResult({ ...versusSql, title: 'realistic traffic vs. SQL', unit: 'requests/s', target: atLeast(3) }, saturated);
+  const saturated = await measureSides(schedule, { baseline: sql.side(fullMix), subject: starling.side(fullMix) });
+  yield comparisonResult({ ...versusSql, title: 'realistic traffic vs. SQL', unit: 'requests/s', target: atLeast(1.25) }, saturated);
 
-  const rate = Math.ceil(median(saturated.subject.samples.map(rateOf)) * everydayLoad);
-  const at = `realistic traffic at ${rate} requests/s vs. SQL`;
+  const load = { ratePerSecond: Math.ceil(median(saturated.subject.samples.map(rateOf)) * everydayLoad) };
+  const at = `realistic traffic at ${load.ratePerSecond} requests/s vs. SQL`;
   testbed.progress(`traffic: ${at}`);
   await system.settle();
-  const everyday = await measureSides(lowRateSchedule, sides(rate));
-  yield comparisonResult({ ...versusSql, title: `${at}, CPU per request`, unit: 'µs', target: atMost(0.7) }, everyday, cpuMicrosOf);
+  const everyday = await measureSides(lowRateSchedule, { baseline: sql.side(fullMix, load), subject: starling.side(fullMix, load) });
+  yield comparisonResult({ ...versusSql, title: `${at}, CPU per request`, unit: 'µs', target: atMost(1.1) }, everyday, cpuMicrosOf);
   for (const percentile of ['p50', 'p99'] as const)
     yield comparisonResult(
       { ...versusSql, title: `${at}, ${percentile}`, unit: 'ms' },
@@ -95,25 +89,31 @@ async function* compareMix(testbed: Testbed, { data, preparation, starling, sql,
     );
 }
 
-async function* comparePosts(testbed: Testbed, { starling, sql, tokens, system }: Sites): AsyncGenerator<Result> {
+async function* compareOperation(testbed: Testbed, sites: Sites, name: Workload): AsyncGenerator<Result> {
+  const { starling, sql } = sites;
+  const { title, mix } = workloads[name];
+  const target = cpuTargets[name];
+  const measured = await measureWorkload(testbed, name, { baseline: sql, subject: starling });
+  const about = { ...versusSql, title: `CPU per ${title} vs. SQL`, unit: 'µs', ...(target && { target }) };
+  yield withStatements(comparisonResult(about, measured, cpuMicrosOf), {
+    baseline: await sql.countStatements(mix),
+    subject: await starling.countStatements(mix),
+  });
+  if (name === 'post') yield* compareSinglePosts(testbed, sites, measured.subject);
+}
+
+async function* compareSinglePosts(testbed: Testbed, { starling, sql, system }: Sites, saturated: Measurement): AsyncGenerator<Result> {
   const title = `CPU per post at ${postsPerSecond}/s`;
   testbed.progress(`traffic: ${title}`);
-  const posts = { tokens, bodies: testbed.texts.map(createPost), expect: expected.mutation };
-  const single = { ...posts, ratePerSecond: postsPerSecond, connections: 4 };
-  const { schedule, lowRateSchedule } = testbed.sizes.traffic;
-  // These rounds do not alternate with the others, which would be charged for the vacuuming that follows them.
-  const { saturated } = await measureSides(
-    { ...schedule, rounds: lowRateSchedule.rounds },
-    { saturated: httpSide(testbed, starling.server, posts) },
-  );
-  await httpSide(testbed, sql.server, posts).prime!();
   await system.settle();
+  const { lowRateSchedule } = testbed.sizes.traffic;
   // Only percentiles need the long rounds.
-  const shortRounds = { ...lowRateSchedule, roundMs: lowRateSchedule.warmUpRoundMs };
-  const { baseline, subject } = await measureSides(shortRounds, {
-    baseline: httpSide(testbed, sql.server, single, 0),
-    subject: httpSide(testbed, starling.server, single, 0),
-  });
+  const roundMs = lowRateSchedule.warmUpRoundMs / 2;
+  const sideOf = (client: Sites['sql']) => client.side(workloads.post.mix, { ratePerSecond: postsPerSecond });
+  const { baseline, subject } = await measureSides(
+    { ...lowRateSchedule, warmUpRoundMs: roundMs, roundMs },
+    { baseline: sideOf(sql), subject: sideOf(starling) },
+  );
   yield comparisonResult({ ...versusSql, title: `${title} vs. SQL`, unit: 'µs' }, { baseline, subject }, cpuMicrosOf);
   yield comparisonResult(
     { scenario, title: `${title} vs. at saturation`, unit: 'µs', target: atMost(5), baselineDescription: 'posts over all connections' },

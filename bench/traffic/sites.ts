@@ -1,8 +1,8 @@
 import { PeerGroup } from '../peers/start.ts';
-import type { HttpServer } from '../measure/server.ts';
+import type { CountingServer } from '../measure/server.ts';
 import type { System, Testbed } from '../testbed.ts';
 import { Audience } from './audience.ts';
-import { Requests } from './requests.ts';
+import { fullMix, Requests, writeMix } from './requests.ts';
 import { SiteClient } from './site-client.ts';
 import type { SiteData } from './site-data.ts';
 
@@ -13,8 +13,6 @@ export interface Sites extends Readonly<Record<'starling' | 'sql' | 'redis', Sit
   readonly audience: Audience;
   /** The source of the requests that all sides receive before a measurement. */
   readonly preparation: Requests;
-  /** The regulars' session tokens. */
-  readonly tokens: readonly string[];
   stop(): Promise<void>;
 }
 
@@ -36,18 +34,31 @@ export async function startSites(testbed: Testbed): Promise<Sites> {
     await system.settle();
 
     const audience = new Audience(data);
-    const clientOf = (server: HttpServer) => new SiteClient(testbed, server, new Requests(data, audience, 3), tokens);
+    const clientOf = (server: CountingServer) => new SiteClient(testbed, server, new Requests(data, audience, 3), tokens);
     const clients = { starling: clientOf(system), sql: clientOf(sql!), redis: clientOf(redis!) };
     const preparation = new Requests(data, audience, 4);
-    return { ...clients, preparation, system, data, audience, tokens: audience.regulars.map(({ handle }) => tokens.get(handle)!), stop };
+    return { ...clients, preparation, system, data, audience, stop };
   } catch (cause) {
     await stop();
     throw cause;
   }
 }
 
+/** Fills an empty system, and restarts it. Its regulars have visited, and its code for writes is warm. */
+export async function prepareSite(testbed: Testbed, empty: System): Promise<{ system: System; client: SiteClient }> {
+  const { data, tokens } = await fillSite(testbed, empty);
+  const system = await empty.restart();
+  const audience = new Audience(data);
+  const client = new SiteClient(testbed, system, new Requests(data, audience, 3), tokens);
+  const visits = audience.regulars.map((user) => client.requests.create('home', user));
+  const mixed = [writeMix, fullMix].map((mix) => client.requests.take(mix, testbed.sizes.traffic.primingWrites));
+  for (const requests of [visits, ...mixed]) await client.load(requests, { forMs: testbed.sizes.primeMsMax });
+  await system.settle();
+  return { system, client };
+}
+
 /** Adds the data set, a history of reactions, and a session for each user. The tokens are by handle. */
-export async function fillSite(testbed: Testbed, system: System): Promise<{ data: SiteData; tokens: ReadonlyMap<string, string> }> {
+async function fillSite(testbed: Testbed, system: System): Promise<{ data: SiteData; tokens: ReadonlyMap<string, string> }> {
   const { input, sizes } = testbed;
   await system.call('importFiles', { ...input, inFlight: sizes.commandsInFlight });
   testbed.progress('traffic: adding replies, reposts and likes');
