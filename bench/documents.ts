@@ -35,10 +35,6 @@ export const follow = (handle: string) =>
   request('mutation ($handle: String!) { follow(input: { handle: $handle }) { position userErrors { code message } } }', { handle });
 export const unfollow = (handle: string) =>
   request('mutation ($handle: String!) { unfollow(input: { handle: $handle }) { position userErrors { code message } } }', { handle });
-export const like = (id: string) =>
-  request('mutation ($id: ID!) { like(input: { id: $id }) { position userErrors { code message } } }', { id });
-export const repost = (id: string) =>
-  request('mutation ($id: ID!) { repost(input: { id: $id }) { position userErrors { code message } } }', { id });
 
 /** Substrings that identify a successful response. */
 export const expected = {

@@ -11,7 +11,6 @@ import { measureApps } from './scenarios/apps.ts';
 import { measureWorstGrowth } from './scenarios/growth.ts';
 import { measureHome } from './scenarios/home.ts';
 import { measureImport } from './scenarios/import.ts';
-import { measureLatency } from './scenarios/latency.ts';
 import { measureMemory } from './scenarios/memory.ts';
 import { measureMillion } from './scenarios/million.ts';
 import { measurePeers } from './scenarios/peers.ts';
@@ -22,7 +21,6 @@ import { measureRestore } from './scenarios/restore.ts';
 import { measureReturning } from './scenarios/returning.ts';
 import { measureScaling } from './scenarios/scaling.ts';
 import { measureSearch } from './scenarios/search.ts';
-import { measureSocial } from './scenarios/social.ts';
 import { measureTraffic } from './scenarios/traffic.ts';
 import type { Testbed } from './testbed.ts';
 import { measureAgainstCheckout, measureTracing } from './scenarios/overhead.ts';
@@ -48,9 +46,7 @@ const scenarios = {
   peers: measurePeers,
   pictures: measureImages,
   posts: measurePosts,
-  latency: measureLatency,
   'fan-out': measureFanOut,
-  social: measureSocial,
   memory: measureMemory,
   scaling: measureScaling,
   million: measureMillion,

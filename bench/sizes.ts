@@ -3,7 +3,7 @@ import type { Schedule } from './measure/sides.ts';
 import type { DiskSizes } from './scenarios/disk.ts';
 import type { ReturningSizes } from './scenarios/returning.ts';
 import type { SeedSize } from './seeded-network.ts';
-import type { SocialSizes } from './social-load.ts';
+import type { HistorySizes } from './traffic/history.ts';
 
 export interface PeerSizes {
   /** The follow counts of the two groups of readers. */
@@ -14,7 +14,7 @@ export interface PeerSizes {
 }
 
 export interface TrafficSizes {
-  readonly history: SocialSizes;
+  readonly history: HistorySizes;
   readonly schedule: Schedule;
   readonly lowRateSchedule: Schedule;
   /** Ends a round early on a fast machine, which would otherwise use up the users with cold caches. */
@@ -47,7 +47,8 @@ export interface Sizes {
   readonly primeMsMax: number;
   readonly connections: number;
   readonly commandsInFlight: number;
-  readonly latencyMs: number;
+  /** The duration of the searches. */
+  readonly searchMs: number;
   /** The size of the generated population, if there is no real data. */
   readonly generatedUsers: number;
   /** Users in the smaller log of the events scenario. */
@@ -59,7 +60,6 @@ export interface Sizes {
   readonly peers: PeerSizes;
   readonly traffic: TrafficSizes;
   readonly photo: { readonly width: number; readonly height: number };
-  readonly social: SocialSizes;
   /** The generated follow graph for the memory scenario. */
   readonly index: FollowsSize;
   readonly memory: { readonly posts: number; readonly passivated: number };
@@ -93,7 +93,7 @@ export const fullSizes: Sizes = {
   primeMsMax: 15_000,
   connections: 64,
   commandsInFlight: 64,
-  latencyMs: 10_000,
+  searchMs: 10_000,
   generatedUsers: 13_688,
   feedUsers: 4_000,
   subscribers: 3_469,
@@ -116,7 +116,6 @@ export const fullSizes: Sizes = {
     primingWrites: 3_000,
   },
   photo: { width: 4_000, height: 3_000 },
-  social: { likes: 50_000, reposts: 10_000, replies: 5_000 },
   index: { users: 1_000_000, followsPerUser: 50 },
   memory: { posts: 10_000, passivated: 100_000 },
   scaling: { users: { small: 10, large: 100_000 }, connections: 8, sessionsMax: 10_000 },
@@ -151,7 +150,7 @@ export const quickSizes: Sizes = {
   primeMsMax: 1_000,
   connections: 16,
   commandsInFlight: 64,
-  latencyMs: 1_000,
+  searchMs: 1_000,
   generatedUsers: 300,
   feedUsers: 300,
   subscribers: 100,
@@ -169,7 +168,6 @@ export const quickSizes: Sizes = {
     primingWrites: 20,
   },
   photo: { width: 800, height: 600 },
-  social: { likes: 500, reposts: 100, replies: 50 },
   index: { users: 2_000, followsPerUser: 50 },
   memory: { posts: 1_000, passivated: 1_000 },
   scaling: { users: { small: 10, large: 100 }, connections: 4, sessionsMax: 100 },

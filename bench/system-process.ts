@@ -16,14 +16,13 @@ import { addRemoteFollowers, type RemoteFollowers } from './federation/followers
 import { measureLogBaseline } from './log-baseline.ts';
 import type { Sample } from './measure/sides.ts';
 import { statementCalls } from './measure/statements.ts';
-import { addReactions, type SocialSizes } from './social-load.ts';
 import type { UserSession } from './testbed.ts';
 import { eventTypes } from '../src/network/events.ts';
 import { projections } from '../src/network/tables.ts';
 import { isInactive } from '../src/network/visibility/accounts-sql.ts';
 import { isRevoked } from '../src/network/identity/accounts/ended-sessions.ts';
 import { addChannels } from './channel-load.ts';
-import { addHistory } from './traffic/history.ts';
+import { addHistory, type HistorySizes } from './traffic/history.ts';
 import type { SiteData } from './traffic/site-data.ts';
 
 // The system under test: the equivalent of `starling start`, plus the baseline gateway.
@@ -200,14 +199,12 @@ const handlers = {
 
   addChannels: (input: Parameters<typeof addChannels>[1]) => addChannels(running().node, input),
 
-  addReactions: (sizes: SocialSizes) => addReactions(running().node, sizes),
-
   /** Makes the next request of each session record its use, as after a day's absence. */
   async ageSessions(): Promise<void> {
     await running().node.readSide!.database.query({ text: 'update starling.sessions set last_used_at = created_at - 86400000' });
   },
 
-  addHistory: (sizes: SocialSizes): Promise<SiteData> => addHistory(running().node, sizes, () => handlers.caughtUp()),
+  addHistory: (sizes: HistorySizes): Promise<SiteData> => addHistory(running().node, sizes, () => handlers.caughtUp()),
 
   /** Gives the constant gateway a page of average length, so that both gateways serialize the same amount. Returns that length. */
   async prepareConstantPage(): Promise<number> {

@@ -1,7 +1,6 @@
 import { searchPosts, expected } from '../documents.ts';
 import { atMost, spreadOf, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
-import { measureOpenLoop } from '../measure/open-loop.ts';
 import { warningsAbout } from '../measure/results.ts';
 import { measureSides } from '../measure/sides.ts';
 import type { Testbed } from '../testbed.ts';
@@ -24,15 +23,19 @@ export async function measureSearch(testbed: Testbed): Promise<readonly Result[]
     { ...testbed.sizes.schedule, rounds: 0 },
     { warmed: { server: system, run: (forMs) => side.run(forMs) } },
   );
-  const open = await measureOpenLoop(testbed, system, requests, searchesPerSecond);
+  const { connections, searchMs: forMs } = testbed.sizes;
+  const before = system.cpuSeconds();
+  const load = await testbed.load({ port: system.port, connections, ...requests, forMs, ratePerSecond: searchesPerSecond });
+  const [latencyMs, cpuMicros] = [load.latencyMs!, ((system.cpuSeconds() - before) * 1e6) / load.succeeded];
   return [
     {
       scenario: 'search',
       title: 'search for posts, p50',
-      measured: spreadOf([open.latencyMs.p50]),
+      measured: spreadOf([latencyMs.p50]),
       unit: 'ms',
       target: atMost(20),
-      ...open,
+      subject: { median: searchesPerSecond, unit: 'offered/s', cpuMicros },
+      latencyMs,
       notes: ['open loop, one and two words in turn'],
       warnings: warningsAbout(warmed),
     },

@@ -2,9 +2,15 @@ import type { UserId } from '../../src/events/ids.ts';
 import { newPostId, type PostId } from '../../src/network/model/values/post-id.ts';
 import type { Node } from '../../src/node/node.ts';
 import { seededRandom } from '../../src/platform/random.ts';
-import { sendCommands, type SocialSizes, type UserCommand } from '../social-load.ts';
 import { Audience, pick, pickSkewed } from './audience.ts';
+import { sendCommands, type UserCommand } from './send-commands.ts';
 import { readSiteData, type SiteData } from './site-data.ts';
+
+export interface HistorySizes {
+  readonly likes: number;
+  readonly reposts: number;
+  readonly replies: number;
+}
 
 const repliesPerThread = 5;
 
@@ -12,7 +18,7 @@ const repliesPerThread = 5;
 const waves = 5;
 
 /** Adds the replies, reposts and likes that the regulars made before the measurement. Returns the resulting data. */
-export async function addHistory(node: Node, sizes: SocialSizes, caughtUp: () => Promise<void>): Promise<SiteData> {
+export async function addHistory(node: Node, sizes: HistorySizes, caughtUp: () => Promise<void>): Promise<SiteData> {
   const read = () => caughtUp().then(() => readSiteData(node));
   const random = seededRandom(2);
   const data = await read();

@@ -13,7 +13,7 @@ test.for(
   [
     ['import', 'replay', 'restore', 'events', 'home', 'apps'],
     ['search', ...peers, 'pictures'],
-    ['posts', 'latency', 'fan-out', 'social'],
+    ['posts', 'fan-out'],
     ['memory', 'scaling', 'federation', 'channels'],
   ].map((names) => names.join(' ')),
 )('the scenarios %s run at a small scale, and report their results and targets', { tags: 'costly' }, (names) =>
