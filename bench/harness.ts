@@ -49,13 +49,21 @@ export const spreadOf = (rounds: readonly number[]): Spread => ({ ...rangeOf(rou
 
 export const median = (values: readonly number[]): number => spreadOf(values).median;
 
-/** The result relative to its target: 1 meets it exactly, and more is better. */
-export function targetRatio(result: Result): number | undefined {
-  if (result.target === undefined) return undefined;
-  const { kind, value } = result.target;
-  if (kind === 'at least') return result.measured.median / value;
-  // Zero satisfies any upper limit, including a limit of zero.
-  return result.measured.median === 0 ? Infinity : value / result.measured.median;
+/** A value relative to its target: 1 meets it exactly, and more is better. */
+export function targetRatio(value: number, target: Target): number {
+  if (target.kind === 'at least') return value / target.value;
+  // An upper limit may be zero, and a difference of two measurements may be negative.
+  return value <= 0 ? Infinity : target.value / value;
+}
+
+export type Verdict = 'reached' | 'missed' | 'undecided';
+
+/** A result is undecided if some of its rounds meet the target and others do not. Without a target, there is no verdict. */
+export function verdictOf({ measured, target }: Result): Verdict | undefined {
+  if (target === undefined) return undefined;
+  const [atMin, atMax] = [measured.min, measured.max].map((value) => targetRatio(value, target) >= 1);
+  if (atMin !== atMax) return 'undecided';
+  return atMin ? 'reached' : 'missed';
 }
 
 export interface Round<Baseline = number, Subject = number> {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { writePopulation } from './population.ts';
 
@@ -13,7 +13,7 @@ export interface Input {
 
 const seed = 2;
 
-/** Uses real data from `--data` or `STARLING_TEST_DATA`. Otherwise generates a population and labels it as such. */
+/** Uses the files in `--data` or `STARLING_TEST_DATA`. Otherwise generates a population and labels it as such. */
 export async function findInput(options: {
   data: string | undefined;
   generatedUsers: number;
@@ -25,12 +25,12 @@ export async function findInput(options: {
     const data = resolve(named);
     const files = { follows: join(data, 'follows.tsv.gz'), posts: join(data, 'posts.txt.gz') };
     if (!existsSync(files.follows) || !existsSync(files.posts)) throw new Error(`${data} has no follows.tsv.gz and posts.txt.gz`);
-    if (!options.generate) return { ...files, label: 'real data' };
+    if (!options.generate) return { ...files, label: `the data set "${basename(data)}"` };
   }
   const generated = await writePopulation(options.folder, options.generatedUsers, seed);
   return {
     ...generated,
-    label: `GENERATED power-law population of ${options.generatedUsers.toLocaleString('en-US')} users, not the real data`,
+    label: `a generated network of ${options.generatedUsers.toLocaleString('en-US')} users`,
   };
 }
 

@@ -1,15 +1,12 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { chart } from './chart.ts';
 import { machine, type Result, type Run } from './harness.ts';
 import { findInput, readTexts } from './input.ts';
 import { parseOptions, usage, type Options } from './options.ts';
-import { runScenario, defaultScenarios } from './scenarios.ts';
+import { recordRun, writeRuns } from './record.ts';
+import { runScenario } from './scenarios.ts';
 import { fullSizes, quickSizes } from './sizes.ts';
 import { createTestbed, type Testbed } from './testbed.ts';
 import { createProgress, describeResult, describeRun } from './table.ts';
-import { allResults } from './results-page.ts';
 import { openWorkspace } from './workspace.ts';
 
 const publishedFolder = fileURLToPath(new URL('results', import.meta.url));
@@ -19,7 +16,7 @@ const exitCode = await main(process.argv.slice(2));
 // A failed scenario may have left a server or a socket that would keep this process alive.
 process.stdout.write('', () => process.exit(exitCode));
 
-/** Returns the exit code: 0 if all scenarios ran (even if targets were missed), 1 if one failed, and 2 for invalid arguments. */
+/** Returns the exit code: 0 if all scenarios ran (whatever their verdicts), 1 if one failed, and 2 for invalid arguments. */
 async function main(argv: readonly string[]): Promise<number> {
   let options: Options;
   try {
@@ -52,7 +49,7 @@ async function runScenarios(options: Options): Promise<boolean> {
     try {
       for await (const result of await runScenario(name, testbed)) {
         results.push(result);
-        if (options.out !== undefined) writeResults(options.out, run);
+        if (options.out !== undefined) writeRuns(options.out, [run]);
         print(describeResult(result));
       }
       print(`${name} took ${Math.round((performance.now() - startedAt) / 1_000)} s\n`, process.stderr);
@@ -62,13 +59,12 @@ async function runScenarios(options: Options): Promise<boolean> {
       await testbed.reset();
     }
   }
-  // A run of selected scenarios must not overwrite the published results.
-  const isComplete = !options.quick && options.only === undefined && defaultScenarios.every((name) => options.scenarios.includes(name));
-  const folder = options.out ?? (isComplete ? publishedFolder : undefined);
-  if (folder !== undefined && results.length > 0) {
-    writeResults(folder, run);
-    print(`${folder}: results.json, results.md, results.svg`);
-  }
+  // A scenario that failed halfway keeps its earlier results.
+  const complete = results.filter(({ scenario }) => !failed.includes(scenario));
+  const isRecorded = options.record && complete.length > 0;
+  if (isRecorded) recordRun(publishedFolder, { ...run, results: complete });
+  for (const folder of [results.length > 0 && options.out, isRecorded && publishedFolder])
+    if (folder) print(`${folder}: results.json, results.md, results.svg`);
   if (failed.length > 0) print(`Failed scenarios: ${failed.join(', ')}`, process.stderr);
   return failed.length === 0;
 }
@@ -84,12 +80,4 @@ async function openTestbed({ quick, data, against, only, busyDay }: Options): Pr
 function print(text: string, stream: NodeJS.WriteStream = process.stdout): void {
   progress.clear();
   stream.write(`${text}\n`);
-}
-
-/** Writes synchronously, so that an interruption cannot leave a truncated file. */
-function writeResults(folder: string, run: Run): void {
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, 'results.json'), `${JSON.stringify(run, undefined, 2)}\n`);
-  writeFileSync(join(folder, 'results.md'), allResults(run));
-  writeFileSync(join(folder, 'results.svg'), chart(run.results, run.machine, run.data));
 }

@@ -9,6 +9,8 @@ export interface Options {
   readonly data: string | undefined;
   readonly quick: boolean;
   readonly out: string | undefined;
+  /** Whether the results go into `bench/results`. */
+  readonly record: boolean;
   /** The absolute path of the checkout for `compare`. */
   readonly against: string | undefined;
   /** The part of `traffic` or `compare` to measure. */
@@ -29,7 +31,8 @@ Scenarios: ${scenarioNames.join(', ')}
 
   --data FOLDER   folder with follows.tsv.gz and posts.txt.gz (default STARLING_TEST_DATA, or else generated data)
   --quick         run a short smoke test, whose figures are not meaningful
-  --out FOLDER    save each result here as it arrives (by default, a complete run updates bench/results at its end)
+  --out FOLDER    save each result here as it arrives
+  --record        replace these scenarios' results in bench/results (the default without scenarios, --quick and --out)
   --help          show this help
 
 For traffic and compare:
@@ -54,6 +57,7 @@ export function parseOptions(argv: readonly string[]): Options {
       data: { type: 'string' },
       quick: { type: 'boolean' },
       out: { type: 'string' },
+      record: { type: 'boolean' },
       help: { type: 'boolean', short: 'h' },
       against: { type: 'string' },
       only: { type: 'string' },
@@ -72,16 +76,20 @@ export function parseOptions(argv: readonly string[]): Options {
   const only = values.only?.split(',');
   if (only?.some((name) => !workloadNames.includes(name as Workload))) throw new Error(`--only: choose from ${workloadNames.join(', ')}`);
   if (only && !positionals.includes('traffic') && !positionals.includes('compare')) throw new Error('use --only with traffic or compare');
+  const scenarios = positionals.length === 0 ? defaultScenarios : scenarioNames.filter((name) => positionals.includes(name));
+  if (values.record && (values.quick || only || scenarios.some((name) => !defaultScenarios.includes(name))))
+    throw new Error('--record needs complete runs of default scenarios: leave out --quick, --only and the long scenarios');
   const count = (name: 'people' | 'minutes' | 'rate') => {
     const text = values[name];
     if (text !== undefined && !/^[1-9]\d*$/.test(text)) throw new Error(`--${name}: "${text}" is not a positive whole number`);
     return text === undefined ? undefined : Number(text);
   };
   return {
-    scenarios: positionals.length === 0 ? defaultScenarios : scenarioNames.filter((name) => positionals.includes(name)),
+    scenarios,
     data: values.data,
     quick: values.quick ?? false,
     out: values.out,
+    record: values.record ?? (positionals.length === 0 && !values.quick && values.out === undefined),
     against,
     only: only && workloadNames.filter((name) => only.includes(name)),
     help: values.help ?? false,

@@ -3,20 +3,15 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { once } from 'node:events';
 import { seededRandom } from '../src/platform/random.ts';
-import { generatedHandle, writeHistory } from './generated-network.ts';
+import { generatedHandle, textOf, writeHistory } from './generated-network.ts';
 
-/** Means of the real data: 68,328 follows and 45,000 posts of 13,688 users. */
+/** The means of a real data set, which bench/README.md names: 68,328 follows and 45,000 posts of 13,688 users. */
 export const followsPerUser = 5;
 export const postsPerUser = 3.3;
 
 /** Power-law exponents, chosen to resemble the real data, where the most followed of 13,688 users gets 5% of all follows. */
 export const followeeExponent = 0.7;
 const followerExponent = 0.5;
-
-const words =
-  'the sun is up over city park music with friends love this new coffee great day at home game night happy birthday best team ever'.split(
-    ' ',
-  );
 
 /** A seeded network whose degrees follow a power law, with the same mean degree at any size: pairs of follower and followee, no repeats. */
 export function* generateFollows(users: number, seed: number): Generator<readonly [number, number]> {
@@ -40,10 +35,7 @@ export function* generateFollows(users: number, seed: number): Generator<readonl
 
 export function* generatePosts(users: number, seed: number): Generator<string> {
   const random = seededRandom(seed + 1);
-  for (let count = 0; count < Math.round(users * postsPerUser); count++) {
-    const length = 4 + Math.floor(random.float() * 16);
-    yield `${Array.from({ length }, () => words[Math.floor(random.float() * words.length)]).join(' ')} #${count}`;
-  }
+  for (let count = 0; count < Math.round(users * postsPerUser); count++) yield textOf(random);
 }
 
 /** Writes a population as files in the format of the import. */

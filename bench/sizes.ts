@@ -109,7 +109,7 @@ export const fullSizes: Sizes = {
     operations: {
       schedule: { warmUpRoundMs: 1_000, warmUpRoundsMax: 6, roundMs: 2_000, rounds: 5 },
       requestsMax: 1_500,
-      firstVisitsMax: 400,
+      firstVisitsMax: 300,
       countedRequests: 100,
     },
     checkedRequests: 300,

@@ -1,10 +1,11 @@
-import { targetRatio, type Machine, type Rate, type Result, type Spread } from './harness.ts';
+import { verdictOf, type Machine, type Rate, type Result, type Spread } from './harness.ts';
 
 /** See https://no-color.org. */
 const useColor = process.stdout.isTTY === true && (process.env['NO_COLOR'] ?? '') === '';
 const paint = (code: number, text: string) => (useColor ? `\u001b[${code}m${text}\u001b[0m` : text);
 const green = (text: string) => paint(32, text);
 const red = (text: string) => paint(31, text);
+const yellow = (text: string) => paint(33, text);
 const dim = (text: string) => paint(2, text);
 
 /** Formats with at least three significant digits and thousands separators: 12,345 / 1.23 / 0.0123. */
@@ -24,12 +25,6 @@ function describeRate({ median, unit, cpuMicros, statements }: Rate): string {
   return `${figure(median)} ${unit}${cpu}${sent}${projected}`;
 }
 
-function verdict(result: Result): 'reached' | 'missed' | '' {
-  const ratio = targetRatio(result);
-  if (ratio === undefined) return '';
-  return ratio >= 1 ? 'reached' : 'missed';
-}
-
 export const headings = ['scenario', 'measured', 'baseline', 'ratio or size', 'min–max', 'target', ''];
 
 export function cells(result: Result): string[] {
@@ -41,7 +36,7 @@ export function cells(result: Result): string[] {
     measure(result.measured, result.unit),
     rangeOf(result.measured),
     target === undefined ? '' : `${target.kind === 'at least' ? '≥' : '≤'} ${figure(target.value)}`,
-    verdict(result),
+    verdictOf(result) ?? '',
   ];
 }
 
@@ -51,7 +46,8 @@ export const describeRun = (machine: Machine, data: string): string =>
 /** Formats one result for the terminal. */
 export function describeResult(result: Result): string {
   const [title, subject, baseline, value, range, target] = cells(result);
-  const outcome = verdict(result) === 'missed' ? red('missed') : green('reached');
+  const verdict = verdictOf(result);
+  const outcome = verdict && { reached: green, missed: red, undecided: yellow }[verdict](verdict);
   const lines = [`${title}: ${value}${range && ` (${range})`}${target && `, target ${target} ${outcome}`}`];
   if (subject) lines.push(`measured ${subject}${baseline && `, baseline ${baseline}`}`);
   if (result.latencyMs !== undefined) {

@@ -2,7 +2,7 @@ import { median, ratioResult, type RatioDescription, type Rate, type Result } fr
 import { figure } from '../table.ts';
 import { cpuMicrosOf, rateOf, type Measurement, type Sample, type Work } from './sides.ts';
 import type { CountedRequests } from './statements.ts';
-import { isSteady } from './steady.ts';
+import { isSteady, samplesCompared } from './steady.ts';
 
 /** Compares two sides round by round, by default by their rates. */
 export function comparisonResult<Done extends Work>(
@@ -43,8 +43,10 @@ export function costOf({ samples, warmUp }: Measurement): Pick<Rate, 'cpuMicros'
 
 export function warningsAbout({ warmUp, samples }: Measurement, name = 'the measured side'): readonly string[] {
   const disturbed = samples.filter(({ isDisturbed }) => isDisturbed).length;
+  // Noise can break every series of the short warm-up rounds. If the measured rounds start steady, the warm-up was long enough after all.
+  const isWarm = warmUp === undefined || isSteady(warmUp) || isSteady(samples.slice(0, samplesCompared).map(cpuMicrosOf));
   return [
-    ...(warmUp === undefined || isSteady(warmUp) ? [] : [`${name} was not steady after warm-up round ${warmUp.length}`]),
+    ...(isWarm ? [] : [`${name} was not steady after warm-up round ${warmUp.length}`]),
     ...(disturbed === 0 ? [] : [`another server was busy during ${disturbed} of ${samples.length} rounds of ${name}`]),
   ];
 }

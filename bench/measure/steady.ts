@@ -1,6 +1,6 @@
 import { median } from '../harness.ts';
 
-const samplesCompared = 3;
+export const samplesCompared = 3;
 /** How far a sample may be from the median. Smaller differences are noise on most machines. */
 const deviationMax = 0.1;
 /** A process that is still being optimized can get cheaper in steps that are each smaller than the noise. */

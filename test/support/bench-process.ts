@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect } from 'vitest';
-import type { Result } from '../../bench/harness.ts';
+import { readRuns } from '../../bench/record.ts';
 import { neutralEnvironment } from './neutral-environment.ts';
 import { tempDir } from './temp-dir.ts';
 import { shortLived } from './short-lived.ts';
@@ -22,8 +22,8 @@ export async function expectFigures(...scenarios: readonly string[]): Promise<vo
   const out = await tempDir('bench-out');
   const { stdout } = await bench(...scenarios, '--quick', '--out', out);
 
-  const { results, data } = JSON.parse(await readFile(join(out, 'results.json'), 'utf8')) as { results: Result[]; data: string };
-  expect(data).toContain('GENERATED');
+  const { results, data } = readRuns(out)[0]!;
+  expect(data).toContain('generated');
   expect(new Set(results.map((result) => result.scenario))).toEqual(new Set(scenarios));
   for (const { title, measured } of results) {
     expect(measured.median, title).toBeGreaterThanOrEqual(lowestValueOf(title));

@@ -1,10 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFile, readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readdir } from 'node:fs/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import type { Run } from '../../bench/harness.ts';
 import { descendantsOf, listProcesses } from '../../bench/processes.ts';
+import { readRuns } from '../../bench/record.ts';
 import { benchCommand } from '../support/bench-process.ts';
 import { neutralEnvironment } from '../support/neutral-environment.ts';
 import { tempDir } from '../support/temp-dir.ts';
@@ -33,8 +32,7 @@ async function runUntil(text: string, ...scenarios: readonly string[]) {
     child,
     started,
     output: () => output,
-    savedScenarios: async () =>
-      (JSON.parse(await readFile(join(out, 'results.json'), 'utf8')) as Run).results.map(({ scenario }) => scenario),
+    savedScenarios: () => readRuns(out)[0]!.results.map(({ scenario }) => scenario),
     async expectCleanExit(code: number): Promise<void> {
       expect(await exited, output).toEqual([code, null]);
       const identities = new Set(started.map(({ identity }) => identity));
@@ -58,7 +56,7 @@ test.each([
     run.child.kill(signal);
     await run.expectCleanExit(code);
     expect(run.output()).toMatch(/commands\/s \(.+ µs CPU\), baseline .+ µs CPU\)/);
-    expect(await run.savedScenarios()).toContain('import');
+    expect(run.savedScenarios()).toContain('import');
   },
 );
 
@@ -73,5 +71,5 @@ test('continues after Starling crashes in one scenario, and stops its orphaned P
   process.kill(run.started.find(({ name }) => name === 'postgres')!.parent, 'SIGKILL');
   await run.expectCleanExit(1);
   expect(run.output()).toContain('home failed');
-  expect(await run.savedScenarios()).toEqual(['import', 'apps']);
+  expect(run.savedScenarios()).toEqual(['import', 'apps']);
 });

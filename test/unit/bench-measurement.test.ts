@@ -59,8 +59,17 @@ test('gives up on a side that never settles, and says so on the terminal and in 
     simulate((round) => (round % 2 === 0 ? 100 : 200)),
     simulate(() => 100),
   );
-  for (const text of [describeResult(result), allResults({ machine: machine(), data: 'none', results: [result] })])
+  for (const text of [describeResult(result), allResults([{ machine: machine(), data: 'none', results: [result] }])])
     expect(text).toContain('the baseline was not steady after warm-up round 7');
+});
+
+test.each([
+  ['are steady', [100, 102, 101], []],
+  ['still get cheaper', [100, 95, 90], ['the measured side was not steady after warm-up round 7']],
+])('after a warm-up that never settled, warns unless the measured rounds do: they %s', async (_, costs, warnings) => {
+  const subject = simulate((round) => costs[round - schedule.warmUpRoundsMax] ?? (round % 2 === 0 ? 100 : 200));
+  const measured = await measureSides({ ...schedule, rounds: 3 }, { baseline: simulate(() => 100), subject });
+  expect(comparisonResult(about, measured).warnings).toEqual(warnings);
 });
 
 test.each([

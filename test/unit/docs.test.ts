@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { referencePages } from '../../scripts/reference/pages.ts';
+import { chart } from '../../bench/chart.ts';
 import type { Run } from '../../bench/harness.ts';
 import { allResults } from '../../bench/results-page.ts';
 import { translationsOf } from '../../src/i18n/catalogue.ts';
@@ -21,9 +22,10 @@ test.each(['docs/how-it-works.md', 'docs/contributing/other-applications.md'])('
     expect(readPage(/`(src\/.+?)`/.exec(introduction)?.[1] ?? 'examples/chess-club/club.ts')).toContain(code.trimEnd());
 });
 
-test('the benchmark table matches the latest results', () => {
-  const run = JSON.parse(readPage('bench/results/results.json')) as Run;
-  expect(readPage('bench/results/results.md')).toBe(allResults(run));
+test('the benchmark table and chart match the latest results', () => {
+  const { runs } = JSON.parse(readPage('bench/results/results.json')) as { runs: Run[] };
+  expect(readPage('bench/results/results.md')).toBe(allResults(runs));
+  expect(readPage('bench/results/results.svg')).toBe(chart(runs));
 });
 
 test.each(findPages('docs/using'))('%s quotes in bold only labels that the website has', (page) => {
