@@ -6,13 +6,14 @@ import { canLimitMemory } from '../../lab/memory-limit.ts';
 import { bench, expectFigures } from '../support/bench-process.ts';
 import { s3Missing } from '../support/s3-server.ts';
 
-const peers = spawnSync('redis-server', ['--version']).status === 0 ? ['peers', 'traffic'] : [];
-if (peers.length === 0) console.warn('Skipping the peers and traffic benchmarks: they need redis-server.');
+const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
+if (!hasRedis) console.warn('Skipping the peers and traffic benchmarks: they need redis-server.');
 
 test.for(
   [
     ['import', 'replay', 'restore', 'events', 'home', 'apps'],
-    ['search', ...peers, 'pictures'],
+    ['search', 'pictures'],
+    ...(hasRedis ? [['peers'], ['traffic']] : []),
     ['posts', 'fan-out'],
     ['memory', 'scaling', 'federation', 'channels'],
   ].map((names) => names.join(' ')),
