@@ -38,9 +38,11 @@ export async function findPosts(db: Queryable, logId: LogId, lookups: readonly P
   return posts;
 }
 
+/** `offset 0` forces one index lookup per post. On a site with a few thousand posts, PostgreSQL would otherwise read and hash them all. */
 const visiblePostsSql = `
   select wanted.number, ${postColumns} from unnest($1::uuid[], $2::uuid[]) with ordinality as wanted (id, viewer, number)
-  join ${live}.posts post on post.id = wanted.id join ${live}.users on users.id = post.author_id where ${canViewPost('wanted.viewer', 'post')}`;
+  cross join lateral (select * from ${live}.posts where id = wanted.id offset 0) post
+  cross join lateral (select * from ${live}.users where id = post.author_id offset 0) users where ${canViewPost('wanted.viewer', 'post')}`;
 
 export async function findPostCounts(db: Queryable, ids: readonly PostId[]): Promise<ReadonlyMap<PostId, PostAndAuthorCounts>> {
   const found = await db.query<PostCountColumns & UserCountColumns & { id: PostId }>({
