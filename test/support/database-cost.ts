@@ -53,7 +53,7 @@ const backgroundStatements = [
   /^select defined\.id as "trackerId"/,
   /^\s*\(select muter as owner/,
   /ends_at::float8 as due/,
-  /^select token_hash, user_id, expires_at/,
+  /^with found as \(select token_hash, user_id, expires_at/,
 ];
 
 /**

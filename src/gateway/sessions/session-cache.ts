@@ -30,11 +30,6 @@ export class SessionCache {
     return this.#sessions.get(sessionId);
   }
 
-  /** Updates the last-used time, if the session is cached. */
-  touch(session: FoundSession, usedAt: number): void {
-    if (this.#sessions.has(session.sessionId)) this.#sessions.set(session.sessionId, { ...session, usedAt });
-  }
-
   /** Loads and caches a session. Concurrent calls share one query. */
   lookUp(sessionId: string): Promise<FoundSession | null> {
     const running = this.#lookups.get(sessionId);

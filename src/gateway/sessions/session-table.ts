@@ -1,6 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import { positionParameter, type Position } from '../../events/position.ts';
-import type { Database } from '../../projections/postgres/database.ts';
+import { DatabaseUnavailable, type Database } from '../../projections/postgres/database.ts';
 import type { AppGrant, SessionOptions, SessionSummary, Session } from './sessions.ts';
 
 export interface FoundSession extends Session {
@@ -9,9 +9,24 @@ export interface FoundSession extends Session {
 }
 
 type Columns = { token_hash: Buffer; app: AppGrant | null; used_at: string };
+type FoundColumns = Columns & { user_id: UserId; expires_at: string; place: string | null; scopes: string[] | null };
+
+/** The precision of a session's last-used time. Higher precision would need more writes. */
+export const lastUsedResolutionMs = 3_600_000;
 
 /** Queries on `starling.sessions`. The table stores only token hashes, which also serve as session ids. */
 export function createSessionTable(database: Database, isRevoked = 'false') {
+  const selectSessions = `select token_hash, user_id, expires_at, place, app, scopes, coalesce(last_used_at, created_at) as used_at
+    from starling.sessions where token_hash = any($1::bytea[]) and not ${isRevoked}`;
+  // A lookup waits neither for a row that is being changed or deleted, nor for the disk. The setting lasts for its own transaction.
+  const useSessions = `with found as (${selectSessions}), used as (
+      update starling.sessions set last_used_at = $2 where token_hash = any(array(
+        select token_hash from starling.sessions where token_hash = any(array(
+          select token_hash from found where expires_at > $2 and $2 - used_at > ${lastUsedResolutionMs})) for no key update skip locked))
+      returning token_hash, set_config('synchronous_commit', 'off', true))
+    select token_hash, user_id, expires_at, place, app, scopes,
+      case when token_hash in (select token_hash from used) then $2 else used_at end as used_at from found`;
+
   return {
     async insert(
       { sessionId, userId, expiresAt }: Session,
@@ -34,14 +49,16 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
       });
     },
 
-    /** Returns one result per id, in order, with null for ended sessions. */
-    async find(sessionIds: readonly string[]): Promise<(FoundSession | null)[]> {
-      const rows = await database.query<Columns & { user_id: UserId; expires_at: string; place: string | null; scopes: string[] | null }>({
-        name: 'find-session',
-        text: `select token_hash, user_id, expires_at, place, app, scopes, coalesce(last_used_at, created_at) as used_at from starling.sessions
-          where token_hash = any($1::bytea[]) and not ${isRevoked}`,
-        values: [sessionIds.map((sessionId) => toTokenHash(sessionId))],
-      });
+    /** Returns one result per id, in order, with null for ended sessions. The same statement records their use at `now`, if that is due. */
+    async find(sessionIds: readonly string[], now: number): Promise<(FoundSession | null)[]> {
+      const hashes = sessionIds.map((sessionId) => toTokenHash(sessionId));
+      const rows = await database
+        .query<FoundColumns>({ name: 'find-session', text: useSessions, values: [hashes, now] })
+        .catch((cause: unknown) => {
+          if (cause instanceof DatabaseUnavailable) throw cause;
+          // Users can still read while the database rejects writes, for example because its disk is full.
+          return database.query<FoundColumns>({ name: 'read-session', text: selectSessions, values: [hashes] });
+        });
       const found = new Map(rows.map((row) => [row.token_hash.toString('base64url'), row]));
       return sessionIds.map((sessionId) => {
         const row = found.get(sessionId);
@@ -55,15 +72,6 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
           scopes: row.scopes ?? undefined,
           ...times,
         };
-      });
-    },
-
-    async touch(sessionId: string, at: number): Promise<void> {
-      // The setting lasts for the statement's own transaction, which saves two round trips.
-      await database.query({
-        name: 'use-session',
-        text: `update starling.sessions set last_used_at = $2 where token_hash = $1 returning set_config('synchronous_commit', 'off', true)`,
-        values: [toTokenHash(sessionId), at],
       });
     },
 

@@ -6,7 +6,7 @@ import type { Logger } from '../../platform/logger.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Random } from '../../platform/random.ts';
 import { startCleanUp } from './clean-up.ts';
-import { createSessionTable, type FoundSession } from './session-table.ts';
+import { createSessionTable, lastUsedResolutionMs } from './session-table.ts';
 import { SessionWatches } from './session-watches.ts';
 import type { Sessions } from './sessions.ts';
 import { noSiblings, type Siblings } from '../siblings.ts';
@@ -15,9 +15,6 @@ import { startSessionInvalidations } from './session-invalidations.ts';
 
 /** The cache is cleared after this long without an authenticated request. */
 const cacheIdleMs = 60_000;
-
-/** The precision of a session's last-used time. Higher precision would need more writes. */
-const lastUsedResolutionMs = 3_600_000;
 
 /**
  * App tokens start with `sa_` and delegated ones with `su_`. One with scopes starts with `ss_`, so that a gateway of a release that would
@@ -40,7 +37,7 @@ export function createPostgresSessions(ports: {
   const { clock, random, siblings = noSiblings } = ports;
   const table = createSessionTable(ports.database, ports.isRevoked);
   // While invalidations lag, every request needs a lookup. That happens when the process is short of CPU, so lookups are batched.
-  const lookups = new SharedLoader(table.find);
+  const lookups = new SharedLoader((sessionIds: readonly string[]) => table.find(sessionIds, clock.now()));
   const cache = new SessionCache((sessionId) => lookups.load(sessionId));
   const watches = new SessionWatches();
   /** Set when a watched session may have ended without a notification. */
@@ -85,12 +82,6 @@ export function createPostgresSessions(ports: {
     }
   }
 
-  /** Fire and forget. If the update fails, the next request retries it. */
-  function recordUse(session: FoundSession, now: number): void {
-    cache.touch(session, now);
-    table.touch(session.sessionId, now).catch(() => cache.touch(session, session.usedAt));
-  }
-
   return {
     async open(userId, options = {}) {
       const { app, delegatedForMs, scopes } = options;
@@ -106,13 +97,12 @@ export function createPostgresSessions(ports: {
       const sessionId = sessionIdOf(token);
       lastUsedMs = clock.monotonicMs();
       let session = (invalidations.isFresh() && cache.get(sessionId)) || null;
-      if (session === null) {
+      // The lookup also records the use.
+      if (session === null || clock.now() - session.usedAt > lastUsedResolutionMs) {
         session = await cache.lookUp(sessionId);
         invalidations.wake();
       }
-      const now = clock.now();
-      if (session === null || session.expiresAt <= now) return null;
-      if (now - session.usedAt > lastUsedResolutionMs) recordUse(session, now);
+      if (session === null || session.expiresAt <= clock.now()) return null;
       if (token.startsWith('ss_')) return { ...session, isDelegated: true, scopes: session.scopes ?? [] };
       return token.startsWith('su_') ? { ...session, isDelegated: true } : session;
     },

@@ -274,6 +274,62 @@ describe('sessions on several gateways', () => {
   });
 });
 
+describe('the last use of a session', () => {
+  const hourMs = 3_600_000;
+
+  async function openCached() {
+    const time = { now: systemClock.now() };
+    const sessions = openSessions(databases[0]!, { ...systemClock, now: () => time.now });
+    const { token } = await sessions.open(userId);
+    await waitUntilCached(sessions, token);
+    return { time, sessions, token, lastUsedAt: async () => (await sessions.list(userId))[0]!.lastUsedAt };
+  }
+
+  test('is recorded once an hour, on whichever gateway uses it', async () => {
+    const { time, sessions, token, lastUsedAt } = await openCached();
+    const openedAt = time.now;
+    const there = openSessions(databases[1]!, { ...systemClock, now: () => time.now });
+    time.now += hourMs;
+    await Promise.all([sessions.find(token), there.find(token)]);
+    expect(await lastUsedAt()).toBe(openedAt);
+    for (const gateway of [sessions, there]) {
+      time.now += hourMs + 1;
+      await gateway.find(token);
+      expect(await lastUsedAt()).toBe(time.now);
+      await waitUntilCached(gateway, token);
+    }
+  });
+
+  test('is not recorded after it has expired', async () => {
+    const { time, sessions, token } = await openCached();
+    time.now += limits.sessionMs;
+    expect(await sessions.find(token)).toBeNull();
+    expect(await databases[0]!.query({ text: 'select last_used_at from starling.sessions' })).toEqual([{ last_used_at: null }]);
+  });
+
+  test('does not make a request wait for a locked row', async () => {
+    const { time, sessions, token, lastUsedAt } = await openCached();
+    time.now += 2 * hourMs;
+    await databases[1]!.transaction({}, async (db) => {
+      await db.query({ text: 'select from starling.sessions for update' });
+      expect(await sessions.find(token)).not.toBeNull();
+    });
+    expect(statements).not.toContain('read-session');
+    await sessions.find(token);
+    expect(await lastUsedAt()).toBe(time.now);
+  });
+
+  test('fails no request if the database rejects the write, and is recorded later', async () => {
+    const { time, sessions, token, lastUsedAt } = await openCached();
+    await databases[1]!.query({ text: 'alter table starling.sessions add constraint unwritable check (last_used_at is null)' });
+    time.now += 2 * hourMs;
+    expect(await sessions.find(token)).not.toBeNull();
+    await databases[1]!.query({ text: 'alter table starling.sessions drop constraint unwritable' });
+    await sessions.find(token);
+    expect(await lastUsedAt()).toBe(time.now);
+  });
+});
+
 describe('login attempts', () => {
   const attempts = (on: Database, clock: Clock = systemClock) =>
     createPostgresAttemptLimits({ database: on, clock, namespace: 'a namespace' });
