@@ -1,6 +1,6 @@
 import type { SchemaName } from '../projection.ts';
 import type { RunId } from '../../events/ids.ts';
-import { plainArray, type Queryable } from '../postgres/database.ts';
+import { plainArray, runAll, type Queryable } from '../postgres/database.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { toTableSql } from '../tables/table.ts';
 import type { AssignedEvent } from './runs.ts';
@@ -97,10 +97,11 @@ function readSlots(db: Queryable, schema: SchemaName, wanted: readonly Slot[]): 
 }
 
 async function writeCounts(db: Queryable, schema: SchemaName, slots: readonly Slot[], totals: readonly Total[]): Promise<void> {
-  await db.query({
-    name: `${schema} count-events`,
-    text: inSchema(
-      `with slots as (
+  await runAll(db, [
+    {
+      name: `${schema} count-events`,
+      text: inSchema(
+        `with slots as (
          insert into schema.seconds (type, slot, run_id, second, amount, place)
          select * from unnest($1::text[], $2::int[], $3::uuid[], $4::bigint[], $5::bigint[], $6::bigint[])
          on conflict (type, slot) do update
@@ -109,13 +110,14 @@ async function writeCounts(db: Queryable, schema: SchemaName, slots: readonly Sl
        insert into schema.types as known (run_id, type, amount, peak)
        select * from unnest($7::uuid[], $8::text[], $9::bigint[], $10::bigint[])
        on conflict (run_id, type) do update set amount = known.amount + excluded.amount, peak = greatest(known.peak, excluded.peak)`,
-      schema,
-    ),
-    values: [
-      ...toColumns(slots, ['type', 'slot', 'run', 'second', 'amount', 'place']),
-      ...toColumns(totals, ['run', 'type', 'amount', 'peak']),
-    ],
-  });
+        schema,
+      ),
+      values: [
+        ...toColumns(slots, ['type', 'slot', 'run', 'second', 'amount', 'place']),
+        ...toColumns(totals, ['run', 'type', 'amount', 'peak']),
+      ],
+    },
+  ]);
 }
 
 const secondOf = (time: number): number => Math.floor(time / 1_000);

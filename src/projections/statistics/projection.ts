@@ -17,7 +17,8 @@ export const statisticsProjection: Projection = {
     const events = assignEventsToRuns(commits, await findRunBefore(db, schema, commits[0]!.commit));
     await startAndEndRuns(db, schema, commits);
     if (events.length === 0) return;
-    await recordEventTimes(db, schema, events);
+    // The writes come after the last read, so that they share one round trip with the commit.
     await countEvents(db, schema, events);
+    await recordEventTimes(db, schema, events);
   },
 };

@@ -2,7 +2,7 @@ import type { SchemaName } from '../projection.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
 import { packEventPosition } from '../../events/position.ts';
-import { plainArray, type Queryable } from '../postgres/database.ts';
+import { plainArray, runAll, type Queryable } from '../postgres/database.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { toTableSql } from '../tables/table.ts';
 import { rewindsStream, type RunId } from '../../events/ids.ts';
@@ -94,13 +94,15 @@ export async function recordEventTimes(db: Queryable, schema: SchemaName, events
     earliest.set(run, Math.min(time, earliest.get(run) ?? time));
     latest.set(run, Math.max(time, latest.get(run) ?? time));
   }
-  await db.query({
-    name: `${schema} record-event-times`,
-    text: inSchema(
-      `update schema.runs set first_event_at = least(first_event_at, earliest), last_event_at = greatest(last_event_at, latest)
+  await runAll(db, [
+    {
+      name: `${schema} record-event-times`,
+      text: inSchema(
+        `update schema.runs set first_event_at = least(first_event_at, earliest), last_event_at = greatest(last_event_at, latest)
        from unnest($1::uuid[], $2::bigint[], $3::bigint[]) as batch (id, earliest, latest) where runs.id = batch.id`,
-      schema,
-    ),
-    values: [plainArray([...latest.keys()]), plainArray([...earliest.values()]), plainArray([...latest.values()])],
-  });
+        schema,
+      ),
+      values: [plainArray([...latest.keys()]), plainArray([...earliest.values()]), plainArray([...latest.values()])],
+    },
+  ]);
 }
