@@ -1,4 +1,3 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { DatabaseUnavailable, type Database } from '../postgres/database.ts';
@@ -22,6 +21,9 @@ export const leaseRenewMs = 1_000;
  * passed or its report has changed. The node's next start ignores it.
  */
 const standaloneLeaseMs = 600_000;
+
+/** Under load the rate changes every second. A standalone node stores it at most this often, which is the period that it averages. */
+const standaloneRateMs = 5_000;
 
 /**
  * The server terminates transactions that are idle for this long, which frees their locks even if the new holder lacks the privilege to do
@@ -81,10 +83,12 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
   let renewedAt = clock.monotonicMs();
   // Unlike the monotonic clock, the wall clock keeps up with the database's while the machine is suspended.
   let stored: { readonly report: LeaseReport; readonly at: number } | undefined;
-  const isRenewalDue = () =>
-    !options.isStandalone ||
-    !isDeepStrictEqual(stored?.report, options.getReport()) ||
-    Math.abs(clock.now() - stored!.at) > standaloneLeaseMs / 3;
+  function isRenewalDue(): boolean {
+    const { stoppedBy, eventsPerSecond } = options.getReport();
+    if (!options.isStandalone || stored === undefined || stored.report.stoppedBy !== stoppedBy) return true;
+    const intervalMs = stored.report.eventsPerSecond === eventsPerSecond ? standaloneLeaseMs / 3 : standaloneRateMs;
+    return Math.abs(clock.now() - stored.at) > intervalMs;
+  }
 
   async function renew(): Promise<void> {
     const report = options.getReport();

@@ -11,7 +11,7 @@ const postgres = usePostgres();
 async function start() {
   const database = await postgres.createDatabase();
   const clock = createSimulatedClock();
-  const [report, renewals] = [{ eventsPerSecond: 0, stoppedBy: null }, new Array<Promise<unknown>>()];
+  const [report, renewals] = [{ eventsPerSecond: 0, stoppedBy: null as string | null }, new Array<Promise<unknown>>()];
   const counting: Database = {
     ...database,
     query<Row extends object>(statement: Parameters<Database['query']>[0]) {
@@ -40,6 +40,16 @@ it('is written only every few minutes while nothing happens, and at once when it
   expect([await renewalsIn(450), await isHeld()]).toEqual([3, true]);
   report.eventsPerSecond = 5;
   expect(await renewalsIn(2)).toBe(1);
+});
+
+it('is written only every few seconds under load, and at once when the projection stops', async () => {
+  const { acquire, report, renewalsIn } = await start();
+  await acquire('only');
+  let renewals = 0;
+  for (; report.eventsPerSecond < 15; report.eventsPerSecond++) renewals += await renewalsIn(1);
+  expect(renewals).toBe(3);
+  report.stoppedBy = 'a bad event';
+  expect(await renewalsIn(1)).toBe(1);
 });
 
 it('holds up neither the next start nor a job after its node was killed', async () => {
