@@ -49,8 +49,9 @@ export const steps: CreateSteps<readonly Candidate[]> = (services) => {
       const candidates = await findRecipients(services, causes, { where: hasDevice });
       return candidates.filter(({ reason }) => devicesByReason[reason] !== 'none');
     },
-    save: (db, candidates) =>
-      db.query({
+    async save(db, candidates) {
+      if (candidates.length === 0) return;
+      await db.query({
         name: 'collect-pushes',
         text: `insert into starling.pushes (token_hash, place)
           select token_hash, notified.place from unnest($1::uuid[], $2::bigint[], $3::text[]) as notified (user_id, place, devices)
@@ -62,8 +63,11 @@ export const steps: CreateSteps<readonly Candidate[]> = (services) => {
           plainArray(candidates.map(({ cause }) => positionParameter(cause.position))),
           plainArray(candidates.map(({ reason }) => devicesByReason[reason])),
         ],
-      }),
-    onSaved: () => webPush.wake(),
+      });
+    },
+    onSaved(candidates) {
+      if (candidates.length > 0) webPush.wake();
+    },
   };
 };
 
