@@ -2,7 +2,6 @@ import DataLoader from 'dataloader';
 import type { UserId } from '../../../events/ids.ts';
 import { pageRange } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import { checkStorable } from '../../model/values/storable.ts';
@@ -32,8 +31,8 @@ export function unmuteUser(context: Context, input: OtherUserInput): Promise<Rel
   return changeRelationship(context, input, (otherId) => ({ type: 'UnmuteUser', otherId }));
 }
 
-export function getMuteExpiry({ viewerId, loaders, services }: Context, otherId: UserId): MaybePromise<number | null> {
-  if (viewerId === null) return null;
+export async function getMuteExpiry({ viewerId, loaders, services }: Context, otherId: UserId): Promise<number | null> {
+  if (viewerId === null || !(await loaders.shownRelation(otherId, 'mutes'))) return null;
   const read = (others: readonly UserId[]) => findMuteExpiries(services.database, viewerId, others);
   return loaders.once('mute ends', () => new DataLoader(read)).load(otherId);
 }

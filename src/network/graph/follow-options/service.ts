@@ -5,7 +5,7 @@ import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
 import { loadOrWait } from '../../model/read-your-writes.ts';
 import { fail, toResult } from '../../model/result.ts';
-import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
+import { hasRelationship, type OtherUserInput, type RelationshipResult } from '../relationships/service.ts';
 import { findActiveOrSuspended } from '../relationships/suspended.ts';
 import { pickOptions } from './commands.ts';
 import type { FollowOption, FollowOptions } from './events.ts';
@@ -26,7 +26,8 @@ export async function setFollowOptions(context: Context, input: FollowOptionsInp
 
 /** Null unless the viewer follows the user, or has asked to. */
 export async function getFollowOptions(context: Context, followeeId: UserId): Promise<FollowOptions | null> {
-  return context.viewerId && optionsLoader(context).load(followeeId);
+  if (!(await hasRelationship(context, followeeId, 'follows')) && !(await hasRelationship(context, followeeId, 'requested'))) return null;
+  return context.loaders.cache?.followOptions(viewerOf(context), followeeId) ?? optionsLoader(context).load(followeeId);
 }
 
 function optionsLoader(context: Context): DataLoader<UserId, FollowOptions | null> {

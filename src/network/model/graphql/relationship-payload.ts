@@ -1,7 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
+import type { Position } from '../../../events/position.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../context.ts';
-import { loadUserAt } from '../read-your-writes.ts';
+import { waitForAtLeast } from '../read-your-writes.ts';
+import type { UserRow } from '../rows/user-row.ts';
 import type { Payload } from './payload.ts';
 
 /** The payload of a mutation about another user. */
@@ -10,7 +12,14 @@ export interface RelationshipPayload extends Payload {
 }
 
 export const relationshipPayloadFields = {
-  user: ({ otherId, position }: RelationshipPayload, _: unknown, context: Context) => otherId && loadUserAt(context, otherId, position),
+  user: ({ otherId, position }: RelationshipPayload, _: unknown, context: Context) => otherId && showUserAt(context, otherId, position),
   viewer: ({ otherId, position }: RelationshipPayload, _: unknown, context: Context) =>
-    otherId && loadUserAt(context, viewerOf(context), position),
+    otherId && showUserAt(context, viewerOf(context), position),
 };
+
+/** Reads through the hydration cache, which then also serves the user's relationship with the viewer. */
+async function showUserAt(context: Context, id: UserId, position: Position | undefined): Promise<UserRow | null> {
+  await waitForAtLeast(context, ['network'], position);
+  await context.services.hydration.attachCache(context.loaders);
+  return context.loaders.shownUser(id);
+}

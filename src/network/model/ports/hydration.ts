@@ -39,6 +39,8 @@ export interface HydrationCache {
   reaction(viewer: UserId, post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined>;
   /** Undefined if the caller has to query the database. */
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined>;
+  /** The options of a follow or request that exists. Undefined if the caller has to query the database. */
+  followOptions(follower: UserId, followee: UserId): { readonly notify: boolean; readonly hideReposts: boolean } | undefined;
   /** The mentioned users whom the viewer may see, in the order of the text. */
   mentionedUsers(viewer: UserId | null, id: PostId): MaybePromise<UserRow[]>;
   /** Undefined if the caller has to query the database. */

@@ -6,6 +6,7 @@ import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { Relation, ViewerReactions } from '../../../model/rows/viewer-state.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import type { QuoteState } from '../../../content/quotes/queries.ts';
+import type { FollowOptions } from '../../../graph/follow-options/events.ts';
 import { rowWithCounts, type PostCounts, type PostRow } from '../../../model/rows/post-row.ts';
 import type { UserRow } from '../../../model/rows/user-row.ts';
 import { isDeletionInProgress, type CachedUser } from './queries.ts';
@@ -194,6 +195,13 @@ export class IndexedHydrationCache implements HydrationCache {
       case 'requestedBy':
         return this.#hasRequested(other, viewer);
     }
+  }
+
+  /** The index can only rule options out: it does not record which follower wants to be notified. */
+  followOptions(follower: UserId, followee: UserId): FollowOptions | undefined {
+    const { notifyingAuthors, hiddenRepostersAndChannels } = this.#index.relations;
+    const mayHaveOptions = notifyingAuthors.has(followee) || hiddenRepostersAndChannels.get(follower).has(followee);
+    return mayHaveOptions ? undefined : { notify: false, hideReposts: false };
   }
 
   #hasRequested(follower: UserId, followee: UserId): MaybePromise<false | undefined> {
