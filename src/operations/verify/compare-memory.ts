@@ -58,6 +58,7 @@ function rowsFor(viewers: readonly Viewer[]): TableSource {
   const conditions = {
     absences: `user_id in (${shown})`,
     limitations: `user_id in (${shown})`,
+    locks: 'false',
     blocks: `blocker = any(${ids}) or blocked = any(${ids})`,
     channel_managers: `user_id = any(${ids})`,
     domain_blocks: `user_id = any(${ids})`,

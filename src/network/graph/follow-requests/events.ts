@@ -10,7 +10,7 @@ const keepLocked = keepRestriction('private account', switchedBy('AccountLocked'
 
 export const followRequestEvents = {
   /** Makes the account private. Follows later in the log become requests, and existing followers remain. */
-  AccountLocked: defineEvent('AccountLocked', { generation: 4, fields: {}, affects: ['cache'], ifUndone: keepLocked }),
+  AccountLocked: defineEvent('AccountLocked', { generation: 4, fields: {}, affects: ['cache', 'timelines'], ifUndone: keepLocked }),
   /** Makes the account public and accepts all pending requests. */
   AccountUnlocked: defineEvent('AccountUnlocked', { generation: 4, fields: {}, affects: ['cache', 'subscriptions'], ifUndone: keepLocked }),
   /** Has no effect unless a request is pending. */

@@ -90,7 +90,8 @@ function singles(): string {
   const users = ['cleo', 'iris', 'jack', 'nobody'].map((handle) => `${handle}: user(handle: "${handle}", atLeast: $atLeast) { ...Person }`);
   return `query ($atLeast: Position) { ${[...posts, ...users].join(' ')} }
     fragment Single on Post { text likeCount repostCount replyCount viewerLikes viewerBookmarked inReplyTo { id } author { name } }
-    fragment Person on User { name locked postCount followerCount followingCount viewerFollows viewerBlocks viewerMutes followsViewer }`;
+    fragment Person on User { name locked postCount followerCount followingCount viewerFollows viewerBlocks viewerMutes followsViewer
+      viewerMutesUntil viewerFollowOptions { notify hideReposts } }`;
 }
 
 async function compare(after: string, viewers = [ada], first = 6) {
@@ -154,6 +155,10 @@ async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
     by(ada, { postId: quote.postId }, 'PostBookmarked', 'BookmarkRemoved'),
     by(ada, { followeeId: iris }, 'UserFollowed', 'UserUnfollowed'),
     by(ada, { mutedId: jack }, 'UserMuted', 'UserUnmuted'),
+    by(ada, { mutedId: iris, until: Date.UTC(2100, 0) }, 'UserMuted', 'MuteTimed', 'UserUnmuted'),
+    ...(['hideReposts', 'notify'] as const).map((option) =>
+      by(ada, { followeeId: jack, option, on: true }, 'UserFollowed', 'FollowOptionChosen', 'UserUnfollowed'),
+    ),
     by(ada, { blockedId: jack }, 'UserBlocked', 'UserUnblocked'),
     [...follows, ...by(iris, { blockedId: ada }, 'UserBlocked', 'UserUnblocked')],
     by(jack, { blockedId: cleo }, 'UserBlocked', 'UserUnblocked'),
@@ -261,6 +266,22 @@ test('a thread that was opened before needs no query, unless the page exceeds th
   fast.statements.length = 0;
   await compareQuery('many replies', ada, threadQuery, { url, first: cachedRepliesMax });
   expect(fast.statements.filter((name) => /^(known-|post|thread-|descendants)/.test(name))).toEqual([]);
+});
+
+test('a follow of a private account is a request, whenever the gateway learned that the account is private', async () => {
+  const [nora, milo] = ['nora', 'milo'].map((handle) => userIdOf(handle as Handle, system.node.log.namespace)) as [UserId, UserId];
+  for (const followeeId of [nora, milo]) await append(ben, { type: 'UserUnfollowed', followeeId });
+  const query = '{ nora: user(handle: "nora") { viewerFollows } milo: user(handle: "milo") { viewerFollows } }';
+  const unfollowed = { nora: { viewerFollows: false }, milo: { viewerFollows: false } };
+  await append(nora, { type: 'AccountLocked' });
+  await system.caughtUp();
+  const later = await startRemoteGateway(system, stack, 64);
+  await eventually(async () => (await ask(later, ben, query)) && later.statements.includes('known-people'), 'its index is loaded');
+  await append(ben, { type: 'UserFollowed', followeeId: nora });
+  for (const gateway of [fast, later]) expect(JSON.parse(await ask(gateway, ben, query)).data).toEqual(unfollowed);
+  // Concurrent appends reach the gateways in one batch.
+  await Promise.all([append(milo, { type: 'AccountLocked' }), append(ben, { type: 'UserFollowed', followeeId: milo })]);
+  await compareQuery('a lock and a follow', ben, query);
 });
 
 test('a cache that has not seen an unfollow does not judge a followers-only reply that came after it', async () => {

@@ -122,9 +122,7 @@ export class LogSubscriber {
     const isIndexEnabled = this.#ports.indexBytesMax > 0;
     if (loggedEvents.length > 0 || isIndexEnabled) await this.reader.waitForReadModel(end, { isLowPriority: !feed.hasSubscribers() });
     this.indexUpdater.isWaiting = false;
-    const events = loggedEvents.some(({ event }) => followerChangeEvents.includes(event.type))
-      ? await this.#resolveFollows(loggedEvents)
-      : loggedEvents;
+    const events = this.#needsResolving(loggedEvents) ? await this.#resolveFollows(loggedEvents) : loggedEvents;
     if (this.reader.isClosed) return;
     const projectedAt = clock.now();
 
@@ -143,6 +141,15 @@ export class LogSubscriber {
     if (this.#queue.length === 1) this.#publishing = this.#publishing.then(() => this.#publishQueued(feed));
     if (this.#queue.reduce((sum, batch) => sum + batch.commits.length, 0) >= queuedCommitsMax)
       await this.indexUpdater.pauseUntil(this.#publishing);
+  }
+
+  /** A follow of an account that has never been private cannot be a request. The index knows of the locks before this batch. */
+  #needsResolving(loggedEvents: readonly EnrichedEvent[]): boolean {
+    const everPrivate = this.indexUpdater.index?.relations.everPrivate;
+    const isComplete = everPrivate !== undefined && !loggedEvents.some(({ event }) => event.type === 'AccountLocked');
+    return loggedEvents.some(({ event }) =>
+      event.type === 'UserFollowed' ? !isComplete || everPrivate.has(event.followeeId) : followerChangeEvents.includes(event.type),
+    );
   }
 
   /**

@@ -23,6 +23,7 @@ export type TableSource = (
     | 'domain_blocks'
     | 'mutes'
     | 'limitations'
+    | 'locks'
     | 'followed_tags'
     | 'follows'
     | 'follow_options'
@@ -65,6 +66,8 @@ async function loadRelations(db: Queryable, { relations }: TimelineIndex, rowsOf
     for (const row of rows) relations.addMute(row.muter, row.muted);
   for await (const rows of fetchBatches<{ user_id: UserId }>(db, `select user_id from ${rowsOf('limitations')}`))
     for (const row of rows) relations.limited.add(row.user_id);
+  for await (const rows of fetchBatches<{ user_id: UserId }>(db, `select user_id from ${rowsOf('locks')}`))
+    for (const row of rows) relations.everPrivate.add(row.user_id);
   for await (const rows of fetchBatches<{ user_id: UserId; tag: string }>(db, `select user_id, tag from ${rowsOf('followed_tags')}`))
     for (const row of rows) relations.tags.add(row.user_id, row.tag);
   type DomainBlock = { user_id: UserId; domain: string };

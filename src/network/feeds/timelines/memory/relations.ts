@@ -24,6 +24,8 @@ export class Relations {
   readonly managedChannels = new SetsByKey<UserId, UserId>();
   /** The users about whose posts a follower has asked to be notified. It only saves queries, so nobody is ever removed. */
   readonly notifyingAuthors = new LargeSet<UserId>();
+  /** The users and channels that are or have been private. It only saves queries, so nobody is ever removed. */
+  readonly everPrivate = new LargeSet<UserId>();
   readonly limited = new LargeSet<UserId>();
   /** Suspended or deleted. */
   readonly #inactive = new LargeSet<UserId>();
@@ -111,6 +113,7 @@ export class Relations {
     else if (event.type === 'TagUnfollowed') this.tags.remove(user, toTagKey(event.tag));
     else if (event.type === 'ChannelManagerAdded') this.managedChannels.add(event.userId, user);
     else if (event.type === 'ChannelManagerRemoved') this.managedChannels.remove(event.userId, user);
+    else if (event.type === 'AccountLocked') this.everPrivate.add(user);
     else if (event.type === 'AccountSuspended') this.addInactive(user, 'suspended');
     else if (event.type === 'AccountRestored') this.#inactive.delete(user);
     else if (event.type === 'AccountLimited') this.limited.add(user);
