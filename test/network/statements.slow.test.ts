@@ -1,0 +1,129 @@
+import pg from 'pg';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { likeMutation } from '../../web/site/content/reactions/operations.generated.ts';
+import { homeQuery } from '../../web/site/feeds/timelines/operations.generated.ts';
+import { followMutation } from '../../web/site/graph/relationships/operations.generated.ts';
+import { measureDatabaseCost } from '../support/database-cost.ts';
+import { gql } from '../support/graphql-client.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
+import { eventually } from '../support/wait-for.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+
+// Names every statement that the website's most common small requests cause, in the gateway and in the projections. On a quiet site, a
+// round trip to PostgreSQL costs more than most statements do, so add one to these lists only if nothing in memory has the answer.
+
+const rounds = 5;
+
+/** These run at least once a second, so on a slow machine they could fall into every round. */
+const frequentTimers =
+  /^(session-beat|renew lease|find-checkpoint|update trackers\.sources|read starling\.\w+_checkpoints|has-push-subscriptions)/;
+
+let system: WholeSystem;
+let ada: string;
+let readers: string[];
+
+const send = (document: string, variables: object, token?: string) => gql(system.urls[0], document, variables, token);
+const openHome = (token: string) => send(homeQuery, { first: 20 }, token);
+
+async function register(handle: string): Promise<string> {
+  const document = 'mutation ($input: RegisterInput!) { register(input: $input) { token } }';
+  return (await send(document, { input: { handle, password: 'correct horse' } })).register.token;
+}
+
+beforeAll(async () => {
+  system = await startWholeSystem({ livedIn: true });
+  await system.setRegistration('OPEN');
+  ada = await tokenOf(system.urls[0], 'ada');
+  readers = await Promise.all(Array.from({ length: rounds }, (_, round) => register(`reader${round}`)));
+  await eventually(async () => !(await record(() => openHome(ada))).some((name) => !frequentTimers.test(name)), 'the caches are warm');
+});
+afterAll(() => system?.stop());
+
+/** The names of the statements that this process sends, or else their texts, without the versions of schemas and lists of columns. */
+async function record(action: () => Promise<unknown>): Promise<string[]> {
+  await system.caughtUp();
+  const connection = pg.Connection.prototype;
+  const [bind, parse, query] = [vi.spyOn(connection, 'bind'), vi.spyOn(connection, 'parse'), vi.spyOn(connection, 'query')];
+  try {
+    await action();
+    await system.caughtUp();
+    return [
+      ...bind.mock.calls.flatMap(([bound]) => bound?.statement || []),
+      ...parse.mock.calls.flatMap(([{ name, text }]) => (name ? [] : text)),
+      ...query.mock.calls.map(([text]) => text),
+    ].map((name) => name.replace(/^([a-z]+)\d+ /, '$1 ').replace(/^(\w+ add \w+) \w+$/, '$1'));
+  } finally {
+    vi.restoreAllMocks();
+  }
+}
+
+/** Returns the statements that every round has sent, which leaves out those of background jobs. */
+async function statementsOf(action: (reader: string, round: number) => Promise<unknown>): Promise<string[]> {
+  let common: string[] | undefined;
+  for (const [round, reader] of readers.entries()) {
+    const sent = (await record(() => action(reader, round))).filter((name) => !frequentTimers.test(name));
+    common = common?.filter((name) => sent.includes(name) && sent.splice(sent.indexOf(name), 1)) ?? sent;
+  }
+  return common!.toSorted();
+}
+
+const transaction = (...statements: string[]) => [
+  'begin isolation level read committed',
+  'set local synchronous_commit = off',
+  'advance checkpoint',
+  ...statements,
+  'commit',
+];
+
+/** The search index has nothing to write, but a search waits until its checkpoint has passed the user's last write. */
+const otherProjections = [
+  ...transaction(),
+  ...transaction('statistics run-before', 'statistics read-slots', 'statistics count-events', 'statistics record-event-times'),
+];
+
+test('the first home page of a visit looks up the session and the viewer’s reactions', async () => {
+  const { readSide, gatewayServices } = system.node;
+  for (const reader of readers) await send(followMutation, { input: { handle: 'ada' } }, reader);
+  await send('mutation { createPost(input: { text: "Good morning" }) { post { id } } }', {}, ada);
+  // Other visitors have already seen the posts and their authors.
+  const regular = await register('regular');
+  await send(followMutation, { input: { handle: 'ada' } }, regular);
+  await openHome(regular);
+  await readSide!.database.query({ text: 'update starling.sessions set last_used_at = 1' });
+  gatewayServices!.sessions.revalidate();
+  expect(await statementsOf(openHome)).toEqual(['find-session', 'known-marks']);
+  const used = await readSide!.database.query({ text: 'select from starling.sessions where last_used_at > 1' });
+  expect(used).toHaveLength(rounds);
+});
+
+test('a like checks the post, and its response needs no statement', async () => {
+  const { id } = (await openHome(readers[0]!)).page.edges[0].node;
+  const statements = await statementsOf(async (reader, round) => {
+    const { result } = await send(likeMutation, { input: { id } }, reader);
+    expect(result.post).toEqual({ id, likeCount: round + 1, viewerLikes: true });
+  });
+  expect(statements).toEqual(['posts', ...transaction('network add likes', 'network add notifications'), ...otherProjections].toSorted());
+});
+
+test('the check of a post reads only that post, although scanning a small table looks cheap to the planner', async () => {
+  await system.node.readSide!.database.query({ text: 'analyze' });
+  const { id } = (await openHome(readers[0]!)).page.edges[0].node;
+  const { details } = await measureDatabaseCost(system, () => send(likeMutation, { input: { id } }, ada));
+  expect(details.find(({ text }) => text.includes('wanted.number'))!.scans).toMatchObject({ posts_pkey: 1 });
+});
+
+test('a follow checks the account and the relationship, and its response reads the account’s new counts', async () => {
+  await register('newcomer');
+  const statements = await statementsOf(async (reader, round) => {
+    const { result } = await send(followMutation, { input: { handle: 'newcomer' } }, reader);
+    const viewerFollowOptions = { notify: false, hideReposts: false };
+    expect(result.user).toMatchObject({ followerCount: round + 1, viewerFollows: true, viewerMutesUntil: null, viewerFollowOptions });
+  });
+  const network = transaction(
+    'network add follows',
+    'network add notifications',
+    'network demote follows',
+    'network inbox after relations',
+  );
+  expect(statements).toEqual(['users-by-id', 'relations', ...network, 'known-people', ...otherProjections].toSorted());
+});
