@@ -108,16 +108,28 @@ const stepMs = 3;
 /** Await this frequently in a loop. It returns undefined until a pause is due, so it is almost free. */
 export type PauseIfDue = () => Promise<void> | undefined;
 
-export function createPauser(throttle: Throttle, clock: Clock): PauseIfDue {
+/** `workMs` returns the cumulative time that counts as work. By default all time does, because most jobs wait for their own queries. */
+export function createPauser(throttle: Throttle, clock: Clock, workMs = () => clock.monotonicMs()): PauseIfDue {
   let since: number | undefined;
   const pause = async (workedMs: number) => {
     await clock.sleep(throttle.pauseMsAfter(workedMs));
-    since = clock.monotonicMs();
+    since = workMs();
   };
   return () => {
     if (!throttle.isThrottling()) return (since = undefined);
-    const now = clock.monotonicMs();
+    const now = workMs();
     since ??= now;
     return now - since < stepMs ? undefined : pause(now - since);
   };
+}
+
+/**
+ * For a job that does all its work in its own low-priority process. On a busy machine, that process mostly waits for a core. If the waiting
+ * counted as work, the pauses would multiply it, although it delays no request.
+ */
+export function createCpuTimePauser(throttle: Throttle, clock: Clock): PauseIfDue {
+  return createPauser(throttle, clock, () => {
+    const { user, system } = process.cpuUsage();
+    return (user + system) / 1_000;
+  });
 }

@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { CommandClient } from '../../src/actors/command-client.ts';
 import type { CommandRequest } from '../../src/actors/command-attempt.ts';
 import type { CommandReply } from '../../src/actors/messages.ts';
@@ -11,7 +11,7 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { startActivityReports } from '../../src/meters/activity-reports.ts';
 import { watchThrottle } from '../../src/meters/watch-throttle.ts';
 import { createMetrics } from '../../src/platform/metrics.ts';
-import { createPauser, createMachineThrottle, createThrottle } from '../../src/platform/throttle.ts';
+import { createCpuTimePauser, createPauser, createMachineThrottle, createThrottle } from '../../src/platform/throttle.ts';
 import { createCaughtUp } from '../../src/projections/runner/caught-up.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { createLocalTransport } from '../../src/transport/local-transport.ts';
@@ -88,6 +88,23 @@ it('pauses a job in a separate process only if other processes saturate the mach
   expect(await pauseWith({ idle: 0, usual: 0.1 })).toBe(0);
   expect(await pauseWith({ idle: 0.2, usual: 1.2 })).toBe(5);
   expect(await pauseWith({ idle: 4, usual: 3 })).toBe(0);
+});
+
+it('pauses a low-priority job for the CPU time that it used, and not for the time that it waited for a core', async () => {
+  const clock = createManualClock();
+  const usage = { user: 0, system: 0 };
+  const cpuUsage = vi.spyOn(process, 'cpuUsage').mockImplementation(() => usage);
+  onTestFinished(() => cpuUsage.mockRestore());
+  const sleep = vi.fn<(ms: number) => Promise<void>>(async () => undefined);
+  const pauseIfDue = createCpuTimePauser({ isThrottling: () => true, pauseMsAfter: (ms) => 3 * ms }, { ...clock, sleep });
+  await pauseIfDue();
+  for (let step = 0; step < 4; step++) {
+    await clock.advance(50);
+    usage.user += 1_500;
+    usage.system += 500;
+    await pauseIfDue();
+  }
+  expect(sleep.mock.calls).toEqual([[12], [12]]);
 });
 
 it('limits the read model lag of an import only while users are being served', async () => {

@@ -7,7 +7,7 @@ import { openLmdbLog, type LmdbEventLog } from '../../events/lmdb/log.ts';
 import { silentLogger as logger } from '../../platform/logger.ts';
 import { eventTypes } from '../../network/events.ts';
 import { projections } from '../../network/tables.ts';
-import { createPauser, machinePauseMax, type Throttle } from '../../platform/throttle.ts';
+import { createCpuTimePauser, machinePauseMax, type Throttle } from '../../platform/throttle.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import { withoutTimeouts } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
@@ -66,7 +66,7 @@ try {
 function runTask(task: Task): Promise<unknown> {
   const { signal } = disconnected;
   const throttle = createLocalThrottle(clock, machinePauseMax.idleClass);
-  const pauseIfDue = createPauser(throttle, clock);
+  const pauseIfDue = createCpuTimePauser(throttle, clock);
   switch (task.step) {
     case 'copy':
       return copyLogFile(task.to, { directory: task.directory, eventTypes, signal, pauseIfDue });
