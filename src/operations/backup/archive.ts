@@ -77,10 +77,11 @@ export async function pack(
 
 export async function packFiles({ folder, names, isAll, isAppended }: Files, options: PackOptions): Promise<void> {
   const entries = await Promise.all(names.map((name) => createFileEntry(folder, name)));
+  // The default level takes twice the CPU time, and saves less than a tenth of the size.
   await writeGzipMember(
     generateTarBlocks(folder, entries, isAll),
     tempArchivePath(folder),
-    { flags: isAppended ? 'a' : 'wx', level: constants.Z_DEFAULT_COMPRESSION },
+    { flags: isAppended ? 'a' : 'wx', level: constants.Z_BEST_SPEED },
     options,
   );
 }
