@@ -46,7 +46,8 @@ export function createReadOnlyStore(table: LmdbStore, readJournal: () => readonl
       unflushed = readUnflushed();
       return unflushed.first - 1 + unflushed.stored.length;
     },
-    commit: (number) => unflushed.stored[number - unflushed.first] ?? table.commit(number),
+    // V8 looks up a negative index as a property name, which is slower than reading the commit from the table.
+    commit: (number) => (number < unflushed.first ? undefined : unflushed.stored[number - unflushed.first]) ?? table.commit(number),
   };
 }
 
