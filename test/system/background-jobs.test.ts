@@ -131,6 +131,9 @@ test(
     const steps = new Set<number | undefined>([undefined]);
     await eventually(async () => steps.add(await loaderOf(node.pid)).size > 3, 'one process each copies, checks and packs', 60_000, 5);
     expect(await backup.ended, backup.output()).toBe(0);
+    const allSnapshots = 'snapshots of these read models: network, statistics, search, extension.';
+    expect(backup.output()).toContain(allSnapshots);
+    expect(node.output()).not.toContain('could not save the read models');
     expect((await runStarling(['restore', archive, '--data', restored])).exitCode).toBe(0);
     const copy = await openLmdbLog({
       eventTypes,
@@ -141,6 +144,13 @@ test(
     });
     onTestFinished(() => copy.close());
     expect(copy.commitCount).toBeGreaterThanOrEqual(parsePosition(position)!.commit);
+
+    // The first process saves the read models. If it fails, the node takes over.
+    const rescued = await begin('backup', archive, '--force');
+    process.kill(rescued.loader, 'SIGKILL');
+    expect(await rescued.ended, rescued.output()).toBe(0);
+    expect(rescued.output()).toContain(allSnapshots);
+    expect(node.output()).toContain('the process that saves the read models exited unexpectedly (SIGKILL)');
 
     const orphaned = await begin('replay');
     await node.kill();

@@ -107,23 +107,15 @@ async function save(
 
   const projections = withoutReadModels || !log.dense ? [] : source.projections;
   if (projections.length > 0) step('saving read models');
-  const {
-    saved: readModels,
-    skipped,
-    damage: inReadModels,
-  } = await saveReadModels(folder, projections, {
-    database,
-    log,
-    signal,
-    pauseIfDue,
-    spareBytes,
-    write,
-  });
+  const background = await source.startBackground?.();
+  const snapshots =
+    (await background?.saveReadModels(folder, projections, spareBytes)) ??
+    (await saveReadModels(folder, projections, { database, log, signal, pauseIfDue, spareBytes, write }));
+  const { saved: readModels, skipped, damage: inReadModels } = snapshots;
   const optional = readModels.flatMap(snapshotEntries);
 
   // The copy of an external log reports its own progress.
   if (source.embeddedLog) step('copying the log');
-  const background = await source.startBackground?.();
   const found = await saveLog(source, folder, background, context);
 
   step('listing pictures');

@@ -14,7 +14,7 @@ import {
   writeHeader,
   type SnapshotHeader,
 } from '../../projections/snapshot/format.ts';
-import { estimateSnapshotBytes, saveSnapshot, type SavePorts } from '../../projections/snapshot/save.ts';
+import { estimateSnapshotBytes, saveSnapshot, type ReadModelDefinition, type SavePorts } from '../../projections/snapshot/save.ts';
 import { megabytes } from '../../text/megabytes.ts';
 import { findFileProblem, type Manifest } from './manifest.ts';
 import { packingFactor } from './require-space.ts';
@@ -43,19 +43,25 @@ interface BackupPorts extends SavePorts {
   readonly write: (path: string, writing: Promise<void>) => Promise<void>;
 }
 
+export interface SavedReadModels {
+  readonly saved: ProjectionName[];
+  readonly skipped: SkippedSnapshot[];
+  readonly damage: Damage[];
+}
+
 /** Call this before copying the log, so that the copy includes every checkpoint. */
 export async function saveReadModels(
   staging: string,
-  projections: readonly Projection[],
+  projections: readonly ReadModelDefinition[],
   ports: BackupPorts,
-): Promise<{ readonly saved: ProjectionName[]; readonly skipped: SkippedSnapshot[]; readonly damage: Damage[] }> {
+): Promise<SavedReadModels> {
   const folder = join(staging, snapshotFolder);
   const saved: ProjectionName[] = [];
   const skipped: SkippedSnapshot[] = [];
   const damage: Damage[] = [];
   let { spareBytes } = ports;
 
-  async function save(projection: Projection): Promise<void> {
+  async function save(projection: ReadModelDefinition): Promise<void> {
     const bytes = packingFactor * (await estimateSnapshotBytes(ports.database, projection));
     if (bytes > spareBytes) throw new Error(`it needs about ${megabytes(bytes)}, but the disk has only ${megabytes(spareBytes)} to spare`);
     if (await saveSnapshot(folder, projection, ports)) spareBytes -= bytes;

@@ -1,37 +1,56 @@
 import { once } from 'node:events';
 import { systemClock as clock } from '../../platform/clock.ts';
 import { useIdleTime } from '../../platform/disk/process-priority.ts';
+import { syncPath } from '../../platform/disk/sync-path.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { copyLogFile } from '../../events/lmdb/backup/copy-file.ts';
-import { openLmdbLog, type LmdbEventLog } from '../../events/lmdb/log.ts';
+import { openLmdbLog } from '../../events/lmdb/log.ts';
 import { silentLogger as logger } from '../../platform/logger.ts';
 import { eventTypes } from '../../network/events.ts';
 import { projections } from '../../network/tables.ts';
 import { createCpuTimePauser, machinePauseMax, type Throttle } from '../../platform/throttle.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
-import { withoutTimeouts } from '../../projections/postgres/database.ts';
+import { withoutTimeouts, type Database } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { catchUp } from '../../projections/replay/catch-up.ts';
 import { load, type AfterLoad, type LoadTarget } from '../../projections/replay/load.ts';
+import type { ReadModelDefinition } from '../../projections/snapshot/save.ts';
 import { systemRandom as random } from '../../platform/random.ts';
 import { packFiles, type Files } from '../backup/archive.ts';
 import { describeCopy } from '../backup/describe-copy.ts';
 import { createManifest, type Manifest } from '../backup/manifest.ts';
+import { saveReadModels } from '../backup/saved-read-models.ts';
+import { syncWhileWriting } from '../backup/share-disk.ts';
 import { createLocalThrottle, withLowPriorityBackends } from '../verify/low-priority.ts';
 
 // The child process started by `background.ts`. It runs one step of a replay or backup, and exits when its parent disconnects or dies.
 
 export type Task =
   | ReplayStep
+  | SnapshotStep
   | { readonly step: 'copy'; readonly directory: string; readonly to: string }
   | { readonly step: 'describe'; readonly folder: string }
   | { readonly step: 'check'; readonly about: Omit<Manifest, 'files'>; readonly files: readonly string[] }
   | { readonly step: 'pack'; readonly files: Files };
 
+/** The log's directory, the connection to PostgreSQL, and PostgreSQL's cluster directory. */
+export interface Places {
+  readonly directory: string;
+  readonly target: DatabaseTarget;
+  readonly cluster: string;
+}
+
+interface SnapshotStep {
+  readonly step: 'snapshot';
+  readonly places: Places;
+  readonly folder: string;
+  readonly readModels: readonly ReadModelDefinition[];
+  readonly spareBytes: number;
+}
+
 export interface ReplayStep {
   readonly step: 'load' | 'catch up';
-  /** The log's directory, the connection to PostgreSQL, and PostgreSQL's cluster directory. */
-  readonly places: { readonly directory: string; readonly target: DatabaseTarget; readonly cluster: string };
+  readonly places: Places;
   readonly shadows: readonly (Omit<LoadTarget, 'projection'> & { readonly name: string })[];
 }
 
@@ -68,6 +87,16 @@ function runTask(task: Task): Promise<unknown> {
   const throttle = createLocalThrottle(clock, machinePauseMax.idleClass);
   const pauseIfDue = createCpuTimePauser(throttle, clock);
   switch (task.step) {
+    case 'snapshot':
+      return withStores(task.places, (stores) =>
+        saveReadModels(task.folder, task.readModels, {
+          ...stores,
+          signal,
+          pauseIfDue,
+          spareBytes: task.spareBytes,
+          write: (path, writing) => syncWhileWriting(writing, () => syncPath(path), clock),
+        }),
+      );
     case 'copy':
       return copyLogFile(task.to, { directory: task.directory, eventTypes, signal, pauseIfDue });
     case 'describe':
@@ -78,21 +107,29 @@ function runTask(task: Task): Promise<unknown> {
       return packFiles(task.files, { signal, pauseIfDue });
     case 'load':
     case 'catch up':
-      return withLog(task.places.directory, (log) => replayFrom(log, throttle, task));
+      return withStores(task.places, (stores) => replayFrom(stores, throttle, task));
   }
 }
 
-async function withLog<T>(directory: string, work: (log: LmdbEventLog) => Promise<T>): Promise<T> {
-  const log = await openLmdbLog({ eventTypes, directory, readOnly: true, clock, random, logger });
-  return work(log).finally(() => log.close());
+interface Stores {
+  readonly log: EventLog;
+  readonly database: Database;
 }
 
-async function replayFrom(log: EventLog, throttle: Throttle, { step, places, shadows: named }: ReplayStep): Promise<ReplayStepResult> {
+async function withStores<T>({ directory, target, cluster }: Places, work: (stores: Stores) => Promise<T>): Promise<T> {
+  const log = await openLmdbLog({ eventTypes, directory, readOnly: true, clock, random, logger });
+  try {
+    const connection = await openDatabase(target, { logger, applicationName: 'starling background' });
+    return await work({ log, database: withLowPriorityBackends(connection, cluster) }).finally(() => connection.close());
+  } finally {
+    await log.close();
+  }
+}
+
+async function replayFrom({ log, database }: Stores, throttle: Throttle, { step, shadows: named }: ReplayStep): Promise<ReplayStepResult> {
   const shadows = named.map((shadow) => ({ ...shadow, projection: projections.find(({ name }) => name === shadow.name)! }));
-  const connection = await openDatabase(places.target, { logger, applicationName: 'starling background' });
-  const database = withoutTimeouts(withLowPriorityBackends(connection, places.cluster));
-  const work = { log, database, clock, throttle, signal: disconnected.signal };
+  const work = { log, database: withoutTimeouts(database), clock, throttle, signal: disconnected.signal };
   const working = step === 'load' ? load(shadows, { ...work, count: (...counted) => sendToParent({ counted }) }) : catchUp(shadows, work);
-  const afterLoad = (await working.finally(() => connection.close())) ?? [];
+  const afterLoad = (await working) ?? [];
   return { reached: shadows.map(({ held }) => held.place), afterLoad };
 }

@@ -1,4 +1,5 @@
 import { fork } from 'node:child_process';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LogFindings } from '../../events/lmdb/backup/copy-file.ts';
 import { settlesWithin } from '../../platform/clock.ts';
@@ -10,12 +11,15 @@ import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { catchUp, type ReplayContext } from '../../projections/replay/catch-up.ts';
 import { load, type AfterLoad, type LoadOptions, type LoadTarget } from '../../projections/replay/load.ts';
 import type { ReplayOptions } from '../../projections/replay/replay.ts';
+import { snapshotFolder } from '../../projections/snapshot/format.ts';
+import type { ReadModelDefinition } from '../../projections/snapshot/save.ts';
 import type { Files } from '../backup/archive.ts';
 import type { describeCopy } from '../backup/describe-copy.ts';
 import type { Manifest } from '../backup/manifest.ts';
+import type { SavedReadModels } from '../backup/saved-read-models.ts';
 import { nodeOptions } from '../cluster/node-options.ts';
 import { withLowPriorityBackends } from '../verify/low-priority.ts';
-import type { ChildMessage, Task, ReplayStepResult, ReplayStep } from './background-process.ts';
+import type { ChildMessage, Places, Task, ReplayStepResult, ReplayStep } from './background-process.ts';
 import { requireReadSide } from './operation.ts';
 import { OperationFailed } from './operation-failed.ts';
 import { availableMemory } from '../../platform/machine-memory.ts';
@@ -35,8 +39,14 @@ const memoryBytesMin = 1.5e9;
 const shouldRunInBackground = async ({ throttle, log }: Node) =>
   availableMemory() >= memoryBytesMin && throttle.isThrottling() && ((await log.tail())?.position.commit ?? 0) >= commitsMin;
 
-/** The steps of a backup that read the whole log. */
+/** The steps of a backup that read the whole log or database. */
 export interface BackupSteps {
+  /** Returns undefined if the caller has to save them itself. */
+  readonly saveReadModels: (
+    folder: string,
+    readModels: readonly ReadModelDefinition[],
+    spareBytes: number,
+  ) => Promise<SavedReadModels | undefined>;
   readonly copy: (to: string) => Promise<LogFindings>;
   readonly describeCopy: typeof describeCopy;
   readonly createManifest: (about: Omit<Manifest, 'files'>, files: readonly string[]) => Promise<Manifest>;
@@ -51,11 +61,46 @@ export async function backUpInBackground(node: Node, signal: AbortSignal): Promi
   if (!(await shouldRunInBackground(node))) return undefined;
   const { clock, directory } = node;
   return {
+    async saveReadModels(folder, readModels, spareBytes) {
+      if (readModels.length === 0 || node.embeddedLog === undefined) return undefined;
+      try {
+        const places = await findPlaces(node);
+        return (
+          places &&
+          (await runInChild({ step: 'snapshot', places, folder, readModels: readModels.map(withoutCode), spareBytes }, { signal, clock }))
+        );
+      } catch (error) {
+        // A problem with the read models never stops a backup.
+        signal.throwIfAborted();
+        node.logger.warn({ error: String(error) }, 'could not save the read models in a separate process; saving them in this one');
+        await rm(join(folder, snapshotFolder), { recursive: true, force: true });
+        return undefined;
+      }
+    },
     copy: (to) => runInChild({ step: 'copy', directory: directory.inside(logFolder), to }, { signal, clock }),
     describeCopy: (folder) => runInChild({ step: 'describe', folder }, { signal, clock }),
     createManifest: (about, files) => runInChild({ step: 'check', about, files }, { signal, clock }),
     packFiles: (files) => runInChild({ step: 'pack', files }, { signal, clock }),
   };
+}
+
+function withoutCode({ name, schema, version, tables }: ReadModelDefinition): ReadModelDefinition {
+  return {
+    name,
+    schema,
+    version,
+    tables: tables.map((table) => ({ name: table.name, create: table.create, indexes: table.indexes, key: table.key })),
+  };
+}
+
+/** Returns undefined unless the node uses the embedded PostgreSQL. */
+async function findPlaces(node: Node): Promise<Places | undefined> {
+  const folder = node.directory.inside(postgresFolder);
+  const target = await findEmbeddedPostgres(folder);
+  if (target === undefined) return undefined;
+  const text = `select from pg_settings where name = 'unix_socket_directories' and setting = $1 and current_database() = $2`;
+  if ((await requireReadSide(node).database.query({ text, values: [target.host, target.database] })).length === 0) return undefined;
+  return { directory: node.directory.inside(logFolder), target, cluster: join(folder, 'cluster') };
 }
 
 /**
@@ -65,17 +110,13 @@ export async function backUpInBackground(node: Node, signal: AbortSignal): Promi
  */
 export async function openBackground(node: Node, draftDirectory?: string): Promise<ReplayOptions['background']> {
   if (!(await shouldRunInBackground(node))) return undefined;
-  const folder = node.directory.inside(postgresFolder);
-  const target = await findEmbeddedPostgres(folder);
-  if (target === undefined) return undefined;
-  const text = `select from pg_settings where name = 'unix_socket_directories' and setting = $1 and current_database() = $2`;
-  if ((await requireReadSide(node).database.query({ text, values: [target.host, target.database] })).length === 0) return undefined;
-  const connection = await openDatabase(target, {
+  const places = await findPlaces(node);
+  if (places === undefined) return undefined;
+  const connection = await openDatabase(places.target, {
     logger: node.logger,
     applicationName: 'starling background',
     onError: node.damage.observe,
   });
-  const places = { directory: node.directory.inside(logFolder), target, cluster: join(folder, 'cluster') };
   const database = withLowPriorityBackends(connection, places.cluster);
   if (node.embeddedLog === undefined) return { database };
   return {
@@ -98,7 +139,7 @@ function divideShadows(shadows: readonly LoadTarget[]) {
   return { inChild, here: shadows.filter((shadow) => !inChild.includes(shadow)) };
 }
 
-async function loadShadows(places: ReplayStep['places'], shadows: readonly LoadTarget[], options: LoadOptions): Promise<AfterLoad> {
+async function loadShadows(places: Places, shadows: readonly LoadTarget[], options: LoadOptions): Promise<AfterLoad> {
   const { inChild, here } = divideShadows(shadows);
   if (inChild.length === 0) return load(here, options);
   const failed = new AbortController();
@@ -114,7 +155,7 @@ async function loadShadows(places: ReplayStep['places'], shadows: readonly LoadT
 /** A step would take many times longer on an event loop that is busy with requests. */
 async function replayInChild(
   step: ReplayStep['step'],
-  places: ReplayStep['places'],
+  places: Places,
   shadows: readonly LoadTarget[],
   work: ReplayContext,
 ): Promise<AfterLoad> {
@@ -128,6 +169,7 @@ async function replayInChild(
 const stepFailures: Readonly<Record<Task['step'], readonly [code: string, does: string]>> = {
   load: ['REPLAY_ENDED', 'loads the rows'],
   'catch up': ['REPLAY_ENDED', 'loads the rows'],
+  snapshot: ['BACKUP_ENDED', 'saves the read models'],
   copy: ['BACKUP_ENDED', 'copies the log'],
   describe: ['BACKUP_ENDED', 'checks the copy'],
   check: ['BACKUP_ENDED', 'checks the copy'],

@@ -9,6 +9,9 @@ import { postponeSwaps } from '../replay/swap.ts';
 import { findCheckpoint } from '../runner/checkpoints.ts';
 import { hashDefinition, identifyCommit, rowsFile, writeHeader, type SavedTable } from './format.ts';
 
+/** What a snapshot needs to know about a projection. It contains no code, so it can be sent to another process. */
+export type ReadModelDefinition = Pick<Projection, 'name' | 'schema' | 'version' | 'tables'>;
+
 export interface SavePorts {
   readonly database: Database;
   readonly log: EventLog;
@@ -17,7 +20,7 @@ export interface SavePorts {
 }
 
 /** Saves a read model while its projection keeps running. Returns false if it has not been built yet. */
-export async function saveSnapshot(folder: string, projection: Projection, ports: SavePorts): Promise<boolean> {
+export async function saveSnapshot(folder: string, projection: ReadModelDefinition, ports: SavePorts): Promise<boolean> {
   const { name, schema, version } = projection;
   const { database, log } = ports;
   const outcome = await database.transaction({ isolation: 'repeatable read', readOnly: true, noTimeout: true }, async (db) => {
@@ -64,7 +67,7 @@ async function saveTable(db: Queryable, schema: SchemaName, table: TableSql, fil
 }
 
 /** Returns the size of the tables without their indexes, which is roughly the size of their snapshot. */
-export async function estimateSnapshotBytes(db: Queryable, { schema, tables }: Projection): Promise<number> {
+export async function estimateSnapshotBytes(db: Queryable, { schema, tables }: ReadModelDefinition): Promise<number> {
   const [found] = await db.query<{ bytes: string | null }>({
     text: 'select sum(pg_table_size(to_regclass(name))) as bytes from unnest($1::text[]) as name',
     values: [tables.map(({ name }) => `${schema}.${name}`)],
