@@ -1,6 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
 import { positionParameter, type Position } from '../../events/position.ts';
 import { DatabaseUnavailable, type Database } from '../../projections/postgres/database.ts';
+import { isUnwritable } from '../../projections/postgres/failures.ts';
 import type { AppGrant, SessionOptions, SessionSummary, Session } from './sessions.ts';
 
 export interface FoundSession extends Session {
@@ -55,7 +56,7 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
       const rows = await database
         .query<FoundColumns>({ name: 'find-session', text: useSessions, values: [hashes, now] })
         .catch((cause: unknown) => {
-          if (cause instanceof DatabaseUnavailable) throw cause;
+          if (cause instanceof DatabaseUnavailable && !isUnwritable(cause)) throw cause;
           // Users can still read while the database rejects writes, for example because its disk is full.
           return database.query<FoundColumns>({ name: 'read-session', text: selectSessions, values: [hashes] });
         });

@@ -55,6 +55,11 @@ export function isTooManyConnections(cause: unknown): boolean {
   return code === '53300' || message?.startsWith('no more connections allowed') === true;
 }
 
+/** Returns whether the server is running but accepts no writes, because its disk is full or it is read-only. */
+export function isUnwritable(cause: unknown): boolean {
+  return /^(53100|25006)$/.test((rootCauseOf(cause) as ServerError | undefined)?.code ?? '');
+}
+
 export function isReadTimeout(cause: unknown): boolean {
   return cause instanceof DatabaseUnavailable && rootCauseOf(cause)?.message === 'Query read timeout';
 }

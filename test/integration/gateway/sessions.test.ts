@@ -319,6 +319,18 @@ describe('the last use of a session', () => {
     expect(await lastUsedAt()).toBe(time.now);
   });
 
+  test.each(['disk_full', 'read_only_sql_transaction'])('fails no request if the database reports %s', async (condition) => {
+    const { time, sessions, token } = await openCached();
+    await databases[1]!.query({
+      text: `create function starling.refuse() returns trigger language plpgsql as 'begin raise ${condition}; end';
+        create trigger refuse before update on starling.sessions execute function starling.refuse()`,
+    });
+    time.now += 2 * hourMs;
+    const found = await sessions.find(token).finally(() => databases[1]!.query({ text: 'drop function starling.refuse cascade' }));
+    expect(found).not.toBeNull();
+    expect(statements).toContain('read-session');
+  });
+
   test('fails no request if the database rejects the write, and is recorded later', async () => {
     const { time, sessions, token, lastUsedAt } = await openCached();
     await databases[1]!.query({ text: 'alter table starling.sessions add constraint unwritable check (last_used_at is null)' });
