@@ -1,6 +1,7 @@
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { likeMutation } from '../../web/site/content/reactions/operations.generated.ts';
+import { notificationsQuery } from '../../web/site/feeds/notifications/operations.generated.ts';
 import { homeQuery } from '../../web/site/feeds/timelines/operations.generated.ts';
 import { followMutation } from '../../web/site/graph/relationships/operations.generated.ts';
 import { measureDatabaseCost } from '../support/database-cost.ts';
@@ -126,4 +127,11 @@ test('a follow checks the account and the relationship, and its response reads t
     'network inbox after relations',
   );
   expect(statements).toEqual(['users-by-id', 'relations', ...network, 'known-people', ...otherProjections].toSorted());
+});
+
+test('a page of notifications is one statement, including what has been read and who is a new member', async () => {
+  const openPage = async (after?: string) => (await send(notificationsQuery, { first: 3, exceptGroups: [], after }, ada)).page;
+  const { edges, pageInfo } = await openPage();
+  expect(edges.length + (await openPage(pageInfo.endCursor)).edges.length).toBe(6);
+  for (const after of [undefined, pageInfo.endCursor]) expect(await statementsOf(() => openPage(after))).toEqual(['notifications desc']);
 });

@@ -77,7 +77,7 @@ export function withoutCleared<Range extends { readonly before?: Position }>(ran
   return clearedUpTo && (!range.before || comparePositions(range.before, clearedUpTo) < 0) ? { ...range, before: clearedUpTo } : range;
 }
 
-/** The values of `filterParameters`. */
+/** A filter in PostgreSQL's text form, in the order of `filterParameters`. */
 export function filterValues({
   list = 'ALL',
   includesStrangers,
@@ -85,15 +85,15 @@ export function filterValues({
   postId,
   except = [],
   ...selection
-}: NotificationFilter): unknown[] {
-  return [
-    plainArray(selectedKinds(selection).filter((kind) => kindsByList[list].includes(kind))),
-    list !== 'STRANGERS',
-    list === 'STRANGERS' || includesStrangers === true,
-    actorId ?? null,
-    postId ?? null,
-    except.length === 0 ? null : JSON.stringify(Object.fromEntries(except.map(toLastExcluded))),
-  ];
+}: NotificationFilter): Readonly<Record<keyof FilterSql, string | null>> {
+  return {
+    kinds: plainArray(selectedKinds(selection).filter((kind) => kindsByList[list].includes(kind))),
+    includesOrdinary: String(list !== 'STRANGERS'),
+    includesStrangers: String(list === 'STRANGERS' || includesStrangers === true),
+    actor: actorId ?? null,
+    post: postId ?? null,
+    excluded: except.length === 0 ? null : JSON.stringify(Object.fromEntries(except.map(toLastExcluded))),
+  };
 }
 
 /** Returns a key, and the last position that is excluded under it. */

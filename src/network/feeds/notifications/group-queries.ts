@@ -85,7 +85,7 @@ export async function summarizeGroups(
   const found = await db.query<Columns>({
     name: 'notification-groups',
     text: summarySql,
-    values: [...boundsOf(page), recipient, ...filterValues({ ...filter, kinds }), keys, since, examinedMax, cleared],
+    values: [...boundsOf(page), recipient, ...Object.values(filterValues({ ...filter, kinds })), keys, since, examinedMax, cleared],
   });
   return groups.map((group) => {
     const { kind, postId } = group;

@@ -1,14 +1,15 @@
 import { limits } from '../../../config/limits.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { positionParameter, positionOrNull, shifted, type Position } from '../../../events/position.ts';
-import { boundsOf, readPage, type List, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
+import { boundsOf, type Order, type Page, type PageRange } from '../../../projections/pages.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
+import { sharedStatement } from '../../model/sql/shared-statement.ts';
 import { filterValues, withoutCleared, type NotificationFilter } from './filter.ts';
-import { selectPage, selectWanted } from './list-sql.ts';
+import { pageParameters, selectOne, selectPage, wantedPage, type PageParameter } from './list-sql.ts';
 import type { KindSelection, NotificationRow } from './notification.ts';
 import type { ReadState } from './read-markers.ts';
-import { joinActor, notificationColumns, toCheckedRow, type CheckedRow, type NotificationColumns } from './row-sql.ts';
+import { toCheckedRow, withColumns, type CheckedRow, type NotificationColumns } from './row-sql.ts';
 
 /** Identifies a notification. An event notifies each user at most once. */
 export interface NotificationKey {
@@ -21,12 +22,32 @@ export interface NotificationsAsOf {
   readonly notifications: readonly (NotificationRow | null)[];
 }
 
-/** `$10` is the number of rows. Building this SQL takes too long to repeat it for each page. */
-const listByOrder = { desc: selectPage('desc', '$10::int'), asc: selectPage('asc', '$10::int') };
+/** A page or key without notifications has one row, with only the checkpoint. */
+type Found = { readonly read_at: string | null } & (NotificationColumns | { readonly place: null });
 
-const list: List = { name: 'notifications', schema: live, pageOfAnySize: (order) => listByOrder[order] };
-const rows: Rows<NotificationColumns, CheckedRow> = { columns: notificationColumns('$3::uuid'), from: joinActor, toRow: toCheckedRow };
+const checkpointSql = `(select place from starling.checkpoints where projection = '${live}') as read_at`;
 
+const definePages = (order: Order) =>
+  sharedStatement<Found, PageParameter>(
+    `notifications ${order}`,
+    pageParameters,
+    `select ${checkpointSql}, rows.* from ${wantedPage} left join lateral (${withColumns(selectPage(order))} offset 0) rows on true`,
+  );
+
+const selectPages = { first: definePages('desc'), last: definePages('asc') };
+
+const selectCounts = sharedStatement<{ count: number; checks: number }, PageParameter>(
+  'count-notifications',
+  pageParameters,
+  `select count(*)::int as count, count(details -> 'filterCheck')::int as checks from ${wantedPage}, lateral (${selectPage('asc')}) page`,
+);
+
+function pageValues(recipient: UserId, range: PageRange, size: number, filter: NotificationFilter) {
+  const [below, above] = boundsOf(withoutCleared(range, filter));
+  return { viewer: recipient, below, above, size: String(size), ...filterValues(filter) };
+}
+
+/** Needs one statement, unless you ask whether there are notifications behind the cursor, or `fillPage` has to read on. */
 export async function readNotifications(
   db: Queryable,
   logId: LogId,
@@ -34,7 +55,13 @@ export async function readNotifications(
   range: PageRange,
   filter: NotificationFilter = {},
 ): Promise<Page<NotificationRow>> {
-  const read = (part: PageRange) => readPage(db, logId, list, rows, withoutCleared(part, filter), [recipient, ...filterValues(filter)]);
+  async function read(part: PageRange): Promise<Page<CheckedRow>> {
+    const found = await selectPages[part.take](db, pageValues(recipient, part, part.count + 1, filter));
+    const all = found.flatMap((columns) => (columns.place === null ? [] : toCheckedRow(logId, recipient, columns)));
+    const [rows, hasMore, isFirst] = [all.slice(0, part.count), all.length > part.count, part.take === 'first'];
+    const position = positionOrNull(logId, found[0]!.read_at);
+    return { rows: isFirst ? rows : rows.toReversed(), hasNextPage: isFirst && hasMore, hasPreviousPage: !isFirst && hasMore, position };
+  }
   const page = await fillPage(read, range);
   const { take, after, before, isOneWay } = range;
   // Looking behind the cursor in the same statement would double the size of its plan.
@@ -45,7 +72,7 @@ export async function readNotifications(
   return page;
 }
 
-/** Needs one statement, unless the recipient's filters remove notifications about new posts. It then reads on until the page is full. */
+/** If the recipient's filters remove notifications about new posts, this reads on until the page is full. */
 async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow>>, range: PageRange): Promise<Page<NotificationRow>> {
   const isNewestFirst = range.take === 'first';
   const [cursor, hasMore] = isNewestFirst ? (['after', 'hasNextPage'] as const) : (['before', 'hasPreviousPage'] as const);
@@ -69,28 +96,21 @@ async function fillPage(read: (range: PageRange) => Promise<Page<CheckedRow>>, r
   };
 }
 
-const notificationsAtSql = `
-  select always.read_at, rows.*
-  from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
-  left join (
-    select wanted.number, ${notificationColumns('wanted.recipient')}
-    from unnest($1::uuid[], $2::bigint[]) with ordinality as wanted (recipient, place, number)
-    cross join lateral (${selectWanted()}) page ${joinActor}
-  ) rows on true`;
+const notificationsAtSql = `select ${checkpointSql}, rows.*
+  from unnest($1::uuid[], $2::bigint[]) with ordinality as wanted (recipient, place, number)
+  left join lateral (${withColumns(selectOne())} offset 0) rows on true order by wanted.number`;
 
 /** Returns one result per key, with null if the notification does not exist or is hidden from its recipient. */
 export async function findNotifications(db: Queryable, logId: LogId, keys: readonly NotificationKey[]): Promise<NotificationsAsOf> {
-  const found = await db.query<{ read_at: string | null } & ((NotificationColumns & { number: string }) | { number: null })>({
+  const found = await db.query<Found>({
     name: 'notifications-at',
     text: notificationsAtSql,
     values: [plainArray(keys.map(({ recipient }) => recipient)), plainArray(keys.map(({ position }) => positionParameter(position)))],
   });
-  const notifications = keys.map((): NotificationRow | null => null);
-  for (const columns of found) {
-    if (columns.number === null) continue;
-    const { row, passes } = toCheckedRow(logId, columns);
-    if (passes) notifications[Number(columns.number) - 1] = row;
-  }
+  const notifications = found.map((columns, index) => {
+    const checked = columns.place === null ? undefined : toCheckedRow(logId, keys[index]!.recipient, columns);
+    return checked?.passes ? checked.row : null;
+  });
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), notifications };
 }
 
@@ -104,11 +124,7 @@ export async function countNotifications(
 ): Promise<number> {
   const range: PageRange = { take: 'first', count: max, before: read.upTo };
   const filter = { ...selection, except: read.singles.map((position) => ({ position })) };
-  const [found] = await db.query<{ count: string; checks: string }>({
-    name: 'count-notifications',
-    text: `select count(*) as count, count(details -> 'filterCheck') as checks from (${listByOrder.asc}) page`,
-    values: [...boundsOf(range), recipient, ...filterValues(filter), max],
-  });
-  if (Number(found!.checks) === 0) return Number(found!.count);
+  const [found] = await selectCounts(db, pageValues(recipient, range, max, filter));
+  if (found!.checks === 0) return found!.count;
   return (await readNotifications(db, read.upTo.logId, recipient, range, filter)).rows.length;
 }

@@ -4,7 +4,6 @@ import { isArrival } from '../../identity/registration/invitations/arrivals.ts';
 import { userColumns, userRow, type UserColumns } from '../../model/rows/user-row.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { passesFilters, type FilterCheck } from './new-posts.ts';
 import type { ChannelNotice, NotificationKind, NotificationRow, NotifyingRecord } from './notification.ts';
 import { isMarkedSql, readMarkerSql } from './read-markers.ts';
@@ -12,7 +11,6 @@ import { isMarkedSql, readMarkerSql } from './read-markers.ts';
 export interface NotificationColumns extends UserColumns {
   readonly place: string;
   readonly kind: NotificationKind;
-  readonly recipient: UserId;
   readonly notified_post: PostId | null;
   readonly notified_at: string;
   readonly details: Details | null;
@@ -28,13 +26,15 @@ interface Details {
   readonly filterCheck?: FilterCheck;
 }
 
-/** Selects everything that a client can ask about the notification `page`, apart from its post and channel. It needs `joinActor`. */
-export const notificationColumns = (recipient: UserSql): string => `
-  page.place, page.kind, ${recipient} as recipient, page.post_id as notified_post, page.notified_at, page.details, ${userColumns},
-  page.kind in ('FOLLOW', 'FOLLOW_REQUEST') and ${isArrival('page.actor', 'page.place')} as is_arrival,
-  ${readMarkerSql(recipient)} as read_up_to, ${isMarkedSql(recipient, 'page.place')} as is_marked`;
-
-export const joinActor = `join ${live}.users on users.id = page.actor`;
+/**
+ * Selects everything that a client can ask about the notifications of `wanted.recipient`, apart from their posts and channels. It keeps their
+ * order.
+ */
+export const withColumns = (notifications: string): string => `
+  select page.place, page.kind, page.post_id as notified_post, page.notified_at, page.details, actor.*,
+    page.kind in ('FOLLOW', 'FOLLOW_REQUEST') and ${isArrival('page.actor', 'page.place')} as is_arrival,
+    ${readMarkerSql('wanted.recipient')} as read_up_to, ${isMarkedSql('wanted.recipient', 'page.place')} as is_marked
+  from (${notifications}) page cross join lateral (select ${userColumns} from ${live}.users where id = page.actor offset 0) actor`;
 
 export interface CheckedRow {
   readonly row: NotificationRow;
@@ -42,10 +42,10 @@ export interface CheckedRow {
   readonly passes: boolean;
 }
 
-export function toCheckedRow(logId: LogId, found: NotificationColumns): CheckedRow {
+export function toCheckedRow(logId: LogId, recipient: UserId, found: NotificationColumns): CheckedRow {
   const { filterCheck, ...details } = found.details ?? {};
   const row: NotificationRow = {
-    recipient: found.recipient,
+    recipient,
     kind: found.kind,
     actor: userRow(found),
     postId: found.notified_post,

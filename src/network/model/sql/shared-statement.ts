@@ -2,32 +2,35 @@ import { SharedLoader } from '../../../gateway/shared-loader.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 
-type QueryInput<List extends string> = { readonly viewer: UserId | null } & Readonly<Record<List, Parameters<typeof plainArray>[0]>>;
+type Value = Parameters<typeof plainArray>[0] | string | null;
+type QueryInput<Name extends string> = { readonly viewer: UserId | null } & Readonly<Record<Name, Value>>;
 
 /**
  * Batches a per-viewer query across all requests in the same event loop turn. For a small query, the round trip and startup cost more than
  * finding the rows.
  *
- * `query` can refer to `asked.viewer`, and to each of `lists` as an array literal, such as `asked.posts::uuid[]`.
+ * `query` can refer to `asked.viewer`, and to each of `parameters` as text. A list becomes an array literal, as in `asked.posts::uuid[]`.
  */
-export function sharedStatement<Row extends object, List extends string>(name: string, lists: readonly List[], query: string) {
+export function sharedStatement<Row extends object, Name extends string>(name: string, parameters: readonly Name[], query: string) {
   // `offset 0` makes PostgreSQL run the subquery separately for each request, which preserves its row order.
   const text = `select asked.request::int, found.*
-    from unnest($1::uuid[], ${lists.map((_, index) => `$${index + 2}::text[]`).join(', ')})
-      with ordinality as asked (viewer, ${lists.join(', ')}, request)
+    from unnest($1::uuid[], ${parameters.map((_, index) => `$${index + 2}::text[]`).join(', ')})
+      with ordinality as asked (viewer, ${parameters.join(', ')}, request)
     cross join lateral (${query} offset 0) found`;
 
-  async function read(db: Queryable, inputs: readonly QueryInput<List>[]): Promise<Row[][]> {
+  async function read(db: Queryable, inputs: readonly QueryInput<Name>[]): Promise<Row[][]> {
     const viewers = plainArray(inputs.map(({ viewer }) => viewer));
-    const values = [viewers, ...lists.map((list) => textArray(inputs.map((input) => plainArray(input[list]))))];
+    const values = [viewers, ...parameters.map((parameter) => textArray(inputs.map((input) => toText(input[parameter]))))];
     const results = inputs.map((): Row[] => []);
     for (const row of await db.query<Row & { request: number }>({ name, text, values })) results[row.request - 1]!.push(row);
     return results;
   }
 
-  const loaders = new WeakMap<Queryable, SharedLoader<QueryInput<List>, Row[]>>();
-  return (db: Queryable, input: QueryInput<List>): Promise<Row[]> => {
+  const loaders = new WeakMap<Queryable, SharedLoader<QueryInput<Name>, Row[]>>();
+  return (db: Queryable, input: QueryInput<Name>): Promise<Row[]> => {
     if (!loaders.has(db)) loaders.set(db, new SharedLoader((inputs) => read(db, inputs)));
     return loaders.get(db)!.load(input);
   };
 }
+
+const toText = (value: Value): string | null => (typeof value === 'string' || value === null ? value : plainArray(value));
