@@ -2,7 +2,6 @@ import type { RecordedCommit } from '../events/event-log.ts';
 import type { EventType } from '../events/event-types.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Queryable } from './postgres/database.ts';
-import type { SqlFunction } from './sql-functions.ts';
 
 /** The schema that a projection writes to: the live one, the shadow that a replay builds, or the one kept for a rollback. */
 export type SchemaName = string;
@@ -62,6 +61,17 @@ export interface TableSql {
   readonly key: string;
   /** Set this if the bulk loader only inserts into the table. A replay then creates its indexes and key at the end, which is faster. */
   readonly indexedAfterLoad?: boolean;
+}
+
+/**
+ * A PL/pgSQL function that is stored with a projection's tables and returns rows. It only reads, and sees the snapshot of the statement that
+ * calls it. Like any query, it names the tables of the live schema.
+ */
+export interface SqlFunction {
+  readonly name: string;
+  /** Their types, separated by commas. */
+  readonly parameters: string;
+  readonly body: string;
 }
 
 /** Converts each commit to rows immediately, so that commits need not be retained during writes. It receives each commit exactly once. */

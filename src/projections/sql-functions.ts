@@ -1,16 +1,5 @@
 import type { Queryable } from './postgres/database.ts';
-import type { SchemaName } from './projection.ts';
-
-/**
- * A PL/pgSQL function that is stored with a projection's tables and returns rows. It only reads, and sees the snapshot of the statement that
- * calls it. Like any query, it names the tables of the live schema.
- */
-export interface SqlFunction {
-  readonly name: string;
-  /** Their types, separated by commas. */
-  readonly parameters: string;
-  readonly body: string;
-}
+import type { SchemaName, SqlFunction } from './projection.ts';
 
 export const createFunctionSql = (schema: SchemaName, { name, parameters, body }: SqlFunction): string =>
   `create or replace function ${schema}.${name}(${parameters}) returns setof record stable language plpgsql as $body$${body}$body$`;

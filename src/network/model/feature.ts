@@ -12,7 +12,7 @@ import type { ReadModelTable } from './declarations/table.ts';
 import type { AnyFollowedSetting, AnySiteSetting } from './settings/site-setting.ts';
 import type { Jobs, ProjectionNodeServices } from './jobs/job.ts';
 import type { LogConsumer } from './jobs/log-consumer.ts';
-import type { SqlFunction } from '../../projections/sql-functions.ts';
+import type { SqlFunction } from '../../projections/projection.ts';
 import type { Config } from '../../config/config.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Undoable } from './declarations/undo-rule.ts';

@@ -34,6 +34,8 @@ const exemptions = {
   'federation/stores/remote-content/save-counts.ts': 'reads only the counts of a post',
   'feeds/directory/queries.ts': 'sorts members by their last post that is not restricted',
   'feeds/email-digests/channel-posts.ts': 'only chooses among the user’s own channels, whose posts are then loaded for that user',
+  'feeds/notifications/new-posts.ts': 'selects candidates, which rules-sql.ts checks',
+  'feeds/notifications/source.ts': 'evaluates a condition that its caller supplies',
   'feeds/post-states/queries.ts': 'returns ids; the posts are then loaded for each viewer',
   'feeds/search/match.ts': 'reads only the position of the newest post',
   'feeds/search/queries.ts': 'each index in post-indexes.ts supplies its rule',

@@ -1,5 +1,5 @@
 import type { Order } from '../../../projections/pages.ts';
-import type { SqlFunction } from '../../../projections/sql-functions.ts';
+import type { SqlFunction } from '../../../projections/projection.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { newPostSource } from './new-posts.ts';
 import { channelSource } from './of-channels/sql.ts';

@@ -2,7 +2,6 @@ import type { Feature } from '../../model/feature.ts';
 import { pollPatterns, postPatterns } from './pattern-tables.ts';
 import { postUpdates } from './post-updates.ts';
 import { readMarkersTable, type ReadMarkers, singleMarksTable } from './read-markers.ts';
-import { unfollows } from './requests.ts';
 import { notifications } from './table.ts';
 import { acceptedSenders } from './accepted-senders.ts';
 import { candidateFunctions } from './candidates-sql.ts';
@@ -16,7 +15,7 @@ import type { ReadWatchers } from './read-watchers.ts';
 export const notificationsFeature: Feature<'notifications'> = {
   events: notificationEvents,
   commands: [notificationCommands],
-  tables: [postPatterns, pollPatterns, postUpdates, notifications, recordNotifications, channelNotifications, unfollows, acceptedSenders],
+  tables: [postPatterns, pollPatterns, postUpdates, notifications, recordNotifications, channelNotifications, acceptedSenders],
   functions: candidateFunctions,
   state: {
     migrations: [readMarkersTable, singleMarksTable],

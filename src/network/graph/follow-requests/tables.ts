@@ -2,6 +2,7 @@ import { readModelTable, type ReadModelTable } from '../../model/declarations/ta
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { matchEventUser } from '../../identity/accounts/table.ts';
 import { follows } from '../follows/table.ts';
+import { unfollows } from './notification.ts';
 
 // Each `UserFollowed` results in one row: in `follow_requests` while it is pending, and otherwise in `follows`. It is pending if the
 // account was private at that position, has stayed private, and has not accepted the follower since. This compares only log positions, so
@@ -44,4 +45,4 @@ const followRequests: ReadModelTable = {
   onAccountDeletion: 'in-batches',
 };
 
-export const followRequestTables = [locks, acceptances, followRequests];
+export const followRequestTables = [locks, acceptances, unfollows, followRequests];

@@ -8,7 +8,7 @@ import { countingSql, collectCounts } from '../../../projections/tables/count-sq
 import { inSchema } from '../../../projections/tables/table-sql.ts';
 import { followStartEvents } from './effective-follows.ts';
 import { follows } from '../follows/table.ts';
-import { notificationOfRequest } from '../../feeds/notifications/requests.ts';
+import { notificationOfRequest } from './notification.ts';
 
 function* transitionStatements(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Write> {
   const [followed, unlocked] = [new Set<UserId>(), new Set<UserId>()];

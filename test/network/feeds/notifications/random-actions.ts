@@ -84,6 +84,29 @@ export function randomActions(
   const setRole = (role: string, channel = oneOf(channels)) =>
     on('setChannelRole', channel, channel.owner, `user: "${oneOf(users).handle}" role: ${role}`);
 
+  /** Runs a few steps between the same users, which single actions would rarely do. Each step is sometimes left out. */
+  async function inTurn(...steps: readonly (() => Promise<unknown>)[]): Promise<void> {
+    for (const step of steps) if (chance(0.75)) await step();
+  }
+
+  function askToFollow([asker, owner] = [oneOf(users), oneOf(users)]): Promise<void> {
+    const ask = (mutation: string) => () => asker.act(mutation, `handle: "${owner.handle}"`);
+    const answer = () => owner.act(oneOf(['acceptFollower', 'refuseFollower']), `handle: "${asker.handle}"`);
+    return inTurn(ask('follow'), () => owner.act('lockAccount'), answer, ask('unfollow'), ask('follow'));
+  }
+
+  function askToJoin([user, channel] = [oneOf(users), oneOf(channels)]): Promise<void> {
+    const answer = (role: string) => () => on('setChannelRole', channel, channel.owner, `user: "${user.handle}" role: ${role}`);
+    const [join, leave] = [() => on('joinChannel', channel, user), () => on('leaveChannel', channel, user)];
+    return chance(0.5) ? inTurn(leave, answer('INVITED'), oneOf([join, leave])) : inTurn(leave, join, answer(oneOf(['MEMBER', 'NONE'])));
+  }
+
+  async function postAndRemove([user, channel] = [oneOf(users), oneOf(channels)]): Promise<void> {
+    await on('joinChannel', channel, user);
+    const id = await create(user, 'createPost', 'post', `text: "Buy now" channel: "${channel.id}"`);
+    if (id) await channel.owner.act('removeChannelPost', `id: "${id}"`);
+  }
+
   /** Each action with its relative frequency. */
   const actions: readonly (readonly [number, () => Promise<unknown>])[] = [
     [6, () => post(chance(0.3) ? 'visibility: FOLLOWERS' : '')],
@@ -95,7 +118,7 @@ export function randomActions(
     [1, (edited = poll()) => on('editPost', edited, edited.by, `poll: { options: ["yes", "${oneOf(['no', 'never', 'maybe'])}"] }`)],
     [2, (deleted = oneOf(posts)) => on('deletePost', deleted, deleted.by)],
     [4, () => on('vote', poll(), oneOf(users), 'choices: [0]')],
-    [1, ({ id, by } = poll()) => send(by.handle, { type: 'EndPoll', postId: id })],
+    [2, ({ id, by } = poll()) => send(by.handle, { type: 'EndPoll', postId: id })],
     [7, () => on(oneOf(['like', 'like', 'unlike']), recentPost())],
     [7, () => on(oneOf(['repost', 'repost', 'undoRepost']), publicPost())],
     [2, () => on(oneOf(['leaveThread', 'leaveThread', 'rejoinThread']), recentPost())],
@@ -116,7 +139,9 @@ export function randomActions(
     [5, () => on('leaveChannel', oneOf(channels))],
     [12, () => setRole(oneOf(['MEMBER', 'MEMBER', 'INVITED', 'INVITED', 'INVITED', 'MANAGER', 'NONE', 'NONE', 'BANNED']))],
     [5, () => on('setChannelOptions', oneOf(channels), oneOf(users), `notify: ${chance(0.85)}`)],
-    [3, () => on('removeChannelPost', recentPost(), oneOf(channels).owner)],
+    [3, postAndRemove],
+    [8, askToJoin],
+    [5, askToFollow],
     [0.5, createChannel],
   ];
   const total = actions.reduce((sum, [weight]) => sum + weight, 0);

@@ -19,8 +19,8 @@ import { isDeletionInProgress } from '../../../../src/network/feeds/timelines/hy
 import { randomActions } from './random-actions.ts';
 import * as former from './former/queries.ts';
 
-const operations = Number(process.env['STARLING_OPERATIONS'] ?? 900);
-const operationsPerCheck = 150;
+const operations = Number(process.env['STARLING_OPERATIONS'] ?? 700);
+const operationsPerCheck = 100;
 const allKinds = selectedKinds(everyInclusion);
 
 const { site, join, decide } = useModeratedSite({ serverKeys: serverKey });
@@ -39,7 +39,9 @@ test(
     const seen = new Set<string>();
     async function checkEveryone(): Promise<void> {
       await system.caughtUp();
-      for (const { handle } of users) for (const { kind } of await checkLists(idOf(handle))) seen.add(kind);
+      const ids = users.map(({ handle }) => idOf(handle));
+      for (const id of ids) for (const { kind } of await checkLists(id)) seen.add(kind);
+      await checkSharedStatement(ids);
     }
 
     for (let done = 1; done <= operations; done++) {
@@ -127,6 +129,25 @@ async function checkLists(recipient: UserId): Promise<readonly NotificationRow[]
   const unread = { upTo: startOfLog(logId), singles: [] };
   expect(await countNotifications(database, recipient, unread, 30, everyInclusion)).toBe(Math.min(ordinary.length, 30));
   return all;
+}
+
+/** Pages and counts that are requested at the same time get the same results as one by one. */
+async function checkSharedStatement(recipients: readonly UserId[]): Promise<void> {
+  const { database, logId } = site.system.services;
+  let statements = 0;
+  const counting: Queryable = { query: (statement) => (statements++, database.query(statement)) };
+  // New posts are left out, because a muted word in one can cause another statement.
+  const reads = [...recipients, ...recipients].flatMap((recipient) => {
+    const filter = { kinds: allKinds.filter((kind) => kind !== 'POST' && random.float() < 0.6), includesStrangers: random.float() < 0.5 };
+    const count = oneOf([0, 2, 7, 50]);
+    return [
+      (): Promise<unknown> => readNotifications(counting, logId, recipient, { take: 'first', count }, filter),
+      () => countNotifications(counting, recipient, { upTo: startOfLog(logId), singles: [] }, count + 1, filter),
+    ];
+  });
+  const together = await Promise.all(reads.map((read) => read()));
+  expect(statements).toBe(2);
+  for (const [index, read] of reads.entries()) expect(together[index]).toEqual(await read());
 }
 
 async function readInPages(read: (range: PageRange) => ReturnType<typeof readNotifications>, take: PageRange['take'], count: number) {

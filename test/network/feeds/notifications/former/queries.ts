@@ -93,7 +93,7 @@ const shortRows: Rows<Columns & { readonly is_certain: boolean }, Notification |
 async function readCommonPage(db: Queryable, logId: LogId, recipient: UserId, range: PageRange, filter: NotificationFilter) {
   // Only the full statement has the index lookups for one actor.
   if (range.take !== 'first' || range.count === 0 || filter.actorId) return undefined;
-  const values = [recipient, ...filterValues(filter)];
+  const values = [recipient, ...Object.values(filterValues(filter))];
   const page = await readPage(db, logId, shortNotificationList, shortRows, withoutCleared(range, filter), values);
   return page.rows.every((row) => row !== undefined) ? { ...page, rows: page.rows } : undefined;
 }
@@ -107,7 +107,7 @@ export async function readNotifications(
 ): Promise<Page<Notification>> {
   const { list, checkedRows } = variantFor(filter);
   const read = (part: PageRange) =>
-    readPage(db, logId, list, checkedRows, withoutCleared(part, filter), [recipient, ...filterValues(filter)]);
+    readPage(db, logId, list, checkedRows, withoutCleared(part, filter), [recipient, ...Object.values(filterValues(filter))]);
   const page = (await readCommonPage(db, logId, recipient, range, filter)) ?? (await fillPage(read, range));
   const { take, after, before, isOneWay } = range;
   // Looking behind the cursor in the same statement would double the size of its plan.
@@ -186,7 +186,7 @@ export async function countNotifications(
     name: `count-${list.name}`,
     text: `with ${hiddenFrom('$3')} select count(*) as count, bool_or(${needsFilterCheck('$3')}) as needs_check
       from (${list.pageOfAnySize('asc', '$10::int')}) page`,
-    values: [...boundsOf(range), recipient, ...filterValues(filter), max],
+    values: [...boundsOf(range), recipient, ...Object.values(filterValues(filter)), max],
   });
   if (!found?.needs_check) return Number(found?.count ?? 0);
   return (await readNotifications(db, read.upTo.logId, recipient, range, filter)).rows.length;
