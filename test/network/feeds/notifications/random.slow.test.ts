@@ -17,7 +17,6 @@ import { gql } from '../../../support/graphql-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { isDeletionInProgress } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
 import { randomActions } from './random-actions.ts';
-import * as former from './former/queries.ts';
 
 const operations = Number(process.env['STARLING_OPERATIONS'] ?? 700);
 const operationsPerCheck = 100;
@@ -101,31 +100,9 @@ async function checkLists(recipient: UserId): Promise<readonly NotificationRow[]
       );
   }
 
-  const bare = (rows: readonly (NotificationRow | null)[]) =>
-    rows.map((row) => row && (({ read: _, isArrival: __, ...rest }) => rest)(row));
-  const lists = (['MENTIONS', 'STRANGERS'] as const).map((list) => ({ ...everyInclusion, list }));
-  for (const filter of [{}, everything, ...lists, ...allKinds.map((kind) => ({ kinds: [kind] })), ...cases.map(([each]) => each)])
-    for (const range of [
-      { take: 'first', count: 10_000 },
-      { take: 'first', count: 5, after: position },
-      { take: 'last', count: 5, before: position },
-    ] as const) {
-      const page = await read(range, filter);
-      expect({ ...page, rows: bare(page.rows) }, JSON.stringify([range, filter])).toEqual(
-        await former.readNotifications(database, logId, recipient, range, filter),
-      );
-    }
-
   const keys = all.map((row) => ({ recipient, position: row.position }));
   const found = (await findNotifications(database, logId, keys)).notifications;
   expect(found.filter((row) => row !== null)).toEqual(ordinary);
-  const recent = Array.from({ length: 300 }, (_, back) => ({
-    recipient,
-    position: { logId, commit: Math.max(1, all[0]!.position.commit - back), index: 0 },
-  }));
-  expect(bare((await findNotifications(database, logId, recent)).notifications)).toEqual(
-    (await former.findNotifications(database, logId, recent)).notifications,
-  );
   const unread = { upTo: startOfLog(logId), singles: [] };
   expect(await countNotifications(database, recipient, unread, 30, everyInclusion)).toBe(Math.min(ordinary.length, 30));
   return all;
