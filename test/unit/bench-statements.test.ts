@@ -3,7 +3,6 @@ import pg from 'pg';
 import { expect, test } from 'vitest';
 import { statementCalls } from '../../bench/measure/statements.ts';
 import { advanceCheckpoint } from '../../src/projections/runner/checkpoints.ts';
-import type { SchemaName } from '../../src/projections/projection.ts';
 
 const connect = () => new pg.Connection({ stream: () => new PassThrough() });
 
@@ -15,7 +14,7 @@ function send(connection: pg.Connection, text: string, name = ''): void {
 test('counts the statements of a projection separately from those that run meanwhile, and then restores the driver', () => {
   const before = Object.getOwnPropertyDescriptors(pg.Connection.prototype);
   const [projection, request] = [connect(), connect()];
-  const checkpoint = advanceCheckpoint({ schema: 'network' as SchemaName, epoch: '1' }, null, '1');
+  const checkpoint = advanceCheckpoint({ schema: 'network', epoch: '1' }, null, '1');
   send(request, 'select 0');
 
   statementCalls.startCounting();

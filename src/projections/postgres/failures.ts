@@ -57,7 +57,8 @@ export function isTooManyConnections(cause: unknown): boolean {
 
 /** Returns whether the server is running but accepts no writes, because its disk is full or it is read-only. */
 export function isUnwritable(cause: unknown): boolean {
-  return /^(53100|25006)$/.test((rootCauseOf(cause) as ServerError | undefined)?.code ?? '');
+  const root: ServerError | undefined = rootCauseOf(cause);
+  return /^(53100|25006)$/.test(root?.code ?? '');
 }
 
 export function isReadTimeout(cause: unknown): boolean {
