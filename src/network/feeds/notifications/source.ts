@@ -31,8 +31,8 @@ export interface SourceScope {
 
 /** Reads a table of several kinds without passing over unwanted ones. It needs an index on (recipient, kind, place). */
 export const forEachKind = ({ filter, nearest }: SourceScope, kinds: readonly NotificationKind[], rows: string): string =>
-  `select found.* from unnest(${filter.kinds}) asked (kind) cross join lateral ${nearest(`${rows} and kind = asked.kind`)} found
-    where asked.kind = any('{${kinds.join()}}')`;
+  `select found.* from unnest(${filter.kinds}) chosen (kind) cross join lateral ${nearest(`${rows} and kind = chosen.kind`)} found
+    where chosen.kind = any('{${kinds.join()}}')`;
 
 /** Evaluates an expression on the row `post` of the notification `event`. It is null if there is none. */
 export const ofPost = (expression: string): string => `(select ${expression} from ${live}.posts post where post.id = event.post_id)`;

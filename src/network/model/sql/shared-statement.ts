@@ -1,6 +1,7 @@
 import { SharedLoader } from '../../../gateway/shared-loader.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
+import { isDataError } from '../../../projections/postgres/failures.ts';
 
 type Value = Parameters<typeof plainArray>[0] | string | null;
 type QueryInput<Name extends string> = { readonly viewer: UserId | null } & Readonly<Record<Name, Value>>;
@@ -26,9 +27,20 @@ export function sharedStatement<Row extends object, Name extends string>(name: s
     return results;
   }
 
+  /** One request's invalid value, such as a forged cursor, must not fail the others. */
+  async function readIsolatingErrors(db: Queryable, inputs: readonly QueryInput<Name>[]): Promise<(Row[] | Error)[]> {
+    try {
+      return await read(db, inputs);
+    } catch (cause) {
+      if (!isDataError(cause)) throw cause;
+      if (inputs.length === 1) return [cause as Error];
+      return (await Promise.all(inputs.map((input) => readIsolatingErrors(db, [input])))).flat();
+    }
+  }
+
   const loaders = new WeakMap<Queryable, SharedLoader<QueryInput<Name>, Row[]>>();
   return (db: Queryable, input: QueryInput<Name>): Promise<Row[]> => {
-    if (!loaders.has(db)) loaders.set(db, new SharedLoader((inputs) => read(db, inputs)));
+    if (!loaders.has(db)) loaders.set(db, new SharedLoader((inputs) => readIsolatingErrors(db, inputs)));
     return loaders.get(db)!.load(input);
   };
 }

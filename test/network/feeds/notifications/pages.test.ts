@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { UserId } from '../../../../src/events/ids.ts';
+import { readNotifications } from '../../../../src/network/feeds/notifications/queries.ts';
 import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import type { AnyData } from '../../../support/graphql-client.ts';
 import { signUp } from '../../../support/user-client.ts';
@@ -68,4 +70,18 @@ it('a notification disappears when its recipient leaves the audience of its post
   await author.act('unfollow', 'handle: "quoter"');
   await system.caughtUp();
   expect(await read()).toEqual([]);
+});
+
+it('a position that PostgreSQL rejects fails only its own page, although pages share a statement', async () => {
+  const [reader, fan] = await signUp(system.urls[0], 'reader', 'fan');
+  await fan.act('follow', 'handle: "reader"');
+  await system.caughtUp();
+  const { database, logId } = system.services;
+  const id: UserId = (await reader.ask('{ viewer { id } }')).viewer.id;
+  const range = { take: 'first', count: 5, isOneWay: true } as const;
+  const pages = await Promise.allSettled([
+    readNotifications(database, logId, id, { ...range, after: { logId, commit: 2 ** 53, index: 0 } }),
+    readNotifications(database, logId, id, range),
+  ]);
+  expect(pages).toMatchObject([{ reason: { code: '22003' } }, { value: { rows: [{ kind: 'FOLLOW' }] } }]);
 });
