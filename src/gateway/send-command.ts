@@ -23,7 +23,8 @@ export async function sendCommand(
   return context.services.gate?.(context, command, send) ?? send(command);
 }
 
-async function sendToActor(
+/** Like `sendCommand`, but without rate limits. */
+export async function sendToActor(
   context: GatewayContext,
   command: Command,
   clientCommandId: string | null | undefined,

@@ -1,15 +1,13 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { Position } from '../../../events/position.ts';
-import { sendCommand } from '../../../gateway/send-command.ts';
-import { viewerOf, type CommandResult } from '../../../gateway/context.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
 import type { Context } from '../../model/context.ts';
 import { findOrFetchUserId, parseAccountInput } from '../../model/lookups.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { fail, toResult, type Failure } from '../../model/result.ts';
 import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../relationships/service.ts';
 import { checkFederates, checkReach } from '../../identity/privacy/reach.ts';
 import { isExcluded } from '../domain-blocks/queries.ts';
+import { sendFollow } from './send.ts';
 
 /** Following a private account sends a follow request. */
 export async function followUser(context: Context, { handle, commandId }: OtherUserInput): Promise<RelationshipResult> {
@@ -23,22 +21,6 @@ export async function followUser(context: Context, { handle, commandId }: OtherU
   if (await hasBlockWith(followeeId, context)) return fail('blocked', 'handle');
   if (await isClosedByMove(followeeId, context)) return fail('account-moved', 'handle');
   return toResult(await sendFollow(context, viewerOf(context), followeeId, commandId), 'handle', { otherId: followeeId });
-}
-
-/** Records a follow, without checking that it is allowed. */
-export async function sendFollow(
-  context: Context,
-  followerId: UserId,
-  followeeId: UserId,
-  commandId: string | null | undefined,
-): Promise<CommandResult> {
-  const reply = await sendCommand(context, { type: 'FollowUser', followeeId }, commandId, followerId);
-  if (!reply.accepted || !reply.repeated || !(await hasNoFollow(followerId, followeeId, reply.position, context))) return reply;
-  // The second command has its own id, because the result of the first must not change.
-  return {
-    ...(await sendCommand(context, { type: 'FollowUser', followeeId, again: true }, undefined, followerId)),
-    commandId: reply.commandId,
-  };
 }
 
 /** Also withdraws a follow request. */
@@ -67,11 +49,4 @@ async function hasBlockWith(otherId: UserId, context: Context): Promise<boolean>
   if (blocks || blockedBy) return true;
   if (context.isRemoteViewer) return isExcluded(context.services.database, otherId, viewerId);
   return Boolean((await context.loaders.users.load(otherId))?.remote) && isExcluded(context.services.database, viewerId, otherId);
-}
-
-/** The follower's actor does not learn when the other user ends a follow, so it may still hold one. */
-async function hasNoFollow(followerId: UserId, followeeId: UserId, position: Position, context: Context): Promise<boolean> {
-  await waitForAtLeast(context, ['network'], position);
-  const [relation] = await context.services.readModel.relations(followerId, [followeeId]);
-  return !relation!.follows && !relation!.requested;
 }

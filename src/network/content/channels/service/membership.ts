@@ -3,7 +3,7 @@ import { type ChannelInput, type ChannelResult, sendToChannel, unchanged } from 
 import { asOneAction, viewerOf } from '../../../../gateway/context.ts';
 import { findCurrentView, isStaff } from './access.ts';
 import { fail, toResult } from '../../../model/result.ts';
-import { sendFollow } from '../../../graph/follows/service.ts';
+import { hasNoFollow, sendFollow } from '../../../graph/follows/send.ts';
 import { parseChannelId } from '../../../model/values/channel.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
@@ -24,8 +24,11 @@ export async function joinChannel(context: Context, { id, commandId }: ChannelIn
   // Staff must be able to read an open channel, even if they were banned before they became staff.
   const lifted = isBanned && (await sendToChannel(action, channelId, { type: 'SetChannelRole', userId, role: 'NONE', absent: [] }, null));
   if (lifted && !lifted.ok) return lifted;
-  const followed = toResult(await sendFollow(action, userId, channelId, commandId), 'id', { channelId });
-  if (!followed.ok || !view.isInvited) return followed;
+  const reply = await sendFollow(action, userId, channelId, commandId);
+  const followed = toResult(reply, 'id', { channelId });
+  if (!reply.accepted || !followed.ok || !view.isInvited) return followed;
+  // Retrying a join that the user has since taken back must not use up a later invitation.
+  if (reply.repeated && (await hasNoFollow(context, userId, channelId, reply.position))) return followed;
   const accepted = await sendToChannel(action, channelId, { type: 'UseChannelInvitation', userId, ...senderOf(view) }, null);
   return { ...accepted, commandId: followed.commandId! };
 }

@@ -4,7 +4,7 @@ import { translatorOf } from '../../../../i18n/catalogue.ts';
 import { findMemberships, isMember } from '../../../content/channels/role-queries.ts';
 import { checkTakeover, findCurrentView, loadMembership } from '../../../content/channels/service/access.ts';
 import { type ChannelInput, type ChannelResult, sendToChannel } from '../../../content/channels/service/send.ts';
-import { sendFollow } from '../../../graph/follows/service.ts';
+import { sendFollow } from '../../../graph/follows/send.ts';
 import type { Context } from '../../../model/context.ts';
 import { findRole } from '../../../identity/roles/roles.ts';
 import { findUserId } from '../../../model/lookups.ts';
