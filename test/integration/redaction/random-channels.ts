@@ -48,6 +48,7 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
   AdmitGuest: ({ own, otherId }) => ({ userId: otherId, inviterId: own('ChannelManagerAdded')?.userId ?? otherId }),
   UseChannelInvitation: ({ own, otherId }) => ({ ...own('ChannelInvitationSent'), senderId: otherId }),
   LeaveChannel: (turn) => ({ userId: applicant(turn), absent: [], byOperator: true, declines: true, senderId: turn.otherId }),
+  KeepChannelRole: ({ otherId }) => ({ userId: otherId, role: 'NONE' }),
   WithdrawChannelRequest: (turn) => ({ userId: applicant(turn), byOperator: true }),
   PinChannelPost: ({ all, pick, state, oneIn }) => ({
     ...pick(all('PostCreated').filter(({ details }) => details?.channel?.id === state.userId)),

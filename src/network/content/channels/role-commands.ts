@@ -21,6 +21,8 @@ const senderField = field.userId.optional();
 /** The new invitation replaces one that the user already has, for example because that one has lapsed. */
 const renewsField = field.flag;
 
+const roleField = field.oneOf(['NONE', 'INVITED', 'MEMBER', 'MANAGER', 'BANNED'] as const);
+
 type State = ChannelState & BlocksState;
 
 const countManagers = ({ managers }: ChannelState, except: readonly UserId[]): number =>
@@ -53,7 +55,7 @@ export const setChannelRole = defineCommand('SetChannelRole', {
   fields: {
     by: byField,
     userId: field.userId,
-    role: field.oneOf(['NONE', 'INVITED', 'MEMBER', 'MANAGER', 'BANNED'] as const),
+    role: roleField,
     absent: absentField,
     /** The user has asked to join, so the two member roles also accept them. */
     isWaiting: field.flag,
@@ -110,6 +112,16 @@ const admitToChannel = defineCommand('AdmitToChannel', {
     const invited: UserEvent[] = isInvited ? [] : [{ type: 'ChannelInvitationSent', userId, admitsAs: role }];
     return accept(...(isManager ? [] : demote(state, userId)), ...unban(state, userId), ...invited);
   },
+});
+
+/** Records only the id of a request that had nothing to change, so that its retry cannot undo a later change. */
+const keepChannelRole = defineCommand('KeepChannelRole', {
+  rateLimit: 'unlimited',
+  format: 10,
+  fields: { userId: field.userId, role: roleField },
+  fingerprint: ['userId', 'role'],
+  fingerprintType: 'SetChannelRole',
+  decide: () => accept(),
 });
 
 /** Sent after the user has followed the channel. It has no effect if the invitation was withdrawn in the meantime. */
@@ -170,7 +182,7 @@ export const channelRoleCommands = {
     'channel-invitation-declined',
     'user-not-in-channel',
   ],
-  commands: [setChannelRole, admitToChannel, useChannelInvitation, leaveChannel, withdrawChannelRequest],
+  commands: [setChannelRole, admitToChannel, keepChannelRole, useChannelInvitation, leaveChannel, withdrawChannelRequest],
   handlers: {},
   guard: checkChannelCommand,
 } as const;

@@ -49,6 +49,27 @@ test('repeating a creation returns the same channel, and two users can use the s
   expect((await create(other)).channel.id).not.toBe(first.channel.id);
 });
 
+test.for([
+  ['outsider', 'NONE', 'BANNED'],
+  ['ann', 'MEMBER', 'MANAGER'],
+  ['ann', 'MANAGER', 'MEMBER'],
+  ['ann', 'INVITED', 'NONE'],
+  ['outsider', 'INVITED', 'NONE'],
+  ['outsider', 'BANNED', 'NONE'],
+] as const)('a request that left the role of %s at %s does not undo a later %s when it is retried', async ([who, role, later]) => {
+  const { manager, act, roleOf, setRole, [who]: user } = await openClub('APPROVAL');
+  const send = () => act(manager, 'setChannelRole', `user: "${user.handle}" role: ${role} commandId: "retried"`);
+  expect([await setRole(user, role), await send(), await setRole(user, later), await send()]).toEqual(Array(4).fill('ok'));
+  expect(await roleOf(user)).toBe(later);
+});
+
+test('retrying an invitation that accepted a request succeeds', async () => {
+  const { manager, outsider, act, roleOf } = await openClub('APPROVAL');
+  await act(outsider, 'joinChannel');
+  const invite = () => act(manager, 'setChannelRole', `user: "${outsider.handle}" role: INVITED commandId: "retried"`);
+  expect([await invite(), await invite(), await roleOf(outsider)]).toEqual(['ok', 'ok', 'MEMBER']);
+});
+
 test('a request waits for a manager, and only members see who is in a private channel', async () => {
   const { manager, ann, ben, outsider, act, read, roleOf, setRole } = await openClub('APPROVAL');
   expect(await setRole(outsider, 'MEMBER')).toBe('user-not-in-channel');

@@ -25,6 +25,13 @@ async function rowsOf(table: string, text: string) {
 }
 
 describe('channels', () => {
+  test('retrying a request that found the user a member does not add them again after their removal', async () => {
+    const user = await product.customer();
+    const id = await ensureChannel(user.externalId);
+    const retried = () => setRole(id, user, 'MEMBER commandId: "retried"');
+    expect([await setRole(id, user, 'MEMBER'), await retried(), await setRole(id, user, 'NONE'), await retried()]).toEqual([1, 1, 0, 0]);
+  });
+
   test('an external id names one channel, also in concurrent requests, and is free again after a deletion', async () => {
     const user = await product.customer();
     const [id, ...others] = await Promise.all([1, 2, 3].map(() => ensureChannel(user.externalId)));

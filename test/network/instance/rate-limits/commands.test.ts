@@ -74,6 +74,7 @@ test.each([
       'EndSessions',
       'ExpirePost',
       'FailScheduledPost',
+      'KeepChannelRole',
       'LinkDeletedReply',
       'LinkExternalId',
       'MakeNote',

@@ -38,7 +38,12 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const { role: current, isInvited, hasLapsedInvitation } = (await findMemberships(database, userId, [channelId]))[0]!;
   if (isProduct(context) && isMember(wanted) && (isInvited || current === 'NONE' || current === 'BANNED'))
     return admit(context, { channelId, userId, commandId }, wanted);
-  if (wanted === current || (wanted === 'INVITED' && isMember(current))) return unchanged(context, channelId, commandId);
+  if (wanted === current || (wanted === 'INVITED' && isMember(current))) {
+    // A rejection is ignored: this may be the retry of a request that gave the role by another command.
+    if (typeof commandId === 'string' && context.services.cluster.understands(8))
+      await sendToChannel(context, channelId, { type: 'KeepChannelRole', userId, role: wanted }, commandId);
+    return unchanged(context, channelId, commandId);
+  }
   const role = wanted === 'INVITED' && current === 'REQUESTED' ? 'MEMBER' : wanted;
   if (role === 'INVITED') return invite(context, { channelId, userId, hasLapsedInvitation, commandId });
   if (current === 'MANAGER' && userId !== context.viewerId && !hasOwnersRights(context, view)) return fail('not-the-channel-owner', 'user');
