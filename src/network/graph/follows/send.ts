@@ -6,6 +6,8 @@ import { sendCommand, sendToActor } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 
+type Accepted = Extract<CommandResult, { accepted: true }>;
+
 /**
  * Records a follow, without checking that it is allowed.
  *
@@ -22,15 +24,17 @@ export async function sendFollow(
   const reply = await sendCommand(context, follow, commandId, followerId);
   if (!reply.accepted || !reply.repeated) return reply;
   const secondId = typeof commandId === 'string' ? hash('sha256', `renew follow ${commandId}`, 'base64url') : undefined;
-  if (secondId && !reply.noted && (await isFollowAt(context, reply.position))) return reply;
+  if (secondId && (await hasRecordedFollow(context, reply))) return reply;
 
-  if (await hasNoFollow(context, followerId, followeeId, reply.position))
-    return { ...(await sendCommand(context, { ...follow, again: true }, secondId, followerId)), commandId: reply.commandId };
-  if (secondId === undefined) return reply;
-  // The second id is used up, so that a late retry cannot restore a follow that has ended since. With `overRate`, the command can change
-  // nothing, so it need not count toward the rate limit.
-  const noted = await sendToActor(context, Object.assign({ overRate: true }, follow), secondId, followerId);
-  return noted.accepted ? { ...noted, commandId: reply.commandId } : reply;
+  const hasEnded = await hasNoFollow(context, followerId, followeeId, reply.position);
+  if (!hasEnded && secondId === undefined) return reply;
+  // The second id is used up even if there is nothing to renew, so that a late retry cannot restore a follow that has ended since. With
+  // `overRate`, the command can change nothing, so it need not count toward the rate limit.
+  const second = hasEnded
+    ? await sendCommand(context, { ...follow, again: true }, secondId, followerId)
+    : await sendToActor(context, Object.assign({ overRate: true }, follow), secondId, followerId);
+  const isResult = second.accepted ? await hasRecordedFollow(context, second) : hasEnded;
+  return isResult ? { ...second, commandId: reply.commandId } : reply;
 }
 
 /** Whether there is neither a follow nor a request, once the read models have reached `position`. */
@@ -40,6 +44,8 @@ export async function hasNoFollow(context: Context, followerId: UserId, followee
   return !relation!.follows && !relation!.requested;
 }
 
-async function isFollowAt({ services }: Context, position: Position): Promise<boolean> {
+/** Whether a command recorded a follow, now or in the original of a retry. */
+async function hasRecordedFollow({ services }: Context, { repeated, noted, position }: Accepted): Promise<boolean> {
+  if (!repeated || noted) return !repeated;
   return (await services.evidenceLog.commitAt(position))?.events[position.index]?.type === 'UserFollowed';
 }
