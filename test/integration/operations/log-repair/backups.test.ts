@@ -4,6 +4,7 @@ import type { DomainEvent } from '../../../../src/events/event-types.ts';
 import { newLogId, newNamespace } from '../../../../src/events/ids.ts';
 import { encodeStored } from '../../../../src/events/lmdb/format.ts';
 import { eventTypes } from '../../../../src/network/events.ts';
+import { toPattern } from '../../../../src/network/graph/filters/patterns.ts';
 import { findSystemStream } from '../../../../src/network/system-streams.ts';
 import { findReadModels } from '../../../../src/operations/log-repair/read-models.ts';
 import { correctFlippedBit } from '../../../../src/operations/log-repair/remains.ts';
@@ -90,14 +91,21 @@ describe.for(seedsToRun(1))('every commit from a backup before an erasure equals
     // Nothing tells whether such a word was erased, so it may go before its grace period has ended.
     const isEndedWord = (commit: RecordedCommit) =>
       ['WordMuted', 'TagFollowed'].includes(commit.events[0].type) && isDeepStrictEqual(commit, withoutGrace[commit.commit - 1]);
+    // Nor does anything tell whether a mute was ended or replaced. Only the latest mute of a word has an effect.
+    const mutedIn = ({ events: [event] }: RecordedCommit) => (event.type === 'WordMuted' ? toPattern(event.word) : undefined);
+    const isReplacedMute = (commit: RecordedCommit) =>
+      mutedIn(commit) === toPattern('') &&
+      commits
+        .slice(commit.commit)
+        .some((later) => later.stream === commit.stream && mutedIn(later) === mutedIn(commits[commit.commit - 1]!));
+    const mayDiffer = (commit: RecordedCommit) => isEndedWord(commit) || isReplacedMute(commit);
 
     const rounds = 4;
     for (let round = 0; round < rounds; round += 1) {
       const lost = commits.flatMap(({ commit }) => (commit % rounds === round ? commit : []));
       const repaired = await repair(without(live, ...lost), [without({ ...original, commits })], readModels);
       const differing = lost.filter(
-        (number) =>
-          !isDeepStrictEqual(repaired.commits[number - 1], live.commits[number - 1]) && !isEndedWord(repaired.commits[number - 1]!),
+        (number) => !isDeepStrictEqual(repaired.commits[number - 1], live.commits[number - 1]) && !mayDiffer(repaired.commits[number - 1]!),
       );
       expect(differing.map((number) => repaired.commits[number - 1])).toEqual(differing.map((number) => live.commits[number - 1]));
     }
