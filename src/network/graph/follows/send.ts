@@ -1,5 +1,4 @@
-import { hash } from 'node:crypto';
-import type { UserId } from '../../../events/ids.ts';
+import { idFromCommand, type UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { CommandResult } from '../../../gateway/context.ts';
 import { sendCommand, sendToActor } from '../../../gateway/send-command.ts';
@@ -23,7 +22,7 @@ export async function sendFollow(
   const follow = { type: 'FollowUser', followeeId } as const;
   const reply = await sendCommand(context, follow, commandId, followerId);
   if (!reply.accepted || !reply.repeated) return reply;
-  const secondId = typeof commandId === 'string' ? hash('sha256', `renew follow ${commandId}`, 'base64url') : undefined;
+  const secondId = typeof commandId === 'string' ? idFromCommand(followerId, reply.commandId) : undefined;
   if (secondId && (await hasRecordedFollow(context, reply))) return reply;
 
   const hasEnded = await hasNoFollow(context, followerId, followeeId, reply.position);
@@ -46,6 +45,7 @@ export async function hasNoFollow(context: Context, followerId: UserId, followee
 
 /** Whether a command recorded a follow, now or in the original of a retry. */
 async function hasRecordedFollow({ services }: Context, { repeated, noted, position }: Accepted): Promise<boolean> {
-  if (!repeated || noted) return !repeated;
+  if (!repeated) return true;
+  if (noted) return false;
   return (await services.evidenceLog.commitAt(position))?.events[position.index]?.type === 'UserFollowed';
 }

@@ -30,6 +30,7 @@ describe('channels', () => {
     const id = await ensureChannel(user.externalId);
     const retried = () => setRole(id, user, 'MEMBER commandId: "retried"');
     expect([await setRole(id, user, 'MEMBER'), await retried(), await setRole(id, user, 'NONE'), await retried()]).toEqual([1, 1, 0, 0]);
+    expect(await setRole(id, user, 'MEMBER commandId: "later"')).toBe(1);
   });
 
   test('an external id names one channel, also in concurrent requests, and is free again after a deletion', async () => {
