@@ -50,8 +50,6 @@ export const contentLimits = {
   channelPostsExaminedMax: 100,
   /** Managers of a channel. */
   channelManagersMax: 100,
-  /** How long a new manager of a channel cannot remove the posts and members that came before their promotion. The error also states it. */
-  channelProbationMs: 7 * 24 * 3_600_000,
   /** Invitations to a channel that have not been accepted or declined. */
   channelInvitationsMax: 10_000,
   /** Unexpired invitation links of a channel. */

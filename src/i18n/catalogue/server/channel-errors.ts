@@ -65,6 +65,7 @@ export const channelErrorTexts = {
     ja: 'この操作ができるのは、チャンネルのオーナー（最も長く務めているマネージャー）だけです。',
     ar: 'لا يمكن فعل هذا إلا لمالك القناة، وهو أقدم مديريها.',
   },
+  // Only 0.5.0 sends this message, but a published id must stay.
   'error.newChannelManager': {
     en: 'In your first week as a manager, you can remove only posts and members that came after your promotion. Ask the channel’s owner.',
     de: 'In deiner ersten Woche in der Leitung kannst du nur Beiträge und Mitglieder entfernen, die nach deiner Ernennung dazugekommen sind. Wende dich an die Person, der der Kanal gehört.',

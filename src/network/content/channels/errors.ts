@@ -11,7 +11,6 @@ export const channelErrors = {
   'not-a-channel-manager': serverMessage('error.notChannelManager'),
   'not-the-channel-owner': serverMessage('error.notChannelOwner'),
   'channel-invitation-declined': serverMessage('error.channelInvitationDeclined'),
-  'new-channel-manager': serverMessage('error.newChannelManager'),
   'cannot-ban-staff': serverMessage('error.cannotBanStaff'),
   'user-not-in-channel': serverMessage('error.userNotInChannel'),
   'last-channel-manager': serverMessage('error.lastChannelManager'),

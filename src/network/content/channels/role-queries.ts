@@ -2,7 +2,6 @@ import type { FollowOptions } from '../../graph/follow-options/events.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import { doesFollow, isDeleted, isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
-import type { PostId } from '../../model/values/post-id.ts';
 import { limits } from '../../../config/limits.ts';
 import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
 import type { UserId } from '../../../events/ids.ts';
@@ -77,21 +76,6 @@ export async function findMemberships(db: Queryable, user: UserId | null, ids: r
 export async function findAbsentManagers(db: Queryable, channelId: UserId): Promise<UserId[]> {
   const text = `select user_id as id from ${live}.channel_managers manager where channel_id = $1 and ${canAct} is not true`;
   return (await db.query<{ id: UserId }>({ name: 'absent-managers', text, values: [channelId] })).map(({ id }) => id);
-}
-
-/** Whether the post or the membership is older than the promotion of this manager, and that promotion is later than `promotedAfter`. */
-export async function predatesNewManager(
-  db: Queryable,
-  { channelId, userId, promotedAfter }: { readonly channelId: UserId; readonly userId: UserId; readonly promotedAfter: number },
-  target: { readonly postId: PostId } | { readonly memberId: UserId },
-): Promise<boolean> {
-  const [source, id] =
-    'postId' in target
-      ? [`entries where post_id = $4 and not reposted`, target.postId]
-      : [`follows where (follower, followee) = ($4, $1)`, target.memberId];
-  const text = `select from ${live}.channel_managers
-    where (channel_id, user_id) = ($1, $2) and promoted_at > $3 and place > (select place from ${live}.${source})`;
-  return (await db.query({ text, values: [channelId, userId, Math.round(promotedAfter), id] })).length > 0;
 }
 
 /** The user's invitations, and the requests to the channels that they manage. */

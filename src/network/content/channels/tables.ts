@@ -72,10 +72,8 @@ const toRow = ({ userId }: { readonly userId: UserId }, { user }: EventContext) 
 const managers = readModelTable({
   ...ofUser,
   name: 'channel_managers',
-  // `promoted_at` is in milliseconds since the epoch.
-  columns: { ...ofUser.columns, promoted_at: 'bigint not null' },
   indexes: { channel_managers_by_user: '(user_id)' },
-  addedBy: { ChannelManagerAdded: (event, context) => ({ ...toRow(event, context), promoted_at: context.time }) },
+  addedBy: { ChannelManagerAdded: toRow },
   removedBy: { ChannelManagerRemoved: toRow },
   onAccountDeletion: { deleteBy: ['channel_id'] },
 });

@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest';
-import { limits } from '../../../../src/config/limits.ts';
-import { live } from '../../../../src/network/model/sql/live-schema.ts';
 import { homeOf, textsOf, useClubSite } from './club-site.ts';
 
 const { site, decide, openClub } = useClubSite();
@@ -20,21 +18,11 @@ test('a new manager can neither remove the other managers nor delete the channel
   ]);
 });
 
-test('in their first week, a manager removes only the posts and members that came after their promotion', async () => {
-  const { id, ann, ben, outsider, setRole, act, post } = await openClub('OPEN');
-  const [earlier, own] = [await post(ben, 'Minutes'), await post(ann, 'A typo')];
+test('a manager who was just promoted can remove earlier posts and ban earlier members', async () => {
+  const { ann, ben, setRole, post } = await openClub('OPEN');
+  const spam = await post(ben, 'Spam');
   await setRole(ann, 'MANAGER');
-  await act(outsider, 'joinChannel');
-  const later = await post(ben, 'Spam');
-  const remove = (target: { id: string }) => ann.act('removeChannelPost', `id: "${target.id}"`);
-  expect([await remove(earlier), await setRole(ben, 'NONE', ann), await setRole(ben, 'BANNED', ann)]).toEqual(
-    Array(3).fill('new-channel-manager'),
-  );
-  expect([await remove(own), await remove(later), await setRole(outsider, 'BANNED', ann)]).toEqual(['ok', 'ok', 'ok']);
-
-  const text = `update ${live}.channel_managers set promoted_at = promoted_at - $2 where channel_id = $1`;
-  await site.system.services.database.query({ text, values: [id, limits.channelProbationMs] });
-  expect([await remove(earlier), await setRole(ben, 'BANNED', ann)]).toEqual(['ok', 'ok']);
+  expect([await ann.act('removeChannelPost', `id: "${spam.id}"`), await setRole(ben, 'BANNED', ann)]).toEqual(['ok', 'ok']);
 });
 
 test('the next manager becomes the owner when the owner steps down, but not while the owner is suspended', async () => {

@@ -2,9 +2,8 @@ import type { Context } from '../../../model/context.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import { type PageArguments, type Connection, pageRange, toConnection } from '../../../../gateway/connections.ts';
 import type { PostRow } from '../../../model/rows/post-row.ts';
-import { checkProbation } from './probation.ts';
 import { viewerCanRead } from './read.ts';
-import { findCurrentView, canRead, type ChannelView } from './access.ts';
+import { findCurrentView, canRead } from './access.ts';
 import { listPinnedPosts } from '../../pins/service.ts';
 import { type AtLeast, waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
 import { isProduct, viewerOf } from '../../../../gateway/context.ts';
@@ -55,10 +54,8 @@ export async function removeChannelPost(
   const reason = parseModerationText(entered, 'reason');
   const found = await findManagedPost(context, id);
   if (!found.ok) return found;
-  const { postId, authorId, channelId, isDeleted, view } = found;
+  const { postId, authorId, channelId } = found;
   const { by: managerId } = managerOf(context);
-  const refusal = managerId !== authorId && !isDeleted && (await checkProbation(context, view, { postId }, 'id'));
-  if (refusal) return refusal;
   const notice = managerId !== authorId && { channelId, ...(reason && { reason }) };
   const reply = await sendCommand(
     context,
@@ -69,10 +66,7 @@ export async function removeChannelPost(
   return { ...toResult(reply, 'id', { deletedId: postId }), ...key };
 }
 
-async function findManagedPost(
-  context: Context,
-  id: string,
-): Promise<Result<ChannelEntry & { readonly postId: PostId; readonly view: ChannelView }>> {
+async function findManagedPost(context: Context, id: string): Promise<Result<ChannelEntry & { readonly postId: PostId }>> {
   managerOf(context);
   await waitForLogTail(context.services);
   const postId = parsePostId(id);
@@ -81,5 +75,5 @@ async function findManagedPost(
   if (!postId || !entry || !view) return fail('post-not-found', 'id');
   if (!isProduct(context) && view.role !== 'MANAGER')
     return fail(canRead(view.channel, view.role) ? 'not-a-channel-manager' : 'post-not-found', 'id');
-  return view.channel.status === 'SUSPENDED' ? fail('channel-suspended', 'id') : { ok: true, postId, view, ...entry };
+  return view.channel.status === 'SUSPENDED' ? fail('channel-suspended', 'id') : { ok: true, postId, ...entry };
 }

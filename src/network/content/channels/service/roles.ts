@@ -10,7 +10,6 @@ import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts
 import { findCredentials } from '../../../identity/accounts/queries.ts';
 import { findRole } from '../../../identity/roles/roles.ts';
 import { invite, type Invitation } from '../invitations/service.ts';
-import { checkProbation } from './probation.ts';
 import { completeAdmission } from '../../channel-admissions/complete.ts';
 import { appointManager } from './manage.ts';
 import { isProduct } from '../../../../gateway/context.ts';
@@ -47,9 +46,6 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const role = wanted === 'INVITED' && current === 'REQUESTED' ? 'MEMBER' : wanted;
   if (role === 'INVITED') return invite(context, { channelId, userId, hasLapsedInvitation, commandId });
   if (current === 'MANAGER' && userId !== context.viewerId && !hasOwnersRights(context, view)) return fail('not-the-channel-owner', 'user');
-  const isExpulsion = current === 'MEMBER' && !isMember(role);
-  const refusal = isExpulsion && (await checkProbation(context, view, { memberId: userId }, 'user'));
-  if (refusal) return refusal;
   if (role === 'BANNED' && view.channel.access === 'OPEN' && !isProduct(context) && (await findRole(context.services, userId)) !== null)
     return fail('cannot-ban-staff', 'user');
 
