@@ -290,6 +290,20 @@ interface EventData {
     /** The author of the post. */
     readonly authorId: string;
   };
+  /** A thread was locked, so nobody can reply in it. This repeats if a higher authority takes the lock over. `userId` and `externalId` are those of its channel, or else of the author of one of its posts. */
+  'thread.locked': {
+    /** The id of the first post, which may have been deleted. */
+    readonly threadId: string;
+    /** The channel of the thread. */
+    readonly channelId: string | null;
+  };
+  /** A thread was unlocked. `userId` and `externalId` are those of its channel, or else of the author of one of its posts. */
+  'thread.unlocked': {
+    /** The id of the first post, which may have been deleted. */
+    readonly threadId: string;
+    /** The channel of the thread. */
+    readonly channelId: string | null;
+  };
   /** The account was created. It is public, and has an empty bio and no images. */
   'user.created': {
     /** The handle, which never changes. */

@@ -37,6 +37,8 @@ const kindMessages = {
   REPORT_CLOSED: 'moderationLog.reportClosed',
   TREND_REMOVED: 'trends.removed',
   TREND_RESTORED: 'trends.restored',
+  THREAD_LOCKED: 'moderationLog.threadLocked',
+  THREAD_UNLOCKED: 'moderationLog.threadUnlocked',
   INVITATION_CREATED: 'moderationLog.invitationCreated',
   INVITATION_REVOKED: 'moderationLog.invitationRevoked',
   APPLICATION_APPROVED: 'moderationLog.requestApproved',

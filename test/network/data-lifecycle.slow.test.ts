@@ -343,6 +343,7 @@ async function doEverything(system: WholeSystem, handle: (typeof handles)[number
   await execute('AttachLinkPreview', { ...own.post, version: 0, followersOnly: false, preview });
   await execute('AttachLinkPreview', { ...followersOnly.post, version: 0, followersOnly: true, preview });
   await execute('RemoveLinkPreview', { ...followersOnly.post, version: 0, hasPreview: true });
+  await execute('LockThread', { threadId: own.post.postId, authority: 'SERVER', locked: true });
   await execute('ChangeAnswerRule', { ...own.post, rule: 'everybody' });
   const reply = await say(friend, 'Really?', { parent: own, quote: own.post });
   for (const type of ['HideAnswer', 'UnhideAnswer'] as const) await execute(type, reply.post);

@@ -11,6 +11,7 @@ import { invalid, notFound, MastodonError } from './transport/errors.ts';
 const statuses: Partial<Record<UserErrorCode, number>> = {
   'account-suspended': 403,
   'answers-closed': 403,
+  'thread-locked': 403,
   blocked: 403,
   'cannot-follow-self': 403,
   'post-closed': 403,

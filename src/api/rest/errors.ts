@@ -29,6 +29,7 @@ const statuses: Partial<Record<UserErrorCode, number>> = {
   'not-the-author': 403,
   'not-your-thread': 403,
   'answers-closed': 403,
+  'thread-locked': 403,
   'cannot-hide-answer': 403,
   'post-not-found': 404,
   'registration-closed': 403,

@@ -278,6 +278,22 @@ export const decisionsTexts = {
     ja: 'モデレーターを退任',
     ar: 'سُحب دور الإشراف',
   },
+  'moderationLog.threadLocked': {
+    en: 'Thread locked',
+    de: 'Thread gesperrt',
+    es: 'Hilo cerrado',
+    fr: 'Fil verrouillé',
+    ja: 'スレッドをロック',
+    ar: 'أُقفلت السلسلة',
+  },
+  'moderationLog.threadUnlocked': {
+    en: 'Thread unlocked',
+    de: 'Thread entsperrt',
+    es: 'Hilo reabierto',
+    fr: 'Fil déverrouillé',
+    ja: 'スレッドのロックを解除',
+    ar: 'أُلغي قفل السلسلة',
+  },
   'moderationLog.resetLink': {
     en: 'Password reset link created',
     de: 'Link für ein neues Passwort erstellt',

@@ -19,6 +19,7 @@ import type { Throttle } from '../../platform/throttle.ts';
 import { applyOnce } from '../sending/apply-once.ts';
 import { throttledCommands } from '../sending/throttled-commands.ts';
 import { draftOfNewPost, findDefaultAudience } from '../../network/content/posts/rule.ts';
+import { isInLockedThread } from '../../network/content/thread-locks/queries.ts';
 
 /**
  * The only commands that an upload can cause. An imported edit is not among them, because it would change a post without notifying the
@@ -102,7 +103,7 @@ export class MemberCommands {
   ): Promise<ImportPost | SkipReason> {
     // Linking only to the member's own posts respects everybody else's blocks, and their reply and quote controls.
     const isLinkable = (other: ImportPost['inReplyTo']) => other?.authorId === context.viewerId && !this.#skippedPosts.has(other.postId);
-    const parent = isLinkable(inReplyTo) ? inReplyTo : undefined;
+    const parent = isLinkable(inReplyTo) && !(await isInLockedThread(context.services.database, inReplyTo!.postId)) ? inReplyTo : undefined;
     const details = { ...rest, ...(quote && isLinkable(quote) && { quote }) };
     const closed = post.closed ?? (await findDefaultAudience(context));
     const command: ImportPost = {

@@ -243,6 +243,12 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   }),
   DetachReply: ({ all, pick, state }) => pick(all('PostCreated').filter(({ inReplyTo }) => inReplyTo?.authorId === state.userId)),
   ChangeAnswerRule: (turn) => ({ ...ownPost(turn), rule: 'nobody' }),
+  LockThread: (turn) => ({
+    threadId: anyPost(turn)?.postId,
+    authority: turn.pick(['SERVER', 'STAFF']),
+    by: turn.otherId,
+    locked: turn.oneIn(2),
+  }),
   HideAnswer: anyPost,
   UnhideAnswer: ({ own }) => own('AnswerHidden'),
   LeaveThread: anyPost,

@@ -125,7 +125,8 @@ test('only threads, messages, moderation, roles in channels and decisions about 
   const affectsOthers = /^(User(Blocked|Unblocked)|Follower|Quote(Revoked|Approved)|ReplyDetached|DeletedReplyLinked)/;
   // These are in the stream of a deleted channel, beside the `Follower` events of its members.
   const channelRoles = /^Channel(Manager(Added|Removed)|Invitation(Sent|Answered)|RequestAnswered|LinkCreated)$/;
-  const moderation = /^(Report|Moderation|Measures|Appeal|Note|Role|ResetLink|Admission|Channel(Moderated|PostRemoved))/;
+  const moderation =
+    /^(Report|Moderation|Thread(Locked|Unlocked)|Measures|Appeal|Note|Role|ResetLink|Admission|Channel(Moderated|PostRemoved))/;
   const unexpected = withIds
     .map(({ type }) => type)
     .filter((type) => ![ownContent, affectsOthers, channelRoles, moderation].some((kept) => kept.test(type)));

@@ -330,6 +330,14 @@ describe('an interaction policy', async () => {
     const refused = peer.user('outsider').note('Hello', { inReplyTo: uriOf(post) });
     await send(peer.user('outsider'), 'Create', refused);
     expect(lastReceived('Reject')).toMatchObject({ object: refused['id'] });
+
+    const { viewer } = await ada.ask('{ viewer { id } }');
+    await system.services.commands.send(viewer.id, { type: 'LockThread', threadId: post.id as PostId, authority: 'SERVER', locked: true });
+    await system.settled();
+    expect(lastReceived('Update')['object'].interactionPolicy.canReply.automaticApproval).toEqual([uriOf(ada)]);
+    const late = gus.note('Too late', { inReplyTo: uriOf(post) });
+    await send(gus, 'Create', late);
+    expect(lastReceived('Reject')).toMatchObject({ object: late['id'] });
   });
 });
 

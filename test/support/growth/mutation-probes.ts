@@ -68,6 +68,7 @@ export const mutationProbes: readonly Probe[] = [
   write('setChannelRole, many members', (user) => [...admit(user), setRole(user, 'BANNED')]),
   write('setChannelRole, many bans', (user) => [setRole(user, 'BANNED', '<closed>'), setRole(user, 'NONE', '<closed>')]),
   write('setChannelOptions', (user) => [...admit(user), [user, 'setChannelOptions', { id: '<channel>', hideFromHome: true }]]),
+  write('lockThread', () => [true, false].map((locked) => ['star', 'lockThread', { id: '<thread>', locked }])),
   write('createPost, channel', () => [['star', 'createPost', { text, channel: '<channel>' }, 'post { id }']]),
   write('createPost, reply in a channel', () => [['member', 'createPost', { text, inReplyTo: '<thread>' }]]),
   write('removeChannelPost', async (_, site) => [['star', 'removeChannelPost', { id: await postInChannel(site) }]]),

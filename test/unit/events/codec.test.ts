@@ -351,6 +351,18 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ThreadLeft",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'ThreadLeft', postId }),
   ],
+  ThreadLocked: written(`["ThreadLocked",1,"${postId}","STAFF","${otherId}",null,null]`, {
+    type: 'ThreadLocked',
+    threadId: postId,
+    authority: 'STAFF',
+    by: otherId,
+  }),
+  ThreadUnlocked: written(`["ThreadUnlocked",1,"${postId}","SERVER",null,null,true]`, {
+    type: 'ThreadUnlocked',
+    threadId: postId,
+    authority: 'SERVER',
+    migrated: true,
+  }),
   ThreadRejoined: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ThreadRejoined",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'ThreadRejoined', postId }),
@@ -1146,6 +1158,8 @@ describe('the codec', () => {
       AnswerUnhidden: [],
       ThreadLeft: [],
       ThreadRejoined: [],
+      ThreadLocked: [],
+      ThreadUnlocked: [],
       PostEdited: ['text', 'details', 'formerHandles'],
       QuoteRevoked: [],
       FollowOptionChosen: [],

@@ -201,6 +201,7 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'Post.to',
     'Post.viewerBeganThread',
     'Post.viewerBookmarked',
+    'Post.viewerCanLockThread',
     'Post.viewerCanQuote',
     'Post.viewerFilters',
     'Post.viewerForbiddenInteractions',

@@ -5,7 +5,7 @@ import { parsePostId } from '../../model/values/post-id.ts';
 import { loadOrWait } from '../../model/read-your-writes.ts';
 import { fail, type Failure, type IdempotentInput, type Result } from '../../model/result.ts';
 import { findReplyAddressees, type Mentioning } from '../threads/addressees.ts';
-import { loadThreadState } from '../threads/state.ts';
+import { checkMayReply, loadThreadState } from '../threads/state.ts';
 import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
 import { canQuote } from '../quotes/policy.ts';
@@ -63,7 +63,8 @@ export async function resolveReplyTarget(
     loadThreadState(postId, context),
     findReplyAddressees(parent, reply, without ?? [], context),
   ]);
-  if (!thread.mayReply) return unlessRetry(fail('answers-closed', 'inReplyTo'));
+  const closed = checkMayReply(thread);
+  if (closed) return unlessRetry(closed);
   return {
     ok: true,
     reference: { postId, authorId: parent.author.id },

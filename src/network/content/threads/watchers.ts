@@ -70,12 +70,13 @@ export class ThreadWatchers {
     const [threadIds, restrictedIds] =
       posts.length === 0 ? [[], []] : await Promise.all([findThreadIds(database, posts), findRestrictedReplies(database, posts)]);
     const threadByPost = new Map(posts.map((post, index) => [post, threadIds[index]!]));
-    const ruleChanges = events.flatMap(({ event }) => (event.type === 'AnswerRuleChanged' ? event.postId : []));
+    const ruleChanges = events.flatMap((feedEvent) => threadWithNewRules(feedEvent) ?? []);
     const recipients = await this.#findRecipients(new Set([...threadIds, ...ruleChanges]));
     return events.flatMap((feedEvent): [FeedItem, Iterable<Stream>][] => {
       const { event, position } = feedEvent;
       const reload = toFeedItem({ position, postId: null });
-      if (event.type === 'AnswerRuleChanged') return [[reload, recipients.get(event.postId)!]];
+      const threadId = threadWithNewRules(feedEvent);
+      if (threadId) return [[reload, recipients.get(threadId)!]];
       const postId = changedPostId(feedEvent);
       if (postId === null) return [[reload, this.#streamsToReload(feedEvent)]];
       const line = toFeedItem({ position, postId });
@@ -110,6 +111,11 @@ export class ThreadWatchers {
 function changedPostId({ event }: FeedEvent): PostId | null {
   if (event.type === 'PostCreated') return event.inReplyTo && !(event.history && event.details?.migratedId) ? event.postId : null;
   return event.type === 'PostDeleted' || event.type === 'AnswerHidden' || event.type === 'AnswerUnhidden' ? event.postId : null;
+}
+
+function threadWithNewRules({ event }: FeedEvent): PostId | null {
+  if (event.type === 'ThreadLocked' || event.type === 'ThreadUnlocked') return event.threadId;
+  return event.type === 'AnswerRuleChanged' ? event.postId : null;
 }
 
 function toFeedItem(threadChanges: ThreadChange): FeedItem & { readonly threadChanges: ThreadChange } {

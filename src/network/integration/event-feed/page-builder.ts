@@ -101,5 +101,5 @@ export class PageBuilder {
 
 /** Channels reuse the events of accounts, which a consumer must not take for those of a user. */
 function fitsStream({ type, ofChannels }: PublicEvent, stream: StreamName): boolean {
-  return Boolean(ofChannels) === isChannelId(stream.slice('user-'.length)) || type.startsWith('internal.');
+  return ofChannels === 'too' || Boolean(ofChannels) === isChannelId(stream.slice('user-'.length)) || type.startsWith('internal.');
 }

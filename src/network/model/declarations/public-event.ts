@@ -12,8 +12,8 @@ export interface PublicEvent<From extends EventType = EventType, Fields extends 
   readonly from: From;
   /** For the reference and the client's types. It states the implied changes, which have no events of their own. */
   readonly description: string;
-  /** Set if it applies to the streams of channels instead of those of users. */
-  readonly ofChannels?: true;
+  /** Set if it applies to the streams of channels instead of those of users, or with `too` to both. */
+  readonly ofChannels?: true | 'too';
   /** Publishes only the events that meet this condition. Declarations with the same `from` must exclude each other. */
   when?(event: Extract<DomainEvent, { type: From }>, commit: RecordedCommit): boolean;
   readonly fields: Fields;

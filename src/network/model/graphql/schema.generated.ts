@@ -60,7 +60,7 @@ export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
 export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
 
-export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRANTED' | 'APPEAL_DECLINED' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'RESET_LINK' | 'PASSWORD_SET' | 'ACCOUNT_DELETED' | 'REPORT_CLOSED' | 'TREND_REMOVED' | 'TREND_RESTORED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'APPLICATION_APPROVED' | 'APPLICATIONS_REFUSED' | 'ANNOUNCEMENT_PUBLISHED' | 'ANNOUNCEMENT_EDITED' | 'ANNOUNCEMENT_REMOVED';
+export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRANTED' | 'APPEAL_DECLINED' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'RESET_LINK' | 'PASSWORD_SET' | 'ACCOUNT_DELETED' | 'REPORT_CLOSED' | 'TREND_REMOVED' | 'TREND_RESTORED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'APPLICATION_APPROVED' | 'APPLICATIONS_REFUSED' | 'ANNOUNCEMENT_PUBLISHED' | 'ANNOUNCEMENT_EDITED' | 'ANNOUNCEMENT_REMOVED';
 
 export type ReportOutcome = 'OPEN' | 'ACTED' | 'DISMISSED' | 'CLOSED';
 
@@ -461,6 +461,12 @@ export interface ListedAccountInput {
 }
 
 export interface LockInput {
+  readonly commandId?: string | null;
+}
+
+export interface LockThreadInput {
+  readonly id: string;
+  readonly locked: boolean;
   readonly commandId?: string | null;
 }
 
@@ -1653,6 +1659,7 @@ export interface ObjectTypes {
     readonly linkProvider: Source<'WaysInPayload'>;
     readonly linkUser: Source<'ExternalUserPayload'>;
     readonly lockAccount: Source<'LockPayload'>;
+    readonly lockThread: Source<'PostPayload'>;
     readonly login: Source<'SessionPayload'>;
     readonly loginByLink: Source<'SessionPayload'>;
     readonly loginByPasskey: Source<'SessionPayload'>;
@@ -1906,11 +1913,13 @@ export interface ObjectTypes {
     readonly text: string;
     readonly thread: ReadonlyArray<Source<'Post'>>;
     readonly threadId: string;
+    readonly threadLocked: boolean;
     readonly to: ReadonlyArray<Source<'User'>>;
     readonly topics: ReadonlyArray<string>;
     readonly url: string;
     readonly viewerBeganThread: boolean;
     readonly viewerBookmarked: boolean;
+    readonly viewerCanLockThread: boolean;
     readonly viewerCanQuote: boolean;
     readonly viewerFilters: ReadonlyArray<Source<'FilterMatch'>>;
     readonly viewerForbiddenInteractions: ReadonlyArray<Interaction>;
@@ -2806,6 +2815,9 @@ export interface FieldArguments {
   };
   'Mutation.lockAccount': {
     readonly input?: LockInput | null;
+  };
+  'Mutation.lockThread': {
+    readonly input: LockThreadInput;
   };
   'Mutation.login': {
     readonly input: LoginInput;

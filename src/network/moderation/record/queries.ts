@@ -43,7 +43,7 @@ function read(db: Queryable, where: string, values: readonly unknown[], count: n
 }
 
 /** These entries concern no account, and are filed under the staff member who acted. */
-const isSiteWide = `entry.kind in ('TREND_REMOVED', 'TREND_RESTORED', '${announcementKinds.join("', '")}')`;
+const isSiteWide = `entry.kind in ('TREND_REMOVED', 'TREND_RESTORED', 'THREAD_LOCKED', 'THREAD_UNLOCKED', '${announcementKinds.join("', '")}')`;
 const isAdmission = `entry.kind in ('${admissionKinds.join("', '")}')`;
 
 /** SQL condition on `entry`. Users see the entries about them, except notes, admissions, site-wide actions and dismissed reports. */

@@ -3,6 +3,8 @@ import { readModelTable } from '../../model/declarations/table.ts';
 import type { EventContext, Row } from '../../../projections/tables/table.ts';
 import { commandLineDecisionId } from '../decisions/events.ts';
 import { isChannelId } from '../../model/values/channel.ts';
+import type { ValuesOf } from '../../../events/fields.ts';
+import type { lockFields } from '../../content/thread-locks/events.ts';
 
 /** Every staff action, whether it came from an API or from the command line. */
 export const moderationRecord = readModelTable({
@@ -52,6 +54,8 @@ export const moderationRecord = readModelTable({
         by_id: context.user,
         ...(kind === 'post' ? { post_id: name } : { words: `#${name}` }),
       }),
+    ThreadLocked: (lock, context) => ofStaffLock('THREAD_LOCKED', lock, context),
+    ThreadUnlocked: (lock, context) => ofStaffLock('THREAD_UNLOCKED', lock, context),
     RoleGiven: ({ by }, context) => toRow('ROLE_GIVEN', context, { by_id: by }),
     RoleTaken: ({ by }, context) => toRow('ROLE_TAKEN', context, { by_id: by }),
     ResetLinkGiven: ({ by }, context) => toRow('RESET_LINK', context, { by_id: by }),
@@ -77,6 +81,10 @@ export const moderationRecord = readModelTable({
 function toRow(kind: string, { user, time }: EventContext, fields?: Row) {
   const defaults = { by_id: null, decision_id: null, post_id: null, report_id: null, measures: '', rule: '', words: '', until: null };
   return { at: time, kind, user_id: user, people: null, manager_id: null, ...defaults, ...fields };
+}
+
+function ofStaffLock(kind: string, { authority, by, threadId }: ValuesOf<typeof lockFields>, context: EventContext) {
+  return authority === 'STAFF' && by ? toRow(kind, context, { user_id: by, by_id: by, post_id: threadId }) : [];
 }
 
 /** An event from the command line is the first of its commit. A later one is the effect of a decision, which has its own entry. */

@@ -113,6 +113,12 @@ export const restrictions: readonly Restriction[] = [
       where exists (select from rebuilt.posts where id = a.thread_id)
         and not exists (select from rebuilt.answer_rules b where (b.thread_id, b.place) = (a.thread_id, a.place))`,
   },
+  added(
+    'ThreadLocked',
+    'thread_locks join rebuilt.entries on post_id = thread_id and not reposted',
+    'coalesce(channel_id, owner_id) as owner, thread_id as "threadId", authority, channel_id as "channelId"',
+    'locked',
+  ),
   {
     type: 'QuotePolicyChanged',
     sql: `select a.author_id as owner, id as "postId", coalesce(a.quote_policy, 'everybody') as policy

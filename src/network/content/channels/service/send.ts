@@ -33,7 +33,7 @@ export async function sendToChannel(
 }
 
 /** All members share the channel's actor, but each chooses their own idempotency keys. */
-function scopedCommandId({ viewerId }: Context, input: string | null | undefined): string | undefined {
+export function scopedCommandId({ viewerId }: Context, input: string | null | undefined): string | undefined {
   const { commandId } = parseClientCommandId(input);
   return commandId && viewerId ? idFromCommand(viewerId, commandId) : commandId;
 }

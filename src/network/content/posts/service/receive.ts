@@ -2,8 +2,8 @@ import type { Context } from '../../../model/context.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import type { PostHistory } from '../../../model/rows/post-row.ts';
 import type { QuotePolicy } from '../../../model/values/quote-policy.ts';
-import { fail, toResult, type Failure, type Result } from '../../../model/result.ts';
-import { loadThreadState } from '../../threads/state.ts';
+import { toResult, type Failure, type Result } from '../../../model/result.ts';
+import { checkMayReply, loadThreadState } from '../../threads/state.ts';
 import type { CreatePost, ImportPost } from '../commands.ts';
 import type { PostDetails } from '../details.ts';
 import type { PostCreated } from '../events.ts';
@@ -37,7 +37,7 @@ export async function receivePost(
 
 async function checkParent(context: Context, { postId, isLocal }: NonNullable<ReceivedPost['parent']>): Promise<Failure | undefined> {
   // Only its own server knows who may see a remote post.
-  if (!isLocal) return (await loadThreadState(postId, context)).mayReply ? undefined : fail('answers-closed', 'inReplyTo');
+  if (!isLocal) return checkMayReply(await loadThreadState(postId, context));
   const target = await resolveReplyTarget(context, { inReplyTo: postId }, { text: '' });
   return target.ok ? undefined : target;
 }

@@ -13,6 +13,7 @@ import { uriOfUser } from '../../server/local-users.ts';
 import { contextFor, type FederatingServices } from '../../server/services.ts';
 import type { StatedRule } from '../../protocol/vocabulary/interaction-policy.ts';
 import { hiddenWith } from './missing.ts';
+import { isInLockedThread } from '../../../content/thread-locks/queries.ts';
 
 interface ThreadRule {
   readonly rule: ReplyRule;
@@ -32,7 +33,9 @@ export async function findThreadRule(db: Queryable, postId: PostId): Promise<Thr
 
 /** The reply controls of a post's thread. Returns undefined if everyone can reply. */
 export async function writeReplyRule(services: FederatingServices, post: PostRow): Promise<StatedRule | undefined> {
-  const found = await findThreadRule(services.database, post.id);
+  const [found, isLocked] = await Promise.all([findThreadRule(services.database, post.id), isInLockedThread(services.database, post.id)]);
+  // This is how a policy says "nobody".
+  if (isLocked) return { automatic: [uriOfUser(services.federation.origin, post.author)], manual: [] };
   if (found === undefined || found.rule === 'everybody') return undefined;
   const { rule, starter, mentioned } = found;
   const ids = [starter, ...(rule === 'nobody' ? [] : mentioned)];

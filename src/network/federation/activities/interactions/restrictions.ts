@@ -23,6 +23,12 @@ export const restrictionPublisher: Publisher<PostJob> = {
         return findLocalPostsInThread(database, event.postId).then((posts) =>
           posts.map(({ id, authorId }) => update(authorId, id, event.rule !== 'everybody')),
         );
+      case 'ThreadLocked':
+      case 'ThreadUnlocked':
+        if (event.channelId) return undefined;
+        return findLocalPostsInThread(database, event.threadId).then((posts) =>
+          posts.map(({ id, authorId }) => update(authorId, id, event.type === 'ThreadLocked')),
+        );
       default:
         return undefined;
     }

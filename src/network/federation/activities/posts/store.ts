@@ -122,7 +122,7 @@ async function storePost(
   if (!isNew && (await hasExpired(services.database, postId))) return storeAgain();
   const known = isNew ? null : await waitForLogTail(services).then(() => context.loaders.posts.clear(postId).load(postId));
   if (!isNew && known === null) {
-    const isRefused = !result.ok && result.error.code === 'answers-closed' && arrival === 'delivered';
+    const isRefused = !result.ok && ['answers-closed', 'thread-locked'].includes(result.error.code) && arrival === 'delivered';
     if (isRefused && parent?.isLocal) await answerReply(services, author, note, parent, undefined);
     return undefined;
   }

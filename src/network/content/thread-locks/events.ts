@@ -1,0 +1,30 @@
+import { defineEvent } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
+import { parseChannelId } from '../../model/values/channel.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
+
+// A lock outlives the thread's first post and its author, so no actor owns it. These events are in the stream of the thread's channel, or else
+// of the author of any of its posts. Each authority has a lock of its own, so that no race lets one of them lift the lock of a higher one.
+
+/** In rising rank. */
+export const lockAuthorities = ['MANAGER', 'SERVER', 'STAFF'] as const;
+export type LockAuthority = (typeof lockAuthorities)[number];
+
+export const rankOf = (authority: LockAuthority | null): number => (authority === null ? -1 : lockAuthorities.indexOf(authority));
+
+export const lockFields = {
+  threadId: field.id(parsePostId),
+  authority: field.oneOf(lockAuthorities),
+  /** Absent for a server key. */
+  by: field.userId.optional(),
+  channelId: field.id(parseChannelId).optional(),
+  migrated: field.flag,
+};
+
+const change = { generation: 8, fields: lockFields, affects: ['subscriptions'] } as const;
+
+export const threadLockEvents = {
+  ThreadLocked: defineEvent('ThreadLocked', { ...change, ifUndone: { warn: 'reply or quote restriction' } }),
+  /** Also lifts the locks of lower authorities. */
+  ThreadUnlocked: defineEvent('ThreadUnlocked', { ...change, ifUndone: 'harmless' }),
+};
