@@ -92,6 +92,8 @@ export interface Draft {
   readonly pollOptions: readonly string[];
   /** One for each image. It is empty if the image has none. */
   readonly altTexts: readonly string[];
+  /** For an edit, this includes the files that the post has already. */
+  readonly media: readonly DraftMedia[];
   readonly data: Data | null;
   /** Who can read the post, after the author's default has been applied. */
   readonly visibility: Visibility;
@@ -102,6 +104,30 @@ export interface Draft {
   readonly inReplyTo: string | null;
   /** The id of the post that this one quotes. */
   readonly quotedPostId: string | null;
+}
+
+/** An image, a video or an audio file of a post. */
+export interface DraftMedia {
+  /** The files of an upload never change, so you can cache the result of a check under this id. */
+  readonly id: string;
+  readonly type: 'IMAGE' | 'VIDEO' | 'AUDIO';
+  /** In pixels, as is `height`. */
+  readonly width: number;
+  readonly height: number;
+  readonly animated: boolean;
+  /** Empty if there is none. */
+  readonly altText: string;
+  /**
+   * Loads the file that readers would get into memory. `small` is a still preview, and the default is `original`. Resolves to null for a
+   * post from another server, which keeps its own files.
+   */
+  readonly read: (variant?: 'original' | 'small') => Promise<MediaFile | null>;
+}
+
+export interface MediaFile {
+  /** `image/jpeg`, `image/webp`, `video/mp4` or `audio/mp4`. */
+  readonly contentType: string;
+  readonly bytes: Uint8Array;
 }
 
 /** Resolvers by type name and field name. A field of your own type needs no resolver if its parent has a property of the same name. */

@@ -8,6 +8,7 @@ import { createUserToken, ensureUser, gqlAs } from '../../support/server-api.ts'
 import { useProbeSystem } from './probe-system.ts';
 import { probe } from './probe.ts';
 import { Publisher } from '../../../src/network/content/scheduled-posts/publisher.ts';
+import { download, formOf, sample, upload } from '../../support/images.ts';
 
 const { site, logged, url, query, respond, mutate, job } = useProbeSystem();
 
@@ -53,6 +54,7 @@ test('passes the whole post to the rule, including what an edit leaves unchanged
     inReplyTo: parent.id,
     pollOptions: ['A', 'B'],
     altTexts: [],
+    media: [],
     visibility: 'UNLISTED',
     quotedPostId: null,
     channelId: null,
@@ -92,6 +94,34 @@ test("a scheduled post keeps its credential, and its failure keeps the rule's me
   expect((await gqlAs(url(), '9', '{ scheduledPosts { text failure { code message } } }')).data.scheduledPosts).toEqual([
     { text: 'From a token', failure: { code: 'post-rejected', message } },
   ]);
+});
+
+test('lets the rule read the images of new, edited and scheduled posts before they are public', async () => {
+  const image = await upload(url(), site.ada.token, formOf(sample('location.jpg'), { description: 'A map' }));
+  const [media, address] = [`media: [{ id: "${image.id}" }]`, `${url()}/media/${image.id}/original`];
+  const seen: object[] = [];
+  probe.beforePost = async (draft) => {
+    for (const { read, ...fields } of draft.media) seen.push({ ...fields, ...(await read()), status: (await download(address)).status });
+    return draft.text === 'Buy' ? message : undefined;
+  };
+  const due = Date.now() + 3_600_000;
+  expect((await asAda(`createPost(input: { text: "Buy", ${media} })`)).post).toBeNull();
+  await mutate(`schedulePost(input: { text: "Later", ${media} }, scheduledAt: "${new Date(due).toISOString()}")`, site.ada.token);
+  await site.system.caughtUp();
+  await new Publisher(site.system.services).publishDue(due);
+  await site.system.caughtUp();
+  const { id } = await site.ada.post('Plain');
+  for (const change of [`text: "Added", ${media}`, 'text: "Kept"']) await asAda(`editPost(input: { id: "${id}", ${change} })`);
+
+  const served = await fetch(address);
+  const file = { contentType: served.headers.get('content-type'), bytes: Buffer.from(await served.arrayBuffer()) };
+  expect(seen).toMatchObject(
+    [404, 404, 404, 200, 200].map((status) => ({ id: image.id, type: 'IMAGE', altText: 'A map', ...file, status })),
+  );
+
+  await site.system.services.images.requireStorage().store.delete(`${image.id}.original`);
+  const { errors } = await respond(`mutation { editPost(input: { id: "${id}", text: "Unchecked" }) { position } }`, site.ada.token);
+  expect(errors).toMatchObject([{ extensions: { code: 'OVERLOADED' } }]);
 });
 
 test('does not apply the rule to direct messages or imports', async () => {

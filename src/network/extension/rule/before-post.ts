@@ -5,12 +5,13 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { PostDraft, PostRule } from '../../content/posts/rule.ts';
 import type { Context } from '../../model/context.ts';
 import { decodeData } from '../../model/values/data.ts';
-import { callExtension } from '../context/call.ts';
+import { callExtension, type Guard } from '../context/call.ts';
 import { WrongUsage, describeValue } from '../context/failures.ts';
 import { createReadContext, errorCodes } from '../context/read-context.ts';
 import { ExtensionRequest } from '../context/request.ts';
 import type { LoadedExtension } from '../module/load.ts';
 import { audienceNameOf } from '../../content/posts/details.ts';
+import { toDraftMedia } from './draft-media.ts';
 
 /** The rule fails closed: a post that could not be checked is refused with an error that tells the client to retry. */
 export function createBeforePost(extension: LoadedExtension): PostRule {
@@ -18,7 +19,7 @@ export function createBeforePost(extension: LoadedExtension): PostRule {
     const request = new ExtensionRequest(extension, context, 'mutation');
     try {
       return await callExtension(request, 'beforePost', async (guard) =>
-        toMessage(await extension.beforePost?.(toPublicDraft(context, draft), createReadContext(request, guard))),
+        toMessage(await extension.beforePost?.(toPublicDraft(context, draft, guard), createReadContext(request, guard))),
       );
     } catch (error) {
       if (!isApiError(error)) throw error;
@@ -31,7 +32,7 @@ export function createBeforePost(extension: LoadedExtension): PostRule {
   };
 }
 
-function toPublicDraft(context: Context, { id, inReplyTo, quotedId, text, details }: PostDraft): Draft {
+function toPublicDraft(context: Context, { id, inReplyTo, quotedId, text, details }: PostDraft, guard: Guard): Draft {
   return {
     id,
     userId: viewerOf(context),
@@ -39,6 +40,7 @@ function toPublicDraft(context: Context, { id, inReplyTo, quotedId, text, detail
     contentWarning: details.contentWarning ?? null,
     pollOptions: [...(details.poll?.options ?? [])],
     altTexts: details.media?.map(({ description }) => description ?? '') ?? [],
+    media: details.media?.map((image) => toDraftMedia(context, image, guard)) ?? [],
     data: decodeData(details.data),
     visibility: audienceNameOf(details),
     channelId: details.channel?.id ?? null,
