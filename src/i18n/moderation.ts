@@ -16,6 +16,7 @@ const actionMessages = {
 const channelActionMessages = {
   REPLACE_MANAGERS: 'channelCases.managersReplaced',
   APPOINT_MANAGER: 'channelCases.managerAppointed',
+  TRANSFER_OWNERSHIP: 'channelCases.ownershipTransferred',
   CLEAR_PROFILE: 'channelCases.profileCleared',
   SUSPEND: 'channelCases.suspended',
   RESTORE: 'channelCases.restored',

@@ -40,6 +40,7 @@ export { relationshipsFeature } from './graph/relationships/feature.ts';
 export { channelsFeature } from './content/channels/feature.ts';
 export { channelAdmissionsFeature } from './content/channel-admissions/feature.ts';
 export { channelLinksFeature } from './content/channel-links/feature.ts';
+export { channelLogFeature } from './content/channel-log/feature.ts';
 export { defaultChannelsFeature } from './content/default-channels/feature.ts';
 export { editsFeature } from './content/edits/feature.ts';
 export { remoteCommunityPostsFeature } from './content/remote-community-posts/feature.ts';

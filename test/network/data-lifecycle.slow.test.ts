@@ -260,6 +260,12 @@ async function runChannel({ node }: WholeSystem, handle: (typeof handles)[number
     idOf(guest),
   );
   for (const code of ['kept', 'revoked']) await execute('CreateChannelLink', { by: me, code, now: 0, expiresAt: Date.now() + 86_400_000 });
+  await execute('PinChannelPost', { by: me, postId: removedId, pinned: true, deleted: [], logged: true });
+  const revertId = newId();
+  await execute('RequestChannelRevert', { revertId, managerId: other, since: 0, ineligible: [] });
+  await execute('RevertChannelPin', { revertId, undoes: 1, postId: removedId, pinned: false, deleted: [] });
+  await execute('AdvanceChannelRevert', { revertId, batches: 1, results: [] });
+  await execute('TransferChannel', { by: me, userId: other, ineligible: [] });
   await execute('RevokeChannelLink', { by: me, code: 'revoked' });
   for (const suspended of [true, false]) await execute('SuspendChannel', { suspended, byOperator: true });
   if (handle !== handles[0]) await execute('DeleteChannel', { by: me });

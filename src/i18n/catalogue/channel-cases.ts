@@ -148,6 +148,14 @@ export const channelCasesTexts = {
     ja: 'チャンネルのマネージャーを交代しました',
     ar: 'استُبدل مديرو القناة',
   },
+  'channelCases.ownershipTransferred': {
+    en: 'Channel ownership transferred',
+    de: 'Kanal übergeben',
+    es: 'Propiedad del canal transferida',
+    fr: 'Propriété du canal transférée',
+    ja: 'チャンネルのオーナーを変更しました',
+    ar: 'نُقلت ملكية القناة',
+  },
   'channelCases.managerAppointed': {
     en: 'Channel manager appointed',
     de: 'Kanalleitung ernannt',

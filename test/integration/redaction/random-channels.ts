@@ -18,6 +18,8 @@ const profile = ({ oneIn, marker, image, pick }: Turn) => ({
 const applicant = ({ all, pick, state, otherId }: Turn) =>
   pick(all('UserFollowed').filter(({ followeeId }) => followeeId === state.userId))?.owner ?? otherId;
 
+const revertStep = ({ state }: Turn) => ({ revertId: state.revert?.id ?? 'none', undoes: 1 });
+
 /** The commands that a channel's actor receives. `turn.state` is that of the channel. */
 export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => object | undefined>> = {
   CreateChannel: (turn) => ({
@@ -35,6 +37,8 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
     absent: [],
     isWaiting: true,
     notifies: true,
+    formerRole: 'REQUESTED',
+    ineligible: [],
   }),
   AdmitToChannel: (turn) => ({ userId: applicant(turn), role: turn.pick(['MEMBER', 'MANAGER']) }),
   CreateChannelLink: ({ oneIn, own, all }) => ({
@@ -54,7 +58,20 @@ export const channelGenerators: Partial<Record<Command['type'], (turn: Turn) => 
     ...pick(all('PostCreated').filter(({ details }) => details?.channel?.id === state.userId)),
     pinned: !oneIn(4),
     deleted: [],
+    logged: true,
   }),
+  TransferChannel: ({ state, otherId }) => ({ userId: state.seniority?.at(-1) ?? otherId, ineligible: [] }),
+  RequestChannelRevert: ({ id, otherId }) => ({ revertId: id(), managerId: otherId, since: 0, ineligible: [] }),
+  AdvanceChannelRevert: (turn) => ({
+    ...revertStep(turn),
+    batches: (turn.state.revert?.batches ?? 0) + 1,
+    results: [],
+    ...(turn.oneIn(2) && { cursor: { kind: 'ROLE', targetId: turn.otherId } }),
+  }),
+  RevertChannelRole: (turn) => ({ ...revertStep(turn), userId: turn.otherId, role: 'MEMBER', isMember: false, ineligible: [] }),
+  RevertChannelPin: (turn) => ({ ...revertStep(turn), postId: turn.own('PostPinned')?.postId ?? turn.id(), pinned: false, deleted: [] }),
+  RevertThreadLock: (turn) => ({ ...revertStep(turn), threadId: turn.id(), locked: turn.oneIn(2) }),
+  RevertChannelUpdate: (turn) => ({ ...revertStep(turn), kind: 'NAME', profile: { name: turn.marker() } }),
   SuspendChannel: ({ oneIn, otherId }) => ({ suspended: oneIn(4), staffId: otherId, byOperator: true }),
   DecideChannel: ({ all, marker, otherId, pick, state, id }) => ({
     decisionId: id(),

@@ -1,12 +1,16 @@
-import { accept, defineCommand, type Decision } from '../../../actors/decider.ts';
+import { accept, defineCommand } from '../../../actors/decider.ts';
+import type { UserEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { BlocksState } from '../../graph/blocks/commands.ts';
 import { checkChannelCommand, type ChannelState } from '../channels/state.ts';
 
 /** The first step of an admission. It replaces an earlier invitation, which may have lapsed. `completeAdmission` takes the other steps. */
-export const beginAdmission = ({ invitedManagers }: ChannelState, userId: UserId): Decision<never> =>
-  accept({ type: 'ChannelInvitationSent', userId, admitsAs: invitedManagers?.has(userId) ? 'MANAGER' : 'MEMBER' });
+export const beginAdmission = ({ invitedManagers }: ChannelState, userId: UserId): UserEvent => ({
+  type: 'ChannelInvitationSent',
+  userId,
+  admitsAs: invitedManagers?.has(userId) ? 'MANAGER' : 'MEMBER',
+});
 
 /** The account already exists, so a refusal is recorded too. Otherwise, the admission would stay unfinished forever. */
 const admitGuest = defineCommand('AdmitGuest', {
@@ -16,7 +20,7 @@ const admitGuest = defineCommand('AdmitGuest', {
   fingerprint: ['userId'],
   decide: ({ userId, inviterId }, state: ChannelState & BlocksState) =>
     state.managers?.has(inviterId) && !state.blocked?.has(userId)
-      ? beginAdmission(state, userId)
+      ? accept(beginAdmission(state, userId))
       : accept({ type: 'FollowerRemoved', followerId: userId }),
 });
 

@@ -59,6 +59,12 @@ export async function admitGuest(services: AdmissionServices, userId: UserId): P
   await Promise.all(found.map((admission) => completeAdmission(services, admission)));
 }
 
+export async function completeAdmissionsTo(services: AdmissionServices, channelId: UserId, userIds: readonly string[]): Promise<void> {
+  const text = `${selectUnfinished} and channel_id = $1 and user_id = any($2::uuid[])`;
+  const found = await services.database.query<Admission>({ text, values: [channelId, userIds] });
+  await Promise.all(found.map((admission) => completeAdmission(services, admission)));
+}
+
 const admissionsPerRound = 100;
 
 /** `time` is in milliseconds since the epoch. */

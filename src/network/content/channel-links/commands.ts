@@ -4,6 +4,7 @@ import { field } from '../../../events/fields.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { BlocksState } from '../../graph/blocks/commands.ts';
 import { beginAdmission } from '../channel-admissions/commands.ts';
+import { formerRoleField, logRoleChange } from '../channels/role-commands.ts';
 import { byField, checkChannelCommand, type ChannelState } from '../channels/state.ts';
 
 export interface ChannelLinksState {
@@ -43,11 +44,14 @@ const revokeChannelLink = defineCommand('RevokeChannelLink', {
 const admitByLink = defineCommand('AdmitByLink', {
   rateLimit: 'follows',
   format: 9,
-  fields: { userId: field.userId, code: codeField },
+  requiredFormat: ({ formerRole }) => formerRole && 10,
+  fields: { userId: field.userId, code: codeField, formerRole: formerRoleField },
   fingerprint: ['userId'],
-  decide({ userId, code }, state: ChannelLinksState & ChannelState & BlocksState) {
-    if (!hasLink(state, code)) return reject('channel-link-invalid');
-    return state.blocked?.has(userId) ? reject('banned-from-channel') : beginAdmission(state, userId);
+  decide(command, state: ChannelLinksState & ChannelState & BlocksState) {
+    const link = state.channelLinks?.find(({ code }) => code === command.code);
+    if (link === undefined) return reject('channel-link-invalid');
+    if (state.blocked?.has(command.userId)) return reject('banned-from-channel');
+    return accept(beginAdmission(state, command.userId), ...logRoleChange({ ...command, by: link.by, role: 'MEMBER' }, state));
   },
 });
 

@@ -2,7 +2,7 @@ import { field } from '../../../events/fields.ts';
 import { limits } from '../../../config/limits.ts';
 import { isImage } from '../../model/values/image.ts';
 import { channelAccesses, channelPostings, parseChannelId } from '../../model/values/channel.ts';
-import { defineCommand, accept, reject } from '../../../actors/decider.ts';
+import { defineCommand, accept, reject, type ActorState } from '../../../actors/decider.ts';
 import { parseExternalId } from '../../identity/external-users/external-id.ts';
 import { type ChannelState, byField, initialChannelState, channelHandlers, checkChannelCommand } from './state.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
@@ -10,6 +10,8 @@ import { operatorOnly } from '../../model/values/operator-flag.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import type { PinsState } from '../pins/commands.ts';
 import type { PostsState } from '../posts/commands.ts';
+import { logAction, profileKinds, profileParts, switched } from '../channel-log/subjects.ts';
+import { ineligibleField, lacksOwnership, type OwnershipState } from './ownership/commands.ts';
 
 const profile = {
   name: field.nonEmptyText.where((name) => name.length <= limits.nameBytesMax).optional(),
@@ -43,28 +45,45 @@ const createChannel = defineCommand('CreateChannel', {
   },
 });
 
+export const updateFields = { profile: field.record(profile), access: access.optional(), posting: posting.optional() };
+
 export const updateChannel = defineCommand('UpdateChannel', {
   rateLimit: 'profile',
   format: 8,
-  fields: { by: byField, profile: field.record(profile), access: access.optional(), posting: posting.optional() },
+  requiredFormat: ({ changed }) => changed && 10,
+  fields: {
+    by: byField,
+    ...updateFields,
+    /** The parts of `profile` that differ from the present ones, since a form sends them all. Without it, nothing enters the channel's log. */
+    changed: field.oneOf(profileKinds).list().optional(),
+  },
   fingerprint: (command) => [command.profile, command.access ?? null, command.posting ?? null],
-  decide(command, state: ChannelState) {
+  decide(command, state: ChannelState & ActorState) {
+    const { by, changed } = command;
     const before = state.channel!;
     const after = { access: command.access ?? before.access, posting: command.posting ?? before.posting };
     // Authors chose their words for one of these audiences, and readers may have copied what was open.
     if ((after.access === 'OPEN') !== (before.access === 'OPEN')) return reject('channel-access-fixed');
-    const events: UserEvent[] = Object.keys(command.profile).length > 0 ? [{ type: 'ProfileChanged', ...command.profile }] : [];
-    if (after.access !== before.access || after.posting !== before.posting) events.push({ type: 'ChannelRulesChanged', ...after });
-    return accept(...events);
+    const parts = Object.entries(command.profile).filter(([part]) => changed?.some((kind) => profileParts[kind] === part) ?? true);
+    const events: UserEvent[] = parts.length > 0 ? [{ type: 'ProfileChanged', ...Object.fromEntries(parts) }] : [];
+    const rules = [
+      { kind: 'ACCESS' as const, before: before.access, after: after.access },
+      { kind: 'POSTING' as const, before: before.posting, after: after.posting },
+    ].filter((rule) => rule.before !== rule.after);
+    if (rules.length > 0) events.push({ type: 'ChannelRulesChanged', ...after });
+    const actions = changed ? [...changed.map((kind) => ({ kind })), ...rules] : [];
+    return accept(...events, ...actions.map((action) => logAction(by, { ...action, targetId: state.userId })));
   },
 });
 
 const deleteChannel = defineCommand('DeleteChannel', {
   rateLimit: 'unlimited',
   format: 8,
-  fields: { by: byField, byOperator: field.flag },
+  requiredFormat: ({ ineligible }) => ineligible && 10,
+  fields: { by: byField, byOperator: field.flag, ineligible: ineligibleField.optional() },
   fingerprint: [],
-  decide: () => accept({ type: 'AccountDeleted' }),
+  decide: (command, state: OwnershipState) =>
+    lacksOwnership(command, state) ? reject('not-the-channel-owner') : accept({ type: 'AccountDeleted' }),
 });
 
 const suspendChannel = defineCommand('SuspendChannel', {
@@ -82,22 +101,29 @@ const suspendChannel = defineCommand('SuspendChannel', {
   },
 });
 
-const pinChannelPost = defineCommand('PinChannelPost', {
+export const pinChannelPost = defineCommand('PinChannelPost', {
   format: 8,
+  requiredFormat: ({ logged }) => logged && 10,
   fields: {
     by: byField,
     postId: field.id(parsePostId),
     pinned: field.boolean,
     /** The pinned posts that have been deleted. Their authors' actors recorded that, so this one does not know. */
     deleted: field.id(parsePostId).list(limits.pinsMax),
+    /** The change enters the channel's log. */
+    logged: field.flag,
   },
   fingerprint: ['postId', 'pinned'],
-  decide({ postId, pinned, deleted }, { pins }: PinsState) {
+  decide({ by, postId, pinned, deleted, logged }, { pins }: PinsState) {
+    const change = (id: typeof postId, isOn: boolean): UserEvent[] => [
+      { type: isOn ? 'PostPinned' : 'PostUnpinned', postId: id },
+      ...(logged ? [logAction(by, { kind: 'PIN', targetId: id, ...switched(isOn) })] : []),
+    ];
     if (pinned === (pins?.has(postId) ?? false)) return accept();
-    if (!pinned) return accept({ type: 'PostUnpinned', postId });
+    if (!pinned) return accept(...change(postId, false));
     const stale = deleted.filter((id) => pins?.has(id));
     if ((pins?.size ?? 0) - stale.length >= limits.pinsMax) return reject('too-many-pins');
-    return accept(...stale.map((id) => ({ type: 'PostUnpinned', postId: id }) as const), { type: 'PostPinned', postId });
+    return accept(...stale.flatMap((id) => change(id, false)), ...change(postId, true));
   },
 });
 

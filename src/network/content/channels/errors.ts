@@ -13,6 +13,7 @@ export const channelErrors = {
   'channel-invitation-declined': serverMessage('error.channelInvitationDeclined'),
   'cannot-ban-staff': serverMessage('error.cannotBanStaff'),
   'user-not-in-channel': serverMessage('error.userNotInChannel'),
+  'user-not-a-channel-manager': serverMessage('error.userNotChannelManager'),
   'last-channel-manager': serverMessage('error.lastChannelManager'),
   'too-many-channel-managers': serverMessage('error.tooManyChannelManagers', { max: limits.channelManagersMax }),
   'too-many-channel-invitations': serverMessage('error.tooManyChannelInvitations', { max: limits.channelInvitationsMax }),

@@ -6,6 +6,7 @@ import { withAddedField } from '../../../events/added-field.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { keepStricter } from '../../model/declarations/undo-rule.ts';
 import { keepChannelClosed } from '../../identity/accounts/recovery.ts';
+import { channelLogGeneration } from '../channel-log/events.ts';
 import { keepDemotions, keepStricterRules } from './recovery.ts';
 
 export const channelCreatorNames = ['EVERYONE', 'STAFF', 'NOBODY'] as const;
@@ -67,6 +68,16 @@ export const channelEvents = {
   ChannelRequestAnswered: defineEvent('ChannelRequestAnswered', answer),
   ChannelManagerAdded: defineEvent('ChannelManagerAdded', managerChange),
   ChannelManagerRemoved: defineEvent('ChannelManagerRemoved', managerChange),
+  /**
+   * The manager owns the channel for as long as they manage it. Without such a manager, the longest-serving one does. `by` is the former owner,
+   * and is absent for a server key and for staff.
+   */
+  ChannelOwnerChanged: defineEvent('ChannelOwnerChanged', {
+    generation: channelLogGeneration,
+    fields: { userId: field.userId, by: field.userId.optional(), byStaff: field.flag },
+    affects: ['subscriptions'],
+    ifUndone: keepDemotions,
+  }),
   /** Precedes `AccountSuspended` or `AccountRestored` in the same commit. `by` is absent for a server key. */
   ChannelModerated: defineEvent('ChannelModerated', {
     generation: 6,

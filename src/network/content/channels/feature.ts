@@ -3,6 +3,7 @@ import { channelEvents } from './events.ts';
 import { channelPublicEvents } from './public-events.ts';
 import { channelCommands, channelPostCommands } from './commands.ts';
 import { channelRoleCommands } from './role-commands.ts';
+import { ownershipCommands } from './ownership/commands.ts';
 import { channelErrors } from './errors.ts';
 import { channelTables } from './tables.ts';
 import { channelCreators } from './setting.ts';
@@ -10,7 +11,7 @@ import { channelCreators } from './setting.ts';
 export const channelsFeature: Feature<'channels'> = {
   events: channelEvents,
   publicEvents: channelPublicEvents,
-  commands: [channelCommands, channelRoleCommands, channelPostCommands],
+  commands: [channelCommands, ownershipCommands, channelRoleCommands, channelPostCommands],
   errors: channelErrors,
   tables: channelTables,
   settings: [channelCreators],
@@ -22,7 +23,7 @@ declare module '../../model/feature.ts' {
   interface FeatureTypes {
     channels: {
       events: typeof channelEvents;
-      commands: [typeof channelCommands, typeof channelRoleCommands, typeof channelPostCommands];
+      commands: [typeof channelCommands, typeof ownershipCommands, typeof channelRoleCommands, typeof channelPostCommands];
       errors: typeof channelErrors;
     };
   }

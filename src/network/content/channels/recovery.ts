@@ -8,9 +8,17 @@ const management = {
   strictness: (event: AnyEvent | undefined) => Number(event?.type !== 'ChannelManagerAdded'),
 };
 
+/** A former owner does not get the channel back either, provided that the new one is a manager in the copy. */
 export const keepDemotions: Restriction = {
-  describe: (event) => ({ noun: 'demotion', userId: event['userId'] as UserId }),
-  carryOver: (undone, kept) => findStricter(management, undone, kept),
+  describe: (event) =>
+    event.type === 'ChannelOwnerChanged' ? { noun: 'ownership transfer' } : { noun: 'demotion', userId: event['userId'] as UserId },
+  carryOver(undone, kept) {
+    const demotions = findStricter(management, undone, kept);
+    const changes = [...kept, ...demotions].filter(({ type }) => management.types.includes(type));
+    const isManager = (userId: unknown) => changes.findLast((event) => event['userId'] === userId)?.type === 'ChannelManagerAdded';
+    const transfer = undone.findLast(({ type, userId }) => type === 'ChannelOwnerChanged' && isManager(userId));
+    return transfer ? [...demotions, transfer] : demotions;
+  },
 };
 
 export const keepStricterRules: Restriction = {

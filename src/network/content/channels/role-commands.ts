@@ -8,6 +8,8 @@ import type { UserEvent } from '../../../events/event-types.ts';
 import { defineCommand, reject, accept, type ActorState } from '../../../actors/decider.ts';
 import { directCharge, ownCharge } from '../../instance/rate-limits/charges.ts';
 import { operatorOnly } from '../../model/values/operator-flag.ts';
+import { logAction } from '../channel-log/subjects.ts';
+import { ineligibleField, lacksOwnership, passOwnership, type OwnershipState } from './ownership/commands.ts';
 
 // A user joins by following the channel, in their own stream. Everything else is recorded in the channel's stream, so that leaving ends a
 // membership, a manager's rights and an invitation in one commit.
@@ -23,7 +25,29 @@ const renewsField = field.flag;
 
 const roleField = field.oneOf(['NONE', 'INVITED', 'MEMBER', 'MANAGER', 'BANNED'] as const);
 
-type State = ChannelState & BlocksState;
+/** The role that the gateway saw, since the actor does not know the members. Without it, nothing enters the channel's log. */
+export const formerRoleField = field.oneOf(['NONE', 'INVITED', 'REQUESTED', 'MEMBER', 'MANAGER', 'BANNED'] as const).optional();
+
+type State = OwnershipState & BlocksState;
+
+interface RoleChange {
+  readonly by?: UserId | null;
+  readonly userId: UserId;
+  readonly role: string;
+  readonly formerRole?: string;
+}
+
+export function logRoleChange(
+  { by, userId, role, formerRole }: RoleChange,
+  { blocked, managers }: ChannelState & BlocksState,
+): UserEvent[] {
+  if (formerRole === undefined) return [];
+  // Another command may have overtaken this one.
+  let before = formerRole === 'BANNED' ? 'NONE' : formerRole;
+  if (blocked?.has(userId)) before = 'BANNED';
+  else if (before === 'MEMBER' || before === 'MANAGER') before = managers?.has(userId) ? 'MANAGER' : 'MEMBER';
+  return before === role ? [] : [logAction(by, { kind: 'ROLE', targetId: userId, before, after: role })];
+}
 
 const countManagers = ({ managers }: ChannelState, except: readonly UserId[]): number =>
   (managers?.size ?? 0) - [...new Set(except)].filter((id) => managers?.has(id)).length;
@@ -52,6 +76,7 @@ export const setChannelRole = defineCommand('SetChannelRole', {
     ],
   },
   format: 8,
+  requiredFormat: ({ formerRole, ineligible }) => (formerRole ?? ineligible) && 10,
   fields: {
     by: byField,
     userId: field.userId,
@@ -66,51 +91,62 @@ export const setChannelRole = defineCommand('SetChannelRole', {
     /** How many of the channel's invitations have lapsed with their sender's rights, if that matters. See visibility/invitations-sql.ts. */
     lapsedCount: field.integer.optional(),
     renews: renewsField,
+    formerRole: formerRoleField,
+    ineligible: ineligibleField.optional(),
   },
   fingerprint: ['userId', 'role'],
-  decide({ by, userId, role, absent, isWaiting, ifUnmanaged, notifies, lapsedCount = 0, renews }, state: State & ActorState) {
+  decide(command, state: State & ActorState) {
+    const { by, userId, role, absent, isWaiting, ifUnmanaged, notifies, lapsedCount = 0, renews, ineligible } = command;
     if (ifUnmanaged && countManagers(state, [...absent, userId]) > 0) return reject('not-a-channel-manager');
-    if (by && role !== 'MANAGER' && role !== 'INVITED' && isLastManager(state, userId, absent)) return reject('last-channel-manager');
+    const demotes = role !== 'MANAGER' && role !== 'INVITED' && state.managers?.has(userId);
+    if (demotes && by && isLastManager(state, userId, absent)) return reject('last-channel-manager');
+    if (demotes && by !== userId && !ineligible?.includes(userId) && lacksOwnership(command, state)) return reject('not-the-channel-owner');
+    const record = (...events: UserEvent[]) =>
+      events.length === 0
+        ? accept()
+        : accept(...events, ...logRoleChange(command, state), ...(demotes ? passOwnership(command, userId, state) : []));
     const removed = { type: 'FollowerRemoved', followerId: userId } as const;
     const accepted = isWaiting ? [{ type: 'FollowerAccepted', followerId: userId } as const] : [];
     const answered = notifies ? [{ type: 'ChannelRequestAnswered', userId, accepted: isWaiting === true } as const] : [];
     switch (role) {
       case 'NONE':
-        return accept(...demote(state, userId), removed, ...unban(state, userId), ...answered);
+        return record(...demote(state, userId), removed, ...unban(state, userId), ...answered);
       case 'BANNED':
         return state.blocked?.has(userId)
           ? accept()
-          : accept(...demote(state, userId), removed, { type: 'UserBlocked', blockedId: userId }, ...answered);
+          : record(...demote(state, userId), removed, { type: 'UserBlocked', blockedId: userId }, ...answered);
       case 'INVITED':
         if (state.invited?.has(userId) && !renews) return accept();
         if (by && state.declined?.has(userId)) return reject('channel-invitation-declined');
         if ((state.invited?.size ?? 0) - lapsedCount >= limits.channelInvitationsMax) return reject('too-many-channel-invitations');
-        return accept(...unban(state, userId), { type: 'ChannelInvitationSent', userId, ...(notifies && { by: by ?? state.userId }) });
+        return record(...unban(state, userId), { type: 'ChannelInvitationSent', userId, ...(notifies && { by: by ?? state.userId }) });
       case 'MEMBER':
-        return accept(...demote(state, userId), ...accepted, ...answered);
+        return record(...demote(state, userId), ...accepted, ...answered);
       case 'MANAGER':
         // The ban overtook this command. It would otherwise give a manager's rights to someone who is not shown as one.
         if (state.blocked?.has(userId)) return reject('user-not-in-channel');
         return hasRoomForManager(state, userId)
-          ? accept(...accepted, ...promote(state, userId), ...answered)
+          ? record(...accepted, ...promote(state, userId), ...answered)
           : reject('too-many-channel-managers');
     }
   },
 });
 
 /** The product adds a user. Everything that can be refused is decided here, before the user's actor follows the channel. */
-const admitToChannel = defineCommand('AdmitToChannel', {
+export const admitToChannel = defineCommand('AdmitToChannel', {
   rateLimit: 'unlimited',
   format: 9,
-  fields: { userId: field.userId, role: memberRoleField, renews: renewsField },
+  requiredFormat: ({ formerRole }) => formerRole && 10,
+  fields: { userId: field.userId, role: memberRoleField, renews: renewsField, formerRole: formerRoleField },
   fingerprint: ['userId', 'role'],
   fingerprintType: 'SetChannelRole',
-  decide({ userId, role, renews }, state: State) {
+  decide(command, state: State) {
+    const { userId, role, renews } = command;
     const isManager = role === 'MANAGER';
     if (isManager && !hasRoomForManager(state, userId)) return reject('too-many-channel-managers');
     const isInvited = !renews && state.invited?.has(userId) && isManager === (state.invitedManagers?.has(userId) ?? false);
     const invited: UserEvent[] = isInvited ? [] : [{ type: 'ChannelInvitationSent', userId, admitsAs: role }];
-    return accept(...(isManager ? [] : demote(state, userId)), ...unban(state, userId), ...invited);
+    return accept(...(isManager ? [] : demote(state, userId)), ...unban(state, userId), ...invited, ...logRoleChange(command, state));
   },
 });
 
@@ -130,6 +166,7 @@ const useChannelInvitation = defineCommand('UseChannelInvitation', {
   format: 8,
   fields: { userId: field.userId, senderId: senderField },
   fingerprint: ['userId'],
+  conflictKey: ({ userId }) => userId,
   decide({ userId, senderId }, state: ChannelState) {
     if (!state.invited?.has(userId)) return accept();
     const events: UserEvent[] = [{ type: 'FollowerAccepted', followerId: userId }];
@@ -143,6 +180,7 @@ const useChannelInvitation = defineCommand('UseChannelInvitation', {
 const leaveChannel = defineCommand('LeaveChannel', {
   rateLimit: 'own-counter',
   format: 8,
+  requiredFormat: ({ ineligible }) => ineligible && 10,
   fields: {
     userId: field.userId,
     absent: absentField,
@@ -150,14 +188,16 @@ const leaveChannel = defineCommand('LeaveChannel', {
     /** The user was shown an invitation, so leaving is their answer. */
     declines: field.flag,
     senderId: senderField,
+    ineligible: ineligibleField.optional(),
   },
   fingerprint: ['userId'],
-  decide({ userId, absent, declines, senderId }, state: ChannelState) {
+  decide(command, state: State) {
+    const { userId, absent, declines, senderId } = command;
     if (isLastManager(state, userId, absent)) return reject('last-channel-manager');
     const events: UserEvent[] = [...demote(state, userId), { type: 'FollowerRemoved', followerId: userId }];
     if (declines && state.invited?.has(userId))
       events.push({ type: 'ChannelInvitationAnswered', userId, accepted: false, ...(senderId && { senderId }) });
-    return accept(...events);
+    return accept(...events, ...passOwnership({ ...command, by: userId }, userId, state));
   },
 });
 

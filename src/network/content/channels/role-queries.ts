@@ -20,7 +20,7 @@ export interface Membership extends FollowOptions {
   readonly invitedBy: UserId | null;
   /** The channel's actor has an invitation that is not valid any more. */
   readonly hasLapsedInvitation: boolean;
-  /** The longest-serving manager. Only members may learn who it is. */
+  /** Only members may learn who it is. */
   readonly ownerId: UserId | null;
   readonly memberCount: number;
   readonly hasManager: boolean;
@@ -43,8 +43,11 @@ export const roleSql = (user: UserSql): string => `case
   when ${hasRequested(user, 'channels.id')} then 'REQUESTED' else 'NONE' end`;
 
 /** A suspended owner stays the owner, so that nobody can take the channel while they are away. */
-const ownerId = `(select user_id from (select * from ${live}.channel_managers where channel_id = channels.id order by place offset 0) manager
-  where (${doesFollow('manager.user_id', 'manager.channel_id')} and not ${isDeleted('manager.user_id')}) is true limit 1)`;
+const canOwn = `(${doesFollow('manager.user_id', 'manager.channel_id')} and not ${isDeleted('manager.user_id')})`;
+
+const ownerId = `(select user_id from (select * from ${live}.channel_managers where channel_id = channels.id
+    order by user_id is distinct from (select user_id from ${live}.channel_owners where channel_id = channels.id), place offset 0) manager
+  where ${canOwn} is true limit 1)`;
 
 /** An SQL condition on the row `manager`. Someone who has not joined yet, or whose account is inactive, cannot act. */
 const canAct = `(${doesFollow('manager.user_id', 'manager.channel_id')} and not ${isInactive('manager.user_id')})`;
@@ -76,6 +79,11 @@ export async function findMemberships(db: Queryable, user: UserId | null, ids: r
 export async function findAbsentManagers(db: Queryable, channelId: UserId): Promise<UserId[]> {
   const text = `select user_id as id from ${live}.channel_managers manager where channel_id = $1 and ${canAct} is not true`;
   return (await db.query<{ id: UserId }>({ name: 'absent-managers', text, values: [channelId] })).map(({ id }) => id);
+}
+
+export async function findIneligibleManagers(db: Queryable, channelId: UserId): Promise<UserId[]> {
+  const text = `select user_id as id from ${live}.channel_managers manager where channel_id = $1 and ${canOwn} is not true`;
+  return (await db.query<{ id: UserId }>({ name: 'ineligible-managers', text, values: [channelId] })).map(({ id }) => id);
 }
 
 /** The user's invitations, and the requests to the channels that they manage. */

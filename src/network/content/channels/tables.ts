@@ -78,6 +78,16 @@ const managers = readModelTable({
   onAccountDeletion: { deleteBy: ['channel_id'] },
 });
 
+/** A channel without a row belongs to its longest-serving manager. So does one whose chosen owner has deleted their account. */
+const owners = readModelTable({
+  ...ofUser,
+  name: 'channel_owners',
+  key: ['channel_id'],
+  addedBy: { ChannelOwnerChanged: toRow },
+  removedBy: { ChannelOwnerChanged: (_, { user }) => ({ channel_id: user }), ChannelManagerRemoved: toRow },
+  onAccountDeletion: { deleteBy: ['channel_id'] },
+});
+
 const endInvitation = ({ followerId }: { readonly followerId: UserId }, context: EventContext) =>
   isChannelId(context.user) ? toRow({ userId: followerId }, context) : [];
 
@@ -97,4 +107,4 @@ const invitations = readModelTable({
   removedBy: { ChannelInvitationSent: toRow, FollowerAccepted: endInvitation, FollowerRemoved: endInvitation },
 });
 
-export const channelTables = [channels, managers, invitations];
+export const channelTables = [channels, managers, owners, invitations];

@@ -18,9 +18,17 @@ export type ChannelCreators = 'EVERYONE' | 'STAFF' | 'NOBODY';
 
 export type ChannelList = 'ALL' | 'JOINED' | 'INVITED';
 
-export type ChannelMeasure = 'REPLACE_MANAGERS' | 'APPOINT_MANAGER' | 'CLEAR_PROFILE' | 'SUSPEND' | 'RESTORE' | 'DELETE';
+export type ChannelLogAction = 'POST_REMOVED' | 'POST_RESTORED' | 'POST_PINNED' | 'POST_UNPINNED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED' | 'MEMBER_INVITED' | 'INVITATION_WITHDRAWN' | 'MEMBER_ADMITTED' | 'REQUEST_DECLINED' | 'MEMBER_REMOVED' | 'MEMBER_BANNED' | 'MEMBER_UNBANNED' | 'MEMBER_PROMOTED' | 'MANAGER_DEMOTED' | 'OWNER_CHANGED' | 'NAME_CHANGED' | 'DESCRIPTION_CHANGED' | 'PICTURE_CHANGED' | 'ACCESS_CHANGED' | 'POSTING_CHANGED' | 'CHANNEL_MODERATED' | 'ACTIONS_REVERTED';
+
+export type ChannelLogAuthority = 'MANAGER' | 'SERVER' | 'STAFF';
+
+export type ChannelMeasure = 'REPLACE_MANAGERS' | 'APPOINT_MANAGER' | 'TRANSFER_OWNERSHIP' | 'CLEAR_PROFILE' | 'SUSPEND' | 'RESTORE' | 'DELETE';
 
 export type ChannelPosting = 'MEMBERS' | 'MANAGERS';
+
+export type ChannelRevertKind = 'ACCESS' | 'POSTING' | 'NAME' | 'DESCRIPTION' | 'PICTURE' | 'ROLE' | 'POST' | 'PIN' | 'LOCK';
+
+export type ChannelRevertOutcome = 'REVERTED' | 'SUPERSEDED' | 'UNAVAILABLE';
 
 export type ChannelRole = 'NONE' | 'INVITED' | 'REQUESTED' | 'MEMBER' | 'MANAGER' | 'BANNED';
 
@@ -654,6 +662,13 @@ export interface ResetPasswordInput {
   readonly password: string;
 }
 
+export interface RevertChannelActionsInput {
+  readonly id: string;
+  readonly manager: string;
+  readonly since: number;
+  readonly commandId?: string | null;
+}
+
 export interface RevokeChannelLinkInput {
   readonly id: string;
   readonly code: string;
@@ -751,6 +766,12 @@ export interface SuspendChannelInput {
 
 export interface ThreadInput {
   readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface TransferChannelInput {
+  readonly id: string;
+  readonly user: string;
   readonly commandId?: string | null;
 }
 
@@ -994,7 +1015,9 @@ export interface ObjectTypes {
     readonly hasManager: boolean;
     readonly id: string;
     readonly isDefault: boolean;
+    readonly latestRevert?: Source<'ChannelRevert'> | null;
     readonly links: ReadonlyArray<Source<'ChannelLink'>>;
+    readonly log: Source<'ChannelLogConnection'>;
     readonly memberCount?: number | null;
     readonly members: Source<'UserConnection'>;
     readonly name: string;
@@ -1039,6 +1062,7 @@ export interface ObjectTypes {
     readonly id: string;
     readonly managers: ReadonlyArray<Source<'ModeratedPerson'>>;
     readonly name: string;
+    readonly owner?: Source<'ModeratedPerson'> | null;
     readonly picture?: Source<'EvidencePicture'> | null;
     readonly profiles: ReadonlyArray<Source<'ReportedProfile'>>;
     readonly reports: ReadonlyArray<Source<'Report'>>;
@@ -1077,6 +1101,27 @@ export interface ObjectTypes {
     readonly name: string;
     readonly viewerRole: ChannelRole;
   };
+  ChannelLogConnection: {
+    readonly edges: ReadonlyArray<Source<'ChannelLogEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  ChannelLogEdge: {
+    readonly cursor: string;
+    readonly node: Source<'ChannelLogEntry'>;
+  };
+  ChannelLogEntry: {
+    readonly action: ChannelLogAction;
+    readonly actor?: Source<'User'> | null;
+    readonly actorId?: string | null;
+    readonly authority: ChannelLogAuthority;
+    readonly createdAt: number;
+    readonly id: string;
+    readonly measures: ReadonlyArray<ChannelMeasure>;
+    readonly post?: Source<'Post'> | null;
+    readonly postId?: string | null;
+    readonly revert?: Source<'ChannelRevert'> | null;
+    readonly user?: Source<'User'> | null;
+  };
   ChannelOptions: {
     readonly hideFromHome: boolean;
     readonly notify: boolean;
@@ -1090,6 +1135,20 @@ export interface ObjectTypes {
   ChannelPostRemoval: {
     readonly postedAt: number;
     readonly reason?: string | null;
+  };
+  ChannelRevert: {
+    readonly id: string;
+    readonly isFinished: boolean;
+    readonly managerId: string;
+    readonly results: ReadonlyArray<Source<'ChannelRevertResult'>>;
+    readonly reverted: number;
+    readonly since: number;
+    readonly skipped: number;
+  };
+  ChannelRevertResult: {
+    readonly count: number;
+    readonly kind: ChannelRevertKind;
+    readonly outcome: ChannelRevertOutcome;
   };
   ChannelUserRole: {
     readonly role: ChannelRole;
@@ -1713,6 +1772,7 @@ export interface ObjectTypes {
     readonly resetPassword: Source<'SessionPayload'>;
     readonly restoreTrend: Source<'TrendPayload'>;
     readonly retryDeliveries: Source<'RetryDeliveriesPayload'>;
+    readonly revertChannelActions: Source<'RevertChannelActionsPayload'>;
     readonly revokeChannelLink: Source<'ChannelPayload'>;
     readonly revokeHiddenQuotes: Source<'RevokeHiddenQuotesPayload'>;
     readonly revokeQuote: Source<'PostPayload'>;
@@ -1742,6 +1802,7 @@ export interface ObjectTypes {
     readonly stopTracker: Source<'TrackerPayload'>;
     readonly subscribeWebPush: Source<'LogoutPayload'>;
     readonly suspendChannel: Source<'ChannelPayload'>;
+    readonly transferChannel: Source<'ChannelPayload'>;
     readonly unarchiveConversation: Source<'ConversationPayload'>;
     readonly unblock: Source<'BlockPayload'>;
     readonly unblockDomain: Source<'BlockDomainPayload'>;
@@ -2202,6 +2263,12 @@ export interface ObjectTypes {
   RetryDeliveriesPayload: {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  RevertChannelActionsPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly revert?: Source<'ChannelRevert'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   RevokeHiddenQuotesPayload: {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
@@ -2529,6 +2596,13 @@ export interface ObjectTypes {
 }
 
 export interface FieldArguments {
+  'Channel.log': {
+    readonly by?: string | null;
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+  };
   'Channel.members': {
     readonly role: ChannelRole | null;
     readonly first?: number | null;
@@ -2966,6 +3040,9 @@ export interface FieldArguments {
   'Mutation.retryDeliveries': {
     readonly host?: string | null;
   };
+  'Mutation.revertChannelActions': {
+    readonly input: RevertChannelActionsInput;
+  };
   'Mutation.revokeChannelLink': {
     readonly input: RevokeChannelLinkInput;
   };
@@ -3053,6 +3130,9 @@ export interface FieldArguments {
   };
   'Mutation.suspendChannel': {
     readonly input: SuspendChannelInput;
+  };
+  'Mutation.transferChannel': {
+    readonly input: TransferChannelInput;
   };
   'Mutation.unarchiveConversation': {
     readonly id: string;

@@ -14,10 +14,13 @@ type State = ChannelState & BlocksState & ModerationState;
 
 const { decisionId, by, rule, words, reportIds } = decisionFields;
 
+const measuresWithManager = new Set<ChannelMeasure>(['REPLACE_MANAGERS', 'APPOINT_MANAGER', 'TRANSFER_OWNERSHIP']);
+
 /** The use case has checked that `by` is staff. */
 const decideChannel = defineCommand('DecideChannel', {
   rateLimit: 'unlimited',
   format: 9,
+  requiredFormat: ({ measures }) => (measures.includes('TRANSFER_OWNERSHIP') ? 10 : undefined),
   fields: {
     decisionId,
     by,
@@ -32,7 +35,7 @@ const decideChannel = defineCommand('DecideChannel', {
     name: field.nonEmptyText.where((name) => name.length <= limits.nameBytesMax).optional(),
   },
   isValid: ({ measures, managerId, name }) =>
-    measures.some((measure) => measure === 'REPLACE_MANAGERS' || measure === 'APPOINT_MANAGER') === (managerId !== undefined) &&
+    measures.some((measure) => measuresWithManager.has(measure)) === (managerId !== undefined) &&
     measures.includes('CLEAR_PROFILE') === (name !== undefined),
   fingerprint: (command) => [command.by, command.measures, command.managerId ?? null, command.rule, command.words],
   decide(command, state: State) {
@@ -64,6 +67,7 @@ const otherManagers = ({ managers }: State, except: readonly UserId[]) =>
   ((managers?.toArray() ?? []) as UserId[]).filter((id) => !except.includes(id));
 
 function checkManager(decision: Decision, managerId: UserId, state: State) {
+  if (decision.measures.includes('TRANSFER_OWNERSHIP')) return state.managers?.has(managerId) ? undefined : 'user-not-a-channel-manager';
   // A ban gives way only to staff who take over an open channel themselves. Otherwise, it has overtaken this command.
   const isTakeover = decision.measures.includes('REPLACE_MANAGERS') && managerId === decision.by && state.channel!.access === 'OPEN';
   if (state.blocked?.has(managerId) && !isTakeover) return 'user-not-in-channel';
@@ -84,6 +88,8 @@ function effectsOf(measure: ChannelMeasure, decision: Decision, state: State): U
         ...(state.blocked?.has(userId) ? [{ type: 'UserUnblocked', blockedId: userId } as const] : []),
         ...promotion(),
       ];
+    case 'TRANSFER_OWNERSHIP':
+      return [{ type: 'ChannelOwnerChanged', userId, byStaff: true }];
     case 'CLEAR_PROFILE':
       return [{ type: 'ProfileChanged', name: decision.name!, bio: '', avatar: null }];
     case 'SUSPEND':

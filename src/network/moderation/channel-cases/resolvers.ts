@@ -1,10 +1,11 @@
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { decideChannel, suspendChannel } from './service/decide.ts';
+import { decideChannel, suspendChannel, transferChannel } from './service/decide.ts';
 import {
   type ChannelCase,
   describeReportedChannel,
   describeChannelAction,
+  getCaseOwner,
   getChannelCase,
   listChannelAppeals,
   listManagers,
@@ -27,6 +28,7 @@ export const resolvers = {
   Query: { deletedChannels: (_, __, context) => listDeletedChannels(context) },
   Mutation: {
     decideChannel: (_, { input }, context) => toPayload(decideChannel(context, input)),
+    transferChannel: (_, { input }, context) => toPayload(transferChannel(context, input)),
     suspendChannel: (_, { input }, context) => toPayload(suspendChannel(context, input)),
   },
   Moderation: {
@@ -35,6 +37,7 @@ export const resolvers = {
   },
   ChannelCase: {
     viewerIsManager: ({ managerIds, reviewerId }) => managerIds.includes(reviewerId),
+    owner: (found, _, context) => getCaseOwner(context, found),
     managers: (found, _, context) => listManagers(context, found),
     formerManagers: (found, _, context) => listFormerManagers(context, found),
     candidates: (found, _, context) => listCandidates(context, found),

@@ -25,7 +25,15 @@ export const allMeasures = [
 export type Measure = (typeof allMeasures)[number];
 
 /** In a decision about a channel, `DELETE` deletes the channel. `APPOINT_MANAGER` demotes nobody. */
-export const channelMeasures = ['REPLACE_MANAGERS', 'APPOINT_MANAGER', 'CLEAR_PROFILE', 'SUSPEND', 'RESTORE', 'DELETE'] as const;
+export const channelMeasures = [
+  'REPLACE_MANAGERS',
+  'APPOINT_MANAGER',
+  'TRANSFER_OWNERSHIP',
+  'CLEAR_PROFILE',
+  'SUSPEND',
+  'RESTORE',
+  'DELETE',
+] as const;
 export type ChannelMeasure = (typeof channelMeasures)[number];
 
 export type AnyMeasure = Measure | ChannelMeasure;
@@ -62,7 +70,7 @@ const moderationDecided = defineEvent('ModerationDecided', {
   fields: {
     ...decisionFields,
     measures: field.oneOf([...allMeasures, ...channelMeasures]).list(),
-    /** Set in the stream of a channel. `managerId` is the member whom the decision makes a manager. */
+    /** Set in the stream of a channel. `managerId` is the member whom the decision makes a manager or the owner. */
     channel: field.record({ managerId: field.userId.optional() }).optional(),
   },
   affects: ['cache', 'subscriptions'],
@@ -70,10 +78,17 @@ const moderationDecided = defineEvent('ModerationDecided', {
   redaction: { keepBecause: 'the moderation record outlives the account' },
 });
 
+const withChannel = withAddedField(5, moderationDecided);
+
 export const moderationEvents = {
   ModerationDecided: {
-    ...withAddedField(5, moderationDecided),
+    ...withChannel,
+    version: 4,
+    generation: 8,
+    // Version 3 could not transfer a channel.
+    upcasters: { ...withChannel.upcasters, 3: (fields) => fields },
     oldest({ measures, channel }) {
+      if (measures.includes('TRANSFER_OWNERSHIP')) return { version: 4, generation: 8 };
       if (channel) return { version: 3, generation: channelCasesGeneration };
       return changesProfile(measures) ? { version: 2, generation: 5 } : { version: 1, generation: 4 };
     },

@@ -64,6 +64,7 @@ export const restrictions: readonly Restriction[] = [
   added('ChannelRulesChanged', 'channels', 'id as owner, access, posting'),
   removed('ChannelManagerRemoved', 'channel_managers', 'channel_id as owner, user_id as "userId"'),
   added('ChannelManagerAdded', 'channel_managers', 'channel_id as owner, user_id as "userId"'),
+  added('ChannelOwnerChanged', 'channel_owners', 'channel_id as owner, user_id as "userId"'),
   {
     // Otherwise a channel whose creation was lost would have a manager who is no member.
     type: 'FollowerAccepted',

@@ -12,7 +12,7 @@ export type AppealInput = {
   readonly words: string;
 };
 
-export type ChannelMeasure = 'APPOINT_MANAGER' | 'CLEAR_PROFILE' | 'DELETE' | 'REPLACE_MANAGERS' | 'RESTORE' | 'SUSPEND';
+export type ChannelMeasure = 'APPOINT_MANAGER' | 'CLEAR_PROFILE' | 'DELETE' | 'REPLACE_MANAGERS' | 'RESTORE' | 'SUSPEND' | 'TRANSFER_OWNERSHIP';
 
 export type DeleteSuspendedAccountInput = { readonly commandId?: string | null; readonly pass: string };
 

@@ -7,7 +7,7 @@ import { type UserError, userErrorFragment } from '../../model/operations.genera
 
 export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
 
-export type ChannelMeasure = 'APPOINT_MANAGER' | 'CLEAR_PROFILE' | 'DELETE' | 'REPLACE_MANAGERS' | 'RESTORE' | 'SUSPEND';
+export type ChannelMeasure = 'APPOINT_MANAGER' | 'CLEAR_PROFILE' | 'DELETE' | 'REPLACE_MANAGERS' | 'RESTORE' | 'SUSPEND' | 'TRANSFER_OWNERSHIP';
 
 export type ChannelStatus = 'ACTIVE' | 'DELETED' | 'SUSPENDED';
 

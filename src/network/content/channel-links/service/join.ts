@@ -8,7 +8,7 @@ import { completeAdmission } from '../../channel-admissions/complete.ts';
 import { isMember, type ChannelRole } from '../../channels/role-queries.ts';
 import { loadChannel, loadMembership } from '../../channels/service/access.ts';
 import { joinChannel } from '../../channels/service/membership.ts';
-import { sendToChannel, unchanged, type ChannelResult } from '../../channels/service/send.ts';
+import { canLog, sendToChannel, unchanged, type ChannelResult } from '../../channels/service/send.ts';
 import { findUsableLink, hasLeftSince, type ChannelLink } from '../queries.ts';
 
 export interface ChannelLinkPreview extends ChannelLink, Pick<ChannelRow, 'name' | 'description' | 'access'> {
@@ -54,7 +54,8 @@ export async function joinChannelByLink(
   if (refusal) return fail(refusal, 'code');
   if (link.access === 'OPEN') return joinChannel(context, { id: channelId, commandId: commandId ?? null });
   if (isMember(viewerRole)) return unchanged(context, channelId, commandId);
-  const begun = await sendToChannel(context, channelId, { type: 'AdmitByLink', userId, code: link.code }, commandId, 'code');
+  const command = { type: 'AdmitByLink', userId, code: link.code, ...(canLog(context) && { formerRole: viewerRole }) } as const;
+  const begun = await sendToChannel(context, channelId, command, commandId, 'code');
   if (!begun.ok) return begun;
   await completeAdmission(services, { channelId, userId });
   return { ...begun, ...(await unchanged(context, channelId, commandId)) };

@@ -1,13 +1,14 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { Context } from '../../../model/context.ts';
 import { fail } from '../../../model/result.ts';
-import type { Membership } from '../role-queries.ts';
+import type { ChannelRole, Membership } from '../role-queries.ts';
 import { managerOf, sendToChannel, type ChannelResult } from '../service/send.ts';
 import { countLapsedInvitations } from './queries.ts';
 
 export interface Invitation extends Pick<Membership, 'hasLapsedInvitation'> {
   readonly channelId: UserId;
   readonly userId: UserId;
+  readonly formerRole?: ChannelRole;
   readonly commandId: string | null | undefined;
 }
 
@@ -15,7 +16,10 @@ export interface Invitation extends Pick<Membership, 'hasLapsedInvitation'> {
  * Invites an outsider. The caller has checked that the viewer manages the channel.
  * @throws RATE_LIMITED
  */
-export async function invite(context: Context, { channelId, userId, hasLapsedInvitation, commandId }: Invitation): Promise<ChannelResult> {
+export async function invite(
+  context: Context,
+  { channelId, userId, hasLapsedInvitation, commandId, ...logged }: Invitation,
+): Promise<ChannelResult> {
   const { viewerId, loaders, services } = context;
   const relation = viewerId && (await loaders.relations.load(userId));
   if (relation && (relation.blocks || relation.blockedBy)) return fail('blocked', 'user');
@@ -28,6 +32,7 @@ export async function invite(context: Context, { channelId, userId, hasLapsedInv
     absent: [],
     notifies: true,
     ...renews,
+    ...logged,
   } as const;
   const result = await sendToChannel(context, channelId, command, commandId, 'user');
   if (result.ok || result.error.code !== 'too-many-channel-invitations') return result;

@@ -1,6 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import { type IdempotentInput, fail } from '../../../model/result.ts';
 import { type ChannelRules, deriveChannelId, externalChannelId, parseChannelId } from '../../../model/values/channel.ts';
-import { type ChannelInput, type ChannelResult, managerOf, sendToChannel } from './send.ts';
+import { type ChannelInput, type ChannelResult, canLog, managerOf, sendToChannel } from './send.ts';
 import type { Command } from '../../../../actors/decider.ts';
 import type { Context } from '../../../model/context.ts';
 import { mayCreateChannels } from './creators.ts';
@@ -15,6 +16,8 @@ import { findExternalChannelId } from './read.ts';
 import { findChannels } from '../queries.ts';
 import { findAbsentManagers } from '../role-queries.ts';
 import { parseName, parseBio } from '../../../identity/accounts/names.ts';
+import { findOwnershipFacts } from '../ownership/service.ts';
+import { profileKinds } from '../../channel-log/subjects.ts';
 import { claimImage } from '../../../instance/media/service/claim.ts';
 
 interface ProfileInput {
@@ -69,14 +72,22 @@ export async function updateChannel(context: Context, input: UpdateInput): Promi
   const parsed = await parseProfile(context, input);
   if (!parsed.ok) return parsed;
   const { access, posting } = input;
+  const { channel } = view;
+  const { name = channel.name, bio = channel.description, avatar = channel.picture } = parsed.profile;
+  const differs = {
+    NAME: name !== channel.name,
+    DESCRIPTION: bio !== channel.description,
+    PICTURE: !isDeepStrictEqual(avatar, channel.picture),
+  };
   const command = {
     type: 'UpdateChannel',
     ...manager,
     profile: parsed.profile,
     ...(access && { access }),
     ...(posting && { posting }),
+    ...(canLog(context) && { changed: profileKinds.filter((kind) => differs[kind]) }),
   } as const;
-  return sendToChannel(context, view.channel.id, command, input.commandId);
+  return sendToChannel(context, channel.id, command, input.commandId);
 }
 
 /** The actor is asked even if the channel is gone, because only it can recognize a retry. */
@@ -89,7 +100,12 @@ export async function deleteChannel(context: Context, { id, commandId }: Channel
   return sendToChannel(
     context,
     channelId,
-    { type: 'DeleteChannel', ...manager, ...(isProduct(context) && { byOperator: true }) },
+    {
+      type: 'DeleteChannel',
+      ...manager,
+      ...(await findOwnershipFacts(context, channelId)),
+      ...(isProduct(context) && { byOperator: true }),
+    },
     commandId,
   );
 }

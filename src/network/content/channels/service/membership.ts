@@ -8,6 +8,7 @@ import { parseChannelId } from '../../../model/values/channel.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { findAbsentManagers, findMemberships, isMember, type Membership } from '../role-queries.ts';
+import { findOwnershipFacts } from '../ownership/service.ts';
 import { pickOptions } from '../../../graph/follow-options/commands.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 
@@ -60,7 +61,8 @@ export async function leaveChannel(context: Context, { id, commandId }: ChannelI
     return sendToChannel(context, channelId, { type: 'WithdrawChannelRequest', userId, byOperator: true }, commandId);
   const answer = view.role === 'INVITED' && ({ declines: true, ...senderOf(view) } as const);
   const absent = await findAbsentManagers(context.services.database, channelId);
-  return sendToChannel(context, channelId, { type: 'LeaveChannel', userId, absent, byOperator: true, ...answer }, commandId);
+  const facts = { absent, ...answer, ...(await findOwnershipFacts(context, channelId)) };
+  return sendToChannel(context, channelId, { type: 'LeaveChannel', userId, byOperator: true, ...facts }, commandId);
 }
 
 interface OptionsInput extends ChannelInput {

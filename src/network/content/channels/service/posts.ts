@@ -10,7 +10,7 @@ import { isProduct, viewerOf } from '../../../../gateway/context.ts';
 import { readOwnChannelPosts, findDeletedPins, type ChannelEntry, findChannelEntry } from '../queries.ts';
 import { postEdge } from '../../../model/rows/edges.ts';
 import type { PostActionInput } from '../../posts/input.ts';
-import { type ChannelResult, sendToChannel, managerOf } from './send.ts';
+import { type ChannelResult, canLog, sendToChannel, managerOf } from './send.ts';
 import { fail, type Result, toResult } from '../../../model/result.ts';
 import { type PostId, parsePostId } from '../../../model/values/post-id.ts';
 import { parseModerationText } from '../../../model/values/moderation-text.ts';
@@ -37,7 +37,7 @@ export async function pinChannelPost(context: Context, input: PostActionInput & 
   return sendToChannel(
     context,
     channelId,
-    { type: 'PinChannelPost', ...managerOf(context), postId, pinned: input.pinned, deleted },
+    { type: 'PinChannelPost', ...managerOf(context), postId, pinned: input.pinned, deleted, ...(canLog(context) && { logged: true }) },
     input.commandId,
   );
 }

@@ -1,4 +1,4 @@
-import { type ChannelInput, type ChannelResult, managerOf, unchanged, sendToChannel } from './send.ts';
+import { type ChannelInput, type ChannelResult, canLog, managerOf, unchanged, sendToChannel } from './send.ts';
 import { type ChannelRole, findMemberships, isMember, findAbsentManagers } from '../role-queries.ts';
 import type { Context } from '../../../model/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
@@ -11,6 +11,7 @@ import { findCredentials } from '../../../identity/accounts/queries.ts';
 import { findRole } from '../../../identity/roles/roles.ts';
 import { invite, type Invitation } from '../invitations/service.ts';
 import { completeAdmission } from '../../channel-admissions/complete.ts';
+import { findOwnershipFacts } from '../ownership/service.ts';
 import { appointManager } from './manage.ts';
 import { isProduct } from '../../../../gateway/context.ts';
 
@@ -35,8 +36,9 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   const userId = await findLocalUser(context, user, wanted);
   if (userId === undefined) return fail('user-not-found', 'user');
   const { role: current, isInvited, hasLapsedInvitation } = (await findMemberships(database, userId, [channelId]))[0]!;
+  const logged = canLog(context) && { formerRole: current };
   if (isProduct(context) && isMember(wanted) && (isInvited || current === 'NONE' || current === 'BANNED'))
-    return admit(context, { channelId, userId, commandId }, wanted);
+    return admit(context, { channelId, userId, commandId, ...logged }, wanted);
   if (wanted === current || (wanted === 'INVITED' && isMember(current))) {
     // A rejection is ignored: this may be the retry of a request that gave the role by another command.
     if (typeof commandId === 'string' && context.services.cluster.understands(8))
@@ -44,7 +46,7 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
     return unchanged(context, channelId, commandId);
   }
   const role = wanted === 'INVITED' && current === 'REQUESTED' ? 'MEMBER' : wanted;
-  if (role === 'INVITED') return invite(context, { channelId, userId, hasLapsedInvitation, commandId });
+  if (role === 'INVITED') return invite(context, { channelId, userId, hasLapsedInvitation, commandId, ...logged });
   if (current === 'MANAGER' && userId !== context.viewerId && !hasOwnersRights(context, view)) return fail('not-the-channel-owner', 'user');
   if (role === 'BANNED' && view.channel.access === 'OPEN' && !isProduct(context) && (await findRole(context.services, userId)) !== null)
     return fail('cannot-ban-staff', 'user');
@@ -55,7 +57,12 @@ export async function setChannelRole(context: Context, { id, user, role: wanted,
   if (isByStaff) return checkTakeover(context, view.channel, userId, 'user') ?? appointManager(context, channelId, userId, commandId);
   const command = { type: 'SetChannelRole', userId, role, absent: await findAbsentManagers(database, channelId) } as const;
   const notifies = current === 'REQUESTED';
-  const facts = { ...(isWaiting && { isWaiting }), ...(notifies && { notifies }) };
+  const facts = {
+    ...(isWaiting && { isWaiting }),
+    ...(notifies && { notifies }),
+    ...logged,
+    ...(await findOwnershipFacts(context, channelId)),
+  };
   return sendToChannel(context, channelId, { ...command, ...manager, ...facts }, commandId, 'user');
 }
 
@@ -68,13 +75,19 @@ async function findLocalUser(context: Context, input: string, role: ChannelRole)
 /** The product needs no consent from its users, so it invites one and accepts for them. */
 async function admit(
   context: Context,
-  { channelId, userId, commandId }: Omit<Invitation, 'hasLapsedInvitation'>,
+  { channelId, userId, commandId, ...logged }: Omit<Invitation, 'hasLapsedInvitation'>,
   role: 'MEMBER' | 'MANAGER',
 ): Promise<ChannelResult> {
   // The actor of a suspended user would refuse to follow the channel.
   if ((await findUserId(userId, context)) === undefined) return fail('user-not-found', 'user');
   // `completeAdmission` would leave an ordinary invitation for the user to answer, so this one replaces it.
-  const begun = await sendToChannel(context, channelId, { type: 'AdmitToChannel', userId, role, renews: true }, commandId, 'user');
+  const begun = await sendToChannel(
+    context,
+    channelId,
+    { type: 'AdmitToChannel', userId, role, renews: true, ...logged },
+    commandId,
+    'user',
+  );
   if (!begun.ok) return begun;
   await completeAdmission(context.services, { channelId, userId });
   return { ...begun, ...(await unchanged(context, channelId, commandId)) };

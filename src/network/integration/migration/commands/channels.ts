@@ -1,6 +1,7 @@
 import { accept, defineCommand, type Decision } from '../../../../actors/decider.ts';
 import { field } from '../../../../events/fields.ts';
 import { updateChannel } from '../../../content/channels/commands.ts';
+import type { OwnershipState } from '../../../content/channels/ownership/commands.ts';
 import { setChannelRole } from '../../../content/channels/role-commands.ts';
 import { checkChannelCommand, type ChannelState } from '../../../content/channels/state.ts';
 import type { BlocksState } from '../../../graph/blocks/commands.ts';
@@ -37,7 +38,7 @@ const migrateRole = defineCommand('MigrateRole', {
   fingerprint: ['userId', 'role'],
   // The managers share a limit.
   conflictKey: ({ userId, role }) => (role === 'MANAGER' ? undefined : userId),
-  decide(command, state: MigrationState & ChannelState & BlocksState) {
+  decide(command, state: MigrationState & OwnershipState & BlocksState) {
     const { userId, role } = command;
     const [ofRole, ofBan, isBanned] = [subjectOf('role', userId), subjectOf('block', userId), state.blocked?.has(userId)];
     const change = () => setChannelRole.decide({ ...command, type: 'SetChannelRole', absent: [] }, state);

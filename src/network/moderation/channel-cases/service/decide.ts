@@ -1,9 +1,10 @@
 import { newTimedId, type UserId } from '../../../../events/ids.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { translatorOf } from '../../../../i18n/catalogue.ts';
-import { findMemberships, isMember } from '../../../content/channels/role-queries.ts';
-import { checkTakeover, findCurrentView, loadMembership } from '../../../content/channels/service/access.ts';
-import { type ChannelInput, type ChannelResult, sendToChannel } from '../../../content/channels/service/send.ts';
+import { findIneligibleManagers, findMemberships, isMember } from '../../../content/channels/role-queries.ts';
+import { checkTakeover, findCurrentView, hasOwnersRights, isStaff, loadMembership } from '../../../content/channels/service/access.ts';
+import { type ChannelInput, type ChannelResult, managerOf, sendToChannel, unchanged } from '../../../content/channels/service/send.ts';
+import { handOverChannel, type TransferInput } from '../../../content/channels/ownership/service.ts';
 import { sendFollow } from '../../../graph/follows/send.ts';
 import type { Context } from '../../../model/context.ts';
 import { findRole } from '../../../identity/roles/roles.ts';
@@ -78,6 +79,29 @@ export async function suspendChannel(context: Context, input: ChannelInput & { r
   return sendToChannel(context, channel.id, { type: 'SuspendChannel', suspended, byOperator: true }, commandId);
 }
 
+/**
+ * Only staff can judge whether an owner has lost their account. Their transfer is therefore a decision, which is recorded and which all managers
+ * are told about. It leaves the reports open.
+ * @throws UNAUTHENTICATED, FORBIDDEN, RATE_LIMITED
+ */
+export async function transferChannel(context: Context, input: TransferInput): Promise<ChannelResult> {
+  managerOf(context);
+  const view = await findCurrentView(context, input.id);
+  if (view === undefined) return fail('channel-not-found', 'id');
+  if (hasOwnersRights(context, view) || !(await isStaff(context))) return handOverChannel(context, view, input);
+
+  const by = await requireCurrentModerator(context);
+  const { channel, ownerId } = view;
+  const managerId = await findUserId(input.user, context);
+  if (managerId === undefined) return fail('user-not-found', 'user');
+  if (managerId === ownerId) return unchanged(context, channel.id, input.commandId);
+  const ineligible = await findIneligibleManagers(context.services.database, channel.id);
+  if (!channel.managerIds.includes(managerId) || ineligible.includes(managerId)) return fail('user-not-a-channel-manager', 'user');
+  const decision = { by, measures: ['TRANSFER_OWNERSHIP'], managerId, rule: '', words: '' } as const;
+  if (!(await mayTakeAway(context, channel.id, by, decision.measures))) return fail('operators-only', 'id');
+  return checkTakeover(context, channel, managerId, 'user') ?? send(context, channel, decision, [], input);
+}
+
 const isOperator = ({ services }: Context, user: UserId): boolean => services.operators.named.includes(user);
 
 /** A moderator does not undo a suspension of their own channel. An operator may be the only staff member left, and can. */
@@ -134,6 +158,7 @@ function parseAction(input: DecideChannelInput): Pick<Decision, 'measures' | 'ru
   const [rule, words] = [parseModerationText(input.rule, 'rule'), parseModerationText(input.words)];
   const problems: readonly (readonly [boolean, string])[] = [
     [has('APPOINT_MANAGER'), 'To appoint a manager, use REPLACE_MANAGERS or "setChannelRole".'],
+    [has('TRANSFER_OWNERSHIP'), 'To choose another owner, use "transferChannel".'],
     [has('REPLACE_MANAGERS') !== (input.manager != null), 'The REPLACE_MANAGERS action requires "manager", which no other action takes.'],
     [has('SUSPEND') && has('RESTORE'), 'A decision cannot both apply and lift the same action.'],
     [has('DELETE') && measures.length > 1, 'The DELETE action cannot be combined with another.'],

@@ -18,7 +18,7 @@ import {
   readFormerManagers,
   readManagers,
 } from '../queries.ts';
-import { loadChannel } from '../../../content/channels/service/access.ts';
+import { loadChannel, loadMembership } from '../../../content/channels/service/access.ts';
 import { findLossOfAccess } from '../../../content/channels/service/shown-name.ts';
 
 /** Only this file creates one, for staff, so whatever takes it needs no further check. */
@@ -40,6 +40,11 @@ export async function getChannelCase(context: Context, id: string): Promise<Chan
 }
 
 export const listManagers = ({ services }: Context, { id }: ChannelCase) => readManagers(services.database, id);
+
+export async function getCaseOwner(context: Context, found: ChannelCase) {
+  const [membership, managers] = await Promise.all([loadMembership(context, found.id), listManagers(context, found)]);
+  return managers.find(({ id }) => id === membership?.ownerId);
+}
 
 export const listFormerManagers = ({ services }: Context, { id, reviewerId }: ChannelCase) =>
   readFormerManagers(services.database, id, reviewerId);

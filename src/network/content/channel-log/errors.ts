@@ -1,0 +1,5 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
+export const channelLogErrors = {
+  'channel-revert-in-progress': serverMessage('error.channelRevertInProgress'),
+};

@@ -1,0 +1,19 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { readPage, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import type { LogEntry } from './entry.ts';
+
+const rows: Rows<LogEntry, LogEntry> = {
+  columns: `place, channel_id as "channelId", at::float8 as "createdAt", kind, target_id as "targetId", user_id as "userId", authority,
+    actor_id as "actorId", before, after`,
+  from: '',
+  toRow: (_, found) => found,
+};
+
+/** Checks no permissions. */
+export function readLog(db: Queryable, logId: LogId, channelId: UserId, actorId: UserId | null, range: PageRange): Promise<Page<LogEntry>> {
+  const [name, filter] = actorId ? ['channel log by actor', 'actor_id = $4'] : ['channel log', 'undoes is null'];
+  const entries = (condition: string) => `select * from ${live}.channel_log where channel_id = $3 and ${filter} and ${condition}`;
+  return readPage(db, logId, { name, schema: live, entries }, rows, range, actorId ? [channelId, actorId] : [channelId]);
+}

@@ -1,0 +1,55 @@
+import type { UserId } from '../../../../events/ids.ts';
+import type { RevertResult } from '../events.ts';
+
+/** One change of a subject. The table `channel_log` describes the fields. */
+export interface Action {
+  readonly place: string;
+  readonly at: number | null;
+  readonly actorId: UserId | null;
+  readonly userId: UserId | null;
+  readonly before: string | null;
+  readonly after: string | null;
+  readonly undoes: number | null;
+}
+
+export interface Request {
+  readonly managerId: UserId;
+  /** Milliseconds since the epoch. */
+  readonly since: number;
+  readonly place: string;
+}
+
+/** The subject is to return to its state before `first`. */
+export interface Step {
+  readonly targetId: string;
+  readonly first: Action;
+  readonly last: Action;
+  /** The change that had led to that state, if it is known. */
+  readonly previous: Action | undefined;
+  readonly undoes: number;
+}
+
+/** `UNCHANGED`: the subject needs no change, and is left out of the results. */
+export type Outcome = RevertResult['outcome'] | 'UNCHANGED';
+
+/**
+ * Returns what remains to be done about a subject, or else its outcome. A revert takes back only the manager's actions at the end of the
+ * history. Actions that were taken back before do not count, so two managers who changed the same subject can be reverted in turn.
+ */
+export function planStep(targetId: string, history: readonly Action[], { managerId, since, place }: Request): Step | Outcome {
+  const isLater = (action: Action) => Number(action.place) > Number(place);
+  const isCovered = ({ actorId, at }: Action) => actorId === managerId && at! >= since;
+  const standing: Action[] = [];
+  for (const action of history.filter((each) => !isLater(each))) {
+    if (action.undoes === null) standing.push(action);
+    else standing.splice(-action.undoes);
+  }
+  const later = history.filter(isLater);
+  if (later.some(({ undoes }) => undoes !== null)) return 'REVERTED';
+  if (!standing.some(isCovered)) return 'UNCHANGED';
+  const start = standing.findLastIndex((action) => !isCovered(action)) + 1;
+  const [first, last] = [standing[start], later.at(-1) ?? standing.at(-1)!];
+  const isBack = ({ before }: Action) => before !== null && before === last.after;
+  if (first === undefined || later.length > 0) return isBack(standing.find(isCovered)!) ? 'UNCHANGED' : 'SUPERSEDED';
+  return isBack(first) ? 'UNCHANGED' : { targetId, first, last, previous: standing[start - 1], undoes: standing.length - start };
+}
