@@ -189,12 +189,14 @@ interface EventData {
     /** Your id of a post that you migrated. Absent for any other post. */
     readonly externalId?: string;
   };
-  /** One of the user's posts was deleted permanently. This also deletes its likes and reposts. The replies, quotes and records that refer to it remain. */
+  /** One of the user's posts was deleted or removed. This also deletes its likes and reposts. The replies, quotes and records that refer to it remain. */
   'post.deleted': {
     /** The id of the post. */
     readonly postId: string;
     /** Whether a moderator, an operator or a manager of its channel deleted it, rather than the user. */
     readonly byModerator: boolean;
+    /** True if the post was removed, so that `post.restored` can follow. Otherwise the deletion is permanent. */
+    readonly restorable?: boolean;
   };
   /** The user edited a post. Every field has its new value, whether or not it changed. */
   'post.edited': {
@@ -224,6 +226,18 @@ interface EventData {
     readonly editedAt: string;
     /** True if a migration made the change, which does not mark the post as edited. Otherwise absent. */
     readonly migrated?: boolean;
+  };
+  /** A post whose `post.deleted` had `restorable` is now deleted permanently. If you only hid your copy, delete it. */
+  'post.purged': {
+    /** The id of the post. */
+    readonly postId: string;
+  };
+  /** One of the user's posts is back after a `post.deleted` with `restorable`, and so are its likes and reposts. If you deleted your copy, query the post again. */
+  'post.restored': {
+    /** The id of the post. */
+    readonly postId: string;
+    /** The channel of the post, if it is in one. */
+    readonly channelId?: string;
   };
   /** The user removed their post from a post that quotes it. The quoting post remains, without the quote. */
   'quote.revoked': {

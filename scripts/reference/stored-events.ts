@@ -10,6 +10,8 @@ import type { RegisteredFeature } from '../../src/network/registry.ts';
 import { collectCounts } from '../../src/projections/tables/count-sql.ts';
 import type { Table } from '../../src/projections/tables/table.ts';
 import { capitalize, code, page, table } from './markdown.ts';
+import { hiddenPostIds } from '../../src/network/content/removals/hiding.ts';
+import { hiddenTableOf } from '../../src/projections/tables/hidden-rows.ts';
 
 /** The features by their folders in src/network, in the order of `features.ts`. */
 export function featuresByFolder(): [folder: string, feature: RegisteredFeature][] {
@@ -50,7 +52,7 @@ export function storedEventsPage(): string {
       '- **Generation** is the event generation that a node must support to read that version.',
       '- **Tables** are in the `network` read model, unless their names begin with `search.`. A *hook* is SQL with which a feature changes further rows after a batch of events. An event without tables is read from the log directly, for example by an actor.',
     ].join('\n'),
-    "The list omits the `statistics` read model, which counts events and records runs, and an extension's tables. After `AccountDeleted`, a background cleanup also removes the account's rows from other tables.",
+    "The list omits the `statistics` read model, which counts events and records runs, and an extension's tables. After `AccountDeleted`, a background cleanup also removes the account's rows from other tables. While a post is removed, most of its rows wait in tables whose names begin with `hidden_`.",
     ...[...new Set(withEvents.map(({ area }) => area))].flatMap((area) => [
       `## ${capitalize(area)}`,
       eventTable(withEvents.filter((each) => each.area === area).map(({ folder, events }) => [code(folder), events])),
@@ -62,8 +64,8 @@ export function storedEventsPage(): string {
 
 /** A projection keeps only the SQL of its tables, so this checks that no declaration is missing. */
 function searchTables(): Table[] {
-  const tables = [...wordTables, deletedAccounts];
-  assert.deepEqual(namesOf(tables), namesOf(searchProjection.tables), 'list every table of the search projection here');
+  const tables = [...wordTables, deletedAccounts, hiddenPostIds];
+  assert.deepEqual(namesOf([...tables, ...tables.flatMap((each) => hiddenTableOf(each) ?? [])]), namesOf(searchProjection.tables), 'list every table of the search projection here');
   return tables.map((each) => ({ ...each, name: `search.${each.name}` }));
 }
 

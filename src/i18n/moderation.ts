@@ -30,6 +30,7 @@ const kindMessages = {
   APPEAL: 'appeals.appeal',
   APPEAL_GRANTED: 'appeals.approved',
   APPEAL_DECLINED: 'appeals.rejected',
+  POST_RESTORED: 'moderationLog.postRestored',
   ROLE_GIVEN: 'moderationLog.roleGranted',
   ROLE_TAKEN: 'moderationLog.roleRevoked',
   RESET_LINK: 'moderationLog.resetLink',

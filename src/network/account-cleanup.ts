@@ -7,6 +7,7 @@ import type { CleanUp } from '../projections/projection.ts';
 import { applyRemovals } from '../projections/tables/row-fold.ts';
 import type { Table } from '../projections/tables/table.ts';
 import { authorIndexOrder } from './content/posts/tables.ts';
+import { releaseRemovedPosts } from './content/removals/hiding.ts';
 
 // A deleted account is hidden immediately (identity/accounts/inactive-accounts.ts). Its rows may be numerous, so they are removed in steps
 // between event batches. Each step applies synthetic events, such as PostUnliked, that undo some of the user's actions and other users'
@@ -23,11 +24,13 @@ interface UndoRow {
   readonly author_id: UserId | null;
 }
 
+const authorIn = (table: string) => `(select author_id from schema.${table} where id = post_id)`;
+
 /** Selects the user's reactions, and other users' reactions to the user's oldest posts. */
 const selectReactions = (type: string, table: string) =>
   ['user_id = $1', 'post_id in (select id from oldest)']
     .map(
-      (condition) => `(select '${type}', user_id, post_id, (select author_id from schema.posts where id = post_id)
+      (condition) => `(select '${type}', user_id, post_id, coalesce(${authorIn('posts')}, ${authorIn('hidden_posts')})
         from schema.${table} where ${condition} limit ${rowsPerStep})`,
     )
     .join(' union ');
@@ -59,10 +62,11 @@ const deleteSomeNotifications = deleteSome('notifications', 'recipient = $1');
 
 /** Undoing an action leaves these rows behind. They must go too, because erasure replaces the events that created them. */
 const deleteSomeTraces = `with
+  hidden as (${deleteSome('hidden_notifications', 'recipient = $1')}),
   reactions as (${deleteSome('notifications', 'actor = $1 and undone')}),
   follows as (${deleteSome('notifications', 'about = $1 and not undone')}),
   reposts as (${deleteSome('entries', 'owner_id = $1 and reposted')})
-  table reactions union all table follows union all table reposts`;
+  table hidden union all table reactions union all table follows union all table reposts`;
 
 function toUndoEvent({ type, about, author_id: authorId }: UndoRow): UserEvent {
   const post = { postId: about as PostId, authorId: authorId! };
@@ -95,6 +99,7 @@ export function accountCleanup(tables: readonly Table[]): CleanUp {
       );
       if (first === undefined) return false;
       const { user_id: user, place } = first;
+      if (await releaseRemovedPosts(session, schema, tables, user)) return true;
       const rows = await query<UndoRow>('rows of leaving', selectRowsToUndo, user);
       const events = rows.map((row) => ({ event: toUndoEvent(row), context: { user: row.user_id, time: 0, place: Number(place) } }));
       await applyRemovals(session, schema, tables, events);

@@ -11,6 +11,7 @@ import type { StateTableSql } from '../projections/migrate-schema.ts';
 import { legacyRowsTable } from './model/legacy-rows/table.ts';
 import { searchProjection } from './feeds/search/projection.ts';
 import { checkpointTableSqlOf } from './model/jobs/log-consumer.ts';
+import { postHiding } from './content/removals/hiding.ts';
 
 const tables = inWriteOrder(features.flatMap((feature) => feature.tables ?? []));
 
@@ -23,6 +24,7 @@ export const networkProjection = createProjection({
   // This is more than all other projections together, so it gets a node to itself.
   weight: 6,
   tables,
+  hiding: postHiding,
   afterBatch: features.flatMap(({ afterBatch = [] }) => afterBatch),
   functions: features.flatMap(({ functions = [] }) => functions),
   cleanUp: accountCleanup(tables),

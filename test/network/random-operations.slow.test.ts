@@ -30,6 +30,8 @@ test(
     await send(deleted.handle, { type: 'DeleteAccount' });
     await system.caughtUp();
     const { log, readSide } = system.node;
+    const types = (await readAll(log)).flatMap(({ events }) => events.map(({ type }) => type));
+    expect(types).toEqual(expect.arrayContaining(['PostRemoved', 'PostRestored', 'PostPurged']));
     expect(await verifyWithModel(log, readSide!.database)).toEqual([]);
     // With a small sample, `verify` loads only some rows into memory, which must include the channels of those users.
     const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 12, seed } }, quiet);

@@ -86,6 +86,7 @@ export async function actAtRandom(urls: readonly string[], { seed, users: count,
 const postMutations = { like: 8, unlike: 4, repost: 8, undoRepost: 4, bookmark: 3, removeBookmark: 2 };
 const userMutations = { follow: 14, unfollow: 5, block: 4, unblock: 4, mute: 3, unmute: 3 };
 const ownMutations = { createPost: 12, reply: 12, deletePost: 6, updateProfile: 1 };
+const removalMutations = { removePost: 7, restorePost: 14, deleteRemovedPost: 3 };
 export const channelMutations = {
   createChannel: 2,
   joinChannel: 22,
@@ -94,7 +95,8 @@ export const channelMutations = {
   setChannelOptions: 9,
   createPost: 40,
   markChannelRead: 8,
-  removeChannelPost: 3,
+  removeChannelPost: 5,
+  restorePost: 6,
   pinChannelPost: 2,
   updateChannel: 2,
   suspendChannel: 3,
@@ -111,6 +113,7 @@ const inputTypes: Readonly<Record<string, string>> = {
   leaveChannel: 'ChannelInput',
   deleteChannel: 'ChannelInput',
   removeChannelPost: 'DeletePostInput',
+  deleteRemovedPost: 'DeletePostInput',
 };
 
 function draw(circle: readonly User[], written: readonly CreatedPost[], random: Random): Operation {
@@ -118,7 +121,7 @@ function draw(circle: readonly User[], written: readonly CreatedPost[], random: 
   const other = oneOf(circle, random);
   // Usually pick a recent post, which other users are acting on too.
   const post = oneOf(random.float() < 0.8 ? written.slice(-12) : written, random) as CreatedPost | undefined;
-  const mutation = drawMutation({ ...postMutations, ...userMutations, ...ownMutations }, random);
+  const mutation = drawMutation({ ...postMutations, ...userMutations, ...ownMutations, ...removalMutations }, random);
   if (mutation in userMutations) return { user, mutation, input: { handle: other.handle } };
   if (mutation === 'updateProfile') return { user, mutation, input: { bio: `bio ${random.float()}` } };
   if (mutation === 'createPost' || post === undefined)
@@ -127,7 +130,7 @@ function draw(circle: readonly User[], written: readonly CreatedPost[], random: 
     return { user, mutation: 'createPost', input: { ...textOf(other, random), inReplyTo: post.id }, channel: post.channel };
   // Occasionally try to delete another user's post, which is rejected.
   if (mutation === 'deletePost') return { user: random.float() < 0.9 ? post.by : user, mutation, input: { id: post.id } };
-  return { user, mutation, input: { id: post.id } };
+  return { user: mutation in removalMutations ? server : user, mutation, input: { id: post.id } };
 }
 
 function drawInChannel(

@@ -40,12 +40,16 @@ export function describePreview(preview: ErasurePreview): string[] {
   ];
 }
 
-function describeDetails({ graceSeconds, deletedBy, events, holds }: ErasureSummary): string[] {
+function describeDetails({ graceSeconds, deletedBy, events, holds, removedPosts }: ErasureSummary): string[] {
+  // A server of an earlier release does not report them.
+  const { deleted = 0, kept = 0 } = { ...removedPosts };
   const counts = Object.entries(events).toSorted(([, a], [, b]) => b - a);
   return [
     ...(graceSeconds > 0
       ? [`Content that was deleted after ${minuteOf(deletedBy)} is in its grace period. To include it, use --grace 0.`]
       : []),
+    ...(deleted > 0 ? [`This includes ${counted(deleted, 'removed post')}, which nobody can restore afterward.`] : []),
+    ...(kept > 0 ? [`${counted(kept, 'removed post')} can still be restored. To include removed posts, use --grace 0.`] : []),
     ...(counts.length > 0
       ? section(
           'Events',

@@ -262,6 +262,14 @@ export const decisionsTexts = {
     ja: '措置の期間が終わりました',
     ar: 'انتهى التقييد المؤقت',
   },
+  'moderationLog.postRestored': {
+    en: 'Post restored',
+    de: 'Beitrag wiederhergestellt',
+    es: 'Publicación restaurada',
+    fr: 'Publication restaurée',
+    ja: '投稿を復元',
+    ar: 'تمت استعادة المنشور',
+  },
   'moderationLog.roleGranted': {
     en: 'Moderator role granted',
     de: 'Moderationsrolle vergeben',

@@ -1,6 +1,7 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Hold } from '../../network/moderation/evidence/holds/hold.ts';
+import type { PostId } from '../../network/model/values/post-id.ts';
 
 /** Selects the deletions whose content is erased. */
 export interface ErasureScope {
@@ -10,6 +11,8 @@ export interface ErasureScope {
   readonly deletedBy: number;
   /** The time at which appeal deadlines are evaluated. */
   readonly now: number;
+  /** For a dry run: the removed posts that a real run would delete first. */
+  readonly assumedPurged?: readonly { readonly postId: PostId; readonly userId: UserId }[];
 }
 
 export type { Hold };

@@ -17,6 +17,7 @@ import { chooseScope, planFor } from './scope.ts';
 import { summarize, type ErasureSummary } from './summary.ts';
 import type { ErasureScope } from './plan.ts';
 import { buildSnapshots } from '../snapshots/build.ts';
+import { purgeRemovedPosts } from './removed-posts.ts';
 
 // An erasure replaces every file that can hold deleted content, while the system keeps serving:
 //   1. Scan the log to find what is due.
@@ -37,6 +38,8 @@ export interface ErasureReport extends ErasureSummary {
 
 export interface ErasureOptions {
   readonly graceMs: number;
+  /** Also erases the removed posts that could still be restored. */
+  readonly isUrgent?: boolean;
   readonly operation: OperationContext;
   /** Decides what to erase. The run does not trust the result. */
   readonly createPlan?: typeof planFor;
@@ -52,8 +55,9 @@ export async function erase(node: Node, options: ErasureOptions): Promise<Erasur
   return withReplayLock(withoutTimeouts(requireReadSide(node).database), (assertLockHeld) =>
     withoutBackups(node, options.operation, async () => {
       if (!node.embeddedLog) await waitForBackups({ ...node, ...requireReadSide(node) }, options.operation);
+      const purged = options.isUrgent ? await purgeRemovedPosts(node, options.operation) : 0;
       const scope = await chooseScope(node, options.graceMs);
-      return recordAttempt(node, scope.deletedBy, options.operation, () => runSteps(node, scope, options, assertLockHeld));
+      return recordAttempt(node, scope.deletedBy, options.operation, () => runSteps(node, scope, { ...options, purged }, assertLockHeld));
     }),
   );
 }
@@ -61,7 +65,7 @@ export async function erase(node: Node, options: ErasureOptions): Promise<Erasur
 async function runSteps(
   node: Node,
   scope: ErasureScope,
-  options: ErasureOptions,
+  options: ErasureOptions & { readonly purged: number },
   assertLockHeld: () => Promise<void>,
 ): Promise<ErasureReport> {
   const { operation, createPlan = planFor } = options;
@@ -85,7 +89,7 @@ async function runSteps(
   });
   const { images, ...leftovers } = await eraseLeftovers(node, plan, scope, operation);
   const remains = [...leftovers.remains, ...(await scrubDatabase(node, operation)).remains];
-  const summary = await summarize(node, plan, scope, events);
+  const summary = await summarize(node, plan, scope, events, options.purged);
   await recordCompletion(node, scope, summary.holds.length);
   const seconds = (node.clock.monotonicMs() - startedMs) / 1000;
   node.logger.info({ cutoff: scope.cutoff, events, images, holds: plan.holds(), remains, pausedMs, seconds }, 'erasure completed');

@@ -4,6 +4,7 @@ import type { Node } from '../../node/node.ts';
 import { requireReadSide } from '../runtime/operation.ts';
 import type { ErasurePlan, ErasureScope, Hold } from './plan.ts';
 import type { EventCounts } from './redact-log.ts';
+import { findRemovedPosts } from './removed-posts.ts';
 
 /** What a run erases and what it spares. Times are in ISO 8601. */
 export interface ErasureSummary {
@@ -11,6 +12,8 @@ export interface ErasureSummary {
   readonly deletedBy: string;
   readonly events: EventCounts;
   readonly holds: readonly NamedHold[];
+  /** How many removed posts it deletes for good, and how many without a hold it keeps restorable. */
+  readonly removedPosts: { readonly deleted: number; readonly kept: number };
 }
 
 export interface NamedHold extends Omit<Hold, 'until'> {
@@ -21,10 +24,14 @@ export interface NamedHold extends Omit<Hold, 'until'> {
 export async function summarize(
   node: Node,
   plan: ErasurePlan,
-  { deletedBy, now }: ErasureScope,
+  { deletedBy, now, assumedPurged = [] }: ErasureScope,
   events: EventCounts,
+  purged: number,
 ): Promise<ErasureSummary> {
-  const holds = plan.holds();
+  const removed = await findRemovedPosts(node, now);
+  const planned = plan.holds();
+  const isPlanned = ({ id, postId }: Hold) => planned.some((other) => other.id === id && other.postId === postId);
+  const holds = [...planned, ...removed.flatMap(({ hold }) => (hold && !isPlanned(hold) ? hold : []))];
   const users = await requireReadSide(node).database.query<{ id: UserId; handle: string }>({
     text: `select id, handle from ${live}.users where id = any($1)`,
     values: [holds.map(({ userId }) => userId)],
@@ -34,6 +41,7 @@ export async function summarize(
     graceSeconds: (now - deletedBy) / 1000,
     deletedBy: new Date(deletedBy).toISOString(),
     events,
+    removedPosts: { deleted: purged, kept: removed.filter(({ hold }) => !hold).length - assumedPurged.length },
     holds: holds.map((hold) => nameHold(hold, handles.get(hold.userId) ?? null)),
   };
 }

@@ -110,8 +110,12 @@ function subjectOf(event: UserEvent): string {
     case 'PollEnded':
     case 'LinkPreviewAttached':
     case 'LinkPreviewRemoved':
-    case 'PostDeleted':
+    case 'PostRemoved':
+    case 'PostRestored':
+    case 'PostPurged':
       return `post ${event.postId}`;
+    case 'PostDeleted':
+      return event.restorable ? '' : `post ${event.postId}`;
     case 'MessageSent':
     case 'MessageDeleted':
       return `message ${event.messageId}`;
@@ -195,8 +199,11 @@ function createEntityChecker(): (record: EntityRecord) => Violation {
       case 'PollEnded':
       case 'LinkPreviewAttached':
       case 'LinkPreviewRemoved':
+      case 'PostRemoved':
+      case 'PostRestored':
         return owner !== by && 'changes a post that the user does not own';
       case 'PostDeleted':
+      case 'PostPurged':
         return owner !== by || isInvalid ? 'deletes a post that the user does not own' : setOwner(undefined);
       case 'MessageSent':
         if (isInvalid) return 'is addressed to the sender or to an unknown user';

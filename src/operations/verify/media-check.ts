@@ -15,6 +15,7 @@ import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import { createSorter, type Sorter, type SortContext } from '../sort/sorter.ts';
 import { imageIdOf, readExpectedFiles, type RecordedFiles } from '../../network/instance/media/expected-files.ts';
+import { isFinalDeletion } from '../../network/content/posts/final-deletion.ts';
 
 // The log determines which files must exist, and the upload rows contain their checksums. As in a backup, the log, the store and the rows
 // are read in that order, so concurrent uploads are not reported as faults.
@@ -49,7 +50,7 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
     // Only a post without attachments gets a preview.
     if (event.type === 'LinkPreviewAttached' && event.preview.image && !isErasedPreview(event.preview))
       recordUse(`post ${event.postId}`, [event.preview.image]);
-    if (event.type === 'PostDeleted' || event.type === 'LinkPreviewRemoved') recordUse(`post ${event.postId}`, []);
+    if (isFinalDeletion(event) || event.type === 'LinkPreviewRemoved') recordUse(`post ${event.postId}`, []);
     if (event.type === 'AccountDeleted') uses.add(stream, place, 'deleted');
     if (event.type === 'MessageSent' && event.media) recordUse(`message ${event.messageId}`, event.media);
     if (event.type === 'MessageDeleted') recordUse(`message ${event.messageId}`, []);

@@ -19,16 +19,19 @@ export function collectCounts(tables: readonly Table[]): Count[] {
   );
 }
 
-/** Adjusts counters by the rows that `change` actually inserts (+) or deletes (-), so that reapplying an event does not count it twice. */
-export function countingSql(change: string, counts: readonly Count[], sign: '+' | '-'): string {
-  if (counts.length === 0) return change;
+/**
+ * Adjusts counters by the rows that `change` actually inserts (+) or deletes (-), so that reapplying an event does not count it twice. `cte`
+ * is a further common table expression for the same statement.
+ */
+export function countingSql(change: string, counts: readonly Count[], sign: '+' | '-', cte?: string): string {
+  if (counts.length === 0) return cte === undefined ? change : `with ${cte} ${change}`;
   const hasCondition = counts.some(({ where }) => where !== 'true');
   const columns = [...new Set(counts.map(({ table, by }) => `${table}.${hasCondition ? '*' : by}`))].join(', ');
   const updates = byTarget(counts).map(([target, targetCounts]) => {
     const set = targetCounts.map(({ column }) => `${column} = ${target}.${column} ${sign} counts.${column}`);
     return `count_in_${target} as (update schema.${target} set ${set.join(', ')} from (${sumSql(targetCounts, () => 'changed')}) counts where ${target}.id = counts.id)`;
   });
-  return `with changed as (${change} returning ${columns}), ${updates.join(', ')} select`;
+  return `with ${cte === undefined ? '' : `${cte}, `}changed as (${change} returning ${columns}), ${updates.join(', ')} select`;
 }
 
 /** Computes all counters from scratch, because a replay inserts rows without counting them. */

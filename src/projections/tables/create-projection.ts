@@ -9,6 +9,7 @@ import { writeRows, type StatementText } from './table-sql.ts';
 import { toTableSql, type RowChanges, type Table } from './table.ts';
 import type { EventType } from '../../events/event-types.ts';
 import { createRowFold, type RowFold } from './row-fold.ts';
+import { HiddenRows, type Hiding, hiddenTableOf } from './hidden-rows.ts';
 
 /**
  * Custom SQL for effects that a table declaration cannot express. It runs after the rows of any batch that contains one of the `after`
@@ -28,21 +29,28 @@ export interface AfterBatchHook {
 export function createProjection({
   tables,
   afterBatch = [],
+  hiding,
   ...options
 }: Omit<Projection, 'tables' | 'write' | 'startLoad'> & {
   readonly tables: readonly Table[];
   readonly afterBatch?: readonly AfterBatchHook[];
+  readonly hiding?: Hiding;
 }): Projection {
   const counts = collectCounts(tables);
   const tablesByEvent = indexByEventType(tables);
   const texts = new Map<string, StatementText>();
+  const hiddenRows = hiding && new HiddenRows(tables, hiding);
   return {
     ...options,
-    tables: tables.map((table) => ({ ...toTableSql(table), indexedAfterLoad: table.appendedByReplay ?? false })),
+    tables: [
+      ...tables.map((table) => ({ ...toTableSql(table), indexedAfterLoad: table.appendedByReplay ?? false })),
+      ...tables.flatMap((table) => hiddenTableOf(table) ?? []).map(toTableSql),
+    ],
     write: async (db, schema, commits) => {
       const fold = createFold(tables, tablesByEvent);
       for (const commit of commits) fold.add(commit);
-      const statements = fold.take((table, changes) => writeRows(schema, table, changes, counts, texts));
+      const writes = fold.take((table, changes) => writeRows(schema, table, changes, counts, texts));
+      const statements = hiddenRows?.around(schema, commits, writes) ?? writes;
       for (const hook of afterBatch)
         if (commits.some(({ events }) => events.some(({ type }) => hook.after.includes(type))))
           statements.push(...hook.statements(schema, commits));
@@ -56,6 +64,7 @@ export function createProjection({
           [unless].flat().map((condition) => `delete from schema.${table} new where ${condition}`),
         ),
         afterBatch,
+        hiddenRows,
       ),
   };
 }
@@ -74,6 +83,7 @@ function startLoad(
   tables: readonly Table[],
   exclusions: readonly string[],
   afterBatch: readonly AfterBatchHook[],
+  hiddenRows: HiddenRows | undefined,
 ): Loader {
   const fold = createFold(tables);
   const appends = new Map(tables.filter((table) => table.appendedByReplay).map((table) => [table, createAppend(schema, table)]));
@@ -87,6 +97,7 @@ function startLoad(
       ...[...appends.values()].flatMap((append) => append.afterLoad()),
       ...exclusions,
       ...tables.flatMap(completeSql),
+      ...(hiddenRows?.afterLoad() ?? []),
       ...countAllSql(collectCounts(tables)),
       ...afterBatch.map(({ afterLoad }) => afterLoad),
     ],

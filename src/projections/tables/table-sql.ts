@@ -103,13 +103,18 @@ export function columnSignature(table: Table, columns: readonly string[]): strin
   return columns.map((column) => Object.keys(table.columns).indexOf(column).toString(36)).join('');
 }
 
-/** A new row's counters are initialized from existing rows, because the counted rows may have been inserted first. */
-export function addSql(table: Table, columns: readonly string[], counts: readonly Count[]): string {
+/** The counters of the row `new` are initialized from existing rows, because the counted rows may have been inserted first. */
+export function initialCounters(table: Table, counts: readonly Count[]): { counted: string[]; amounts: string[] } {
   const counted = Object.keys(table.columns).filter((column) => table.columns[column] === 'count');
   const amounts = counted.map((column) => {
     const count = counts.find(({ target, column: other }) => target === table.name && other === column);
     return count === undefined ? '0' : `(select count(*) from schema.${count.table} where ${count.by} = new.id and (${count.where}))`;
   });
+  return { counted, amounts };
+}
+
+export function addSql(table: Table, columns: readonly string[], counts: readonly Count[]): string {
+  const { counted, amounts } = initialCounters(table, counts);
   const batch = unnestSql(table, columns);
   const rows = table.completedBy
     ? `(with batch (${columns.join(', ')}) as (select * from ${batch}) select * from (${table.completedBy}) completed)`

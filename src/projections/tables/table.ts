@@ -58,6 +58,19 @@ export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, P
    * keys and indexes at the end, which halves its time.
    */
   readonly appendedByReplay?: boolean;
+  /** Takes rows out of the table for as long as their subject is hidden. See hidden-rows.ts. */
+  readonly hiding?: RowHiding<keyof Columns & string>;
+}
+
+export interface RowHiding<Column extends string = string> {
+  /** The column with the subject's id. The key or an index must begin with it. */
+  readonly by: Column;
+  /** An SQL condition that limits which rows are hidden. */
+  readonly where?: string;
+  /** The events that can insert, change or delete rows of a hidden subject. */
+  readonly alsoWrittenBy?: readonly EventType[];
+  /** Other columns by which hidden rows are looked up. */
+  readonly indexed?: readonly Column[];
 }
 
 type CountedBy<Column> = Column | { readonly by: Column; readonly where: string };

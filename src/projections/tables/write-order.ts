@@ -1,4 +1,5 @@
 import type { Table } from './table.ts';
+import { hiddenTableOf } from './hidden-rows.ts';
 
 /** Sorts tables so that each is written after the tables that it reads or is counted in. Unrelated tables keep their order. */
 export function inWriteOrder<Each extends Table>(tables: readonly Each[]): Each[] {
@@ -8,7 +9,7 @@ export function inWriteOrder<Each extends Table>(tables: readonly Each[]): Each[
     const path = [...dependents, table.name];
     if (dependents.includes(table.name)) throw new Error(`these tables depend on each other: ${path.join(' -> ')}`);
     for (const name of dependenciesOf(table)) {
-      const dependency = tables.find((other) => other.name === name);
+      const dependency = tables.find((other) => other.name === name || hiddenTableOf(other)?.name === name);
       if (dependency === undefined) throw new Error(`the table ${table.name} depends on ${name}, which is not declared`);
       add(dependency, path);
     }

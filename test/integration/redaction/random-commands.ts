@@ -176,6 +176,12 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     const post = pick(all('PostCreated').filter(({ owner, details }) => owner === state.userId && details?.channel));
     return { ...post, managerId: otherId, byOperator: true, channelId: post?.details?.channel?.id, reason: marker() };
   },
+  RemovePost({ own, pick, otherId, marker }) {
+    const post = own('PostCreated');
+    return { ...post, authority: pick(['MANAGER', 'SERVER']), by: otherId, channelId: post?.details?.channel?.id, reason: marker() };
+  },
+  RestorePost: ({ own }) => own('PostRemoved'),
+  PurgePost: ({ own, oneIn }) => ({ ...own('PostRemoved'), isRecorded: oneIn(2) || undefined }),
   PurgeMessage: ({ own }) => own('MessageSent'),
   PurgeReaction: ({ own }) => ({ ...own('PostLiked'), isRepost: false }),
   PurgeProfile: newRemoteActor,
@@ -308,6 +314,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     by: otherId,
     postId: pick([own('PostCreated')?.postId, own('MessageSent')?.messageId, null]),
     measures: pick([['DELETE', 'LIMIT'], [pick(allMeasures)]]),
+    removal: pick([{}, undefined]),
     rule: 'Be kind',
     words: marker(),
     until: time + 60_000,
@@ -339,6 +346,8 @@ export const weights: Partial<Record<Command['type'], number>> = {
   Vote: 10,
   CreatePost: 25,
   RemoveChannelPost: 2,
+  RemovePost: 8,
+  PurgePost: 2,
   EditPost: 15,
   DeletePost: 10,
   FollowUser: 20,

@@ -10,10 +10,13 @@ async function compareTable({ session, findings, report, signal }: CompareContex
   const [one, other] = markTables[table];
   const expected = marks.rows[table];
   const total = [...expected.values()].reduce((sum, { size }) => sum + size, 0);
+  // The reactions to a removed post wait for its restoration.
+  const removed = table === 'hashtags' ? [] : await session.query<{ id: string }>({ text: `select id from ${live}.hidden_posts` });
   const seen = new Set<string>();
   const key = table === 'hashtags' || table === 'blocks' || table === 'mutes' ? [one, other] : [other, one];
   for await (const row of rowsOf<Readonly<Record<string, string>>, string>(session, table, `${one}, ${other}, place`, key, signal)) {
     const [a, b] = [row[one]!, row[other]!];
+    if (removed.some(({ id }) => id === a)) continue;
     const place = expected.get(a)?.get(b);
     // Hashtags are user content, so they are left out of messages.
     const label = `${table} of ${a}${table === 'hashtags' ? '' : ` and ${b}`}`;

@@ -30,7 +30,7 @@ export async function compareSearch({ session, findings, signal }: CompareContex
       if (Number(row!.count) !== count) findings.addFault('search', `${what}: a word has ${row!.count} hits instead of ${count}`);
     }
   };
-  await compare('posts', postWords, 'search3.post_words where words @> $1::text[]');
+  await compare('posts', postWords, 'search4.post_words where words @> $1::text[]');
   await compare('people', userWords, `${live}.user_words where ${userWordsSql} @@ array_to_tsvector($1::text[])::text::tsquery`);
   findings.markChecked('read models', { 'words searched': postWords.counts.size + userWords.counts.size });
 }

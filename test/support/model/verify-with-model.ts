@@ -47,7 +47,10 @@ export async function compareWithModel(log: EventLog, database: Database, viewer
       const walk = createLogWalk(log, { visit, undecodable: (_, why) => findings.addFault('undecodable', why) }, quiet);
       await walk.advanceTo(unpackCommitNumber((await findCheckpoint(session, schema))?.place ?? '0'));
     };
-    await fill(live, [model, marks]);
+    const restorations: RecordedCommit[] = [];
+    await fill(live, [{ apply: (commit) => commit.events.some(({ type }) => type === 'PostRestored') && restorations.push(commit) }]);
+    const rewrite = withoutUndo(restorations);
+    await fill(live, [model, marks].map((each) => ({ apply: (commit) => each.apply(rewrite(commit)) })));
     await fill(statisticsProjection.schema, [statistics]);
     const comparing = { session, model, findings, logId: log.id, ...quiet };
     const viewers = [...model.users.values()].flatMap(({ id, standing }) => (standing === 'active' ? [id] : [])).slice(0, viewersMax);

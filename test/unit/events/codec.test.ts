@@ -489,6 +489,20 @@ const version1: Record<
   ChannelManagerRemoved: written(`["ChannelManagerRemoved",1,"${otherId}"]`, { type: 'ChannelManagerRemoved', userId: otherId }),
   ChannelModerated: written('["ChannelModerated",1,null]', { type: 'ChannelModerated' }),
   ChannelPostRemoved: written(`["ChannelPostRemoved",1,"${postId}",null]`, { type: 'ChannelPostRemoved', postId }),
+  PostRemoved: written(`["PostRemoved",1,"${postId}","MANAGER","${otherId}",null,null,"Spam",null]`, {
+    type: 'PostRemoved',
+    postId,
+    authority: 'MANAGER',
+    by: otherId,
+    reason: 'Spam',
+  }),
+  PostRestored: written(`["PostRestored",1,"${postId}","SERVER",null,null,true]`, {
+    type: 'PostRestored',
+    postId,
+    authority: 'SERVER',
+    silent: true,
+  }),
+  PostPurged: written(`["PostPurged",1,"${postId}",null]`, { type: 'PostPurged', postId }),
   ChannelCreatorsSet: written('["ChannelCreatorsSet",1,"EVERYONE"]', { type: 'ChannelCreatorsSet', creators: 'EVERYONE' }),
   SmallCommunitySet: written('["SmallCommunitySet",1,true]', { type: 'SmallCommunitySet', on: true }),
   PostLengthSet: written('["PostLengthSet",1,140]', { type: 'PostLengthSet', length: 140 }),
@@ -869,6 +883,7 @@ test.each<[json: string, event: DomainEvent]>([
   ],
   [`["ChannelModerated",1,"${otherId}"]`, { type: 'ChannelModerated', by: otherId }],
   [`["ChannelPostRemoved",1,"${postId}","${otherId}"]`, { type: 'ChannelPostRemoved', postId, by: otherId }],
+  [`["PostDeleted",3,"${postId}",true,true]`, { type: 'PostDeleted', postId, byOperator: true, restorable: true }],
 ])('stores who made a change: %s', (row, event) => {
   const json = `[1,"${stream}",3,8,${time},null,[${row}]]`;
   expect(encodeCommit(recordedOf(event), eventTypes).toString()).toBe(json);
@@ -1243,6 +1258,9 @@ describe('the codec', () => {
       ChannelManagerRemoved: [],
       ChannelModerated: [],
       ChannelPostRemoved: ['reason'],
+      PostRemoved: ['reason'],
+      PostRestored: [],
+      PostPurged: [],
       ChannelCreatorsSet: [],
       AccountMoved: [],
       AccountMoveCanceled: [],

@@ -14,7 +14,7 @@ import {
   getOwner,
   getInviter,
 } from './service/read.ts';
-import { listOwnChannelPosts, pinChannelPost, removeChannelPost, listChannelPins } from './service/posts.ts';
+import { listOwnChannelPosts, pinChannelPost, listChannelPins } from './service/posts.ts';
 import { mayCreateChannels, setChannelCreators } from './service/creators.ts';
 import { createChannel, updateChannel, deleteChannel } from './service/manage.ts';
 import { joinChannel, leaveChannel, setChannelOptions } from './service/membership.ts';
@@ -56,7 +56,6 @@ export const resolvers = {
     setChannelOptions: (_, { input }, context) => toPayload(setChannelOptions(context, input)),
     setChannelRole: (_, { input }, context) => toPayload(setChannelRole(context, input)),
     pinChannelPost: (_, { input }, context) => toPayload(pinChannelPost(context, input)),
-    removeChannelPost: (_, { input, reason }, context) => toPayload(removeChannelPost(context, { ...input, reason })),
     async setChannelCreators(_, { creators }, context) {
       await setChannelCreators(context, creators);
       return { about: await context.services.about.read(), userErrors: [] };

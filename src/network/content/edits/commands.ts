@@ -11,6 +11,7 @@ import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 import type { PostEdited } from './events.ts';
 import { postCharges } from '../posts/charges.ts';
 import { IdSet } from '../../../actors/id-set.ts';
+import { onFinalDeletion } from '../posts/final-deletion.ts';
 
 // Actors do not store the text of posts. The gateway builds the new version from the latest one, and the actor uses the edit number to
 // check that no other edit came in between.
@@ -108,11 +109,11 @@ const handlers: EventHandlers<EditsState> = {
     if (isCorrection) (state.correctionCounts ??= {})[postId] = number;
   },
   LinkPreviewRemoved: (state, { postId }) => void (state.postsWithoutPreview ??= new IdSet()).add(postId),
-  PostDeleted(state, { postId }) {
+  ...onFinalDeletion<EditsState>((state, postId) => {
     delete state.editCounts?.[postId];
     delete state.correctionCounts?.[postId];
     state.postsWithoutPreview?.delete(postId);
-  },
+  }),
 };
 
 export const editCommands = {

@@ -24,6 +24,7 @@ export const interactionRules = readModelTable({
       })),
   },
   removedBy: { InteractionPolicyChanged: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  onPostRemoval: { by: 'post_id' },
   onAccountDeletion: { deleteBy: ['author_id'] },
 });
 

@@ -10,5 +10,6 @@ export const pins = readModelTable({
     PostUnpinned: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
     PostDeleted: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
   },
+  onPostRemoval: 'delete',
   onAccountDeletion: 'in-batches',
 });

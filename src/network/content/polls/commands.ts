@@ -4,6 +4,7 @@ import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import { changeIfPostHas } from '../posts/parts.ts';
 import { parsePostId, type PostId } from '../../model/values/post-id.ts';
+import { onFinalDeletion } from '../posts/final-deletion.ts';
 
 export interface PollsState {
   openPolls: IdSet | undefined;
@@ -47,7 +48,7 @@ const endPoll = defineCommand('EndPoll', {
 
 const handlers: EventHandlers<PollsState> = {
   PostCreated: changeIfPostHas('poll', (state, { postId }) => (state.openPolls ??= new IdSet()).add(postId)),
-  PostDeleted: (state, { postId }) => state.openPolls?.delete(postId),
+  ...onFinalDeletion<PollsState>((state, postId) => state.openPolls?.delete(postId)),
   PollOpened: (state, { postId }) => (state.openPolls ??= new IdSet()).add(postId),
   PollRemoved: (state, { postId }) => state.openPolls?.delete(postId),
   PollEnded: (state, { postId }) => state.openPolls?.delete(postId),

@@ -42,7 +42,9 @@ export interface PostsState {
   posts: IdSet | undefined;
   /** Kept forever, so that deleting a post again succeeds and its id is never reused. */
   deletedPosts: IdSet | undefined;
-  /** Those of `posts` that have an external id, without their time. A row and a request may give the same post different dates. */
+  /** Those of `deletedPosts` that someone else removed, and that can still be restored. */
+  removedPosts: IdSet | undefined;
+  /** Those of `posts` and `removedPosts` that have an external id, without their time. A row and a request may give the same post different dates. */
   externalPosts: IdSet | undefined;
 }
 
@@ -205,6 +207,7 @@ const deletePost = defineCommand('DeletePost', {
   decide({ postId, authorId, byOperator }, state: PostsState & ActorState) {
     if (authorId !== state.userId) return reject('not-the-author');
     if (state.posts?.has(postId)) return accept({ type: 'PostDeleted', postId, ...(byOperator && { byOperator }) });
+    if (state.removedPosts?.has(postId)) return accept({ type: 'PostPurged', postId, ...(byOperator && { byOperator }) });
     return state.deletedPosts?.has(postId) ? accept() : reject('post-not-found');
   },
 });
@@ -236,17 +239,29 @@ const handlers: EventHandlers<PostsState> = {
     (state.posts ??= new IdSet()).add(postId);
     if (externalIdOf(details)) (state.externalPosts ??= new IdSet()).add(withoutTime(postId));
   },
-  PostDeleted(state, { postId }) {
+  PostDeleted(state, { postId, restorable }) {
     state.posts?.delete(postId);
-    state.externalPosts?.delete(withoutTime(postId));
-    // Erasure removes the external id from the event, and the state must be the same with and without it.
-    if (state.externalPosts?.size === 0) state.externalPosts = undefined;
     (state.deletedPosts ??= new IdSet()).add(postId);
+    if (restorable) (state.removedPosts ??= new IdSet()).add(postId);
+    else forgetPost(state, postId);
   },
+  PostRestored(state, { postId }) {
+    state.deletedPosts?.delete(postId);
+    state.removedPosts?.delete(postId);
+    (state.posts ??= new IdSet()).add(postId);
+  },
+  PostPurged: (state, { postId }) => forgetPost(state, postId),
 };
 
+function forgetPost(state: PostsState, postId: PostId): void {
+  state.removedPosts?.delete(postId);
+  state.externalPosts?.delete(withoutTime(postId));
+  // Erasure removes the external id from the event, and the state must be the same with and without it.
+  if (state.externalPosts?.size === 0) state.externalPosts = undefined;
+}
+
 export const postCommands = {
-  initial: { posts: undefined, deletedPosts: undefined, externalPosts: undefined } as PostsState,
+  initial: { posts: undefined, deletedPosts: undefined, removedPosts: undefined, externalPosts: undefined } as PostsState,
   rejections,
   commands: [createPost, importPost, deletePost],
   handlers,

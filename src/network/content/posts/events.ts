@@ -21,7 +21,12 @@ export type PostCreated = {
 /** The fields that a new post and an edit have in common. */
 export type PostContent = Pick<PostCreated, 'postId' | 'text' | 'details' | 'history'>;
 
-export type PostDeleted = { readonly type: 'PostDeleted'; readonly postId: PostId } & OperatorFlag;
+export type PostDeleted = {
+  readonly type: 'PostDeleted';
+  readonly postId: PostId;
+  /** Someone else removed the post. Treat it as deleted, but keep what `PostRestored` would need until `PostPurged`. */
+  readonly restorable?: true;
+} & OperatorFlag;
 
 type PostCreatedFields =
   | [PostId, string, PostId?, UserId?]
@@ -83,18 +88,26 @@ export const postEvents = {
     upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields, 4: (fields) => fields, 5: (fields) => fields },
   }),
 
-  PostDeleted: defineEvent<PostDeleted, [PostId, true?]>({
-    version: 2,
-    generation: 3,
+  PostDeleted: defineEvent<PostDeleted, [PostId, true?, true?]>({
+    version: 3,
+    generation: 8,
     personal: [],
     affects: ['cache', 'timelines'],
     ifUndone: { warn: 'post deletion' },
-    redaction: { ends: (event) => [postKey(event), votesKey(event)] },
-    oldest: ({ byOperator }) => (byOperator ? { version: 2, generation: 3 } : { version: 1, generation: 1 }),
-    toFields: (event) => [event.postId, ...operatorField(event)],
-    fits: ([postId, ...rest]) => isId(postId) && isOperatorField(rest),
-    fromFields: ([postId, byOperator]) => ({ type: 'PostDeleted', postId, ...(byOperator && { byOperator }) }),
-    // Version 1 had no `byOperator`.
-    upcasters: { 1: (fields) => fields },
+    redaction: { ends: (event) => (event.restorable ? [] : [postKey(event), votesKey(event)]) },
+    oldest({ byOperator, restorable }) {
+      if (restorable) return { version: 3, generation: 8 };
+      return byOperator ? { version: 2, generation: 3 } : { version: 1, generation: 1 };
+    },
+    toFields: (event) => (event.restorable ? [event.postId, true, true] : [event.postId, ...operatorField(event)]),
+    fits: ([postId, ...rest]) => isId(postId) && isOperatorField(rest.slice(0, 1)) && isOperatorField(rest.slice(1)),
+    fromFields: ([postId, byOperator, restorable]) => ({
+      type: 'PostDeleted',
+      postId,
+      ...(byOperator && { byOperator }),
+      ...(restorable && { restorable }),
+    }),
+    // Version 1 had no `byOperator`, and version 2 no `restorable`.
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields },
   }),
 };

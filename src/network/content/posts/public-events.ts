@@ -68,11 +68,15 @@ export const postPublicEvents = [
     type: 'post.deleted',
     from: 'PostDeleted',
     description:
-      "One of the user's posts was deleted permanently. This also deletes its likes and reposts. The replies, quotes and records that refer to it remain.",
+      "One of the user's posts was deleted or removed. This also deletes its likes and reposts. The replies, quotes and records that refer to it remain.",
     fields: {
       postId: contentFields.postId,
       byModerator: ['boolean', 'Whether a moderator, an operator or a manager of its channel deleted it, rather than the user.'],
+      restorable: [
+        'boolean | undefined',
+        'True if the post was removed, so that `post.restored` can follow. Otherwise the deletion is permanent.',
+      ],
     },
-    toData: ({ postId, byOperator = false }) => ({ postId, byModerator: byOperator }),
+    toData: ({ postId, byOperator = false, restorable }) => ({ postId, byModerator: byOperator, restorable }),
   }),
 ];

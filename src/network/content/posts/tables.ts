@@ -27,7 +27,7 @@ function toTagColumns({ text, details }: Pick<PostContent, 'text' | 'details'>) 
 export const authorIndexOrder = 'in_channel, history, place';
 export const authorIndexParts = [isAuthorsHistory, isOnAuthorsTimeline, isChannelsHistory, isOnChannelsTimeline] as const;
 
-/** The current version of every post that has not been deleted. */
+/** The current version of every post that has not been deleted or removed. */
 export const posts = readModelTable({
   name: 'posts',
   columns: {
@@ -169,6 +169,7 @@ export const posts = readModelTable({
   },
   countedIn: { 'users.post_count': { by: 'author_id', where: 'not in_channel' } },
   appendedByReplay: true,
+  onPostRemoval: { by: 'id', alsoWrittenBy: ['ReplyDetached'], indexed: ['place', 'author_id'] },
   onAccountDeletion: 'in-batches',
 });
 
@@ -251,6 +252,7 @@ export const imageUses = readModelTable({
     AccountDeleted: (_, { user }) => [{ shown_by: user }, { owner: user, purpose: 'message' }, { owner: user, purpose: 'scheduled' }],
   },
   keepsRemovedIn: 'ended',
+  onPostRemoval: { by: 'shown_by' },
   onAccountDeletion: 'by-feature',
 });
 
@@ -283,6 +285,7 @@ export const hashtags = readModelTable({
   completedAfterLoad: 'place in (select place from schema.post_edits)',
   removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
+  onPostRemoval: { by: 'post_id' },
   onAccountDeletion: 'in-batches',
 });
 
@@ -320,5 +323,6 @@ export const mentions = readModelTable({
     PostDeleted: ({ postId }) => ({ post_id: postId }),
   },
   appendedByReplay: true,
+  onPostRemoval: { by: 'post_id' },
   onAccountDeletion: 'in-batches',
 });

@@ -16,8 +16,9 @@ const revokeQuote = defineCommand('RevokeQuote', {
   fingerprint: ['postId'],
   conflictKey: ({ quotedId }) => quotedId,
   decide({ postId, quotedId }, state: QuotesState & PostsState) {
-    if (state.revokedQuotes?.has(postId) || state.deletedPosts?.has(quotedId)) return accept();
-    return state.posts?.has(quotedId) ? accept({ type: 'QuoteRevoked', postId }) : reject('not-quoted');
+    if (state.revokedQuotes?.has(postId)) return accept();
+    if (state.posts?.has(quotedId) || state.removedPosts?.has(quotedId)) return accept({ type: 'QuoteRevoked', postId });
+    return state.deletedPosts?.has(quotedId) ? accept() : reject('not-quoted');
   },
 });
 

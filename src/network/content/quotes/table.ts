@@ -1,6 +1,7 @@
 import { readModelTable } from '../../model/declarations/table.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
+import { hasNoPost } from '../../model/declarations/post-removal.ts';
 
 const matchPost = ({ postId }: { readonly postId: string }) => ({ post_id: postId });
 
@@ -30,9 +31,10 @@ export const quotes = readModelTable({
       quoted_author_id: user,
     }),
   },
-  unless: `not exists (select from schema.posts where posts.id = new.post_id and not ${wasDeleted('posts.author_id')})`,
+  unless: hasNoPost(`posts.id = new.post_id and not ${wasDeleted('posts.author_id')}`),
   removedBy: { PostDeleted: matchPost, QuoteRevoked: matchPost, QuoteHeld: matchPost },
   countedIn: { 'posts.quote_count': 'quoted_id' },
+  onPostRemoval: { by: 'post_id', alsoWrittenBy: ['QuoteApproved', 'QuoteRevoked'], indexed: ['quoted_id'] },
   onAccountDeletion: 'in-batches',
 });
 

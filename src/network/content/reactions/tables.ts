@@ -1,5 +1,6 @@
 import { readModelTable } from '../../model/declarations/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
+import { hasNoPost, hasPost } from '../../model/declarations/post-removal.ts';
 
 // Reactions to existing posts. A reaction that is recorded after the post's deletion adds no row.
 const columns = {
@@ -9,7 +10,7 @@ const columns = {
   // Milliseconds since the epoch.
   reacted_at: 'bigint not null',
 } as const;
-const isPostDeleted = `not exists (select from schema.posts where posts.id = new.post_id and not ${wasDeleted('posts.author_id')})`;
+const isPostDeleted = hasNoPost(`posts.id = new.post_id and not ${wasDeleted('posts.author_id')}`);
 
 export const likes = readModelTable({
   name: 'likes',
@@ -57,7 +58,7 @@ export const reposts = readModelTable({
     }),
   },
   // Timelines assume that a restricted post is never reposted.
-  unless: [isPostDeleted, 'exists (select from schema.posts where posts.id = new.post_id and closed)'],
+  unless: [isPostDeleted, ...hasPost('posts.id = new.post_id and closed')],
   removedBy: {
     RepostUndone: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
     PostDeleted: ({ postId }) => ({ post_id: postId }),

@@ -18,6 +18,7 @@ export const replies = readModelTable({
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), ReplyDetached: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
   countedIn: { 'posts.reply_count': 'parent_id' },
+  onPostRemoval: { by: 'post_id', alsoWrittenBy: ['ReplyDetached'] },
   onAccountDeletion: 'in-batches',
 });
 
@@ -112,6 +113,7 @@ const replyRules = readModelTable({
     AnswerRuleChanged: ({ postId, rule }, { user }) => ({ thread_id: postId, starter: user, rule }),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ thread_id: postId }) },
+  onPostRemoval: { by: 'thread_id' },
   onAccountDeletion: 'in-batches',
 });
 

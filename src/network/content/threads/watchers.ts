@@ -110,7 +110,9 @@ export class ThreadWatchers {
 
 function changedPostId({ event }: FeedEvent): PostId | null {
   if (event.type === 'PostCreated') return event.inReplyTo && !(event.history && event.details?.migratedId) ? event.postId : null;
-  return event.type === 'PostDeleted' || event.type === 'AnswerHidden' || event.type === 'AnswerUnhidden' ? event.postId : null;
+  return event.type === 'PostDeleted' || event.type === 'PostRestored' || event.type === 'AnswerHidden' || event.type === 'AnswerUnhidden'
+    ? event.postId
+    : null;
 }
 
 function threadWithNewRules({ event }: FeedEvent): PostId | null {

@@ -7,7 +7,7 @@ const [accountsPerStep, rowsPerStep] = [100, 2_000];
 
 /** Removes the rows of deleted accounts, and of the records on their posts. The views hide them in the meantime. */
 export function accountCleanup(tables: Tables): CleanUp {
-  const targets = [{ name: '_posts', hasRecords: false }, ...derivedTables(tables)];
+  const targets = [{ name: '_posts', hasRecords: false }, { name: '_removed_posts', hasRecords: false }, ...derivedTables(tables)];
   return {
     trigger: 'AccountDeleted',
     isNeeded: async (db, schema) => (await findDeleted(db, schema)).length > 0,

@@ -7,6 +7,7 @@ import { writtenAtOf } from '../../content/posts/history.ts';
 import type { RecordCreated } from '../../content/records/events.ts';
 import type { HiddenReason } from './layout.ts';
 import { isErasedPost } from '../../content/posts/redaction.ts';
+import { isFinalDeletion } from '../../content/posts/final-deletion.ts';
 
 /** The net effect of consecutive events, provided that deletions are applied last. */
 export class Changes {
@@ -16,6 +17,7 @@ export class Changes {
   readonly records = new Map<string, { event: RecordCreated; userId: UserId; time: number }>();
   readonly editedPosts = new Set<string>();
   readonly deletedPosts = new Set<string>();
+  readonly removals = new Map<string, { id: string; user_id: UserId; applies: boolean }>();
   readonly deletedRecords = new Set<string>();
   readonly accounts = new Map<string, { user_id: UserId; reason: HiddenReason; applies: boolean }>();
 }
@@ -66,9 +68,11 @@ function addEvent(changes: Changes, event: DomainEvent, userId: UserId, time: nu
   } else if (event.type === 'PostEdited') {
     changes.editedPosts.add(event.postId);
     if (!isErasedPost(event)) changes.posts.set(event.postId, { event, userId });
-  } else if (event.type === 'PostDeleted') {
+  } else if (isFinalDeletion(event)) {
     changes.deletedPosts.add(event.postId);
     changes.posts.delete(event.postId);
+  } else if (event.type === 'PostDeleted' || event.type === 'PostRestored') {
+    changes.removals.set(event.postId, { id: event.postId, user_id: userId, applies: event.type === 'PostDeleted' });
   } else if (event.type === 'RecordCreated') {
     // An erased record has an empty key, and is deleted later in the log.
     if (event.key !== '') changes.records.set(event.recordId, { event, userId, time: event.originalTime ?? time });

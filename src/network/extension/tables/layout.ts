@@ -1,12 +1,12 @@
 import type { Table } from '../../../../bin/extension.d.ts';
 import type { TableSql } from '../../../projections/projection.ts';
 
-// Each table that an extension declares is a view, which hides some accounts' rows of the stored table `_all_NAME`. Suspending or restoring
-// an account therefore changes one row. The schema has its own copy of the few facts that it needs about posts and accounts, because the
+// Each table that an extension declares is a view, which hides some rows of the stored table `_all_NAME`. Suspending an account or
+// removing a post therefore changes one row. The schema has its own copy of the few facts that it needs about posts and accounts, because the
 // core tables are at a different position, and a replay replaces them. Declared names start with a letter, so they cannot collide.
 
 /** Increment this whenever Starling changes these tables or their meaning. Every extension's tables are then rebuilt. */
-export const layoutVersion = 2;
+export const layoutVersion = 3;
 
 export type Tables = Readonly<Record<string, Table>>;
 
@@ -50,6 +50,7 @@ export function layOutTables(tables: Tables): TableSql[] {
       ['user_id'],
     ),
     defineTable('_hidden_accounts', 'user_id uuid, reason text', 'user_id, reason', ['reason']),
+    defineTable('_removed_posts', 'id uuid, user_id uuid not null', 'id', ['user_id']),
     defineTable('_skipped', `${sourceColumns}, table_name text, reason text not null`, 'id, table_name', [
       'user_id',
       'post_id',
@@ -71,7 +72,8 @@ function layOutDeclared(name: string, { from, columns, indexes = [], includeNonP
     where hidden.user_id = stored.${owner} ${includeNonPublic ? `and hidden.reason in ('suspended', 'deleted')` : ''})`;
   const view = `create view schema.${quote(name)} as
     select ${['id', 'user_id', 'post_id', 'created_at', ...Object.keys(columns)].map(quote).join(', ')}
-    from schema.${stored.name} stored where ${[...owners, ...(includeChannels ? ['_channel_id'] : [])].map(isShown).join(' and ')}`;
+    from schema.${stored.name} stored where ${[...owners, ...(includeChannels ? ['_channel_id'] : [])].map(isShown).join(' and ')}
+      and not exists (select from schema._removed_posts removed where removed.id = stored.post_id)`;
   return { ...stored, create: `${stored.create}; ${view}` };
 }
 

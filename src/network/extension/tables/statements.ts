@@ -20,7 +20,8 @@ export function* statementsFor(tables: Tables, changes: Changes, onSkipped: (tab
     yield* deleteRows(name, 'post_id', changes.deletedPosts);
     if (hasRecords) yield* deleteRows(name, 'id', changes.deletedRecords);
   }
-  yield* deleteRows('_posts', 'id', changes.deletedPosts);
+  yield* updateRemovedPosts(changes);
+  for (const name of ['_posts', '_removed_posts']) yield* deleteRows(name, 'id', changes.deletedPosts);
   yield* updateHiddenAccounts(changes);
 }
 
@@ -61,5 +62,15 @@ function* updateHiddenAccounts({ accounts }: Changes): Generator<Write> {
         ended as (delete from schema._hidden_accounts where (user_id, reason) in (select user_id, reason from new where not applies))
       insert into schema._hidden_accounts select user_id, reason from new where applies on conflict do nothing`,
     values: [JSON.stringify([...accounts.values()])],
+  };
+}
+
+function* updateRemovedPosts({ removals }: Changes): Generator<Write> {
+  if (removals.size === 0) return;
+  yield {
+    text: `with new as (select * from json_to_recordset($1) as new (id uuid, user_id uuid, applies boolean)),
+        ended as (delete from schema._removed_posts where id = any(array(select id from new where not applies)))
+      insert into schema._removed_posts select id, user_id from new where applies on conflict do nothing`,
+    values: [JSON.stringify([...removals.values()])],
   };
 }

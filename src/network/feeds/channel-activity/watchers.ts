@@ -101,7 +101,7 @@ export class ChannelWatchers {
 /** A deletion does not say whether the post was in a channel. */
 function changedPostId({ event }: FeedEvent): PostId | undefined {
   if ((event.type === 'PostCreated' && !event.history) || event.type === 'PostEdited') return event.details?.channel && event.postId;
-  return event.type === 'PostDeleted' ? event.postId : undefined;
+  return event.type === 'PostDeleted' || event.type === 'PostRestored' ? event.postId : undefined;
 }
 
 /** The live feed reports the start and the end of a membership as a follow and an unfollow by the member. */

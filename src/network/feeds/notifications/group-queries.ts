@@ -46,6 +46,7 @@ interface Columns extends UserColumns {
 /** A summary examines thousands of rows, so it reads the hidden users only once, and a row's post only if that can matter. */
 const isActorHidden = `(${isMutedOrBlocked('event.actor')} or ${isInactive('event.actor')} or ${blocksDomainOf('$3', 'event.actor')})`;
 const isPostHidden = `(event.post_id is not null and (exists (select from ${live}.channels) and ${isShutOutOfChannel('$3', 'event.post_id')}
+  or event.post_id in (select id from ${live}.hidden_post_ids where author_id = $3)
   or exists (select from ${live}.left_threads where user_id = $3) and ${hadLeftThread('$3', 'event.post_id', 'event.place')}))`;
 
 /**

@@ -41,7 +41,8 @@ export const postUpdates = readModelTable({
   completedBy: `
     select distinct on (1, 2, 3) batch.post_id, notified.id, notified.cause, kind, actor, batch.place, notified_at from batch cross join lateral (
       select user_id as id, 'repost' as cause, place from schema.reposts where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
-      union all select author_id, post_id::text, place from schema.quotes where kind = 'EDIT' and quoted_id = batch.post_id and author_id <> actor
+      union all select author_id, post_id::text, place from (table schema.quotes union all table schema.hidden_quotes) quotes
+        where kind = 'EDIT' and quoted_id = batch.post_id and author_id <> actor
       union all select user_id, 'poll', place from schema.votes where kind = 'POLL' and post_id = batch.post_id
       union all select user_id, '#' || batch.place, place from schema.votes where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
         and batch.place in (${selectRewordings('schema', 'batch.post_id')})

@@ -13,6 +13,7 @@ import { type Position, positionParameter } from '../../../events/position.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { isChannelId } from '../../model/values/channel.ts';
+import { notifiesOfRemoval } from '../../content/removals/events.ts';
 
 // Whom an event may notify. Subscriptions, Web Push, email and the notification feed all start here. Blocks, mutes, filters and audiences
 // are applied later, when the notification is read with `findNotifications`.
@@ -105,6 +106,8 @@ export function namedRecipients(
       return ['channel', event.senderId ? [event.senderId] : []];
     case 'ChannelRequestAnswered':
       return ['channel', [event.userId]];
+    case 'PostRemoved':
+      return ['channel', notifiesOfRemoval(event) ? [user] : []];
     case 'ChannelPostRemoved':
       return ['channel', event.channelId ? [user] : []];
     default:

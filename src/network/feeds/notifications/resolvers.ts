@@ -62,7 +62,7 @@ export const resolvers = {
     id: (notification, _, { services }) => notificationId(services.numericIds, notification),
     post: ({ postId }, _, { loaders }) => (postId === null ? null : loaders.shownPost(postId)),
     channel: ({ channel }, _, context) => channel && loadChannel(context, channel.id),
-    removal: ({ channel }) => channel?.removal && { reason: channel.removal.reason, postedAt: idTimestamp(channel.removal.postId) },
+    removal: ({ channel }) => channel?.removal && { ...channel.removal, postedAt: idTimestamp(channel.removal.postId) },
     group: groupOf,
     isNew({ position, read }, { since = null }, { services }) {
       const upTo = resumePosition({ since }, 'notifications', services) ?? read.upTo;

@@ -5,6 +5,7 @@ import { live } from '../../model/sql/live-schema.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { isSilent } from '../../content/posts/details.ts';
 import { isChannelId } from '../../model/values/channel.ts';
+import { hasNoPost } from '../../model/declarations/post-removal.ts';
 
 /** An SQL condition. A like or repost refers to the recipient's own post, and a follow has no post. */
 const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
@@ -65,7 +66,7 @@ export const notifications = readModelTable({
   // A like or repost that is recorded after the post's deletion notifies nobody.
   unless: [
     wasDeleted('new.recipient'),
-    `new.kind in ('LIKE', 'REPOST') and not exists (select from schema.posts where posts.id = new.about and not (closed and new.kind = 'REPOST'))`,
+    `new.kind in ('LIKE', 'REPOST') and ${hasNoPost(`posts.id = new.about and not (closed and new.kind = 'REPOST')`)}`,
   ],
   upserts: ['undone'],
   changedBy: {
@@ -81,6 +82,7 @@ export const notifications = readModelTable({
     RepostUndone: ({ postId, authorId }, { user }) => ({ undone: true, ...keyOf(authorId, 'REPOST', user, postId) }),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ about: postId }) },
+  onPostRemoval: { by: 'about', where: isAboutActorsPost },
   onAccountDeletion: 'in-batches',
 });
 

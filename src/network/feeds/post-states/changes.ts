@@ -12,7 +12,7 @@ import { findTargets } from './queries.ts';
 
 /** What a batch of events may have changed for those who watch posts. */
 export interface Changes {
-  /** The posts that were created, edited or deleted. */
+  /** The posts that were created, edited, deleted or restored. */
   readonly written: ReadonlySet<PostId>;
   /** The posts whose counts, votes or records changed, which gives nobody access to them. */
   readonly counted: ReadonlySet<PostId>;
@@ -24,10 +24,10 @@ export interface Changes {
 
 type WatchedEvent = FeedEvent & Pick<EnrichedEvent, 'deleted'>;
 
-const writes: readonly EventType[] = [...postChangeEventTypes, 'PostCreated', 'PostDeleted', 'ReplyDetached'];
+const writes: readonly EventType[] = [...postChangeEventTypes, 'PostCreated', 'PostDeleted', 'PostRestored', 'ReplyDetached'];
 const reactions: readonly EventType[] = ['PostLiked', 'PostUnliked', 'PostReposted', 'RepostUndone', 'PollVoted', 'RecordCreated'];
 /** These change the counts of a parent or a quoted post, which has to be looked up. */
-const linkChanges: readonly EventType[] = ['PostDeleted', 'ReplyDetached', 'QuoteRevoked', 'QuoteHeld', 'QuoteApproved'];
+const linkChanges: readonly EventType[] = ['PostDeleted', 'PostRestored', 'ReplyDetached', 'QuoteRevoked', 'QuoteHeld', 'QuoteApproved'];
 
 export async function findChanges(db: Queryable, events: readonly WatchedEvent[]): Promise<Changes> {
   const postsOf = (types: readonly EventType[]) =>

@@ -4,6 +4,7 @@ import type { CleanUp, SchemaName } from '../../../projections/projection.ts';
 import { table } from '../../../projections/tables/table.ts';
 import { postTermsSql, wordTables } from './tables.ts';
 import { authorWord } from './terms.ts';
+import { releaseRemovedPosts } from '../../content/removals/hiding.ts';
 
 /** Steps are large, because a GIN index collects all of an author's rows for each one, and only searches wait for them. */
 const rowsPerStep = 5_000;
@@ -23,6 +24,7 @@ export const accountCleanup: CleanUp = {
   async step(db, schema) {
     const userId = await findDeletedAccount(db, schema);
     if (userId === undefined) return false;
+    if (await releaseRemovedPosts(db, schema, wordTables, userId)) return true;
     for (const { name } of wordTables) {
       const deleted = await db.query({
         text: `delete from ${schema}.${name} where ctid = any(array(

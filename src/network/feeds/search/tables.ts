@@ -10,6 +10,7 @@ import type { PostEdited } from '../../content/edits/events.ts';
 import { isChannelId } from '../../model/values/channel.ts';
 import { accessKeyOf } from '../timelines/access-keys.ts';
 import type { LinkPreview } from '../../model/values/link-preview.ts';
+import { withRemovalPolicy } from '../../model/declarations/post-removal.ts';
 
 // The search index for posts, users and channels. Each post has one row with all its words. One row per word would take three times as long to write,
 // and four times the space.
@@ -134,7 +135,9 @@ const channelHistoryWords = table({
 });
 
 /** Every post that can be found is in one of these. */
-export const wordTables = [postWords, historyWords, channelWords, channelHistoryWords];
+export const wordTables = [postWords, historyWords, channelWords, channelHistoryWords].map((each) =>
+  withRemovalPolicy(each, { by: 'post_id' }),
+);
 
 /** An SQL expression for all the words by which a user is found. */
 export const allUserWordsSql = '(handle_words || address_words || name_words)';

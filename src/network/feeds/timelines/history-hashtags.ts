@@ -41,6 +41,7 @@ export const historyHashtags = readModelTable({
   completedAfterLoad: 'place in (select place from schema.post_edits)',
   removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
+  onPostRemoval: { by: 'post_id' },
   onAccountDeletion: 'in-batches',
 });
 

@@ -16,7 +16,7 @@ import { findNewFollowers } from '../../graph/follow-requests/queries.ts';
 import { readPublicTimeline, readUserTimelines, readChannelTimeline } from './queries.ts';
 import { findViewersWithPostInHome, findLastEdited } from '../../content/edits/queries.ts';
 import { comparePositions, type Position } from '../../../events/position.ts';
-import { findPostsToDeliver, findPostsToIndex } from './log/queries.ts';
+import { findPostsToDeliver, findPostsToIndex, findRestoredEntries } from './log/queries.ts';
 import { findRecipients, type Cause } from '../notifications/recipients.ts';
 
 /** The queries behind timeline pages and the live feed. Tests replace them to control their results and timing. */
@@ -49,6 +49,7 @@ function bindQueries(database: Database, logId: LogId) {
     repostsAsOf: findReposts.bind(null, database, logId),
     newFollowers: findNewFollowers.bind(null, database, logId),
     removedEntries: findRemovedEntries.bind(null, database, logId),
+    restoredEntries: findRestoredEntries.bind(null, database, logId),
     notificationsAt: findNotifications.bind(null, database, logId),
     notificationRecipients: <Source extends Cause>(namespace: string, causes: readonly Source[], among: readonly UserId[]) =>
       findRecipients({ database, namespace }, causes, { among }),

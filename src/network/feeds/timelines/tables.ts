@@ -53,6 +53,7 @@ export const entries = readModelTable({
   },
   keepsRemovedIn: 'ended',
   appendedByReplay: true,
+  onPostRemoval: { by: 'post_id', alsoWrittenBy: ['RepostUndone'] },
   onAccountDeletion: 'in-batches',
 });
 

@@ -1,4 +1,5 @@
 import { table, type ColumnTypes, type Table, type TableDeclaration } from '../../../projections/tables/table.ts';
+import { type RemovalPolicy, withRemovalPolicy } from './post-removal.ts';
 
 /** What happens to the rows of a read-model table when an account is deleted. */
 export type DeletionPolicy<Column extends string = string> =
@@ -16,10 +17,13 @@ export interface ReadModelTable extends Table {
 
 /** Declares a table that is built from the log. It needs no backup, because a replay restores it. */
 export function readModelTable<const Columns extends ColumnTypes>(
-  declared: TableDeclaration<Columns> & { readonly onAccountDeletion: DeletionPolicy<NoInfer<keyof Columns & string>> },
+  declared: TableDeclaration<Columns> & {
+    readonly onAccountDeletion: DeletionPolicy<NoInfer<keyof Columns & string>>;
+    readonly onPostRemoval?: RemovalPolicy<NoInfer<keyof Columns & string>>;
+  },
 ): ReadModelTable {
   const { onAccountDeletion: policy } = declared;
-  const plain = { ...table<Columns>(declared), onAccountDeletion: policy };
+  const plain = { ...withRemovalPolicy(table<Columns>(declared), declared.onPostRemoval), onAccountDeletion: policy };
   if (typeof policy === 'string' || !('deleteBy' in policy)) return plain;
   return {
     ...plain,

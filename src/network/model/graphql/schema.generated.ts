@@ -68,7 +68,9 @@ export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
 export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
 
-export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRANTED' | 'APPEAL_DECLINED' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'RESET_LINK' | 'PASSWORD_SET' | 'ACCOUNT_DELETED' | 'REPORT_CLOSED' | 'TREND_REMOVED' | 'TREND_RESTORED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'APPLICATION_APPROVED' | 'APPLICATIONS_REFUSED' | 'ANNOUNCEMENT_PUBLISHED' | 'ANNOUNCEMENT_EDITED' | 'ANNOUNCEMENT_REMOVED';
+export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRANTED' | 'APPEAL_DECLINED' | 'POST_RESTORED' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'RESET_LINK' | 'PASSWORD_SET' | 'ACCOUNT_DELETED' | 'REPORT_CLOSED' | 'TREND_REMOVED' | 'TREND_RESTORED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'APPLICATION_APPROVED' | 'APPLICATIONS_REFUSED' | 'ANNOUNCEMENT_PUBLISHED' | 'ANNOUNCEMENT_EDITED' | 'ANNOUNCEMENT_REMOVED';
+
+export type RemovalAuthority = 'MANAGER' | 'SERVER' | 'STAFF';
 
 export type ReportOutcome = 'OPEN' | 'ACTED' | 'DISMISSED' | 'CLOSED';
 
@@ -625,6 +627,12 @@ export interface RemovePasskeyInput {
   readonly id: string;
 }
 
+export interface RemovePostInput {
+  readonly id: string;
+  readonly reason?: string | null;
+  readonly commandId?: string | null;
+}
+
 export interface RenameGroupInput {
   readonly id: string;
   readonly name: string;
@@ -660,6 +668,11 @@ export interface RequestPasswordResetInput {
 export interface ResetPasswordInput {
   readonly token: string;
   readonly password: string;
+}
+
+export interface RestorePostInput {
+  readonly id: string;
+  readonly commandId?: string | null;
 }
 
 export interface RevertChannelActionsInput {
@@ -1133,6 +1146,7 @@ export interface ObjectTypes {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
   ChannelPostRemoval: {
+    readonly post?: Source<'RemovedPost'> | null;
     readonly postedAt: number;
     readonly reason?: string | null;
   };
@@ -1308,6 +1322,7 @@ export interface ObjectTypes {
     readonly linkPreview?: Source<'LinkPreview'> | null;
     readonly pictures: ReadonlyArray<Source<'EvidencePicture'>>;
     readonly postId: string;
+    readonly removed?: Source<'RemovedPost'> | null;
     readonly text: string;
     readonly url?: string | null;
   };
@@ -1691,6 +1706,7 @@ export interface ObjectTypes {
     readonly deleteList: Source<'ListPayload'>;
     readonly deleteMessage: Source<'DeleteMessagePayload'>;
     readonly deletePost: Source<'DeletePostPayload'>;
+    readonly deleteRemovedPost: Source<'DeletePostPayload'>;
     readonly deleteSuspendedAccount: Source<'ModerationPayload'>;
     readonly deleteUser: Source<'DeleteAccountPayload'>;
     readonly describeSite: Source<'AboutPayload'>;
@@ -1763,6 +1779,7 @@ export interface ObjectTypes {
     readonly removeLinkPreview: Source<'PostPayload'>;
     readonly removePasskey: Source<'WaysInPayload'>;
     readonly removePassword: Source<'WaysInPayload'>;
+    readonly removePost: Source<'DeletePostPayload'>;
     readonly removeTrend: Source<'TrendPayload'>;
     readonly renameGroup: Source<'GroupPayload'>;
     readonly renameList: Source<'ListPayload'>;
@@ -1770,6 +1787,7 @@ export interface ObjectTypes {
     readonly repost: Source<'RepostPayload'>;
     readonly requestPasswordReset: Source<'MailPayload'>;
     readonly resetPassword: Source<'SessionPayload'>;
+    readonly restorePost: Source<'PostPayload'>;
     readonly restoreTrend: Source<'TrendPayload'>;
     readonly retryDeliveries: Source<'RetryDeliveriesPayload'>;
     readonly revertChannelActions: Source<'RevertChannelActionsPayload'>;
@@ -2132,6 +2150,8 @@ export interface ObjectTypes {
     readonly privacy: Source<'Privacy'>;
     readonly publicTimeline: Source<'PostConnection'>;
     readonly registrationOpen: boolean;
+    readonly removedPost?: Source<'RemovedPost'> | null;
+    readonly removedPosts: Source<'RemovedPostConnection'>;
     readonly removedTrends: ReadonlyArray<Source<'RemovedTrend'>>;
     readonly resolve: Source<'Resolved'>;
     readonly restoredChannels?: Source<'RestoredChannels'> | null;
@@ -2214,6 +2234,32 @@ export interface ObjectTypes {
     readonly emojis: ReadonlyArray<Source<'CustomEmoji'>>;
     readonly uri: string;
     readonly url: string;
+  };
+  RemovedPost: {
+    readonly author?: Source<'User'> | null;
+    readonly channel?: Source<'Channel'> | null;
+    readonly contentWarning?: string | null;
+    readonly createdAt: number;
+    readonly data?: object | string | number | boolean | null;
+    readonly id: string;
+    readonly media: ReadonlyArray<Source<'EvidencePicture'>>;
+    readonly pollOptions: ReadonlyArray<string>;
+    readonly reason?: string | null;
+    readonly removedAt: number;
+    readonly removedBy: RemovalAuthority;
+    readonly restorableUntil: number;
+    readonly sensitive: boolean;
+    readonly text: string;
+    readonly viewerCanDelete: boolean;
+    readonly viewerCanRestore: boolean;
+  };
+  RemovedPostConnection: {
+    readonly edges: ReadonlyArray<Source<'RemovedPostEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  RemovedPostEdge: {
+    readonly cursor: string;
+    readonly node: Source<'RemovedPost'>;
   };
   RemovedTrend: {
     readonly post?: Source<'Post'> | null;
@@ -2809,6 +2855,9 @@ export interface FieldArguments {
   'Mutation.deletePost': {
     readonly input: DeletePostInput;
   };
+  'Mutation.deleteRemovedPost': {
+    readonly input: DeletePostInput;
+  };
   'Mutation.deleteSuspendedAccount': {
     readonly input: DeleteSuspendedAccountInput;
   };
@@ -3013,6 +3062,9 @@ export interface FieldArguments {
   'Mutation.removePasskey': {
     readonly input: RemovePasskeyInput;
   };
+  'Mutation.removePost': {
+    readonly input: RemovePostInput;
+  };
   'Mutation.removeTrend': {
     readonly input: TrendInput;
   };
@@ -3033,6 +3085,9 @@ export interface FieldArguments {
   };
   'Mutation.resetPassword': {
     readonly input: ResetPasswordInput;
+  };
+  'Mutation.restorePost': {
+    readonly input: RestorePostInput;
   };
   'Mutation.restoreTrend': {
     readonly input: TrendInput;
@@ -3439,6 +3494,18 @@ export interface FieldArguments {
   'Query.publicTimeline': {
     readonly scope: TimelineScope | null;
     readonly includeChannels: boolean | null;
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.removedPost': {
+    readonly id?: string | null;
+    readonly url?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.removedPosts': {
     readonly first?: number | null;
     readonly after?: string | null;
     readonly last?: number | null;

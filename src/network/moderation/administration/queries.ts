@@ -76,6 +76,7 @@ export async function similarHandles(db: Queryable, input: string, count: number
 }
 
 export async function findAuthor(db: Queryable, post: PostId): Promise<{ readonly id: UserId; readonly handle: Handle } | undefined> {
-  const text = `select users.id, handle from ${live}.posts join ${live}.users on users.id = author_id where posts.id = $1`;
+  const text = `select users.id, handle from ${live}.users
+    where id in (select author_id from ${live}.posts where id = $1 union all select author_id from ${live}.hidden_posts where id = $1)`;
   return (await db.query<{ id: UserId; handle: Handle }>({ text, values: [post] }))[0];
 }

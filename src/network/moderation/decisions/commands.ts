@@ -4,7 +4,6 @@ import type { UserEvent } from '../../../events/event-types.ts';
 import { checkAccountStatus, type AccountState } from '../../identity/accounts/commands.ts';
 import { hasSent, type MessagesState } from '../../messaging/direct-messages/commands.ts';
 import { parseMessageId } from '../../messaging/direct-messages/events.ts';
-import type { PostsState } from '../../content/posts/commands.ts';
 import {
   commandLineDecisionId,
   decisionFields,
@@ -15,6 +14,8 @@ import {
   type DecisionId,
 } from './events.ts';
 import type { ChannelState } from '../../content/channels/state.ts';
+import { type PostRemoved, removalFields } from '../../content/removals/events.ts';
+import { type RemovalsState, decideRemoval, removalAuthorityOf } from '../../content/removals/commands.ts';
 
 // These commands go to the actor of the user they concern. The use case has already checked the sender's permission.
 
@@ -34,18 +35,21 @@ export interface ModerationState {
 }
 
 const rejections = ['already-decided', 'cannot-appeal', 'account-deleted', 'post-not-found', 'restricted-by-domain'] as const;
-type State = ModerationState & AccountState & PostsState & MessagesState;
+type State = ModerationState & AccountState & RemovalsState & MessagesState;
 
 const decide = defineCommand('Decide', {
   rateLimit: 'unlimited',
   format: 6,
+  requiredFormat: ({ removal }) => removal && 10,
   fields: {
     ...decisionFields,
+    /** Set if `DELETE` removes the post in a way that can be undone. */
+    removal: field.record({ channelId: removalFields.channelId }).optional(),
     /** For optimistic concurrency: the last decision about this user that the moderator saw. */
     seen: field.id(parseDecisionId).orNull(),
   },
   fingerprint: ['by', 'postId', 'measures', 'rule', 'words', 'seen'],
-  decide({ seen, ...decided }, state: State) {
+  decide({ seen, removal, ...decided }, state: State) {
     const { postId, measures } = decided;
     if (seen !== (state.moderated.lastDecision ?? null)) return reject('already-decided');
     // Reports outlive an account, and can still be closed.
@@ -56,7 +60,12 @@ const decide = defineCommand('Decide', {
       (state.domainMeasure === 'suspend' && measures.includes('RESTORE'))
     )
       return reject('restricted-by-domain');
-    return accept({ ...decided, type: 'ModerationDecided' }, ...profileRemovals(decided), ...effectsOf(decided, state));
+    return accept(
+      { ...decided, type: 'ModerationDecided' },
+      ...profileRemovals(decided),
+      ...postRemoval(decided, removal, state),
+      ...effectsOf(decided, state),
+    );
   },
 });
 
@@ -70,12 +79,21 @@ function profileRemovals({ measures }: DecisionFields): UserEvent[] {
   return events;
 }
 
+function postRemoval(
+  { postId, measures, by, decisionId }: DecisionFields,
+  removal: Pick<PostRemoved, 'channelId'> | undefined,
+  state: State,
+): UserEvent[] {
+  if (!postId || !measures.includes('DELETE')) return [];
+  if (removal) return decideRemoval({ postId, authority: 'STAFF', by, decisionId, ...removal }, state);
+  return state.posts?.has(postId) ? [{ type: 'PostDeleted', postId, byOperator: true }] : [];
+}
+
 function effectsOf(
   { postId, measures }: DecisionFields,
-  { posts, messages, standing, domainMeasure, moderated: { limitedBy } }: State,
+  { messages, standing, domainMeasure, moderated: { limitedBy } }: State,
 ): UserEvent[] {
   const events: UserEvent[] = [];
-  if (measures.includes('DELETE') && postId && posts?.has(postId)) events.push({ type: 'PostDeleted', postId, byOperator: true });
   if (measures.includes('DELETE') && postId && messages?.has(postId))
     events.push({ type: 'MessageDeleted', messageId: parseMessageId(postId)! });
   if (measures.includes('LIMIT') && !limitedBy && domainMeasure !== 'limit') events.push({ type: 'AccountLimited' });
@@ -107,13 +125,24 @@ const appeal = defineCommand('Appeal', {
 const resolveAppeal = defineCommand('AnswerAppeal', {
   rateLimit: 'unlimited',
   format: 6,
-  fields: { decisionId: field.id(parseDecisionId), by: field.userId, granted: field.boolean, words: moderationText },
+  requiredFormat: ({ restores }) => restores && 10,
+  fields: {
+    decisionId: field.id(parseDecisionId),
+    by: field.userId,
+    granted: field.boolean,
+    words: moderationText,
+    /** The post that the decision removed, if it can still be restored. */
+    restores: field.record({ postId: removalFields.postId, channelId: removalFields.channelId }).optional(),
+  },
   fingerprint: ['decisionId', 'by', 'granted', 'words'],
-  decide(command, { standing, moderated, channel }: State & Partial<ChannelState>) {
+  decide({ restores, ...command }, state: State & Partial<ChannelState>) {
+    const { standing, moderated, channel } = state;
     if (standing === 'deleted') return reject('account-deleted');
     if (!moderated.appealed?.includes(command.decisionId)) return reject('already-decided');
     const lifted = command.granted ? lift(command.decisionId, moderated) : [];
     if (channel && lifted.length > 0) lifted.unshift({ type: 'ChannelModerated', by: command.by });
+    if (command.granted && restores && removalAuthorityOf(state, restores.postId) === 'STAFF')
+      lifted.push({ type: 'PostRestored', ...restores, authority: 'STAFF', by: command.by });
     return accept({ ...command, type: 'AppealAnswered' }, ...lifted);
   },
 });

@@ -5,6 +5,7 @@ import { commandLineDecisionId } from '../decisions/events.ts';
 import { isChannelId } from '../../model/values/channel.ts';
 import type { ValuesOf } from '../../../events/fields.ts';
 import type { lockFields } from '../../content/thread-locks/events.ts';
+import type { PostDeleted } from '../../content/posts/events.ts';
 
 /** Every staff action, whether it came from an API or from the command line. */
 export const moderationRecord = readModelTable({
@@ -66,8 +67,11 @@ export const moderationRecord = readModelTable({
     AnnouncementRemoved: ({ by }, context) => toRow('ANNOUNCEMENT_REMOVED', context, { user_id: by, by_id: by }),
     AccountSuspended: (_, context) => withoutDecision('DECISION', context, { measures: 'SUSPEND', decision_id: commandLineDecisionId }),
     AccountRestored: (_, context) => withoutDecision('DECISION', context, { measures: 'RESTORE' }),
-    PostDeleted: ({ postId, byOperator }, context) =>
-      byOperator ? fromCommandLine('DECISION', context, { measures: 'DELETE', post_id: postId }) : [],
+    PostDeleted: toDeletionRow,
+    PostPurged: toDeletionRow,
+    // A granted appeal has its own entry.
+    PostRestored: ({ postId, authority, by = null }, context) =>
+      authority === 'STAFF' ? fromCommandLine('POST_RESTORED', context, { post_id: postId, by_id: by }) : [],
     PasswordChanged: ({ byOperator }, context) => (byOperator ? fromCommandLine('PASSWORD_SET', context) : []),
     AccountDeleted: ({ byOperator }, context) => (byOperator ? fromCommandLine('ACCOUNT_DELETED', context) : []),
     // Here, `user_id` is the reporter.
@@ -85,6 +89,10 @@ function toRow(kind: string, { user, time }: EventContext, fields?: Row) {
 
 function ofStaffLock(kind: string, { authority, by, threadId }: ValuesOf<typeof lockFields>, context: EventContext) {
   return authority === 'STAFF' && by ? toRow(kind, context, { user_id: by, by_id: by, post_id: threadId }) : [];
+}
+
+function toDeletionRow({ postId, byOperator }: Pick<PostDeleted, 'postId' | 'byOperator'>, context: EventContext) {
+  return byOperator ? fromCommandLine('DECISION', context, { measures: 'DELETE', post_id: postId }) : [];
 }
 
 /** An event from the command line is the first of its commit. A later one is the effect of a decision, which has its own entry. */

@@ -4,6 +4,7 @@ import { unpackPosition } from '../../../events/position.ts';
 import { serverMessage, type ServerMessage } from '../../../i18n/server-message.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { isErasedContent } from '../evidence/posts.ts';
+import { isFinalDeletion } from '../../content/posts/final-deletion.ts';
 
 const hourMs = 60 * 60 * 1000;
 
@@ -19,14 +20,18 @@ export async function explainUnreportable(
   const created = await log.commitAt(unpackPosition(log.id, place));
   if (created === undefined) return undefined;
   const hours = limits.reportDeletedHours;
+  let deletedAt: number | undefined;
+  const explainDelay = () =>
+    clock.now() - (deletedAt ?? Infinity) > hours * hourMs ? serverMessage('error.reportTooLate', { hours }) : undefined;
   for await (const batch of log.read(created.stream, created.firstVersion))
     for (const { events, time } of batch) {
       const relevant = events.filter((event) => concerns(event, id));
       if (relevant.some(isErasedContent)) return serverMessage('error.reportErased');
-      if (relevant.some(isDeletion))
-        return clock.now() - time > hours * hourMs ? serverMessage('error.reportTooLate', { hours }) : undefined;
+      if (relevant.some(({ type }) => type === 'PostRestored')) deletedAt = undefined;
+      if (relevant.some(isDeletion)) deletedAt ??= time;
+      if (relevant.some((event) => isFinalDeletion(event) || event.type === 'MessageDeleted')) return explainDelay();
     }
-  return undefined;
+  return explainDelay();
 }
 
 function concerns(event: DomainEvent, id: string): boolean {

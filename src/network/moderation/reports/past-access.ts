@@ -145,6 +145,7 @@ const acceptRequest = ({ follow }: Relation): Partial<Relation> => (follow === '
 function postChange(event: DomainEvent, user: UserId, { postId, readerId, readerHandle, authorId }: AccessQuery): Change | undefined {
   if (user !== authorId) return undefined;
   if (event.type === 'AccountDeleted' || (event.type === 'PostDeleted' && event.postId === postId)) return set({ postExists: false });
+  if (event.type === 'PostRestored' && event.postId === postId) return set({ postExists: true });
   if ((event.type !== 'PostCreated' && event.type !== 'PostEdited') || event.postId !== postId) return undefined;
   return (state) => {
     state.postExists = true;

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { PostContent } from '../../../network/content/posts/events.ts';
 import { nameCommit, unsafe, type CommitPair } from './difference.ts';
+import { isFinalDeletion } from '../../../network/content/posts/final-deletion.ts';
 
 /**
  * Follows one user's stream, and remembers each change in the copy until the original shows that the content was deleted. This protects
@@ -47,7 +48,7 @@ export class ChangedContent {
   #forgetDeleted(event: DomainEvent): void {
     if (event.type === 'MessageDeleted') this.#changes.delete(event.messageId);
     if (event.type === 'RecordDeleted') this.#changes.delete(event.recordId);
-    if (event.type === 'PostDeleted') for (const changes of [this.#changes, this.#images]) changes.delete(event.postId);
+    if (isFinalDeletion(event)) for (const changes of [this.#changes, this.#images]) changes.delete(event.postId);
     if (event.type !== 'PostEdited') return;
     const images = this.#images.get(event.postId);
     for (const id of images?.keys() ?? []) if (!event.details?.media?.some((image) => image.id === id)) images?.delete(id);

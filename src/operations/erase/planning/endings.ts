@@ -31,7 +31,7 @@ export class Endings {
     this.#now = now;
   }
 
-  add({ commit, stream, time, events }: RecordedCommit): void {
+  add({ commit, stream, time, events }: Pick<RecordedCommit, 'commit' | 'stream' | 'time' | 'events'>): void {
     if (time <= this.#deletedBy && this.#undated.length > 0)
       for (const each of this.#undated.splice(0)) this.#end(each.key, each.stream, each.commit, each.place);
     for (const [index, event] of events.entries()) {

@@ -96,7 +96,20 @@ export const restrictions: readonly Restriction[] = [
   { ...added('ProfileChanged', 'channels', 'id as owner, name, description as bio, picture::jsonb as avatar'), nullable: ['avatar'] },
   removed('PostDeleted', 'posts', 'author_id as owner, id as "postId"'),
   // The post itself is lost. Its deletion tells other servers, and lets an erasure reach its edits.
-  added('PostDeleted', 'posts', 'author_id as owner, id as "postId"'),
+  added('PostDeleted', 'posts', 'author_id as owner, id as "postId"', 'id not in (select id from rebuilt.hidden_posts)'),
+  // A post whose restoration is lost stays removed, and can be restored again.
+  removed(
+    'PostPurged',
+    'hidden_post_ids',
+    'author_id as owner, id as "postId"',
+    'not exists (select from live.posts where id = hidden_post_ids.id)',
+  ),
+  added(
+    'PostRemoved',
+    'post_removals',
+    'author_id as owner, post_id as "postId", authority, channel_id as "channelId"',
+    'post_id in (select id from rebuilt.hidden_posts)',
+  ),
   {
     type: 'PostEdited',
     sql: `select a.author_id as owner, id as "postId", a.edit_count as number, a.text, b.place as "createdAt",
@@ -144,6 +157,7 @@ export const typesWithoutRisk: readonly EventType[] = [
   'GroupRejoinAllowed',
   'ModerationDecided',
   'MuteTimed',
+  'PostRestored',
   'PostScheduled',
   'ReportMade',
   'RoleGiven',

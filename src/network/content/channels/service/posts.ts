@@ -11,10 +11,9 @@ import { readOwnChannelPosts, findDeletedPins, type ChannelEntry, findChannelEnt
 import { postEdge } from '../../../model/rows/edges.ts';
 import type { PostActionInput } from '../../posts/input.ts';
 import { type ChannelResult, canLog, sendToChannel, managerOf } from './send.ts';
-import { fail, type Result, toResult } from '../../../model/result.ts';
+import { fail, type Result, type Failure } from '../../../model/result.ts';
 import { type PostId, parsePostId } from '../../../model/values/post-id.ts';
-import { parseModerationText } from '../../../model/values/moderation-text.ts';
-import { parseClientCommandId, sendCommand } from '../../../../gateway/send-command.ts';
+import type { UserId } from '../../../../events/ids.ts';
 
 export async function listChannelPins(context: Context, channel: ChannelRow): Promise<PostRow[]> {
   return (await viewerCanRead(context, channel)) ? listPinnedPosts(context, channel.id) : [];
@@ -42,28 +41,13 @@ export async function pinChannelPost(context: Context, input: PostActionInput & 
   );
 }
 
-/**
- * Removing a post again succeeds, so the author's actor gets no idempotency key that could collide with their own.
- * @throws BAD_USER_INPUT
- */
-export async function removeChannelPost(
-  context: Context,
-  { id, commandId, reason: entered }: PostActionInput & { readonly reason?: string | null | undefined },
-): Promise<Result<{ readonly deletedId: PostId }>> {
-  const key = parseClientCommandId(commandId);
-  const reason = parseModerationText(entered, 'reason');
-  const found = await findManagedPost(context, id);
-  if (!found.ok) return found;
-  const { postId, authorId, channelId } = found;
-  const { by: managerId } = managerOf(context);
-  const notice = managerId !== authorId && { channelId, ...(reason && { reason }) };
-  const reply = await sendCommand(
-    context,
-    { type: 'RemoveChannelPost', postId, ...(managerId && { managerId }), byOperator: true, ...notice },
-    null,
-    authorId,
-  );
-  return { ...toResult(reply, 'id', { deletedId: postId }), ...key };
+/** Returns the reason why the viewer cannot moderate a post of this channel, if there is one. */
+export async function checkManagedPost(context: Context, channelId: UserId | null): Promise<Failure | undefined> {
+  const view = channelId && (await findCurrentView(context, channelId));
+  if (!view) return fail('post-not-found', 'id');
+  if (!isProduct(context) && view.role !== 'MANAGER')
+    return fail(canRead(view.channel, view.role) ? 'not-a-channel-manager' : 'post-not-found', 'id');
+  return view.channel.status === 'SUSPENDED' ? fail('channel-suspended', 'id') : undefined;
 }
 
 async function findManagedPost(context: Context, id: string): Promise<Result<ChannelEntry & { readonly postId: PostId }>> {
@@ -71,9 +55,6 @@ async function findManagedPost(context: Context, id: string): Promise<Result<Cha
   await waitForLogTail(context.services);
   const postId = parsePostId(id);
   const entry = postId && (await findChannelEntry(context.services.database, postId));
-  const view = entry && (await findCurrentView(context, entry.channelId));
-  if (!postId || !entry || !view) return fail('post-not-found', 'id');
-  if (!isProduct(context) && view.role !== 'MANAGER')
-    return fail(canRead(view.channel, view.role) ? 'not-a-channel-manager' : 'post-not-found', 'id');
-  return view.channel.status === 'SUSPENDED' ? fail('channel-suspended', 'id') : { ok: true, postId, ...entry };
+  if (!postId || !entry) return fail('post-not-found', 'id');
+  return (await checkManagedPost(context, entry.channelId)) ?? { ok: true, postId, ...entry };
 }

@@ -5,6 +5,7 @@ import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { findRemoteObjects } from '../../stores/objects/queries.ts';
 import type { Note } from '../../protocol/vocabulary/note.ts';
 import { coveredFrom, type Cutoffs } from '../../protocol/vocabulary/cutoffs.ts';
+import { purgeOutdatedCopy } from './removed-copies.ts';
 
 // The audience of a post never changes here, but some servers let its author narrow it. The copy then ends as if it had expired, and the new
 // version is stored as a post or a message of its own. `context` is that of the author.
@@ -30,6 +31,7 @@ export async function endIfNarrowed(context: Context, post: PostRow, { audience,
 export async function endFormerPost(context: Context, note: Note): Promise<void> {
   if (note.addressees.length === 0) return;
   await waitForLogTail(context.services);
+  await purgeOutdatedCopy(context, note.details.remote.uri, note);
   for (const { id, isMessage } of await findOwnCopies(context, note)) {
     const post = isMessage ? null : await context.loaders.posts.load(id);
     if (post) await endIfNarrowed(context, post, note);

@@ -29,6 +29,7 @@ import { storeInteractionPolicy, updatePolicies } from './policies.ts';
 import { updateQuoteApproval } from './quote-approvals.ts';
 import { answerReply, checkReplyApproval } from './reply-approvals.ts';
 import { savePostGroup } from '../documents/group-audience.ts';
+import { purgeOutdatedCopy } from './removed-copies.ts';
 
 /** `delivered` posts are new in timelines and notify their addressees. `fetched` ones appear only in threads, profiles and search. */
 export type Arrival = 'delivered' | 'fetched';
@@ -71,6 +72,7 @@ export async function deleteIfTombstone(services: FederatingServices, document: 
 
 export async function deleteObject(services: FederatingServices, author: RemoteActor, uri: string): Promise<void> {
   await waitForLogTail(services);
+  await purgeOutdatedCopy(remoteContext(services, author), uri);
   for (const { id, authorId, isMessage } of await findRemoteObjects(services.database, uri)) {
     if (authorId !== author.userId) continue;
     if (!isMessage) await forwardDeletion(services, id, uri, author.uri);
@@ -122,6 +124,7 @@ async function storePost(
   if (!isNew && (await hasExpired(services.database, postId))) return storeAgain();
   const known = isNew ? null : await waitForLogTail(services).then(() => context.loaders.posts.clear(postId).load(postId));
   if (!isNew && known === null) {
+    await purgeOutdatedCopy(context, uri, note);
     const isRefused = !result.ok && ['answers-closed', 'thread-locked'].includes(result.error.code) && arrival === 'delivered';
     if (isRefused && parent?.isLocal) await answerReply(services, author, note, parent, undefined);
     return undefined;

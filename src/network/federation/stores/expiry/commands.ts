@@ -10,8 +10,12 @@ const expirePost = defineCommand('ExpirePost', {
   fields: { postId: field.id(parsePostId) },
   fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,
-  decide: ({ postId }, { isRemote, posts }: PostsState & AccountState) =>
-    isRemote && posts?.has(postId) ? accept({ type: 'PostDeleted', postId }, { type: 'PostExpired', postId }) : accept(),
+  decide({ postId }, { isRemote, posts, removedPosts }: PostsState & AccountState) {
+    if (!isRemote) return accept();
+    // `PostExpired` would let its server bring a removed post back.
+    if (removedPosts?.has(postId)) return accept({ type: 'PostPurged', postId });
+    return posts?.has(postId) ? accept({ type: 'PostDeleted', postId }, { type: 'PostExpired', postId }) : accept();
+  },
 });
 
 export const expiryCommands = {

@@ -81,5 +81,6 @@ export const remoteImages = readModelTable({
     ProfileChanged: (event, { user }) =>
       profileImageKinds.filter((kind) => event[kind] !== undefined).map((purpose) => ({ shown_by: user, purpose })),
   },
+  onPostRemoval: { by: 'shown_by' },
   onAccountDeletion: { deleteBy: ['owner'] },
 });

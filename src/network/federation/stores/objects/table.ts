@@ -38,5 +38,6 @@ export const remoteObjects = readModelTable({
     MessageSent: ({ messageId, remote }, context) => toRow(messageId, remote, context, true),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ id: postId }), MessageDeleted: ({ messageId }) => ({ id: messageId }) },
+  onPostRemoval: { by: 'id', indexed: ['uri_hash'] },
   onAccountDeletion: { deleteBy: ['author_id'] },
 });

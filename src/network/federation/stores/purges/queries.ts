@@ -34,10 +34,12 @@ const isInDomain = (host: string): string =>
 const accountsOfDomain = `select id, host from ${live}.users left join ${live}.remote_actors on user_id = id
   where host is not null and (${isInDomain('host')} or ${isInDomain('server')})`;
 
-const reactionsIn = (table: string, kind: Item['kind']): string =>
-  `select '${kind}', user_id, post_id, author_id, ${table}.place from ${live}.${table} join ${live}.posts on posts.id = post_id`;
+const postsAndRemoved = `(select id, author_id, place from ${live}.posts union all select id, author_id, place from ${live}.hidden_posts) posts`;
 
-const allItems = `(select 'post' as kind, author_id as "userId", id, null::uuid as "authorId", place from ${live}.posts
+const reactionsIn = (table: string, kind: Item['kind']): string =>
+  `select '${kind}', user_id, post_id, author_id, ${table}.place from ${live}.${table} join ${postsAndRemoved} on posts.id = post_id`;
+
+const allItems = `(select 'post' as kind, author_id as "userId", id, null::uuid as "authorId", place from ${postsAndRemoved}
   union all select 'message', author_id, id, null, place from ${live}.remote_objects where is_message
   union all select 'message like', user_id, message_id, null, place from ${live}.message_likes
   union all ${reactionsIn('likes', 'like')}

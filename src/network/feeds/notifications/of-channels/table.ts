@@ -4,6 +4,7 @@ import { wasDeleted } from '../../../identity/accounts/inactive-accounts.ts';
 import { readModelTable } from '../../../model/declarations/table.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
 import type { ChannelKind } from '../notification.ts';
+import { type PostRemoved, notifiesOfRemoval } from '../../../content/removals/events.ts';
 
 const keyOf = (recipient: UserId, channel: UserId, kind: ChannelKind, about: string) => ({ recipient, channel_id: channel, kind, about });
 
@@ -14,6 +15,9 @@ const rowOf = (recipient: UserId, kind: ChannelKind, actor: UserId, { user, time
   reason: null,
   notified_at: time,
 });
+
+const toRemovalRow = ({ postId, channelId, reason }: Pick<PostRemoved, 'postId' | 'channelId' | 'reason'>, { user, time }: EventContext) =>
+  channelId ? { ...keyOf(user, channelId, 'CHANNEL_POST_REMOVED', postId), actor: user, reason: reason || null, notified_at: time } : [];
 
 const invitationAnswer = (accepted: boolean) => (accepted ? 'CHANNEL_INVITATION_ACCEPTED' : 'CHANNEL_INVITATION_DECLINED');
 const requestAnswer = (accepted: boolean) => (accepted ? 'CHANNEL_REQUEST_APPROVED' : 'CHANNEL_REQUEST_DECLINED');
@@ -49,10 +53,8 @@ export const channelNotifications = readModelTable({
     ChannelInvitationAnswered: ({ userId, accepted, senderId }, context) =>
       senderId ? rowOf(senderId, invitationAnswer(accepted), userId, context) : [],
     ChannelRequestAnswered: ({ userId, accepted }, context) => rowOf(userId, requestAnswer(accepted), userId, context),
-    ChannelPostRemoved: ({ postId, channelId, reason }, { user, time }) =>
-      channelId
-        ? { ...keyOf(user, channelId, 'CHANNEL_POST_REMOVED', postId), actor: user, reason: reason || null, notified_at: time }
-        : [],
+    ChannelPostRemoved: toRemovalRow,
+    PostRemoved: (event, context) => (notifiesOfRemoval(event) ? toRemovalRow(event, context) : []),
   },
   unless: [wasDeleted('new.recipient'), wasDeleted('new.channel_id'), wasDeleted('new.actor')],
   removedBy: {

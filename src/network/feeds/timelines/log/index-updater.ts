@@ -146,6 +146,8 @@ export class IndexUpdater {
       ({ event, position }) => this.#ports.eventsAffecting.timelines.has(event.type) && !index.hasReached(position),
     );
     const posts = await this.#loadPosts(events, index);
+    const restorations = events.flatMap(({ event, position }) => (event.type === 'PostRestored' ? { postId: event.postId, position } : []));
+    if (restorations.length > 0) await this.#restore(index, restorations);
     for (const [at, enriched] of events.entries()) {
       const { event, user, position, posted } = enriched;
       const post = posts[at];
@@ -162,6 +164,14 @@ export class IndexUpdater {
     }
     index.shrinkTo(index.memoryLimit(this.#ports.indexBytesMax, this.#ports.postsBytesMax));
     index.position = end;
+  }
+
+  #restore(index: TimelineIndex, restorations: readonly Pick<EntryRef, 'postId' | 'position'>[]): Promise<void> {
+    return this.#reader.retry('read the restored posts of a batch', async () => {
+      const { position, entries } = await this.#ports.readModel.restoredEntries(restorations.map(({ postId }) => postId));
+      checkNotBehind(position, restorations);
+      for (const entry of entries) index.restore(entry);
+    });
   }
 
   /** For each event, the post that the index needs to apply it. Posts of suspended authors are included, because they may be restored. */

@@ -7,6 +7,7 @@ import { postColumns, postRow, type PostColumns } from '../../../model/rows/post
 import { isInactive, isLimited } from '../../../visibility/accounts-sql.ts';
 import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { isInInactiveChannel } from '../../../visibility/timelines-sql.ts';
+import type { RestoredEntry } from '../memory/timeline-index.ts';
 
 // These posts are read once for all viewers. The caller applies visibility/policy.ts for each of them.
 
@@ -54,4 +55,18 @@ async function readPosts(
     byId.set(row.id, resolvedPost(columns.limited ? { ...row, limited: true } : row, columns));
   }
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), posts: ids.map((id) => byId.get(id) ?? null) };
+}
+
+/** Omits a post that is gone again. Also returns the read model's position. */
+export async function findRestoredEntries(db: Queryable, logId: LogId, ids: readonly PostId[]) {
+  const [found] = await db.query<{ read_at: string | null; entries: RestoredEntry[] | null }>({
+    text: `select (select place from starling.checkpoints where projection = '${live}') as read_at, json_agg(entry) as entries
+      from ${live}.posts post cross join lateral (
+        select coalesce(post.channel_id, post.author_id) as "ownerId", post.place, not unlisted as "isPublic", history as "isHistory",
+          case when remote is not null then created_at end as "fetchedAt"
+        union all select user_id, place, false, false, null from ${live}.reposts where post_id = post.id and in_timelines) entry
+      where post.id = any($1::uuid[])`,
+    values: [plainArray(ids)],
+  });
+  return { position: positionOrNull(logId, found!.read_at), entries: found!.entries ?? [] };
 }

@@ -125,6 +125,12 @@ export class EntryLists {
     this.#newestNotLoaded = place;
   }
 
+  /** Records that the owner has an entry at this position that the lists lack. */
+  markMissing(owner: number, place: number): void {
+    this.#evicted.set(owner, Math.max(this.#evicted.get(owner), place));
+    this.#newestEvicted = Math.max(this.#newestEvicted, place);
+  }
+
   /** Whether any of the owners may have an entry after this position that was evicted or never loaded. */
   isIncompleteAfter(place: number, owners: Int32Array): boolean {
     if (place < this.#newestNotLoaded) return true;
@@ -169,10 +175,7 @@ export class EntryLists {
   }
 
   #evict(record: number): void {
-    const owner = this.#owners.get(record);
-    const place = Math.max(this.#evicted.get(owner), this.#places.get(record));
-    this.#evicted.set(owner, place);
-    this.#newestEvicted = Math.max(this.#newestEvicted, place);
+    this.markMissing(this.#owners.get(record), this.#places.get(record));
     this.#remove(record);
   }
 

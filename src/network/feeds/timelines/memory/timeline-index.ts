@@ -109,6 +109,13 @@ export class TimelineIndex {
     } else this.relations.apply(event, user);
   }
 
+  /** The lists grow only at their ends, so PostgreSQL serves the pages that reach back to a restored entry. */
+  restore({ ownerId, place, isPublic, isHistory, fetchedAt }: RestoredEntry): void {
+    if (isHistory) return this.addHistory(ownerId, fetchedAt ?? undefined);
+    this.entries.markMissing(this.relations.numberOf(ownerId), place);
+    if (isPublic) this.publicEntries.markMissing(publicOwner, place);
+  }
+
   /** `fetchedUpTo` is undefined for imported history. */
   addHistory(user: UserId, fetchedUpTo: number | undefined): void {
     this.ownersWithHistory.add(user);
@@ -147,4 +154,14 @@ export class TimelineIndex {
     while (this.entries.count > 0 && this.bytes > bytesMax) this.entries.evictOldest();
     this.#authors.sweep();
   }
+}
+
+/** A restored post, or one of its reposts. */
+export interface RestoredEntry {
+  readonly ownerId: UserId;
+  readonly place: number;
+  readonly isPublic: boolean;
+  readonly isHistory: boolean;
+  /** The date of a remote post. */
+  readonly fetchedAt: number | null;
 }

@@ -95,8 +95,11 @@ export class ItemLoader {
 
   /** Adds an item for each entry that the events removed from timelines. */
   async addRemovals(events: readonly DeliveryEvent[]): Promise<void> {
+    // A purge moves the end of the entries, so it must be announced in case the read model applied it before the removal was.
     const deletions = events.flatMap(({ event, position, items }) =>
-      event.type === 'PostDeleted' || event.type === 'RepostUndone' ? { postId: event.postId, position, items } : [],
+      event.type === 'PostDeleted' || event.type === 'PostPurged' || event.type === 'RepostUndone'
+        ? { postId: event.postId, position, items }
+        : [],
     );
     if (deletions.length === 0) return;
     await this.#reader.retry('read the deletions of a batch', async () => {

@@ -6,8 +6,9 @@ import { findAuthor } from '../queries.ts';
 import { findPostIdAt } from '../../../content/posts/position-queries.ts';
 import { parsePostPath } from '../../../content/posts/path.ts';
 import { readNumericIds } from '../../../instance/rewinds/setting.ts';
+import { findRemovedPostIdAt } from '../../../content/removals/queries.ts';
 
-/** Accepts a post's id or URL. */
+/** Accepts the id or URL of a live or removed post. */
 export async function deleteAnyPost(
   caller: CommandLine,
   id: string,
@@ -21,7 +22,7 @@ export async function deleteAnyPost(
 }
 
 async function findByUrl({ services: { database, evidenceLog } }: CommandLine, url: string): Promise<PostId | undefined> {
-  const { handle, position } = parsePostPath(url.slice(url.lastIndexOf('/@')), await readNumericIds(evidenceLog)) ?? {};
-  const postId = position && (await findPostIdAt(database, position));
+  const { handle = '', position } = parsePostPath(url.slice(url.lastIndexOf('/@')), await readNumericIds(evidenceLog)) ?? {};
+  const postId = position && ((await findPostIdAt(database, position)) ?? (await findRemovedPostIdAt(database, position, handle)));
   return postId && (await findAuthor(database, postId))?.handle === handle ? postId : undefined;
 }

@@ -23,6 +23,8 @@ import { withOperatorLock } from '../queries.ts';
 import { requireCurrentModerator } from './access.ts';
 import type { ChannelRow } from '../../../model/values/channel.ts';
 import { findAnyChannel } from '../../channel-cases/queries.ts';
+import { findPostOwners, findRemovalByDecision } from '../../../content/removals/queries.ts';
+import { removalsGeneration } from '../../../content/removals/events.ts';
 
 export interface DecideInput extends MeasuresInput, IdempotentInput {
   readonly handle: string;
@@ -61,7 +63,13 @@ export async function decideCase(context: Context, input: DecideInput): Promise<
   const failure = (await checkRank(context, by, account.id)) ?? (await checkDecision(context, account.id, decision));
   const reports = await readOpenReports(services.database, { userId: account.id, postId });
   const decisionId = newTimedId(services.clock, services.random) as DecisionId;
-  const command: Decide = { type: 'Decide', decisionId, ...decision, reportIds: reports.map(({ id }) => id) };
+  const command: Decide = {
+    type: 'Decide',
+    decisionId,
+    ...decision,
+    ...(await describeRemoval(context, decision)),
+    reportIds: reports.map(({ id }) => id),
+  };
   // `last-operator` takes precedence over the other errors.
   const send = async () => failure ?? sendCommand(context, command, input.commandId, account.id);
   const suspends = action.measures.includes('SUSPEND');
@@ -81,6 +89,15 @@ export async function decideCase(context: Context, input: DecideInput): Promise<
   return toDecisionResult(context, reply, () => findLastDecision(services.database, account.id));
 }
 
+async function describeRemoval(
+  { services }: Context,
+  { postId, measures }: Pick<Decide, 'postId' | 'measures'>,
+): Promise<Pick<Decide, 'removal'>> {
+  const isRemoval = postId && measures.includes('DELETE') && services.cluster.understands(removalsGeneration);
+  const post = isRemoval && (await findPostOwners(services.database, postId));
+  return post ? { removal: post.channelId ? { channelId: post.channelId } : {} } : {};
+}
+
 export async function decideAppeal(context: Context, input: DecideAppealInput): Promise<DecisionResult> {
   const { services } = context;
   const { granted } = input;
@@ -93,7 +110,9 @@ export async function decideAppeal(context: Context, input: DecideAppealInput): 
   const conflict = await findAppealRejection(services, by, id, decisionId);
   if (conflict) return fail(conflict, 'decisionId');
 
-  const reply = await sendCommand(context, { type: 'AnswerAppeal', decisionId, by, granted, words }, input.commandId, id);
+  const removed = granted && (await findRemovalByDecision(services.database, id, decisionId, services.clock.now()));
+  const restoration = removed && { restores: { postId: removed.id, ...(removed.channelId && { channelId: removed.channelId }) } };
+  const reply = await sendCommand(context, { type: 'AnswerAppeal', decisionId, by, granted, words, ...restoration }, input.commandId, id);
   if (reply.accepted && !reply.repeated)
     await notifyUser(services, channel?.managerIds ?? id, {
       kind: granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED',

@@ -56,8 +56,9 @@ export async function findHeldEvents(
       posts.get(event.postId)?.versions.push({ ...at, details: event.details });
     if (event.type === 'LinkPreviewAttached') posts.get(event.postId)?.previews.push({ ...at, version: event.version });
     if (event.type === 'MessageSent') posts.get(event.messageId)?.versions.push(at);
-    const deleted = event.type === 'PostDeleted' && posts.get(event.postId);
+    const deleted = (event.type === 'PostDeleted' || event.type === 'PostPurged') && posts.get(event.postId);
     if (deleted) deleted.deletedIn = at.commit;
+    if (event.type === 'PostRestored') delete posts.get(event.postId)?.deletedIn;
     if (event.type === 'UserRegistered') profile.push({ ...at, field: 'name' });
     if (event.type === 'ProfileChanged') for (const field of profileParts) if (event[field] !== undefined) profile.push({ ...at, field });
   }

@@ -10,7 +10,7 @@ import { findHeldEvents, type Claim, type HeldEvent, type ReportedVersions } fro
 import type { Hold } from './hold.ts';
 
 // This applies the rule of `visibility/holds-sql.ts` to the log. Erasure spares the evidence of open reports, and of decisions that are
-// under appeal or can still be appealed. A granted appeal restores no content, so nothing else is held. Memory use grows with the number
+// under appeal or can still be appealed. A removed post needs no hold until its deletion is final. Memory use grows with the number
 // of moderation cases, not with the log.
 
 export interface Holds {

@@ -1,0 +1,7 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
+export const removalErrors = {
+  'post-not-restorable': serverMessage('error.postNotRestorable'),
+  'post-not-removed': serverMessage('error.postNotRemoved'),
+  'removed-by-staff': serverMessage('error.removedByStaff'),
+};

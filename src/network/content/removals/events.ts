@@ -1,0 +1,71 @@
+import { field } from '../../../events/fields.ts';
+import { postKey, votesKey } from '../posts/redaction.ts';
+import { type EventOf, defineEvent } from '../../../events/event-types.ts';
+import { parseChannelId } from '../../model/values/channel.ts';
+import { parsePostId } from '../../model/values/post-id.ts';
+import { removalAuthorities } from './authority.ts';
+import { userStreamOf } from '../../../events/ids.ts';
+
+// The life of a removed post, in its author's stream:
+//
+//   PostRemoved + PostDeleted (restorable) ──▶ PostRestored
+//                                          └─▶ PostPurged
+//
+// A removal is recorded as a deletion, so code that knows nothing about removals does not show the post.
+
+/** Beside older nodes, a removal is final. */
+export const removalsGeneration = 8;
+
+export const removalFields = {
+  postId: field.id(parsePostId),
+  authority: field.oneOf(removalAuthorities),
+  /** The manager or staff member. */
+  by: field.userId.optional(),
+  channelId: field.id(parseChannelId).optional(),
+  /** The author is not notified. */
+  silent: field.flag,
+};
+
+export const removedPostEvents = {
+  /** Without a `PostDeleted` after it, it replaces an earlier removal of the post. */
+  PostRemoved: defineEvent('PostRemoved', {
+    generation: removalsGeneration,
+    fields: {
+      ...removalFields,
+      reason: field.text.personal().optional(),
+      /** The staff's decision, which has their reason. */
+      decisionId: field.nonEmptyText.optional(),
+    },
+    affects: ['subscriptions'],
+    ifUndone: 'harmless',
+    redaction: {
+      rules: [
+        {
+          fields: ['reason'],
+          until: (event) => (event.channelId ? { stream: userStreamOf(event.channelId) } : postKey(event)),
+          repair: { noneBecause: 'a removal needs no reason' },
+        },
+      ],
+    },
+  }),
+  PostRestored: defineEvent('PostRestored', {
+    generation: removalsGeneration,
+    fields: removalFields,
+    affects: ['cache', 'timelines'],
+    ifUndone: { warn: 'post restoration' },
+  }),
+  /** The removed post is now deleted for good. */
+  PostPurged: defineEvent('PostPurged', {
+    generation: removalsGeneration,
+    fields: { postId: removalFields.postId, byOperator: field.flag },
+    affects: ['subscriptions'],
+    ifUndone: { warn: 'post deletion' },
+    redaction: { ends: (event) => [postKey(event), votesKey(event)] },
+  }),
+};
+
+export type PostRemoved = EventOf<typeof removedPostEvents, 'PostRemoved'>;
+
+/** The staff's decision has a notice of its own. */
+export const notifiesOfRemoval = ({ channelId, authority, silent }: PostRemoved): boolean =>
+  channelId !== undefined && authority !== 'STAFF' && !silent;

@@ -1,0 +1,113 @@
+import { readPage, type List, type Page, type PageRange } from '../../../projections/pages.ts';
+import type { Image } from '../../model/values/image.ts';
+import type { DataJson } from '../../model/values/data.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import type { Poll } from '../../model/values/poll.ts';
+import { type Position, positionParameter } from '../../../events/position.ts';
+import { type PostId, postTime } from '../../model/values/post-id.ts';
+import { type Queryable, plainArray } from '../../../projections/postgres/database.ts';
+import type { RemoteContent } from '../../model/values/remote.ts';
+import type { RemovalAuthority } from './authority.ts';
+import { limits } from '../../../config/limits.ts';
+import { live } from '../../model/sql/live-schema.ts';
+import { isDeleted } from '../../visibility/accounts-sql.ts';
+
+// These queries check no permissions: see service/access.ts.
+
+export interface PostOwners {
+  readonly id: PostId;
+  readonly authorId: UserId;
+  readonly channelId: UserId | null;
+}
+
+export interface Removal extends PostOwners {
+  /** The log position of the removal. */
+  readonly place: string;
+  readonly removedBy: RemovalAuthority;
+  readonly reason: string | null;
+  /** Times are in milliseconds since the epoch. */
+  readonly removedAt: number;
+  readonly restorableUntil: number;
+  readonly storedAt: number;
+  readonly migratedId: string | null;
+  readonly remote: RemoteContent | null;
+  readonly text: string;
+  readonly contentWarning: string | null;
+  readonly sensitive: boolean;
+  readonly media: readonly Image[] | null;
+  readonly poll: Poll | null;
+  readonly data: DataJson | null;
+}
+
+export const removedPostTime = ({ id, storedAt, migratedId, remote }: Removal): number =>
+  remote?.publishedAt ?? postTime(id, storedAt, migratedId);
+
+const deadline = `(removed_at + ${limits.removalUndoMs})`;
+
+/** The decision, as `entry`, behind the row `removal`. It is the last entry of the author's record before the removal. */
+export const decisionOfRemoval = `(select * from ${live}.mod_record where removal.decision_id is not null
+  and user_id = removal.author_id and place < removal.place order by place desc limit 1) entry`;
+
+const columns = `removal.place, post.id, post.author_id as "authorId", post.channel_id as "channelId", authority as "removedBy",
+  coalesce(reason, (select coalesce(nullif(words, ''), nullif(rule, '')) from ${decisionOfRemoval})) as reason,
+  removed_at::float8 as "removedAt", ${deadline}::float8 as "restorableUntil", created_at::float8 as "storedAt", migrated_id as "migratedId",
+  remote::json, text, content_warning as "contentWarning", sensitive, media::json, poll::json, data`;
+
+const from = `removal cross join lateral (select * from ${live}.hidden_posts where id = removal.post_id offset 0) post`;
+
+export const selectRemovals = `select ${columns} from ${live}.post_removals ${from}`;
+
+export async function findRemovals(db: Queryable, ids: readonly PostId[]): Promise<(Removal | undefined)[]> {
+  const rows = await db.query<Removal>({
+    name: 'removals',
+    text: `${selectRemovals} where post_id = any($1::uuid[])`,
+    values: [plainArray(ids)],
+  });
+  const byId = new Map(rows.map((row) => [row.id, row]));
+  return ids.map((id) => byId.get(id));
+}
+
+const listOf = (name: string, owner: string): List => ({
+  name,
+  schema: live,
+  entries: (condition) => `select * from ${live}.post_removals where ${deadline} > $3 and ${owner} and ${condition}`,
+});
+
+/** An author's removed posts or, without one, all that a server key can restore. */
+export function readRemovals(db: Queryable, logId: LogId, authorId: UserId | null, now: number, range: PageRange): Promise<Page<Removal>> {
+  const list = authorId ? listOf('own-removals', 'author_id = $4') : listOf('server-removals', `authority <> 'STAFF'`);
+  const rows = { columns, from, toRow: (_: LogId, found: Removal) => found };
+  return readPage<Removal, Removal>(db, logId, list, rows, range, [Math.floor(now), ...(authorId ? [authorId] : [])]);
+}
+
+/** The post that a decision removed, unless it is too late or something else has happened to the post since. */
+export async function findRemovalByDecision(
+  db: Queryable,
+  authorId: UserId,
+  decisionId: string,
+  now: number,
+): Promise<Removal | undefined> {
+  const text = `${selectRemovals} where removal.author_id = $1 and decision_id = $2 and ${deadline} > $3`;
+  return (await db.query<Removal>({ text, values: [authorId, decisionId, Math.floor(now)] }))[0];
+}
+
+export async function findRemovedPostIdAt(db: Queryable, position: Position, handle: string): Promise<PostId | undefined> {
+  const text = `select post.id from ${live}.hidden_posts post join ${live}.users on users.id = author_id where post.place = $1 and handle = $2`;
+  return (await db.query<{ id: PostId }>({ text, values: [positionParameter(position), handle] }))[0]?.id;
+}
+
+/** Finds a live, removed or deleted post, unless its author's account is deleted. */
+export async function findPostOwners(db: Queryable, id: PostId): Promise<PostOwners | undefined> {
+  const text = `select post_id as id, owner_id as "authorId", channel_id as "channelId" from ${live}.entries
+    where post_id = $1 and not reposted and not ${isDeleted('entries.owner_id')}`;
+  return (await db.query<PostOwners>({ name: 'post-owners', text, values: [id] }))[0];
+}
+
+/** Each removed post as `hidden`, with its `removal`. That row is null once the post's channel is deleted. */
+export const allRemovedPosts = `(select * from ${live}.hidden_post_ids where not ${isDeleted('hidden_post_ids.author_id')}) hidden
+  left join ${live}.post_removals removal on post_id = hidden.id`;
+
+export function findNextToPurge(db: Queryable): Promise<{ readonly id: PostId; readonly authorId: UserId; readonly due: number }[]> {
+  const text = `select id, hidden.author_id as "authorId", coalesce(${deadline}, 0)::float8 as due from ${allRemovedPosts} order by due limit 1000`;
+  return db.query({ text });
+}

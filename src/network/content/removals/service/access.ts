@@ -1,0 +1,24 @@
+import { findView, isStaff } from '../../channels/service/access.ts';
+import type { Context } from '../../../model/context.ts';
+import type { PostOwners } from '../queries.ts';
+import type { RemovalAuthority } from '../authority.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { findRole } from '../../../identity/roles/roles.ts';
+import { isProduct } from '../../../../gateway/context.ts';
+
+/** The authorities in whose name the viewer can act on a post, lowest first. */
+export async function findAuthorities(context: Context, post: PostOwners): Promise<RemovalAuthority[]> {
+  if (isProduct(context)) return ['SERVER'];
+  const [view, isModerator] = await Promise.all([post.channelId && findView(context, post.channelId), moderates(context, post.authorId)]);
+  const manages = view?.role === 'MANAGER' && view.channel.status === 'ACTIVE';
+  return [...(manages ? (['MANAGER'] as const) : []), ...(isModerator ? (['STAFF'] as const) : [])];
+}
+
+/** As in a decision, staff cannot moderate themselves, and only operators can moderate other staff. */
+async function moderates(context: Context, authorId: UserId): Promise<boolean> {
+  if (authorId === context.viewerId || !(await isStaff(context))) return false;
+  return viewerIsOperator(context) || (await findRole(context.services, authorId)) === null;
+}
+
+export const viewerIsOperator = ({ services, viewerId }: Context): boolean =>
+  viewerId !== null && services.operators.named.includes(viewerId);
