@@ -2,14 +2,11 @@ import assert from 'node:assert/strict';
 import { pino } from 'pino';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { openCopyTarget } from '../../src/operations/log-copy/log-address.ts';
-import { readCommits } from '../../src/operations/log-copy/read-commits.ts';
 import { userIdOf } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
 import { hashPassword } from '../../src/gateway/sessions/passwords.ts';
 import { live } from '../../src/network/model/sql/live-schema.ts';
 import { streamKinds } from '../../src/api/mastodon/streaming/streams.ts';
-import { freshData } from '../support/fresh-data.ts';
 import { operations } from '../../scripts/reference/schema.ts';
 import { anonymousFields, anonymousRoutes, anonymousSiteFields } from '../../src/api/access/allowlist.ts';
 import { documentFor } from '../api/graphql/minimal-operation.ts';
@@ -22,6 +19,8 @@ import { formOf, sample, upload } from '../support/images.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { declaredRoutes, fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-walk.ts';
+import { comparable, copyWith, processSpecific } from '../support/other-world.ts';
+import { readAll } from '../support/whole-log.ts';
 
 // Ada writes private content, each item with a unique canary word. Every reader then crawls every API, and may find only the canaries meant
 // for them. The tests share state and must run in order.
@@ -236,26 +235,9 @@ test.for(Object.keys(allowedCanaries))('queries, routes and log lines leak nothi
   expect(secretsIn(logLines.join())).toEqual([]);
 });
 
-/** Requests whose responses depend on the process, or on rows that are not built from the log. */
-const processSpecific =
-  /^(cluster|machineRoom|statistics|sessions|tracker|webPushKey|node.*on Run|\/metrics|\/readyz|\/rest\/(track|health|statistics)|\/api\/v.\/(instance$|apps))/;
-
-/** Removes the values that do not come from the log: the Web Push key, the request time and the number of active users. */
-const comparable = (text: string) => text.replaceAll(/"(public_key|updated_at|active_month|activeMonth)":[^,}]*/g, '');
-
 test('an outsider gets identical responses from a copy of the site that has different secrets', async () => {
-  const { node } = system;
-  const data = await freshData('other-world');
-  const copy = await openCopyTarget({ engine: 'lmdb', directory: data }, node.log, {
-    clock: node.clock,
-    random: node.random,
-    logger: node.logger,
-  });
-  await copy.begin();
-  for await (const commits of readCommits(node.log, 'start', (await node.log.tail())!.position.commit, new AbortController().signal))
-    await copy.append(JSON.parse(JSON.stringify(commits).replaceAll(/"canary[^"@]*/g, '"Quite another #matter ')));
-  await copy.finish();
-  await copy.close();
+  const commits = JSON.stringify(await readAll(system.node.log)).replaceAll(/"canary[^"@]*/g, '"Quite another #matter ');
+  const data = await copyWith(system.node, JSON.parse(commits));
   const other = await startWholeSystem({ ...settings, data });
   onTestFinished(() => other.stop());
   await other.caughtUp();

@@ -10,6 +10,7 @@ import { gql } from '../support/graphql-client.ts';
 import { serverKey } from '../support/server-api.ts';
 import { actAtRandom, channelMutations, type Summary } from './random-users.ts';
 import { seed } from '../support/seeds.ts';
+import { readAll } from '../support/whole-log.ts';
 
 /** Set `STARLING_OPERATIONS=10000` for a longer run. */
 const operations = Number(process.env['STARLING_OPERATIONS'] ?? 1_300);

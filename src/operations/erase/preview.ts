@@ -18,10 +18,10 @@ export interface ErasurePreview extends ErasureSummary {
 
 /** A dry run. It changes nothing, and takes no lock. */
 export async function previewErasure(node: Node, graceMs: number, operation: OperationContext, isUrgent = false): Promise<ErasurePreview> {
-  const scope = await chooseScope(node, graceMs);
-  await waitUntilReadable(node, operation);
   const purged = isUrgent ? await findPurgeable(node, operation) : [];
-  const plan = await planFor(node, { ...scope, assumedPurged: purged }, operation);
+  const scope = { ...(await chooseScope(node, graceMs)), assumedPurged: purged };
+  await waitUntilReadable(node, operation);
+  const plan = await planFor(node, scope, operation);
   const events = await redactLog({ node, plan, scope, operation }, 'counting');
   return {
     ...(await summarize(node, plan, scope, events, purged.length)),

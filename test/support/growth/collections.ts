@@ -7,6 +7,7 @@ import { channelAccounts, createChannels, growChannels } from './channels.ts';
 import { growNotificationKinds } from './notification-kinds.ts';
 import type { Site } from './site.ts';
 import { growChannelCases } from './channel-cases.ts';
+import { createFloodedChannel, floodChannel } from './removals.ts';
 
 /** Only this share of the fans joins the list, which is limited to 500 members, and takes the steps that are costly. */
 export const smallShare = 0.4;
@@ -81,6 +82,7 @@ export async function createOwners(site: Site): Promise<void> {
   await createChannels(site);
   await createChannelMembers(site);
   await createArchive(site);
+  await createFloodedChannel(site);
 }
 
 async function followRemote({ direct }: Site, handle: string): Promise<void> {
@@ -150,6 +152,7 @@ export async function growCollections(site: Site, size: number): Promise<void> {
   await step((fan) => send('reader', { type: 'BookmarkPost', ...byStar(posts.get(fan)) }));
   await growChannels(site, step);
   await growArchive(site, step);
+  await floodChannel(site, step);
 
   await step((fan) => site.mutate(fan, 'sendMessage', { to: ['friend'], text: 'Hello' }));
   await step((fan) => site.mutate(fan, 'sendMessage', { to: ['private'], text: 'Hello' }));

@@ -8,6 +8,7 @@ import { disableAutovacuum, planAsLargeSite } from './planner.ts';
 import type { Probe } from './probe.ts';
 import { routeProbes } from './route-probes.ts';
 import { Site } from './site.ts';
+import { removalProbes } from './removals.ts';
 
 /** Badges stop counting at 100, so even the small collections must be larger than that. */
 export const sizes = { small: 120, large: 1_200 } as const;
@@ -17,6 +18,7 @@ export const probes: readonly Probe[] = [
   ...graphqlProbes,
   ...channelActivityProbes,
   ...channelSearchProbes,
+  ...removalProbes,
   ...routeProbes,
   ...mutationProbes,
 ];

@@ -72,6 +72,10 @@ export const mutationProbes: readonly Probe[] = [
   write('createPost, channel', () => [['star', 'createPost', { text, channel: '<channel>' }, 'post { id }']]),
   write('createPost, reply in a channel', () => [['member', 'createPost', { text, inReplyTo: '<thread>' }]]),
   write('removeChannelPost', async (_, site) => [['star', 'removeChannelPost', { id: await postInChannel(site) }]]),
+  write('restorePost', async (_, site) => {
+    const id = await postInChannel(site);
+    return ['removePost', 'restorePost'].map((mutation) => ['star', mutation, { id }]);
+  }),
   write('pinChannelPost', async (_, site) => {
     const id = await postInChannel(site);
     return [true, false].map((pinned) => ['star', 'pinChannelPost', { id, pinned }]);

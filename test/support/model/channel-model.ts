@@ -10,7 +10,7 @@ export function applyToChannels(channels: ReadonlyMap<UserId, ModelChannel>, own
     const counts = channels.get(event.followeeId)?.requestCounts;
     counts?.set(owner, (counts.get(owner) ?? 0) + 1);
   }
-  if (event.type === 'ChannelPostRemoved' && event.channelId)
+  if ((event.type === 'ChannelPostRemoved' || event.type === 'PostRemoved') && event.channelId)
     channels.get(event.channelId)!.notices.push({ recipient: owner, kind: 'CHANNEL_POST_REMOVED', actor: owner, place });
   const channel = channels.get(owner);
   if (channel === undefined) return;

@@ -1,5 +1,6 @@
 import { rowsOf, type CompareContext } from './compare-rows.ts';
 import { markTables, type MarksModel, type MarkTable } from './marks-model.ts';
+import { live } from '../../../src/network/model/sql/live-schema.ts';
 
 /** Compares likes, reposts, bookmarks, hashtags, blocks and mutes with the model, row by row. */
 export async function compareMarks(comparing: CompareContext, marks: MarksModel): Promise<void> {

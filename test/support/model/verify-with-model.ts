@@ -19,6 +19,7 @@ import { compareReports } from './reports.ts';
 import { createStatisticsModel } from './statistics-model.ts';
 import { live } from '../../../src/network/model/sql/live-schema.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
+import { withoutUndo } from './without-undo.ts';
 
 // `verify` rebuilds rows with the projections' own code, so it cannot detect a bug in that code. The reference model in this folder can,
 // because it is an independent implementation. It ignores the events, tables and columns that it does not model.
@@ -50,7 +51,10 @@ export async function compareWithModel(log: EventLog, database: Database, viewer
     const restorations: RecordedCommit[] = [];
     await fill(live, [{ apply: (commit) => commit.events.some(({ type }) => type === 'PostRestored') && restorations.push(commit) }]);
     const rewrite = withoutUndo(restorations);
-    await fill(live, [model, marks].map((each) => ({ apply: (commit) => each.apply(rewrite(commit)) })));
+    await fill(
+      live,
+      [model, marks].map((each) => ({ apply: (commit) => each.apply(rewrite(commit)) })),
+    );
     await fill(statisticsProjection.schema, [statistics]);
     const comparing = { session, model, findings, logId: log.id, ...quiet };
     const viewers = [...model.users.values()].flatMap(({ id, standing }) => (standing === 'active' ? [id] : [])).slice(0, viewersMax);

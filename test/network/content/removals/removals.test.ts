@@ -1,0 +1,258 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { download } from '../../../support/images.ts';
+import { quietOperation, type Member } from '../../../support/moderated-site.ts';
+import { serverKey } from '../../../support/server-api.ts';
+import { readAll } from '../../../support/whole-log.ts';
+import { homeOf, notificationsOf, textsOf, useClubSite } from '../channels/club-site.ts';
+import type { ErasureSummary } from '../../../../src/operations/erase/summary.ts';
+import { directWrites } from '../../../support/direct-writes.ts';
+import { limits } from '../../../../src/config/limits.ts';
+import { removalExpiry } from '../../../../src/network/content/removals/jobs.ts';
+import { runOnce } from '../../../support/run-job.ts';
+import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
+import { userClient } from '../../../support/user-client.ts';
+
+const { site, join, decide, caseOf, openClub } = useClubSite({ serverKeys: serverKey, rates: 'off' });
+
+type Actor = Pick<Member, 'act' | 'ask'>;
+type Post = { readonly id: string };
+
+const serverClient = () => userClient(site.system.urls[0], 'server', serverKey);
+const server: Actor = {
+  ask: (...request) => serverClient().ask(...request),
+  async act(mutation, input = '') {
+    const code = await serverClient().act(mutation, input);
+    await site.system.caughtUp();
+    return code ?? 'ok';
+  },
+};
+
+const on = (user: Actor, mutation: string, { id }: Post, more = '') => user.act(mutation, `id: "${id}" ${more}`);
+const postAs = async (user: Actor, { id }: Post, fields = 'text') => (await user.ask(`{ post(id: "${id}") { ${fields} } }`)).post;
+const removedAs = async (user: Actor, { id }: Post, fields = 'text') =>
+  (await user.ask(`{ removedPost(id: "${id}") { ${fields} } }`)).removedPost;
+const operate = (job: string, input: object = {}) => site.system.runOperation({ job, arguments: input } as never, quietOperation);
+const isInLog = async (word: string) => JSON.stringify(await readAll(site.system.node.log)).includes(word);
+
+async function appeal(author: Member, granted: boolean): Promise<void> {
+  const decision = `decisionId: "${(await caseOf(site.mod, author, 'person { lastDecision }')).person.lastDecision}"`;
+  expect(await author.act('appeal', `${decision} words: "A mistake"`)).toBe('ok');
+  expect(await site.mod2.act('answerAppeal', `${decision} handle: "${author.handle}" granted: ${granted}`)).toBe('ok');
+}
+
+test('a restored post is back at its place with all that belongs to it, and notifies no reader again', { tags: 'journey' }, async () => {
+  const [author, fan, reader] = await Promise.all([join(), join(), join()]);
+  await reader.act('follow', `handle: "${fan.handle}"`);
+  const parent = await fan.post('Before');
+  const media = [{ id: (await author.upload()).id }];
+  const post = await author.post(`Heron #heron @${reader.handle}`, { media, inReplyTo: parent.id, quote: parent.id });
+  await on(author, 'editPost', post, `text: "Gray heron #heron @${reader.handle}"`);
+  for (const reaction of ['like', 'repost', 'bookmark']) await on(fan, reaction, post);
+  await reader.post('A reply', { inReplyTo: post.id });
+  await fan.post('After');
+  const list = '{ edges { cursor node { id } } }';
+  const observe = async () => ({
+    post: await postAs(fan, post, 'url text likeCount repostCount replyCount viewerLikes media { url }'),
+    parent: await postAs(reader, parent, 'replyCount quoteCount'),
+    image: (await download(post.media[0]!.url)).status,
+    lists: await reader.ask(`{ homeTimeline ${list} publicTimeline ${list} hashtagTimeline(tag: "heron") ${list} notifications ${list}
+      search(type: POSTS, text: "heron") { edges { node { ... on Post { id } } } } user(handle: "${author.handle}") { postCount } }`),
+    notified: [await notificationsOf(fan), await notificationsOf(author)],
+  });
+  const before = await observe();
+  expect(before).toMatchObject({ post: { likeCount: 1, replyCount: 1 }, parent: { replyCount: 1, quoteCount: 1 }, image: 200 });
+
+  expect(await on(server, 'removePost', post, 'reason: "Not yours"')).toBe('ok');
+  const during = await observe();
+  expect(during).toMatchObject({ post: null, parent: { replyCount: 0, quoteCount: 0 }, image: 404, notified: [['CONVERSATION', 'FOLLOW'], ['REPLY']] });
+  expect(JSON.stringify(during.lists)).not.toContain(post.id);
+  expect((await author.ask(`{ removedPost(url: "${post.url}") { reason removedBy media { url } } }`)).removedPost).toEqual({
+    reason: 'Not yours',
+    removedBy: 'SERVER',
+    media: [],
+  });
+  expect((await download((await removedAs(server, post, 'media { url }')).media[0].url)).status).toBe(200);
+  expect(await on(author, 'editPost', post, 'text: "Sneaky"')).toBe('post-not-found');
+
+  expect([await on(server, 'restorePost', post), await on(server, 'restorePost', post)]).toEqual(['ok', 'ok']);
+  expect(await observe()).toEqual(before);
+  expect(await on(author, 'editPost', post, 'text: "Edited again"')).toBe('ok');
+});
+
+test('only its author and those who may restore a post can read it, and a higher authority takes a removal over', async () => {
+  const { manager, ann, ben, post } = await openClub('APPROVAL');
+  const spam = await post(ann, 'Spam');
+  await ben.act('report', `postId: "${spam.id}" reason: "Spam"`);
+  const viewers = Object.entries({ manager, ann, ben, server, mod: site.mod });
+  const readers = async () => (await Promise.all(viewers.map(async ([name, user]) => ((await removedAs(user, spam)) ? name : [])))).flat();
+  const restoreAs = (...users: Actor[]) => Promise.all(users.map((user) => on(user, 'restorePost', spam)));
+
+  await on(manager, 'removePost', spam);
+  expect(await readers()).toEqual(['manager', 'ann', 'server']);
+  expect(await restoreAs(ann, ben, site.mod)).toEqual(['not-a-channel-manager', 'not-a-channel-manager', 'post-not-found']);
+  await on(server, 'removePost', spam);
+  expect([await readers(), await restoreAs(manager)]).toEqual([['ann', 'server'], ['removed-by-staff']]);
+  await decide(site.mod, ann, 'DELETE', `postId: "${spam.id}"`);
+  await on(manager, 'removePost', spam);
+  expect(await readers()).toEqual(['ann', 'mod']);
+  expect(await restoreAs(manager, server, ann)).toEqual(['removed-by-staff', 'removed-by-staff', 'removed-by-staff']);
+  expect(await removedAs(ann, spam, 'reason')).toEqual({ reason: 'Please stop.' });
+
+  expect([await restoreAs(site.mod), await homeOf(ben)]).toEqual([['ok'], ['Spam']]);
+  expect((await caseOf(site.mod, ann, 'person { history { kind } }')).person.history[0]).toEqual({ kind: 'POST_RESTORED' });
+});
+
+test.for([true, false])('an appeal restores the post if it is granted: %s', async (granted) => {
+  const author = await join();
+  const post = await author.post('Contested');
+  await decide(site.mod, author, 'DELETE', `postId: "${post.id}"`);
+  await appeal(author, granted);
+  expect(await postAs(author, post)).toEqual(granted ? { text: 'Contested' } : null);
+});
+
+test('a retry undoes nothing that happened after the original request', async () => {
+  const { manager, ann, post, page } = await openClub('OPEN');
+  const target = await post(ann, 'Disputed');
+  const [remove, restore] = [
+    () => on(manager, 'removeChannelPost', target, 'commandId: "a"'),
+    () => on(manager, 'restorePost', target, 'commandId: "b"'),
+  ];
+  expect([await remove(), await restore(), await remove(), await page(ann)]).toEqual(['ok', 'ok', 'ok', ['Disputed']]);
+  await on(manager, 'removePost', target);
+  expect([await restore(), await page(ann)]).toEqual(['ok', []]);
+});
+
+const deletions: Record<string, (author: Member, post: Post & { url: string }) => Promise<unknown>> = {
+  'its author': (author, post) => on(author, 'deletePost', post),
+  'an operator': (_, post) => on(site.root, 'deleteRemovedPost', post),
+  'the command line': (_, { url }) => operate('delete-post', { id: url }),
+};
+
+test.for(Object.keys(deletions))('a removed post that %s deletes never returns', async (name) => {
+  const author = await join();
+  const post = await author.post('Illegal');
+  await decide(site.mod, author, 'DELETE', `postId: "${post.id}"`);
+  expect(await on(site.mod, 'deleteRemovedPost', post)).toBe('not-the-author');
+  await deletions[name]!(author, post);
+  await appeal(author, true);
+  expect([await on(site.mod, 'restorePost', post), await postAs(author, post), await removedAs(author, post)]).toEqual([
+    'post-not-restorable',
+    null,
+    null,
+  ]);
+});
+
+test('a deletion wins over a removal or a restoration at the same moment', async () => {
+  const author = await join();
+  for (const mutation of ['removePost', 'restorePost']) {
+    const post = await author.post('Racing');
+    if (mutation === 'restorePost') await on(server, 'removePost', post);
+    await Promise.all([on(server, mutation, post), on(author, 'deletePost', post), on(server, mutation, post)]);
+    expect(await on(server, 'restorePost', post)).toBe('post-not-restorable');
+  }
+});
+
+test('a reply returns into a deleted thread, but no post into a deleted channel or account', async () => {
+  const { manager, ann, ben, post, page, act } = await openClub('OPEN');
+  const [root, inChannel, ofLeaver] = [await post(manager, 'Root'), await post(ann, 'In the channel'), await post(ben, 'Leaving')];
+  const reply = await ann.post('Reply', { inReplyTo: root.id });
+  for (const each of [reply, inChannel, ofLeaver, root]) await on(manager, 'removePost', each);
+  await directWrites(site.system.node).send(ben.handle, { type: 'DeleteAccount' });
+  expect(await Promise.all([reply, ofLeaver, root].map((each) => on(manager, 'restorePost', each)))).toEqual([
+    'ok',
+    'post-not-found',
+    'post-not-restorable',
+  ]);
+  expect(await page(ann)).toEqual(['Reply']);
+  await act(manager, 'deleteChannel');
+  expect(await on(server, 'restorePost', inChannel)).toBe('channel-not-found');
+});
+
+test('what other users did or undid during a removal holds after the restoration', async () => {
+  const [author, quoted, leaver] = await Promise.all([join(), join(), join()]);
+  const original = await quoted.post('Original');
+  const post = await author.post('Quoting', { quote: original.id });
+  await on(leaver, 'like', post);
+  await on(quoted, 'repost', post);
+  await on(server, 'removePost', post);
+  const { send, idOf } = directWrites(site.system.node);
+  for (const type of ['LikePost', 'UndoRepost', 'RevokeQuote'])
+    await send(quoted.handle, { type, postId: post.id, authorId: idOf(author.handle), quotedId: original.id });
+  await send(leaver.handle, { type: 'DeleteAccount' });
+  await on(server, 'restorePost', post);
+  await expect
+    .poll(() => postAs(quoted, post, 'likeCount viewerLikes repostCount'))
+    .toEqual({ likeCount: 1, viewerLikes: true, repostCount: 0 });
+  expect(await postAs(quoted, original, 'quoteCount')).toEqual({ quoteCount: 0 });
+});
+
+test('the event feed and subscriptions announce a removal as a deletion, and then what becomes of it', async () => {
+  const author = await join();
+  const post = await author.post('Watched');
+  const states = author.listen(`postStates(ids: ["${post.id}"]) { post { text } }`);
+  const isShown = () => states.entries.map((entry) => JSON.stringify(entry).includes('Watched'));
+  await expect.poll(isShown).toEqual([true]);
+  await on(server, 'removePost', post);
+  await expect.poll(isShown).toEqual([true, false]);
+  await on(server, 'restorePost', post);
+  await expect.poll(isShown).toEqual([true, false, true]);
+  expect(await on(server, 'deleteRemovedPost', post)).toBe('post-not-removed');
+  for (const mutation of ['removePost', 'deleteRemovedPost']) await on(server, mutation, post);
+
+  const response = await fetch(`${site.system.urls[0]}/events?types=post.deleted,post.restored,post.purged`, {
+    headers: { authorization: `Bearer ${serverKey}` },
+  });
+  const { events } = (await response.json()) as { events: { type: string; data: { postId: string } }[] };
+  const removal = { type: 'post.deleted', data: { byModerator: true, restorable: true } };
+  expect(events.filter(({ data }) => data.postId === post.id)).toMatchObject([
+    removal,
+    { type: 'post.restored' },
+    removal,
+    { type: 'post.purged' },
+  ]);
+});
+
+test('an ordinary erasure keeps a removed post whole, and an urgent one takes all that no appeal needs', async () => {
+  const author = await join();
+  const kept = await author.post('markerkept', { media: [{ id: (await author.upload()).id }] });
+  const [urgent, appealed] = [await author.post('markerurgent'), await author.post('markerappealed')];
+  for (const post of [kept, urgent]) await on(server, 'removePost', post);
+  await decide(site.mod, author, 'DELETE', `postId: "${appealed.id}"`);
+
+  await operate('erase', { graceMs: 1 });
+  for (let round = 0; round < 2; round += 1) {
+    await site.system.node.readSide!.database.query({ text: `update starling.uploads set lease_ends = now() - interval '1 day'` });
+    await sweep({ ...site.system.node, ...site.system.node.readSide!, images: site.system.services.images });
+  }
+  expect([await on(server, 'restorePost', kept), (await download(kept.media[0]!.url)).status]).toEqual(['ok', 200]);
+
+  const { events, removedPosts } = (await operate('preview-erasure', { graceMs: 0 })) as ErasureSummary;
+  expect(textsOf((await author.ask('{ removedPosts { edges { node { text } } } }')).removedPosts)).toEqual([
+    'markerappealed',
+    'markerurgent',
+  ]);
+  const hold = expect.objectContaining({ kind: 'appeal-period', postId: appealed.id });
+  expect(await operate('erase', { graceMs: 0 })).toMatchObject({ events, removedPosts, holds: expect.arrayContaining([hold]) });
+  expect([await isInLog('markerurgent'), await on(server, 'restorePost', urgent)]).toEqual([false, 'post-not-restorable']);
+  await appeal(author, true);
+  expect(await postAs(author, appealed)).toEqual({ text: 'markerappealed' });
+});
+
+test('a removal becomes final after 30 days, and not before', async () => {
+  const { services } = site.system;
+  const post = await (await join()).post('markerexpired');
+  await on(server, 'removePost', post);
+  const expireIn = (ms: number) => runOnce(removalExpiry({ ...services, clock: { ...services.clock, now: () => Date.now() + ms } }));
+  await expireIn(limits.removalUndoMs - 600_000);
+  await site.system.caughtUp();
+  expect(await removedAs(server, post)).not.toBeNull();
+
+  const later = vi.spyOn(services.clock, 'now').mockImplementation(() => Date.now() + limits.removalUndoMs);
+  onTestFinished(() => later.mockRestore());
+  expect([await removedAs(server, post), await on(server, 'restorePost', post)]).toEqual([null, 'post-not-restorable']);
+  later.mockRestore();
+  await expireIn(limits.removalUndoMs);
+  await site.system.caughtUp();
+  await operate('erase', { graceMs: 1 });
+  expect(await isInLog('markerexpired')).toBe(false);
+});
