@@ -184,6 +184,7 @@ export const costlyFiles: readonly (readonly string[])[] = [
     'network/messaging/groups/model.slow',
     'network/messaging/inbox/cost.slow',
     'simulation/nodes',
+    'system/channel-log',
     'system/event-feed',
     'system/federation/snac-moves',
     'system/images',

@@ -53,7 +53,7 @@ export async function growChannels({ ids, direct }: Site, step: Step): Promise<v
   await step(async (fan) => {
     for (const followeeId of [channel, forum]) await send(fan, { type: 'FollowUser', followeeId });
     await setRole(channel, fan, 'MEMBER', { isWaiting: true });
-    await setRole(closed, fan, 'BANNED');
+    await setRole(closed, fan, 'BANNED', { by: idOf('star'), formerRole: 'NONE' });
   });
   await step(async (fan) => {
     await create(fan, 'OPEN');

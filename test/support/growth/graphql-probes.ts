@@ -12,6 +12,7 @@ const ofUser = (handle: string, selection: string) => `user(handle: "${handle}")
 const channelNotices = edges('kind channel { name viewerInvitedBy { handle } }');
 const ofChannel = (selection: string, id = '<channel>') => `channel(id: "${id}") { ${selection} }`;
 const channels = edges('name viewerRole memberCount hasManager');
+const logEntries = edges('action actor { handle } user { handle } post { id } removedPost { id }');
 const search = (type: string, text: string) => `search(type: ${type}, text: "${text}", $page) ${edges('__typename')}`;
 
 export const graphqlProbes: readonly Probe[] = [
@@ -89,6 +90,9 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Channel.posts, behind replies', 'member', ofChannel(`posts($page) ${posts}`, '<forum>'), { share: 0 }),
   fieldPages('Channel.posts, with replies', 'member', ofChannel(`posts(replies: true, $page) ${posts}`, '<forum>')),
   field('Channel.posts, outsider', 'reader', ofChannel(`posts ${posts}`), { isZero: true }),
+  fieldPages('Channel.log', 'star', ofChannel(`log($page) ${logEntries} latestRevert { reverted }`, '<closed>')),
+  fieldPages('Channel.log, of one manager', 'star', ofChannel(`log(by: "star", $page) ${logEntries}`, '<closed>')),
+  field('Channel.log, of an idle manager', 'star', ofChannel(`log(by: "member") ${logEntries}`, '<closed>')),
   fieldPages('Channel.members', 'member', ofChannel(`members($page) ${users}`)),
   field('Channel.members, managers', 'member', ofChannel(`members(role: MANAGER) ${users}`)),
   fieldPages('Channel.members, requests', 'star', ofChannel(`members(role: REQUESTED, $page) ${users}`, '<forum>')),

@@ -5,7 +5,7 @@ import type { ChannelMeasure } from '../../model/graphql/schema.generated.ts';
 import { actionOf, postIdOf, type LogEntry } from './entry.ts';
 import type { RevertResult } from './events.ts';
 import type { Revert } from './revert/queries.ts';
-import { getActor, getLatestRevert, getPost, getRevert, getUser, listLog, revertChannelActions } from './service.ts';
+import { getActor, getLatestRevert, getPost, getRemovedPost, getRevert, getUser, listLog, revertChannelActions } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -33,6 +33,7 @@ export const resolvers = {
     user: (entry, _, context) => getUser(context, entry),
     postId: postIdOf,
     post: (entry, _, context) => getPost(context, entry),
+    removedPost: (entry, _, context) => getRemovedPost(context, entry),
     measures: ({ kind, after }) => (kind === 'DECISION' ? (after!.split(' ') as ChannelMeasure[]) : []),
     revert: (entry, _, context) => getRevert(context, entry),
   },

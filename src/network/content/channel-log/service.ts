@@ -11,6 +11,7 @@ import { findIneligibleManagers } from '../channels/role-queries.ts';
 import { findCurrentView } from '../channels/service/access.ts';
 import { emptyConnection, getMembership } from '../channels/service/read.ts';
 import { managerOf, sendToChannel, type ChannelInput } from '../channels/service/send.ts';
+import { loadRemovedPost } from '../removals/service/read.ts';
 import { postIdOf, userIdOf, type LogEntry } from './entry.ts';
 import { readLog } from './queries.ts';
 import { findRevert, type Revert } from './revert/queries.ts';
@@ -50,6 +51,11 @@ export function getUser({ loaders }: Context, entry: LogEntry) {
 export function getPost({ loaders }: Context, entry: LogEntry) {
   const id = postIdOf(entry);
   return id && loaders.posts.load(id);
+}
+
+export function getRemovedPost(context: Context, entry: LogEntry) {
+  const id = postIdOf(entry);
+  return id && loadRemovedPost(context, id);
 }
 
 export const getRevert = ({ services }: Context, { kind, channelId, place }: LogEntry) =>

@@ -81,6 +81,8 @@ const entries = readModelTable({
         ? toEntry('DECISION', undefined, context, { authority: 'STAFF', after: measures.join(' '), user_id: channel.managerId ?? null })
         : [],
     ChannelPostRemoved: toRemovalEntry(true),
+    PostRemoved: toRemovalEntry(true),
+    PostRestored: toRemovalEntry(false),
     ThreadLocked: toLockEntry(true),
     ThreadUnlocked: toLockEntry(false),
   },

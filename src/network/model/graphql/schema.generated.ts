@@ -1132,6 +1132,7 @@ export interface ObjectTypes {
     readonly measures: ReadonlyArray<ChannelMeasure>;
     readonly post?: Source<'Post'> | null;
     readonly postId?: string | null;
+    readonly removedPost?: Source<'RemovedPost'> | null;
     readonly revert?: Source<'ChannelRevert'> | null;
     readonly user?: Source<'User'> | null;
   };

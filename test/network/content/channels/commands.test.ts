@@ -1,7 +1,8 @@
-import { describe, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
 import type { UserId } from '../../../../src/events/ids.ts';
+import { keepDemotions } from '../../../../src/network/content/channels/recovery.ts';
 import { annRegistered, bob, given, post1 } from '../../../support/given.ts';
 
 const cy = '0c0c0c0c-0000-5000-8000-000000000003' as UserId;
@@ -112,3 +113,26 @@ describe('LeaveChannel', () => {
 
 test('RemoveChannelPost ignores a post that is gone', () =>
   given(annRegistered).when({ type: 'RemoveChannelPost', postId: post1, byOperator: true }).isAcceptedWithNothingToRecord());
+
+describe('after a transfer', () => {
+  const transferred: UserEvent[] = [...bobsChannel, manager(cy), { type: 'ChannelOwnerChanged', userId: cy, by: bob }];
+  test.for([
+    { type: 'DeleteChannel' },
+    { type: 'SetChannelRole', userId: cy, role: 'BANNED', absent: [] },
+    { type: 'TransferChannel', userId: bob },
+    { type: 'RequestChannelRevert', revertId: 'r', managerId: cy, since: 0 },
+  ] as const)("the former owner's $type comes too late", (command) =>
+    given(...transferred)
+      .when({ ...command, by: bob, ineligible: [] })
+      .isRejectedWith('not-the-channel-owner'),
+  );
+  test('an owner who leaves names the successor', () =>
+    given(...transferred)
+      .when({ type: 'LeaveChannel', userId: cy, absent: [], ineligible: [], byOperator: true })
+      .isAcceptedWith(demoted(cy), removed(cy), { type: 'ChannelOwnerChanged', userId: bob, by: cy }));
+  test('a recovery keeps it only if the new owner is a manager in the copy', () => {
+    const carryOver = (at: number) =>
+      keepDemotions.carryOver(transferred.slice(at) as never, transferred.slice(0, at) as never, {} as never);
+    expect([carryOver(-1), carryOver(-2)]).toEqual([transferred.slice(-1), []]);
+  });
+});

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { password } from '../../../support/lived-in/people.ts';
+import { createLink } from '../channel-links/links.ts';
 import { homeOf, textsOf, useClubSite } from './club-site.ts';
 
 const { site, decide, openClub } = useClubSite();
@@ -33,6 +35,49 @@ test('the next manager becomes the owner when the owner steps down, but not whil
   expect(await read(manager, 'owner { handle }')).toEqual({ owner: { handle: ann.handle } });
   await decide(site.root, ann, 'SUSPEND');
   expect([await setRole(ann, 'BANNED', ben), await act(ben, 'deleteChannel')]).toEqual(Array(2).fill('not-the-channel-owner'));
+});
+
+test('the owner hands the channel to a chosen manager, and everyone keeps their role, links and invitations', async () => {
+  const { id, manager, ann, ben, outsider, setRole, act, read, roleOf } = await openClub('APPROVAL');
+  const toBen = `user: "${ben.handle}"`;
+  await setRole(ann, 'MANAGER');
+  expect(await act(manager, 'transferChannel', toBen)).toBe('user-not-a-channel-manager');
+  await setRole(ben, 'MANAGER');
+  await setRole(outsider, 'INVITED');
+  const { code } = await createLink(manager, id);
+  expect([await act(outsider, 'transferChannel', toBen), await act(ann, 'transferChannel', toBen)]).toEqual([
+    'not-a-channel-manager',
+    'not-the-channel-owner',
+  ]);
+  for (const _ of ['request', 'retry']) expect(await act(manager, 'transferChannel', `${toBen} commandId: "once"`)).toBe('ok');
+  expect(await read(ben, 'viewerIsOwner links { code }')).toEqual({ viewerIsOwner: true, links: [{ code }] });
+  expect(await Promise.all([manager, ann, outsider].map(roleOf))).toEqual(['MANAGER', 'MANAGER', 'INVITED']);
+  expect([await setRole(ann, 'MEMBER'), await setRole(manager, 'MEMBER', ben)]).toEqual(['not-the-channel-owner', 'ok']);
+
+  expect(await ben.act('deleteAccount', `password: "${password}"`)).toBe('ok');
+  expect(await act(ann, 'deleteChannel')).toBe('ok');
+});
+
+test('staff replace an absent owner on the record, but cannot take a private channel or that of other staff', async () => {
+  const { id, manager, ann, ben, setRole, act, read, roleOf } = await openClub('APPROVAL');
+  const { mod, mod2, root } = site;
+  await act(mod2, 'joinChannel');
+  for (const user of [mod2, ann]) await setRole(user, 'MANAGER');
+  await decide(root, manager, 'SUSPEND');
+  const transfer = (by: typeof mod, to: typeof mod) => act(by, 'transferChannel', `user: "${to.handle}"`);
+  expect([await transfer(mod, mod), await transfer(mod, ben)]).toEqual(Array(2).fill('user-not-a-channel-manager'));
+  expect([await transfer(mod2, mod2), await transfer(mod, ann)]).toEqual(['operators-only', 'ok']);
+  expect([await roleOf(mod), await roleOf(mod2), await setRole(manager, 'NONE', ann)]).toEqual(['NONE', 'MANAGER', 'ok']);
+  const { moderation } = await root.ask(
+    `{ moderation { channelCase(id: "${id}") { owner { handle } history { by channel { measures manager } } } } }`,
+  );
+  expect(moderation.channelCase).toEqual({
+    owner: { handle: ann.handle },
+    history: [{ by: 'mod', channel: { measures: ['TRANSFER_OWNERSHIP'], manager: ann.handle } }],
+  });
+  const { log } = await read(ann, 'log { edges { node { action authority actorId } } }');
+  expect(log.edges[1].node).toEqual({ action: 'OWNER_CHANGED', authority: 'STAFF', actorId: null });
+  expect([await transfer(ann, mod2), await transfer(mod, ann)]).toEqual(['ok', 'operators-only']);
 });
 
 test('a manager sees and removes the posts of a member who blocks them, but cannot answer them', async () => {

@@ -1,6 +1,8 @@
 import type { Command } from '../../../../actors/decider.ts';
+import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import type { NetworkServices } from '../../../model/context.ts';
+import { readEventAt } from '../../../model/read-event.ts';
 import { live } from '../../../model/sql/live-schema.ts';
 import type { PostId } from '../../../model/values/post-id.ts';
 import { findChannelEntry, findChannels, findDeletedPins } from '../../channels/queries.ts';
@@ -24,7 +26,7 @@ export async function prepareSteps(
     case 'ROLE':
       return prepareRoles(services, revert, steps);
     case 'POST':
-      return steps.map(() => 'UNAVAILABLE');
+      return Promise.all(steps.map((step) => preparePost(services, revert, step)));
     case 'LOCK':
       return steps.map(({ targetId, first, undoes }) => ({
         to: revert.channelId,
@@ -57,6 +59,17 @@ async function prepareRoles({ database }: NetworkServices, { id: revertId, chann
     const change = { userId: targetId as UserId, role, isMember: isMember(current) } as const;
     return { to: channelId, command: { type: 'RevertChannelRole', revertId, undoes, ineligible, ...change } };
   });
+}
+
+/** It has only a manager's authority, even for a server key, so that it cannot undo a higher removal that overtakes it. */
+async function preparePost(services: NetworkServices, { channelId }: Revert, { targetId, last, previous }: Step): Promise<Prepared> {
+  const to = last.userId!;
+  const fields = { postId: targetId as PostId, authority: 'MANAGER', channelId, silent: true, byOperator: true } as const;
+  if (last.after === 'ON')
+    return last.at! + limits.removalUndoMs > services.clock.now() ? { to, command: { type: 'RestorePost', ...fields } } : 'UNAVAILABLE';
+  const removal = previous && (await readEventAt(services, previous.place));
+  const reason = removal?.type === 'PostRemoved' && removal.reason;
+  return { to, command: { type: 'RemovePost', ...fields, ...(reason && { reason }) } };
 }
 
 async function preparePin({ database }: NetworkServices, { id: revertId, channelId }: Revert, step: Step): Promise<Prepared> {
