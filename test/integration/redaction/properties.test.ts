@@ -114,7 +114,7 @@ const structureOf = ({ metadata: _metadata, events, ...commit }: RecordedCommit)
 
 /** Uses no redaction rule: text is live if the tables of the original log have it, or if a live post's edit history or the About page shows it. */
 function liveMarkers(commits: Commits, rows: Rows): Set<string> {
-  const posts = new Set(rows['network.posts']!.map(({ id }) => id));
+  const posts = new Set([...rows['network.posts']!, ...rows['network.hidden_posts']!].map(({ id }) => id));
   const versions = commits
     .flatMap(({ events }) => events)
     .filter((event) => event.type === 'PostCreated' || event.type === 'PostEdited')

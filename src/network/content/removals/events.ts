@@ -26,6 +26,8 @@ export const removalFields = {
   silent: field.flag,
 };
 
+const reasonKey = ({ postId }: { readonly postId: string }) => `removal ${postId}`;
+
 export const removedPostEvents = {
   /** Without a `PostDeleted` after it, it replaces an earlier removal of the post. */
   PostRemoved: defineEvent('PostRemoved', {
@@ -39,10 +41,12 @@ export const removedPostEvents = {
     affects: ['subscriptions'],
     ifUndone: 'harmless',
     redaction: {
+      ends: reasonKey,
       rules: [
         {
           fields: ['reason'],
-          until: (event) => (event.channelId ? { stream: userStreamOf(event.channelId) } : postKey(event)),
+          // A channel's log keeps the reason.
+          until: (event) => (event.channelId ? { stream: userStreamOf(event.channelId) } : [reasonKey(event), postKey(event)]),
           repair: { noneBecause: 'a removal needs no reason' },
         },
       ],
@@ -53,6 +57,7 @@ export const removedPostEvents = {
     fields: removalFields,
     affects: ['cache', 'timelines'],
     ifUndone: { warn: 'post restoration' },
+    redaction: { ends: reasonKey },
   }),
   /** The removed post is now deleted for good. */
   PostPurged: defineEvent('PostPurged', {

@@ -1,12 +1,12 @@
 import type { Feature } from '../../model/feature.ts';
-import { entries, endedRelations, accountChanges } from './tables.ts';
+import { entries, endedRelations, accountChanges, lastRestorations } from './tables.ts';
 import { channelHashtags } from './channel-hashtags.ts';
 import { historyHashtags } from './history-hashtags.ts';
 import type { TimelinePages } from './pages.ts';
 import type { LiveFeed } from './subscriptions/live-feed.ts';
 
 export const timelinesFeature: Feature = {
-  tables: [entries, endedRelations, accountChanges, channelHashtags, historyHashtags],
+  tables: [entries, endedRelations, accountChanges, lastRestorations, channelHashtags, historyHashtags],
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it is derived from other features' },
 };

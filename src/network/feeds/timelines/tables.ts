@@ -106,3 +106,18 @@ export const accountChanges = readModelTable({
   appendedByReplay: true,
   onAccountDeletion: { keepBecause: 'resumed subscriptions must learn of the deletion' },
 });
+
+export const outsideChannels = '00000000-0000-0000-0000-000000000000';
+
+const toRestorationRow = ({ channelId = outsideChannels }: { readonly channelId?: string }) => ({ channel_id: channelId });
+
+/** The position at which a post was last restored in each channel, and in none. It reappears in the middle of timelines. */
+export const lastRestorations = readModelTable({
+  name: 'last_restorations',
+  columns: { channel_id: 'uuid not null', place: 'bigint not null' },
+  key: ['channel_id'],
+  indexes: { last_restorations_by_place: '(place)' },
+  addedBy: { PostRestored: toRestorationRow },
+  removedBy: { PostRestored: toRestorationRow },
+  onAccountDeletion: { deleteBy: ['channel_id'] },
+});

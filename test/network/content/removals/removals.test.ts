@@ -64,7 +64,12 @@ test('a restored post is back at its place with all that belongs to it, and noti
 
   expect(await on(server, 'removePost', post, 'reason: "Not yours"')).toBe('ok');
   const during = await observe();
-  expect(during).toMatchObject({ post: null, parent: { replyCount: 0, quoteCount: 0 }, image: 404, notified: [['CONVERSATION', 'FOLLOW'], ['REPLY']] });
+  expect(during).toMatchObject({
+    post: null,
+    parent: { replyCount: 0, quoteCount: 0 },
+    image: 404,
+    notified: [['CONVERSATION', 'FOLLOW'], ['REPLY']],
+  });
   expect(JSON.stringify(during.lists)).not.toContain(post.id);
   expect((await author.ask(`{ removedPost(url: "${post.url}") { reason removedBy media { url } } }`)).removedPost).toEqual({
     reason: 'Not yours',
@@ -210,6 +215,26 @@ test('the event feed and subscriptions announce a removal as a deletion, and the
     removal,
     { type: 'post.purged' },
   ]);
+});
+
+test.for(['in a channel', 'on a profile'])('a restoration %s resets home timelines, live and on resume', async (where) => {
+  const { ann, ben, outsider, post } = await openClub('APPROVAL');
+  await ben.act('follow', `handle: "${ann.handle}"`);
+  const target = await (where === 'in a channel' ? post(ann, 'Back') : ann.post('Back'));
+  const { position } = (await ben.ask('{ homeTimeline { pageInfo { position } } }')).homeTimeline.pageInfo;
+  const listen = (user: Member) => {
+    const { entries } = user.listen(`homeTimelineChanges(since: "${position}") { __typename }`);
+    return () => entries.map((entry) => (entry as unknown as { __typename: string }).__typename);
+  };
+  const [live, outside] = [listen(ben), listen(outsider)];
+  await on(server, 'removePost', target);
+  await expect.poll(live).toEqual(['PostRemoved']);
+  await on(server, 'restorePost', target);
+  await expect.poll(live).toEqual(['PostRemoved', 'TimelineReset']);
+  await expect.poll(listen(ben)).toEqual(['TimelineReset']);
+  if (where !== 'in a channel') return;
+  await outsider.post('Unrelated');
+  for (const changes of [outside, listen(outsider)]) await expect.poll(changes).toEqual(['PostAdded']);
 });
 
 test('an ordinary erasure keeps a removed post whole, and an urgent one takes all that no appeal needs', async () => {

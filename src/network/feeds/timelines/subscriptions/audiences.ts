@@ -74,7 +74,9 @@ export class Audiences {
         for (const audience of this.#byOwner.get(ownerOf(event.details, user)))
           if (audience.timeline.kind === 'changes' && mentionedIds.some((id) => isMutedOrBlocked(audience.view, id)))
             yield [item, audience];
-      } else if (changesAccount(event)) {
+      } else if (event.type === 'PostRestored' && event.channelId) {
+        for (const audience of this.#byOwner.get(event.channelId)) if (audience.timeline.kind === 'changes') yield [item, audience];
+      } else if (changesAccount(event) || event.type === 'PostRestored') {
         // Reposts can put any account into any timeline. These events are rare, so all timelines are reset.
         for (const audience of [...this.#byTimeline.values()]) if (audience.timeline.kind === 'changes') yield [item, audience];
       } else {

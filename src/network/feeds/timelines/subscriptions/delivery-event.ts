@@ -22,7 +22,17 @@ export interface DeliveryEvent extends FeedEvent, Pick<EnrichedEvent, 'deleted'>
 const followedTagsOf = (post: PostCreated): string[] =>
   withEveryoneTag(publicTagsOf(post), isPublic(post.details) && !post.details?.remote && !post.inReplyTo);
 
-export function toDeliveryEvent({ event, user, position, posted, deleted }: EnrichedEvent): DeliveryEvent {
+export function toDeliveryEvents(enriched: readonly EnrichedEvent[]): DeliveryEvent[] {
+  const events = enriched.map(toDeliveryEvent);
+  // Thousands of posts can be restored at once, and one reset after the last of them covers all.
+  const lastRestorations = new Map(
+    events.flatMap((each) => (each.event.type === 'PostRestored' ? [[each.event.channelId, each] as const] : [])),
+  );
+  for (const { items, position } of lastRestorations.values()) items.push(new Reset(position));
+  return events;
+}
+
+function toDeliveryEvent({ event, user, position, posted, deleted }: EnrichedEvent): DeliveryEvent {
   const items: FeedItem[] = [];
   if (posted !== undefined)
     items.push(Object.assign(new PostItem(posted), event.type === 'PostCreated' && { tags: followedTagsOf(event) }));

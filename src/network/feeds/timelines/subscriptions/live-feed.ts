@@ -16,7 +16,7 @@ import { resumeTokenOf, NotificationItem } from './items.ts';
 import { Audiences } from './audiences.ts';
 import { shows, type Timeline } from './timeline.ts';
 import { collectInvalidations } from './invalidations.ts';
-import { toDeliveryEvent, type DeliveryEvent } from './delivery-event.ts';
+import { toDeliveryEvents, type DeliveryEvent } from './delivery-event.ts';
 import { postChangeEventTypes } from '../../../content/edits/events.ts';
 import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
@@ -222,7 +222,7 @@ export class LiveFeed implements LiveUpdates {
     const enriched = batches.flatMap((batch) => batch.events);
     const changed = enriched.flatMap(({ event }) => (postChangeEventTypes.includes(event.type) && 'postId' in event && event.postId) || []);
     if (changed.length > 0) await this.posts.publish(changed);
-    const events = this.#streams.size === 0 ? [] : enriched.map(toDeliveryEvent);
+    const events = this.#streams.size === 0 ? [] : toDeliveryEvents(enriched);
     const invalidations = collectInvalidations(events);
     if (events.length > 0) {
       await this.#items.addNotifications(events, enriched, this.#notifiedViewers.values());

@@ -11,7 +11,7 @@ import { isListedFor } from '../../../visibility/sql.ts';
 import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/rows/resolved-post.ts';
 import { publicEntriesSql, type PublicFilter } from '../scope.ts';
 import { selectTaggedInChannels } from '../channel-hashtags.ts';
-import { timelineOwner } from '../tables.ts';
+import { timelineOwner, outsideChannels } from '../tables.ts';
 import { channelEntriesSql, profileEntriesSql } from '../queries.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
 import { isWithheldFromSomeFollowers } from '../../../visibility/timelines-sql.ts';
@@ -94,6 +94,8 @@ const homeChanges: CatchUpQuery = {
       union all select from ${live}.followed_tags
         where user_id = $1 and (place > $2 or (select max(ended) from ${live}.entries where not reposted) > $2)
       union all select from ${live}.account_changes where place > $2
+      union all select from ${live}.last_restorations
+        where place > $2 and (channel_id = '${outsideChannels}' or channel_id in (select id from known))
     ) as reset`,
 };
 
