@@ -89,11 +89,6 @@ interface EventData {
     /** The user. */
     readonly memberId: string;
   };
-  /** A manager became the owner, because of a transfer or because the owner stepped down or left. */
-  'channel.owner_changed': {
-    /** The user. */
-    readonly memberId: string;
-  };
   /** The suspension of a channel ended. */
   'channel.restored': Record<string, never>;
   /** The rules for joining or posting changed. */

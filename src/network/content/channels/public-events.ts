@@ -55,11 +55,6 @@ export const channelPublicEvents = [
       ['member_invited', 'ChannelInvitationSent', 'A user was invited.'],
       ['manager_added', 'ChannelManagerAdded', 'A user became a manager.'],
       ['manager_removed', 'ChannelManagerRemoved', 'A user is no longer a manager.'],
-      [
-        'owner_changed',
-        'ChannelOwnerChanged',
-        'A manager became the owner, because of a transfer or because the owner stepped down or left.',
-      ],
       ['member_accepted', 'FollowerAccepted', 'A request to join was accepted, if there was one. This ends an invitation.'],
       ['member_removed', 'FollowerRemoved', 'A user left or was removed. This also ends a request to join, and an invitation.'],
       ['member_banned', 'UserBlocked', 'A user was banned. It follows `channel.member_removed`.'],

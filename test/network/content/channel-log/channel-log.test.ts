@@ -14,6 +14,8 @@ const { site, join, decide, openClub } = useClubSite({ serverKeys: serverKey });
 const server = { ask: (query: string) => gql(site.system.urls[0], query, {}, serverKey) };
 const always = new Date(0).toISOString();
 
+type RevertOptions = Partial<{ of: string; since: string; by: Pick<Member, 'ask'>; more: string }>;
+
 async function actOn(post: { id: string }, user: Member, mutation: string, input = ''): Promise<void> {
   expect(await user.act(mutation, `id: "${post.id}" ${input}`), mutation).toBe('ok');
 }
@@ -35,7 +37,7 @@ async function openManagedClub(access: Parameters<typeof openClub>[0] = 'APPROVA
       return (await read(user, `log(${args}) { edges { node { ${fields} } } }`)).log.edges.map(({ node }: { node: object }) => node);
     },
     /** Returns the error's code, or the counts by kind and outcome. */
-    async revert({ of = ann.handle, since = always, by = manager as Pick<Member, 'ask'>, more = '' } = {}) {
+    async revert({ of = ann.handle, since = always, by = manager, more = '' }: RevertOptions = {}) {
       const input = `id: "${id}" manager: "${of}" since: "${since}" ${more}`;
       const { it } = await by.ask(`mutation { it: revertChannelActions(input: { ${input} }) { userErrors { code } } }`);
       if (it.userErrors.length > 0) return it.userErrors[0].code;
