@@ -183,6 +183,8 @@ interface EventData {
     readonly editedAt: string | null;
     /** Your id of a post that you migrated. Absent for any other post. */
     readonly externalId?: string;
+    /** True if you migrated the post as removed. Show it to nobody: `post.deleted` follows at once. */
+    readonly removed?: boolean;
   };
   /** One of the user's posts was deleted or removed. This also deletes its likes and reposts. The replies, quotes and records that refer to it remain. */
   'post.deleted': {
@@ -219,7 +221,7 @@ interface EventData {
     readonly remoteUri?: string;
     /** When it was edited. For an imported or remote edit, this is before the event's `time`. */
     readonly editedAt: string;
-    /** True if a migration made the change, which does not mark the post as edited. Otherwise absent. */
+    /** True if a migration made the change, which marks the post as edited only if its row has `editedAt`. Otherwise absent. */
     readonly migrated?: boolean;
   };
   /** A post whose `post.deleted` had `restorable` is now deleted permanently. If you only hid your copy, delete it. */
@@ -304,17 +306,21 @@ interface EventData {
     /** The author of the post. */
     readonly authorId: string;
   };
-  /** A thread was locked, so nobody can reply in it. This repeats if a higher authority takes the lock over. `userId` and `externalId` are those of its channel, or else of the author of one of its posts. */
+  /** A thread was locked, so nobody can reply in it. This repeats if a higher authority takes the lock over. `userId` and `externalId` are those of its channel, or of the author of one of its posts. */
   'thread.locked': {
     /** The id of the first post, which may have been deleted. */
     readonly threadId: string;
+    /** In whose name it was done. In rising rank: `MANAGER`, `SERVER` or `STAFF`. */
+    readonly authority: string;
     /** The channel of the thread. */
     readonly channelId: string | null;
   };
-  /** A thread was unlocked. `userId` and `externalId` are those of its channel, or else of the author of one of its posts. */
+  /** A thread was unlocked, unless a higher `authority` has locked it too. `userId` and `externalId` are those of its channel, or of the author of one of its posts. */
   'thread.unlocked': {
     /** The id of the first post, which may have been deleted. */
     readonly threadId: string;
+    /** In whose name it was done. In rising rank: `MANAGER`, `SERVER` or `STAFF`. */
+    readonly authority: string;
     /** The channel of the thread. */
     readonly channelId: string | null;
   };

@@ -1,6 +1,6 @@
 /** A row of a migration. With `deleted`, it stands for something that your product no longer has. */
 export type MigrationRow =
-  | Row<{ type: 'user'; id: Id }, { handle: string; name: string; bio: string; locked: boolean; data: Data }>
+  | Row<{ type: 'user'; id: Id }, { handle: string; name: string; bio: string; locked: boolean; bot: boolean; data: Data }>
   | Row<{ type: 'channel'; id: Id; name: string; access: Access }, ChannelFields & Unchecked<'user' | 'post'>>
   | Row<{ type: 'channel'; id: Id; deleted: true }, ChannelFields & Unchecked<'user' | 'post'>>
   | Row<{ type: 'block'; blocker: Id; blocked: Id }, Unchecked<'user' | 'post'>>
@@ -53,5 +53,13 @@ interface PostFields {
   visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
   contentWarning: string;
   language: string;
+  sensitive: boolean;
+  editedAt: Time;
+  whoMayAnswer: 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
+  /** A moderator has locked the thread that this post starts. */
+  locked: boolean;
+  /** Unlike `deleted`, a later row can undo this for 30 days. */
+  removed: boolean;
+  removalReason: string;
   data: Data;
 }

@@ -13,6 +13,10 @@ import { releasedFormats } from '../released/formats/released.ts';
 const newFields: Readonly<Record<string, Command>> = {
   'CreatePost.alternateId': { type: 'CreatePost', alternateId: 'a' } as Command,
   'ImportPost.alternateId': { type: 'ImportPost', alternateId: 'a' } as Command,
+  'CorrectPost.editedAt': { type: 'CorrectPost', editedAt: 0 } as Command,
+  'CorrectPost.restores': { type: 'CorrectPost', restores: true } as Command,
+  'MigrateProfile.profile.bot': { type: 'MigrateProfile', profile: { bot: false } } as Command,
+  'RegisterUser.profile.bot': { type: 'RegisterUser', profile: { bot: true } } as Command,
   'AdmitByLink.formerRole': { type: 'AdmitByLink', formerRole: 'NONE' } as unknown as Command,
   'AdmitToChannel.formerRole': { type: 'AdmitToChannel', formerRole: 'NONE' } as unknown as Command,
   'SetChannelRole.formerRole': { type: 'SetChannelRole', formerRole: 'NONE' } as unknown as Command,

@@ -56,7 +56,7 @@ async function findFeedRule(event: DomainEvent, commit: RecordedCommit): Promise
   const declaration = publicEvents.find((each) => each.from === event.type && (each.when?.(event, commit) ?? true));
   if (declaration === undefined) return undefined;
   // This treats every id that could belong to a direct message as if it did.
-  const data = await declaration.toData(event, { time: commit.time, isPostOf: async () => false });
+  const data = await declaration.toData(event, { time: commit.time, events: commit.events, isPostOf: async () => false });
   const published: ReadonlySet<unknown> = new Set(Object.values(data).flat());
   return (value) => isPlain(value) || (typeof value === 'string' && published.has(value));
 }

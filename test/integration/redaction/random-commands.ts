@@ -208,6 +208,13 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     const edit = newEdit(turn);
     return turn.state.isRemote || edit?.details.poll ? undefined : edit;
   },
+  MigratePost: (turn) => ({
+    ...newPostAnywhere(turn),
+    editedAt: 1_000,
+    locked: true,
+    ...(turn.oneIn(2) && { removal: { reason: turn.marker() } }),
+  }),
+  MigrateReplyRule: (turn) => ({ ...ownPost(turn), rule: 'mentioned' }),
   DeleteUneditedPost: ownPost,
   LinkDeletedReply: ({ id, any }) => ({ postId: id(), parentId: any('PostCreated')?.postId, isRestricted: true }),
   UnlikePost: ({ own }) => own('PostLiked'),

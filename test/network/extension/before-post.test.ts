@@ -97,7 +97,7 @@ test("a scheduled post keeps its credential, and its failure keeps the rule's me
 });
 
 test('lets the rule read the images of new, edited and scheduled posts before they are public', async () => {
-  const image = await upload(url(), site.ada.token, formOf(sample('location.jpg'), { description: 'A map' }));
+  const image = await upload(url(), site.ada.token!, formOf(sample('location.jpg'), { description: 'A map' }));
   const [media, address] = [`media: [{ id: "${image.id}" }]`, `${url()}/media/${image.id}/original`];
   const seen: object[] = [];
   probe.beforePost = async (draft) => {

@@ -173,6 +173,10 @@ test('a migrated post is neither sent nor in the outbox, but its update is sent,
   expect(peer.received.filter((activity) => JSON.stringify(activity).includes('Borscht'))).toMatchObject([
     { type: 'Update', object: { content: '<p>Borscht with dill</p>', published: rows.day(1), updated: expect.any(String) } },
   ]);
+
+  const count = peer.received.length;
+  const others = [rows.post('pending', 'cook', 2, { removed: true }), rows.post('old', 'cook', 2, { locked: true, editedAt: rows.day(3) })];
+  expect([await migrate(...others), peer.received.slice(count)]).toMatchObject([{ created: 2 }, []]);
 });
 
 test('an Update with a Tombstone deletes a message', async () => {

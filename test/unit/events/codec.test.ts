@@ -891,6 +891,11 @@ test.each<[json: string, event: DomainEvent]>([
 });
 
 test.each<[json: string, event: DomainEvent]>([
+  [`["PostCreated",7,"${postId}","Hi",null,null,{"editedAt":9}]`, { type: 'PostCreated', postId, text: 'Hi', details: { editedAt: 9 } }],
+  [
+    `["PostEdited",5,"${postId}",1,"Hi",null,null,{"editedAt":9},true]`,
+    { type: 'PostEdited', postId, number: 1, text: 'Hi', history: { editedAt: 9 }, isCorrection: true },
+  ],
   [
     `["PostReposted",2,"${postId}","${otherId}",9,true]`,
     { type: 'PostReposted', postId, authorId: otherId, originalTime: 9, history: true },

@@ -24,26 +24,35 @@ export type PostEdited = {
   readonly formerHandles?: readonly string[];
   /** The edit was imported from a personal archive, and notifies nobody. */
   readonly history?: Pick<PostHistory, 'editedAt'>;
-  /** A migration replaced the content. The post is not marked as edited, and its earlier versions are not shown. `history` is set too. */
+  /** A migration replaced the content. Earlier versions are not shown. `history` is set too, and only its time marks the post as edited. */
   readonly isCorrection?: true;
 };
 
 export const editEvents = {
   PostEdited: defineEvent<
     PostEdited,
-    [PostId, number, string, Omit<PostDetails, 'migratedId' | 'externalId'> | null, readonly string[] | null, PostHistory?, true?]
+    [
+      PostId,
+      number,
+      string,
+      Omit<PostDetails, 'migratedId' | 'externalId' | 'editedAt'> | null,
+      readonly string[] | null,
+      PostHistory?,
+      true?,
+    ]
   >({
-    version: 4,
-    generation: 7,
+    version: 5,
+    generation: 8,
     // Version 1 could not change a poll, and had no history or data. Version 2 had no channel or topics, and version 3 no corrections.
+    // In version 4, a correction had no `editedAt`.
     oldest({ details, history, isCorrection }) {
-      if (isCorrection) return { version: 4, generation: 7 };
+      if (isCorrection) return history?.editedAt === undefined ? { version: 4, generation: 7 } : { version: 5, generation: 8 };
       if (hasChannelOrTopics(details)) return { version: 3, generation: 6 };
       return (details?.poll ?? details?.data ?? history) || isFederated(details) || hasClips(details?.media)
         ? { version: 2, generation: 5 }
         : { version: 1, generation: 4 };
     },
-    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields },
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields, 4: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
     affects: ['cache', 'timelines'],
     ifUndone: { warn: 'post edit' },
@@ -117,7 +126,7 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history, 
     ...(mentions && { mentions }),
     ...(remote && { remote }),
     ...(topics && { topics }),
-    edited: { at: isCorrection ? null : (editedElsewhereAt({ details, history }, time) ?? time), count: number },
+    edited: { at: editedElsewhereAt({ details, history }, time) ?? (isCorrection ? null : time), count: number },
   };
 }
 

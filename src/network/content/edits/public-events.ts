@@ -11,7 +11,10 @@ export const editPublicEvents = [
     fields: {
       ...contentFields,
       editedAt: ['string', "When it was edited. For an imported or remote edit, this is before the event's `time`."],
-      migrated: ['boolean | undefined', 'True if a migration made the change, which does not mark the post as edited. Otherwise absent.'],
+      migrated: [
+        'boolean | undefined',
+        'True if a migration made the change, which marks the post as edited only if its row has `editedAt`. Otherwise absent.',
+      ],
     },
     toData: (event, { time }) => ({
       ...toContentData(event),

@@ -8,9 +8,12 @@ export const postEdits = readModelTable({
     place: 'bigint not null',
     // Milliseconds since the epoch.
     edited_at: 'bigint not null',
+    is_correction: 'boolean not null',
   },
   key: ['place'],
   indexes: { post_edits_by_post: '(post_id, place)' },
-  addedBy: { PostEdited: ({ postId }, { time }) => ({ post_id: postId, edited_at: time }) },
+  addedBy: {
+    PostEdited: ({ postId, isCorrection = false }, { time }) => ({ post_id: postId, edited_at: time, is_correction: isCorrection }),
+  },
   onAccountDeletion: { keepBecause: 'a report may need the versions of a deleted post' },
 });

@@ -80,7 +80,7 @@ export const postFields = {
   lengthMax: field.integer.optional(),
 };
 
-const migratableFields = {
+export const migratableFields = {
   ...postFields,
   /** The other id that a migration can give this post. Nothing is written if the author has deleted a post with it. */
   alternateId: field.id(parsePostId).optional(),
@@ -139,7 +139,7 @@ const importPost = defineCommand('ImportPost', {
 
 export type ImportPost = CommandOf<typeof importPost>;
 
-function decidePost(
+export function decidePost(
   {
     postId,
     text,

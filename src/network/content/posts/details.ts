@@ -39,6 +39,8 @@ export interface PostDetails {
   readonly migratedId?: string;
   /** The product's id of a post that it has created through the API. */
   readonly externalId?: string;
+  /** When a migrated post was last edited in the product, in milliseconds since the epoch. */
+  readonly editedAt?: number;
   /** Reply controls. Absent if everyone can reply. */
   readonly answers?: 'followed' | 'mentioned' | 'nobody';
 }
@@ -127,6 +129,7 @@ const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) =
   remote: isRemoteOrigin,
   migratedId: isId,
   externalId: isId,
+  editedAt: Number.isSafeInteger,
   to: (to) => isListOf(to, isId),
   answers: (answers) => answers === 'followed' || answers === 'mentioned' || answers === 'nobody',
 };
@@ -139,8 +142,8 @@ export function isPostDetails(details: unknown): details is PostDetails {
   );
 }
 
-/** The details that any command can ask for. Only `CreatePost` can give a post an `externalId`. */
-export type RequestedDetails = Omit<PostDetails, 'externalId'>;
+/** The details that any command can ask for. Only `CreatePost` can give a post an `externalId`, and only `MigratePost` an `editedAt`. */
+export type RequestedDetails = Omit<PostDetails, 'externalId' | 'editedAt'>;
 
 export const isRequestedDetails = (details: unknown): details is RequestedDetails =>
-  isPostDetails(details) && details.externalId === undefined;
+  isPostDetails(details) && (details.externalId ?? details.editedAt) === undefined;

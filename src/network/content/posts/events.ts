@@ -35,8 +35,8 @@ type PostCreatedFields =
 
 export const postEvents = {
   PostCreated: defineEvent<PostCreated, PostCreatedFields>({
-    version: 6,
-    generation: 7,
+    version: 7,
+    generation: 8,
     personal: ['text', 'details'],
     affects: ['cache', 'timelines'],
     ifUndone: 'harmless',
@@ -52,6 +52,7 @@ export const postEvents = {
       ],
     },
     oldest({ details, history }) {
+      if (details?.editedAt !== undefined) return { version: 7, generation: 8 };
       if (details?.externalId !== undefined || (history && (details?.migratedId ?? details?.channel))) return { version: 6, generation: 7 };
       if (details?.migratedId !== undefined || hasChannelOrTopics(details)) return { version: 5, generation: 6 };
       if (history !== undefined || details?.data !== undefined) return { version: 4, generation: 5 };
@@ -84,8 +85,15 @@ export const postEvents = {
     },
     // Version 1 had no details, version 2 had fewer, version 3 had no history, data or quote policy, and version 4 had no `migratedId`,
     // channel or topics. Version 5 had no `externalId`, and its history was neither migrated nor in a channel.
-    // The other fields are the same.
-    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields, 4: (fields) => fields, 5: (fields) => fields },
+    // Version 6 had no `editedAt` in its details. The other fields are the same.
+    upcasters: {
+      1: (fields) => fields,
+      2: (fields) => fields,
+      3: (fields) => fields,
+      4: (fields) => fields,
+      5: (fields) => fields,
+      6: (fields) => fields,
+    },
   }),
 
   PostDeleted: defineEvent<PostDeleted, [PostId, true?, true?]>({

@@ -30,8 +30,8 @@ export function writtenAtOf({ postId, details, history }: PostOrigin, committedA
   return details?.remote?.publishedAt ?? postTime(postId, createdAtOf({ postId, details, history }, committedAt), details?.migratedId);
 }
 
-/** The time of the edit that produced this version elsewhere: before an import, or on another server. */
+/** The time of the edit that produced this version elsewhere: before an import or a migration, or on another server. */
 export function editedElsewhereAt({ details, history }: Omit<PostOrigin, 'postId'>, committedAt: number): number | undefined {
   const updatedAt = details?.remote?.updatedAt;
-  return updatedAt === undefined ? history?.editedAt : Math.min(updatedAt, committedAt);
+  return updatedAt === undefined ? (history?.editedAt ?? details?.editedAt) : Math.min(updatedAt, committedAt);
 }

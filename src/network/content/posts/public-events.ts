@@ -4,6 +4,7 @@ import { decodeData } from '../../model/values/data.ts';
 import { audienceNameOf } from './details.ts';
 import type { PostContent } from './events.ts';
 import { editedElsewhereAt, writtenAtOf } from './history.ts';
+import { createsRemovedPost } from './created-removed.ts';
 
 /** The public fields that a new post and an edit have in common. */
 export const contentFields = {
@@ -51,8 +52,9 @@ export const postPublicEvents = [
       createdAt: ['string', "When it was written. For an imported or remote post, this can be long before the event's `time`."],
       editedAt: ['string | null', 'Null unless the post was edited before it was imported or received.'],
       externalId: ['string | undefined', 'Your id of a post that you migrated. Absent for any other post.'],
+      removed: ['boolean | undefined', 'True if you migrated the post as removed. Show it to nobody: `post.deleted` follows at once.'],
     },
-    toData(event, { time }) {
+    toData(event, { time, events }) {
       const { inReplyTo, details } = event;
       const editedAt = editedElsewhereAt(event, time);
       return Object.assign(toContentData(event), {
@@ -61,6 +63,7 @@ export const postPublicEvents = [
         createdAt: toIsoTime(writtenAtOf(event, time)),
         editedAt: editedAt === undefined ? null : toIsoTime(editedAt),
         externalId: details?.migratedId,
+        removed: createsRemovedPost(events) || undefined,
       });
     },
   }),

@@ -131,7 +131,7 @@ export const posts = readModelTable({
       quoted_id: details?.quote?.postId ?? null,
       quote_policy: details?.quotePolicy ?? null,
       edited_at: editedElsewhereAt({ details, history }, time) ?? null,
-      edit_count: (history?.editedAt ?? details?.remote?.updatedAt) === undefined ? null : 0,
+      edit_count: editedElsewhereAt({ details, history }, time) === undefined ? null : 0,
       ...toTagColumns({ text, details }),
       migrated_id: details?.migratedId ?? null,
       channel_id: details?.channel?.id ?? null,
@@ -158,7 +158,7 @@ export const posts = readModelTable({
       link_preview: null,
       listed_mentions: details?.mentions ? JSON.stringify(details.mentions) : null,
       remote: details?.remote ? JSON.stringify(details.remote) : null,
-      edited_at: isCorrection ? null : (editedElsewhereAt({ details, history }, time) ?? time),
+      edited_at: editedElsewhereAt({ details, history }, time) ?? (isCorrection ? null : time),
       edit_count: number,
       ...toTagColumns({ text, details }),
       ...(details?.poll && { poll: JSON.stringify(details.poll) }),
@@ -169,7 +169,7 @@ export const posts = readModelTable({
   },
   countedIn: { 'users.post_count': { by: 'author_id', where: 'not in_channel' } },
   appendedByReplay: true,
-  onPostRemoval: { by: 'id', alsoWrittenBy: ['ReplyDetached'], indexed: ['place', 'author_id'] },
+  onPostRemoval: { by: 'id', alsoWrittenBy: ['ReplyDetached'], indexed: ['place', 'author_id', 'migrated_id', 'external_id'] },
   onAccountDeletion: 'in-batches',
 });
 

@@ -2,12 +2,12 @@ import { defineEvent } from '../../../events/event-types.ts';
 import { field } from '../../../events/fields.ts';
 import { parseChannelId } from '../../model/values/channel.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
+import { removalAuthorities } from '../removals/authority.ts';
 
-// A lock outlives the thread's first post and its author, so no actor owns it. These events are in the stream of the thread's channel, or else
+// A lock outlives the thread's first post and its author, so no actor owns it. These events are in the stream of the thread's channel, or
 // of the author of any of its posts. Each authority has a lock of its own, so that no race lets one of them lift the lock of a higher one.
 
-/** In rising rank. */
-export const lockAuthorities = ['MANAGER', 'SERVER', 'STAFF'] as const;
+export const lockAuthorities = removalAuthorities;
 export type LockAuthority = (typeof lockAuthorities)[number];
 
 export const rankOf = (authority: LockAuthority | null): number => (authority === null ? -1 : lockAuthorities.indexOf(authority));

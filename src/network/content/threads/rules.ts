@@ -23,13 +23,13 @@ export const ruleAllows = (user: UserSql, isFollowed: string): string => `(reply
 
 /**
  * Whether a reply violates the reply controls that applied at its log position. This happens if a gateway accepted the reply just before it
- * saw the new rule. Past follows are not stored, so the gateway's check of `followed` is trusted. Imported replies are exempt.
+ * saw the new rule. Past follows are not stored, so the gateway's check of `followed` is trusted. Imported and migrated replies are exempt.
  */
 const violatesReplyRule = (post: string): string => `(
   select not ${ruleAllows(`${post}.author_id`, 'true')}
   from ${live}.thread_links reply cross join lateral (
     select * from ${live}.answer_rules where thread_id = reply.thread_id and place < reply.place order by place desc limit 1) reply_rule
-  where reply.post_id = ${post}.id and not ${post}.history)`;
+  where reply.post_id = ${post}.id and not ${post}.history and ${post}.migrated_id is null)`;
 
 /**
  * Whether the reply is collapsed for everyone. A reply that violates the reply controls is collapsed until someone unhides it, and one that needs

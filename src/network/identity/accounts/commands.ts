@@ -51,15 +51,16 @@ export const parsePasswordHash = (text: string): string | undefined =>
 const productProfile = {
   bio: field.text.where((bio) => bio.length <= bioLengthMax).optional(),
   data: field.matching(isDataJson).optional(),
+  bot: field.flag,
   locked: field.flag,
   joinedAt: field.integer.optional(),
 };
 
 export type ProductProfile = ValuesOf<typeof productProfile>;
 
-function toProfileEvents({ bio, data, locked, joinedAt }: ProductProfile = {}): UserEvent[] {
+function toProfileEvents({ bio, data, bot, locked, joinedAt }: ProductProfile = {}): UserEvent[] {
   const events: UserEvent[] = [];
-  if (bio || data) events.push({ type: 'ProfileChanged', ...(bio && { bio }), ...(data && { data }) });
+  if (bio || data || bot) events.push({ type: 'ProfileChanged', ...(bio && { bio }), ...(data && { data }), ...(bot && { bot }) });
   if (locked) events.push({ type: 'AccountLocked' });
   if (joinedAt !== undefined) events.push({ type: 'JoinDateSet', joinedAt });
   return events;
@@ -68,6 +69,7 @@ function toProfileEvents({ bio, data, locked, joinedAt }: ProductProfile = {}): 
 const registerUser = defineCommand('RegisterUser', {
   rateLimit: 'unlimited',
   format: 3,
+  requiredFormat: ({ profile }) => profile?.bot && 10,
   fields: {
     handle: field.id(parseHandle),
     name: field.text.where((name) => name.length <= nameLengthMax),

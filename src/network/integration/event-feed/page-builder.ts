@@ -54,7 +54,7 @@ export class PageBuilder {
     await owners.complete(matches);
     for (const match of matches) {
       const { commit, index, declaration } = match;
-      const data = declaration.toData(commit.events[index]!, { time: commit.time, isPostOf });
+      const data = declaration.toData(commit.events[index]!, { time: commit.time, events: commit.events, isPostOf });
       const json = this.#serialize(match, data instanceof Promise ? await data : data);
       this.isFull = !this.writer.add(json, this.#options.bytesMax);
       if (this.isFull) return;

@@ -12,7 +12,9 @@ import { lookUpPosts, targetOf } from './plans/post-lookup.ts';
 export const externalPosts: ExternalPosts = {
   async find(services, externalId) {
     await waitForLogTail(services);
-    return targetOf(await lookUpPosts({ services, mode: 'create' }, [externalId]), externalId);
+    const posts = await lookUpPosts({ services, mode: 'create' }, [externalId]);
+    const post = posts.existing.get(externalId);
+    return post?.removal ? { ...post, isDeleted: true } : targetOf(posts, externalId);
   },
   async isHeld(services, authorId, channelId) {
     const [owner] = await findExternalIds(services.database, [channelId ?? authorId]);

@@ -4,10 +4,13 @@ import { contentCommands } from './commands/content.ts';
 import { relationCommands } from './commands/relations.ts';
 import { migrationEvents } from './events.ts';
 import { entryTimes, ledgerState, ledgerTables, rowVersions } from './ledger/tables.ts';
+import { postCommands } from './commands/posts.ts';
+import { removalChanges } from './table.ts';
 
 export const migrationFeature: Feature<'migration'> = {
   events: migrationEvents,
-  commands: [relationCommands, contentCommands, channelCommands],
+  commands: [relationCommands, contentCommands, postCommands, channelCommands],
+  tables: [removalChanges],
   state: { migrations: [ledgerTables, rowVersions, entryTimes], tables: ledgerState },
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'what it imports belongs to other features' },
@@ -15,7 +18,10 @@ export const migrationFeature: Feature<'migration'> = {
 
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
-    migration: { events: typeof migrationEvents; commands: [typeof relationCommands, typeof contentCommands, typeof channelCommands] };
+    migration: {
+      events: typeof migrationEvents;
+      commands: [typeof relationCommands, typeof contentCommands, typeof postCommands, typeof channelCommands];
+    };
   }
 }
 

@@ -60,3 +60,8 @@ export function notFound(type: 'user' | 'channel' | 'post', id: string): Refusal
 }
 
 export const changedInStarling: Refusal = { code: 'changed-in-starling', message: 'It was changed in Starling, and that change is kept.' };
+
+export const postDeleted: Refusal = {
+  code: 'post-deleted',
+  message: 'It was deleted, and a migration does not bring it back. Use a new id for another post.',
+};

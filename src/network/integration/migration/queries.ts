@@ -10,6 +10,10 @@ import { live } from '../../model/sql/live-schema.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { Handle } from '../../../platform/handle.ts';
+import type { RemovalAuthority } from '../../content/removals/authority.ts';
+import type { LockAuthority } from '../../content/thread-locks/events.ts';
+import { lockOf } from '../../content/thread-locks/queries.ts';
+import type { ReplyRule } from '../../content/threads/events.ts';
 
 export interface KnownUser {
   readonly userId: UserId;
@@ -20,6 +24,7 @@ export interface KnownUser {
   /** Milliseconds since the epoch. */
   readonly createdAt: number;
   readonly locked: boolean;
+  readonly bot: boolean;
 }
 
 export interface KnownPost {
@@ -45,6 +50,14 @@ export interface KnownPost {
   /** It was edited in Starling. `editCount` also includes corrections. */
   readonly isEdited: boolean;
   readonly editCount: number;
+  /** Milliseconds since the epoch, as are the times below. */
+  readonly editedAt: number | null;
+  readonly replyRule: ReplyRule;
+  readonly removal: { readonly authority: RemovalAuthority; readonly at: number } | null;
+  readonly lockedBy: LockAuthority | null;
+  /** These two are null unless the last such change was made in Starling. */
+  readonly removalChangedAt: number | null;
+  readonly lockChangedAt: number | null;
 }
 
 export interface KnownChannel extends ChannelRules {
@@ -63,27 +76,35 @@ export interface KnownRecord {
 export function findKnownUsers(db: Queryable, externalIds: readonly string[]): Promise<Map<string, KnownUser>> {
   return findByExternalId(
     db,
-    `select users.id as "userId", handle, name, bio, user_data as data, users.created_at::float8 as "createdAt",
+    `select users.id as "userId", handle, name, bio, bot, user_data as data, users.created_at::float8 as "createdAt",
         exists (select from ${live}.locks where locks.user_id = users.id and ended is null) as locked
       from ${live}.external_users link join ${live}.users on users.id = link.user_id where link.external_id = wanted.id order by link.place limit 1`,
     externalIds,
   );
 }
 
-/** By external id. If concurrent requests gave one id to different posts, the first in the log wins. */
+/** By external id. It includes removed posts. If concurrent requests gave one id to different posts, the first in the log wins. */
 export function findKnownPosts(db: Queryable, externalIds: readonly string[]): Promise<Map<string, KnownPost>> {
-  return findByExternalId(
-    db,
-    `select id as "postId", author_id as "authorId", text, in_reply_to as "parentId", content_warning as "contentWarning", data, language,
-        sensitive, media::json, string_to_array(topics, ' ') as topics, listed_mentions::json as "listedMentions",
-        channel_id as "channelId", in_open_channel as "isInOpenChannel", closed as "isRestricted", migrated_id is not null as "isMigrated",
-        edited_at is not null as "isEdited", coalesce(edit_count, 0) as "editCount",
-        case when closed then 'FOLLOWERS' when unlisted then 'UNLISTED' else 'PUBLIC' end as visibility,
-        array(select (select external_id from ${live}.external_users where user_id = (select id from ${live}.users where handle = mentions.handle))
-          from ${live}.mentions where post_id = posts.id) as "mentionedIds"
-      from (select * from ${live}.posts where ${externalIdSql} = wanted.id offset 0) posts where not ${isDeleted('author_id')} order by place limit 1`,
-    externalIds,
-  );
+  const shown = selectKnownPosts('', `${externalIdSql} = wanted.id`);
+  const removed = selectKnownPosts('hidden_', 'migrated_id = wanted.id or external_id = wanted.id');
+  return findByExternalId(db, `${shown} union all ${removed} order by place limit 1`, externalIds);
+}
+
+function selectKnownPosts(prefix: '' | 'hidden_', where: string): string {
+  return `select id as "postId", place, author_id as "authorId", text, in_reply_to as "parentId", content_warning as "contentWarning", data, language,
+      sensitive, media::json, string_to_array(topics, ' ') as topics, listed_mentions::json as "listedMentions",
+      channel_id as "channelId", in_open_channel as "isInOpenChannel", closed as "isRestricted", migrated_id is not null as "isMigrated",
+      edited_at is not null and exists (select from ${live}.post_edits where post_id = posts.id and not is_correction offset 0) as "isEdited",
+      edited_at::float8 as "editedAt", coalesce(edit_count, 0) as "editCount",
+      case when closed then 'FOLLOWERS' when unlisted then 'UNLISTED' else 'PUBLIC' end as visibility,
+      array(select (select external_id from ${live}.external_users where user_id = (select id from ${live}.users where handle = mentions.handle))
+        from ${live}.${prefix}mentions mentions where post_id = posts.id) as "mentionedIds",
+      coalesce((select rule from ${live}.${prefix}answer_rules where thread_id = posts.id order by place desc limit 1), 'everybody') as "replyRule",
+      (select json_build_object('authority', authority, 'at', removed_at) from ${live}.post_removals where post_id = posts.id) as removal,
+      (select changed_at::float8 from ${live}.removal_changes where post_id = posts.id) as "removalChangedAt",
+      ${lockOf('posts.id')} as "lockedBy",
+      (select changed_at::float8 from ${live}.thread_locks where thread_id = posts.id order by place desc limit 1) as "lockChangedAt"
+    from (select * from ${live}.${prefix}posts posts where ${where} offset 0) posts where not ${isDeleted('author_id')}`;
 }
 
 /** By external id. It omits deleted channels. */

@@ -75,5 +75,7 @@ function toWriteResult(result: CommandResult, { actor }: Write): WriteResult {
   if (code === 'too-many-channel-managers')
     return { code: 'limit-reached', message: `The ${actor} has ${limits.channelManagersMax} managers already. Use the role MEMBER.` };
   if (code === 'too-many-records') return { code: 'limit-reached', message: `The ${actor} has ${limits.recordsMax} records already.` };
+  // The post has changed since the row was planned.
+  if (code === 'post-not-found' || code === 'post-not-restorable' || code === 'removed-by-staff') return 'ignored';
   throw new Error(`a valid row was rejected: ${code}`);
 }

@@ -6,8 +6,12 @@ import { postIdMark, type RowType } from './rows/types.ts';
 
 const accounts = `(select user_id as id, external_id, ${isChannel('user_id')} as is_channel from ${live}.external_users where external_id is not null)`;
 
-const posts = `(select id, author_id, channel_id, ${externalIdSql} as external_id from ${live}.posts
-  where ${externalIdSql} is not null and not ${isDeleted('posts.author_id')} and ${isDeleted('posts.channel_id')} is not true)`;
+const selectPosts = (table: string): string => `select id, author_id, channel_id, ${externalIdSql} as external_id from ${table} posts
+  where ${externalIdSql} is not null and not ${isDeleted('posts.author_id')} and ${isDeleted('posts.channel_id')} is not true`;
+
+/** A product need not keep a post that was removed in Starling, but one that its own row has removed still needs a row. */
+const posts = `(${selectPosts(`${live}.posts`)}
+  union all ${selectPosts(`${live}.hidden_posts`)} and not exists (select from ${live}.removal_changes where post_id = posts.id))`;
 
 /** Joins `one` and `other` to two columns of a table. */
 const pairsIn = (table: string, one: string, other: string, others = accounts): string =>

@@ -24,6 +24,8 @@ export interface PublicEvent<From extends EventType = EventType, Fields extends 
 export interface PublicEventContext {
   /** The time of the commit, in milliseconds since the epoch. */
   readonly time: number;
+  /** All events of the commit. */
+  readonly events: readonly DomainEvent[];
   /** Whether the user ever wrote this post. Some events store the id of a direct message in the same field. */
   isPostOf(authorId: UserId, id: PostId): Promise<boolean>;
 }

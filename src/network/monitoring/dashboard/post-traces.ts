@@ -1,6 +1,7 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import { isPublicOrUnlisted } from '../../content/posts/details.ts';
 import type { PostId } from '../../model/values/post-id.ts';
+import { createsRemovedPost } from '../../content/posts/created-removed.ts';
 
 /** The times at which a post passed each stage, in epoch milliseconds. */
 export interface PostTrace {
@@ -23,6 +24,7 @@ export class PostTraces {
 
   add(commits: readonly RecordedCommit[], times: Omit<PostTrace, 'postId' | 'createdAt'>): void {
     for (const { events, time } of commits.slice(-tracesMax)) {
+      if (createsRemovedPost(events)) continue;
       for (const event of events)
         if (event.type === 'PostCreated' && !event.history && isPublicOrUnlisted(event.details))
           this.latest.unshift({ postId: event.postId, createdAt: time, ...times });

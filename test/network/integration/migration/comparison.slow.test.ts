@@ -30,6 +30,13 @@ async function compareFile(all: readonly object[], prefix: string) {
   };
 }
 
+test('a post that a row has removed is extra once the file lacks it', async () => {
+  const rows = [user('held author'), post('held kept', 'held author', 1, { removed: true })];
+  await agreeOn([...rows, post('held dropped', 'held author', 2, { removed: true })]);
+  expect((await compareFile(rows, 'held')).gone).toEqual(['{"type":"post","id":"held dropped","deleted":true}']);
+  await agreeOn([deleted(rows[0]!)]);
+});
+
 test('a user or channel that live rows depend on is deleted only by its own row, which a comparison then needs', async () => {
   const owners = [user('dep author'), channel('dep club', 'OPEN')];
   const root = post('dep root', 'dep', 1, { channel: 'dep club' });

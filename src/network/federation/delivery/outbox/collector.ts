@@ -10,6 +10,7 @@ import type { Logged, Publisher, Trigger } from './publisher.ts';
 import type { ConsumerSteps } from '../../../model/jobs/log-consumer.ts';
 import { readProgress, type Progress } from './progress.ts';
 import { contactsOf, restoreReach, forgetReach, type Contact } from './reach.ts';
+import { createsRemovedPost } from '../../../content/posts/created-removed.ts';
 
 export interface Collected {
   readonly queued: readonly Queued[];
@@ -95,6 +96,6 @@ const outlastsInterruptions = ({ isRetraction, isState }: Queued): boolean => Bo
 /** Leaves out imports, which other servers would show as new. */
 function toLogged({ stream, commit, time, events, metadata }: RecordedCommit): Logged[] {
   const user = streamOwner(stream);
-  if (user === undefined || metadata?.commandId.startsWith('import:')) return [];
+  if (user === undefined || metadata?.commandId.startsWith('import:') || createsRemovedPost(events)) return [];
   return events.map((event, index) => ({ event, user, time, place: packEventPosition(commit, index) }));
 }

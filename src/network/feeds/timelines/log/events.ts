@@ -6,6 +6,7 @@ import type { Entry, EntryRef, Repost } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 import { ownerOf } from '../../../content/posts/details.ts';
+import { createsRemovedPost } from '../../../content/posts/created-removed.ts';
 
 /** An event that affects timelines, subscriptions or sessions, with the data that has been looked up for it. */
 export interface EnrichedEvent extends FeedEvent {
@@ -34,6 +35,7 @@ export interface Batch {
 export function extractEvents(logId: LogId, commits: readonly RecordedCommit[], relevant: ReadonlySet<EventType>): EnrichedEvent[] {
   const found: EnrichedEvent[] = [];
   for (const { commit, stream, time, events } of commits) {
+    if (createsRemovedPost(events)) continue;
     const owner = streamOwner(stream);
     for (const [index, event] of events.entries()) {
       const user = event.type === 'AnnouncementSaved' || event.type === 'AnnouncementRemoved' ? event.by : owner;

@@ -1,25 +1,24 @@
 import { accept, defineCommand } from '../../../../actors/decider.ts';
 import type { UserEvent } from '../../../../events/event-types.ts';
 import { field } from '../../../../events/fields.ts';
-import type { EditsState } from '../../../content/edits/commands.ts';
-import type { PostEdited } from '../../../content/edits/events.ts';
-import { parseDetails, type PostsState } from '../../../content/posts/commands.ts';
 import { createRecord, type RecordsState } from '../../../content/records/commands.ts';
 import { isCollectionName, isRecordKey, parseRecordId } from '../../../content/records/keys.ts';
 import type { LockState } from '../../../graph/follow-requests/commands.ts';
 import { isDataJson } from '../../../model/values/data.ts';
-import { parsePostId, type PostId } from '../../../model/values/post-id.ts';
+import { parsePostId } from '../../../model/values/post-id.ts';
 import type { MigrationState } from './state.ts';
 
 /** The sender has read the stream up to `version`, and left out the fields that the user has changed. */
 const migrateProfile = defineCommand('MigrateProfile', {
   rateLimit: 'unlimited',
   format: 9,
+  requiredFormat: ({ profile }) => (profile.bot === undefined ? undefined : 10),
   fields: {
     version: field.integer,
     profile: field.record({
       name: field.nonEmptyText.optional(),
       bio: field.text.optional(),
+      bot: field.boolean.optional(),
       data: field.matching(isDataJson).orNull().optional(),
     }),
     locked: field.boolean.optional(),
@@ -33,36 +32,6 @@ const migrateProfile = defineCommand('MigrateProfile', {
     if (joinedAt !== undefined) events.push({ type: 'JoinDateSet', joinedAt });
     return events.length > 0 ? accept(...events, { type: 'RowMigrated' }) : accept();
   },
-});
-
-const isUnedited = ({ posts, editCounts, correctionCounts }: PostsState & EditsState, postId: PostId): boolean =>
-  posts?.has(postId) === true && editCounts?.[postId] === correctionCounts?.[postId];
-
-const correctPost = defineCommand('CorrectPost', {
-  rateLimit: 'unlimited',
-  format: 9,
-  fields: {
-    postId: field.id(parsePostId),
-    number: field.integer,
-    text: field.text,
-    details: field.parsedBy<NonNullable<PostEdited['details']>>(parseDetails),
-    formerHandles: field.nonEmptyText.list(),
-  },
-  fingerprint: ['postId', 'number'],
-  conflictKey: ({ postId }) => postId,
-  decide: ({ postId, number, text, details, formerHandles }, state: PostsState & EditsState) =>
-    isUnedited(state, postId) && number === (state.editCounts?.[postId] ?? 0) + 1
-      ? accept({ type: 'PostEdited', postId, number, text, details, formerHandles, history: {}, isCorrection: true })
-      : accept(),
-});
-
-const deleteUneditedPost = defineCommand('DeleteUneditedPost', {
-  rateLimit: 'unlimited',
-  format: 9,
-  fields: { postId: field.id(parsePostId) },
-  fingerprint: ['postId'],
-  conflictKey: ({ postId }) => postId,
-  decide: ({ postId }, state: PostsState & EditsState) => (isUnedited(state, postId) ? accept({ type: 'PostDeleted', postId }) : accept()),
 });
 
 /** The read model ignores a repetition. */
@@ -110,6 +79,6 @@ const migrateRecord = defineCommand('MigrateRecord', {
 export const contentCommands = {
   initial: {},
   rejections: [],
-  commands: [migrateProfile, correctPost, deleteUneditedPost, linkDeletedReply, migrateRecord],
+  commands: [migrateProfile, linkDeletedReply, migrateRecord],
   handlers: {},
 } as const;

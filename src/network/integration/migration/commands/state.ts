@@ -11,7 +11,7 @@ import { isChannelId } from '../../../model/values/channel.ts';
 export interface MigrationState extends ActorState {
   /** The subjects that a migration created, and may therefore end. */
   migrated: IdSet | undefined;
-  /** The subjects that the user has undone and, in a channel, the roles that someone has changed. They are kept forever. */
+  /** The subjects that the user has undone, the reply controls that they have changed and, in a channel, the roles that someone has changed. They are kept forever. */
   settled: IdSet | undefined;
   /** The number of `profileEvents` so far. */
   profileVersion: number;
@@ -21,7 +21,7 @@ export const initialMigrationState = { migrated: undefined, settled: undefined, 
 
 export const profileEvents = ['ProfileChanged', 'AccountLocked', 'AccountUnlocked', 'ChannelRulesChanged'] as const;
 
-type Kind = 'follow' | 'block' | 'like' | 'repost' | 'role';
+type Kind = 'follow' | 'block' | 'like' | 'repost' | 'role' | 'reply rule';
 
 /** Returns 128 bits in hexadecimal, which an `IdSet` can hold. The log stores them, so this must never change. */
 export const subjectOf = (kind: Kind, target: string): string => hash('sha256', `${kind} ${target}`).slice(0, 32);
@@ -54,6 +54,7 @@ export const migrationHandlers: EventHandlers<MigrationState> = {
   PostUnliked: (state, { postId }) => settle(state, 'like', postId),
   PostReposted: (state, { postId, originalTime }) => begin(state, 'repost', postId, originalTime),
   RepostUndone: (state, { postId }) => settle(state, 'repost', postId),
+  AnswerRuleChanged: (state, { postId }) => settle(state, 'reply rule', postId),
   UserUnblocked(state, { blockedId }) {
     settle(state, 'block', blockedId);
     settleRole(state, blockedId);

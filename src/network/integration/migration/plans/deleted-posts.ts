@@ -24,7 +24,7 @@ export function planDeletedPosts(batch: Batch): Planner<PostRow> {
 function planDeletion(batch: Batch, row: PostRow, posts: PostLookup): Plan {
   const [what, post, known] = [named('post', row.id), posts.existing.get(row.id), targetOf(posts, row.id)];
   if (post && !row.deleted) return differing(what, ['author'], { refusal: { code: 'conflict', message: 'Its author cannot change.' } });
-  if (post?.isEdited) return remaining(what, { refusal: changedInStarling });
+  if (post?.isEdited && !post.removal) return remaining(what, { refusal: changedInStarling });
   if (post)
     return remaining(what, {
       writes: [{ userId: post.authorId, actor: `author of ${what}`, command: { type: 'DeleteUneditedPost', postId: post.postId } }],

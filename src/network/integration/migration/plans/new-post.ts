@@ -10,6 +10,8 @@ import { fitsPlaceholder, linkPlaceholders, placeholderFor } from './placeholder
 import { missing, type Plan } from './plan.ts';
 import { targetOf, targetsAbove, type PostLookup, type Target } from './post-lookup.ts';
 import { checkAuthorsRow, checkReaders, type Readers } from './readers.ts';
+import type { Command } from '../../../../actors/decider.ts';
+import type { CreatePost } from '../../../content/posts/commands.ts';
 
 /** The author of every placeholder. No account has this id. */
 const nobody = '00000000-0000-5000-8000-000000000000' as UserId;
@@ -50,15 +52,31 @@ export function planNewPost(batch: Batch, row: PostRow, posts: PostLookup, reade
     // If the ledger is lost, only the author's actor knows that the post was deleted, and under which id.
     ...(batch.services.cluster.understands(8) && { alternateId: isRestored ? ownId : restored.postId }),
     text: row.text,
-    details: { ...row.details, ...mentionsOf(batch, row), migratedId: row.id },
+    details: {
+      ...row.details,
+      ...mentionsOf(batch, row),
+      ...(row.replyRule && row.replyRule !== 'everybody' && { answers: row.replyRule }),
+      migratedId: row.id,
+    },
     closed: isRestricted,
     ...(channel && { channel: channel.reference }),
     ...(parent && { inReplyTo: { postId: parent.postId, authorId: parent.authorId ?? nobody } }),
   };
-  const command = batch.asHistory ? ({ type: 'ImportPost', ...post, history: {} } as const) : ({ type: 'CreatePost', ...post } as const);
-  const write = { ...sender, command, after: parent?.write };
+  const write = { ...sender, command: toCommand(batch, row, post), after: parent?.write };
   posts.targets.set(key, { postId: post.postId, authorId: author.userId, ...audience, write });
   return missing(what, { writes: [...links, write], postEntry });
+}
+
+/** Nodes of the previous release do not know `MigratePost`, so only a row that needs it gets it. */
+function toCommand({ asHistory }: Batch, row: PostRow, post: Omit<CreatePost, 'type' | 'externalId'>): Command {
+  const { editedAt, removed, removalReason: reason, locked } = row;
+  const state = {
+    ...(editedAt !== undefined && { editedAt }),
+    ...(removed && { removal: reason ? { reason } : {} }),
+    ...(locked && { locked }),
+  };
+  if (Object.keys(state).length > 0) return { type: 'MigratePost', ...post, ...state, ...(asHistory && { asHistory }) };
+  return asHistory ? { type: 'ImportPost', ...post, history: {} } : { type: 'CreatePost', ...post };
 }
 
 export function mentionsOf({ users }: Batch, { text, mentions: ids }: PostRow): Pick<PostDetails, 'mentions'> {

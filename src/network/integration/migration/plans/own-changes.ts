@@ -23,6 +23,7 @@ export async function readOwnChanges({ evidenceLog }: MigrationServices, userId:
   const values = new Map<string, unknown>([
     ['bio', ''],
     ['data', null],
+    ['bot', false],
   ]);
   for await (const commits of evidenceLog.read(userStreamOf(userId))) {
     for (const commit of commits) {
@@ -47,7 +48,7 @@ export async function readOwnChanges({ evidenceLog }: MigrationServices, userId:
 
 function valuesOf(event: DomainEvent): Readonly<Record<string, unknown>> {
   if (event.type === 'UserRegistered') return { name: event.name };
-  if (event.type === 'ProfileChanged') return { name: event.name, bio: event.bio, data: event.data };
+  if (event.type === 'ProfileChanged') return { name: event.name, bio: event.bio, bot: event.bot, data: event.data };
   if (event.type === 'ChannelCreated' || event.type === 'ChannelRulesChanged') return { access: event.access, posting: event.posting };
   return event.type === 'AccountLocked' || event.type === 'AccountUnlocked' ? { locked: event.type === 'AccountLocked' } : {};
 }

@@ -30,6 +30,13 @@ export interface Change {
   readonly refusal?: Refusal | undefined;
 }
 
+/** Fields in which a post differs from its row, with the command that changes them, or else the reason why they stay. */
+export interface Difference {
+  readonly fields: readonly string[];
+  readonly command?: Write['command'];
+  readonly refusal?: Refusal;
+}
+
 type Steps = Omit<Change, 'isMissing' | 'difference'>;
 
 export const missing = (what: string, steps: Steps): Change => ({ isMissing: true, difference: `Starling lacks the ${what}.`, ...steps });

@@ -2,26 +2,38 @@ import { inChannel, mentionedHandles } from '../../../content/posts/details.ts';
 import { parsePostOptions } from '../../../content/posts/input.ts';
 import { idTimestamp } from '../../../model/values/post-id.ts';
 import type { Batch } from '../batch.ts';
-import { changedInStarling, named, type Refusal } from '../outcome.ts';
+import { changedInStarling, type Refusal } from '../outcome.ts';
 import type { KnownPost } from '../queries.ts';
 import type { PostRow } from '../rows/types.ts';
 import { mentionsOf } from './new-post.ts';
-import { differing, isSameData, namesOf, type Plan } from './plan.ts';
+import { isSameData, namesOf, type Difference } from './plan.ts';
 import { targetOf, targetsAbove, type PostLookup } from './post-lookup.ts';
 import { checkAuthorsRow, checkReaders, type Readers } from './readers.ts';
 
-/** If the audience differs, the new text may not be meant for the post's readers, so nothing is corrected. */
-export function planCorrection(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, readers: Readers): Plan {
-  const [fixed, content] = [compareFixedFields(batch, row, post, posts, readers), compareContent(batch, row, post)];
-  const [what, fields] = [named('post', row.id), [...fixed, ...content]];
-  if (fields.length === 0) return 'unchanged';
-  if (fixed.length > 0) return differing(what, fields, { refusal: cannotChange(fixed) });
-  const channel = post.channelId === null ? undefined : readers.channels.get(post.channelId)!;
-  const refusal = post.isEdited
-    ? changedInStarling
-    : (checkAuthorsRow(row, batch.users.get(row.author!)!) ?? checkReaders(readers, row, post, post.parentId));
-  if (refusal) return differing(what, fields, { refusal });
+export function planFixedFields(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, readers: Readers): Difference | undefined {
+  const fields = compareFixedFields(batch, row, post, posts, readers);
+  return fields.length === 0 ? undefined : { fields, refusal: cannotChange(fields) };
+}
 
+/** Call this only if the fixed fields agree. */
+export function checkAudience({ users }: Batch, row: PostRow, post: KnownPost, readers: Readers): Refusal | undefined {
+  return checkAuthorsRow(row, users.get(row.author!)!) ?? checkReaders(readers, row, post, post.parentId);
+}
+
+/** `held` is set if the new text may not be meant for the post's readers, so that nothing is corrected. */
+export function planContent(
+  batch: Batch,
+  row: PostRow,
+  post: KnownPost,
+  readers: Readers,
+  held: Refusal | undefined,
+): Difference | undefined {
+  const fields = compareContent(batch, row, post);
+  if (fields.length === 0) return undefined;
+  const refusal = post.isEdited ? changedInStarling : held;
+  if (refusal) return { fields, refusal };
+
+  const channel = post.channelId === null ? undefined : readers.channels.get(post.channelId)!;
   const formerHandles = post.listedMentions ?? mentionedHandles(post);
   const { visibility: _visibility, ...given } = row.details;
   const details = {
@@ -29,12 +41,13 @@ export function planCorrection(batch: Batch, row: PostRow, post: KnownPost, post
     ...(statesMentions(row, post)
       ? mentionsOf(batch, row)
       : { mentions: post.listedMentions ?? mentionedHandles({ text: row.text }).filter((handle) => formerHandles.includes(handle)) }),
-    ...(post.sensitive && post.contentWarning === null && { sensitive: true as const }),
+    ...(row.sensitive === undefined && post.sensitive && post.contentWarning === null && { sensitive: true as const }),
     ...(post.media && { media: post.media }),
     ...(channel ? inChannel(channel.reference) : parsePostOptions({ visibility: post.visibility })),
   };
   const command = { type: 'CorrectPost', postId: post.postId, number: post.editCount + 1, text: row.text, details, formerHandles } as const;
-  return differing(what, fields, { writes: [{ userId: post.authorId, actor: named('user', row.author!), command }] });
+  const editedAt = row.editedAt ?? post.editedAt;
+  return { fields, command: { ...command, ...(editedAt !== null && { editedAt }), ...(post.removal && { restores: true }) } };
 }
 
 function compareFixedFields(batch: Batch, row: PostRow, post: KnownPost, posts: PostLookup, readers: Readers): string[] {
@@ -70,6 +83,9 @@ function compareContent({ users, mode }: Batch, row: PostRow, post: KnownPost): 
   return namesOf({
     text: post.text !== row.text,
     contentWarning: post.contentWarning !== contentWarning,
+    sensitive: row.sensitive !== undefined && post.sensitive !== row.sensitive,
+    // Each system has its own time for an edit that was made in both.
+    editedAt: row.editedAt !== undefined && !post.isEdited && post.editedAt !== row.editedAt,
     data: !isSameData(data, post.data),
     topics: (isExact || topics !== undefined) && !isSameSet(topics ?? [], post.topics ?? []),
     language: isExact && post.language !== language,

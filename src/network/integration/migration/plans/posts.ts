@@ -1,24 +1,19 @@
 import type { Batch } from '../batch.ts';
 import { findOutdatedRows } from '../ledger/rows.ts';
-import { named } from '../outcome.ts';
+import { named, postDeleted } from '../outcome.ts';
 import { describeContradiction } from '../rows/duplicates.ts';
 import type { PostRow, RepostRow } from '../rows/types.ts';
 import { channelIdOf } from './channels.ts';
 import { findBelowNarrowed, recordNarrowedPosts } from './narrowed-posts.ts';
 import { planNewPost } from './new-post.ts';
 import { missing, type Plan, type Planner } from './plan.ts';
-import { planCorrection } from './post-correction.ts';
+import { planPostUpdate } from './post-update.ts';
 import { keysAbove, lookUpPosts, targetOf, targetsAbove, type PostLookup } from './post-lookup.ts';
 import { findReactions, planReaction } from './reactions.ts';
 import { findPostChannels, type Readers } from './readers.ts';
 import { checkFollowers } from './unapproved-followers.ts';
 
 type Row = PostRow | RepostRow;
-
-const deleted = {
-  code: 'post-deleted',
-  message: 'It was deleted, and a migration does not bring it back. Use a new id for another post.',
-} as const;
 
 /** For reposts, and for posts that are not deleted. `deletions` has the batch's deleted posts by id. */
 export function planPosts(batch: Batch, deletions: ReadonlyMap<string, PostRow>): Planner<Row> {
@@ -53,11 +48,12 @@ export function planPosts(batch: Batch, deletions: ReadonlyMap<string, PostRow>)
       const [post, known] = [posts.existing.get(row.id), targetOf(posts, row.id)];
       if (known && !known.isPlaceholder) {
         if (known.channelId && !channels.has(known.channelId)) return planOfDeletedChannel(batch, row, posts, readers);
-        if (post) return planCorrection(batch, row, post, posts, readers);
-        if (known.isDeleted && batch.users.has(row.author!)) return missing(named('post', row.id), { refusal: deleted });
+        if (post) return planPostUpdate(batch, row, post, posts, readers);
+        if (known.isDeleted && batch.users.has(row.author!))
+          return row.removed ? 'unchanged' : missing(named('post', row.id), { refusal: postDeleted });
       }
       if (deletions.has(row.id))
-        return missing(named('post', row.id), { refusal: { ...deleted, message: describeContradiction(deletions.get(row.id)!) } });
+        return missing(named('post', row.id), { refusal: { ...postDeleted, message: describeContradiction(deletions.get(row.id)!) } });
       // A post that will not be written must stay a placeholder for the replies in this batch.
       if (stale.has(row)) return missing(named('post', row.id), {});
       return planNewPost(batch, row, posts, readers);

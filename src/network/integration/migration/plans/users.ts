@@ -66,6 +66,7 @@ async function planProfile({ services, mode }: Pass, row: UserRow, user: KnownUs
     profile: {
       ...(applied.has('name') && { name: row.name! }),
       ...(applied.has('bio') && { bio: row.bio ?? '' }),
+      ...(applied.has('bot') && { bot: row.bot! }),
       ...(applied.has('data') && { data: row.data ?? null }),
     },
     ...(applied.has('locked') && { locked: row.locked! }),
@@ -88,13 +89,14 @@ async function planProfile({ services, mode }: Pass, row: UserRow, user: KnownUs
 }
 
 /** Unless `isExact`, null makes no claim about a field, and neither does the date. */
-function findDifferences({ handle, name, bio, locked, data, createdAt }: UserRow, user: KnownUser, isExact: boolean): string[] {
+function findDifferences({ handle, name, bio, locked, bot, data, createdAt }: UserRow, user: KnownUser, isExact: boolean): string[] {
   const isGiven = (value: unknown) => value !== undefined && (isExact || value !== null);
   return namesOf({
     handle: isGiven(handle) && handle !== user.handle,
     name: isGiven(name) && name !== user.name,
     bio: isGiven(bio) && (bio ?? '') !== user.bio,
     locked: isGiven(locked) && locked !== user.locked,
+    bot: isGiven(bot) && bot !== user.bot,
     data: isGiven(data) && !isSameData(data, user.data),
     createdAt: isExact && isGiven(createdAt) && createdAt !== user.createdAt,
   });
@@ -113,7 +115,7 @@ async function checkEarlierPosts({ database }: MigrationServices, { userId }: Kn
 
 /** Returns undefined if another request was faster. */
 async function createUser(services: MigrationServices, row: UserRow): Promise<Outcome | undefined> {
-  const { id, name, bio, data, locked, createdAt, handle = generateHandle(services, id) } = row;
+  const { id, name, bio, data, locked, bot, createdAt, handle = generateHandle(services, id) } = row;
   if (await isDeleted(services.database, userIdOf(handle, services.namespace)))
     return { code: 'account-deleted', message: `The account "${handle}" was deleted, and a migration does not bring it back.` };
   const taken = { code: 'handle-taken', message: `The handle "${handle}" is taken. Choose another, or omit it.` } as const;
@@ -122,6 +124,7 @@ async function createUser(services: MigrationServices, row: UserRow): Promise<Ou
     ...(bio && { bio }),
     ...(data && { data }),
     ...(locked && { locked }),
+    ...(bot && { bot }),
     ...(createdAt !== undefined && { joinedAt: createdAt }),
   };
   const assigner: Assigner = { services, send: async (userId, command) => (await sendCommands(services, userId, [command]))[0]! };

@@ -53,10 +53,12 @@ export function describeContradiction(chosen: MigrationRow): string {
 const newestFirst = (a: MigrationRow, b: MigrationRow): number => (versionOf(b) ?? Number.MAX_VALUE) - (versionOf(a) ?? Number.MAX_VALUE);
 const narrowestFirst = (a: MigrationRow, b: MigrationRow): number => opennessOf(a) - opennessOf(b);
 
+const visibilities = ['FOLLOWERS', undefined, 'UNLISTED', 'PUBLIC'];
+
 function opennessOf(row: MigrationRow): number {
   if (row.type === 'user') return [true, undefined, false].indexOf(row.locked);
   if (row.type === 'channel') return ['INVITATION', 'APPROVAL', undefined, 'OPEN'].indexOf(row.access);
-  if (row.type === 'post') return ['FOLLOWERS', undefined, 'UNLISTED', 'PUBLIC'].indexOf(row.visibility);
+  if (row.type === 'post') return visibilities.indexOf(row.visibility) + (row.removed ? 0 : visibilities.length);
   return Number(row.type === 'block' ? row.deleted === true : grantsAccess(row));
 }
 

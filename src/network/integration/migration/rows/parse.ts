@@ -23,16 +23,30 @@ import {
   type RowType,
   type UserRow,
 } from './types.ts';
+import { parsePostState, postStateFields } from './post-state.ts';
 
 const commonFields = ['createdAt', 'updatedAt', 'deleted'];
 
 const fieldsByType: Readonly<Record<RowType, readonly string[]>> = {
-  user: ['id', 'handle', 'name', 'bio', 'locked', 'data'],
+  user: ['id', 'handle', 'name', 'bio', 'locked', 'bot', 'data'],
   channel: ['id', 'name', 'description', 'access', 'posting'],
   block: ['blocker', 'blocked'],
   follow: ['follower', 'followee'],
   membership: ['user', 'channel', 'role'],
-  post: ['id', 'author', 'text', 'inReplyTo', 'channel', 'topics', 'mentions', 'visibility', 'contentWarning', 'language', 'data'],
+  post: [
+    'id',
+    'author',
+    'text',
+    'inReplyTo',
+    'channel',
+    'topics',
+    'mentions',
+    'visibility',
+    'contentWarning',
+    'language',
+    'data',
+    ...postStateFields,
+  ],
   repost: ['user', 'post'],
   like: ['user', 'post'],
   record: ['user', 'collection', 'key', 'post', 'data'],
@@ -40,10 +54,9 @@ const fieldsByType: Readonly<Record<RowType, readonly string[]>> = {
 
 /** A deleted row's content is never stored, so a fault in it must not hold up the deletion. */
 const noContent = Object.fromEntries(
-  ['handle', 'name', 'bio', 'description', 'text', 'topics', 'mentions', 'contentWarning', 'language', 'data', 'role'].map((name) => [
-    name,
-    undefined,
-  ]),
+  ['handle', 'name', 'bio', 'description', 'text', 'topics', 'mentions', 'contentWarning', 'language', 'data', 'role', 'bot'].map(
+    (name) => [name, undefined],
+  ),
 );
 
 const uuidLength = 36;
@@ -81,10 +94,10 @@ function parseRow(text: string, line: number, now: number): MigrationRow {
     ...(updatedAt !== undefined && { updatedAt }),
     ...(deleted && { deleted }),
   };
-  return parseFields(type, deleted ? { ...fields, ...noContent } : fields, common);
+  return parseFields(type, deleted ? { ...fields, ...noContent } : fields, common, now);
 }
 
-function parseFields(type: RowType, fields: Fields, common: Common): MigrationRow {
+function parseFields(type: RowType, fields: Fields, common: Common, now: number): MigrationRow {
   const id = (name: string) => readId(fields, name);
   switch (type) {
     case 'user':
@@ -100,7 +113,7 @@ function parseFields(type: RowType, fields: Fields, common: Common): MigrationRo
     case 'membership':
       return { type, ...common, user: id('user'), channel: id('channel'), role: readChoice(fields, 'role', memberRoles) ?? 'MEMBER' };
     case 'post':
-      return parsePost(fields, common);
+      return parsePost(fields, common, now);
     case 'repost':
     case 'like':
       return { type, ...common, user: id('user'), post: id('post') };
@@ -123,6 +136,7 @@ function parseUser(fields: Fields, common: Common): UserRow {
     name: toValidName(name ?? ''),
     bio: fields['bio'] === null ? null : bio && parseBio(bio),
     locked: readBoolean(fields, 'locked'),
+    bot: readBoolean(fields, 'bot'),
     data: data === null || data === undefined ? data : encodeData(data, limits.userDataBytesMax),
   };
 }
@@ -139,7 +153,7 @@ function parseChannel(fields: Fields, common: Common): ChannelRow {
   return { type: 'channel', ...common, ...row };
 }
 
-function parsePost(fields: Fields, common: Common): PostRow {
+function parsePost(fields: Fields, common: Common, now: number): PostRow {
   const [id, author, text = ''] = [readId(fields, 'id'), readOptionalId(fields, 'author'), readText(fields, 'text')];
   const data = fields['data'] == null ? undefined : encodeData(fields['data']);
   if (!common.deleted) {
@@ -154,9 +168,10 @@ function parsePost(fields: Fields, common: Common): PostRow {
   if (inReplyTo === id) throw badUserInput('A post cannot reply to itself.');
   const [contentWarning, language] = [readText(fields, 'contentWarning') || null, readText(fields, 'language') || null];
   const topics = readTopics(fields);
-  const options = parsePostOptions({ contentWarning, language, visibility: visibility ?? null });
+  const state = common.deleted ? {} : parsePostState(fields, now);
+  const options = parsePostOptions({ contentWarning, sensitive: state.sensitive ?? null, language, visibility: visibility ?? null });
   const details = { ...options, ...(data && { data }), ...(topics && { topics }) };
-  return { type: 'post', ...common, id, author, text, inReplyTo, channel, mentions: readMentions(fields), visibility, details };
+  return { type: 'post', ...common, ...state, id, author, text, inReplyTo, channel, mentions: readMentions(fields), visibility, details };
 }
 
 function readMentions(fields: Fields): string[] {

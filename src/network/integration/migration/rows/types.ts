@@ -3,6 +3,7 @@ import type { PostDetails } from '../../../content/posts/details.ts';
 import type { PostVisibility } from '../../../content/posts/input.ts';
 import type { ChannelRules } from '../../../model/values/channel.ts';
 import type { DataJson } from '../../../model/values/data.ts';
+import type { ReplyRule } from '../../../content/threads/events.ts';
 
 // The format of a migration, as docs/building/migration-rows.md describes it. Users, channels and posts are named by the product's own ids.
 
@@ -31,6 +32,7 @@ export interface UserRow extends Common {
   readonly bio: string | null | undefined;
   readonly data: DataJson | null | undefined;
   readonly locked: boolean | undefined;
+  readonly bot?: boolean | undefined;
 }
 
 export interface ChannelRow extends Common {
@@ -43,7 +45,18 @@ export interface ChannelRow extends Common {
   readonly description: string | undefined;
 }
 
-export interface PostRow extends Common {
+/** An update keeps a field that is undefined, except for `removed`. */
+export interface PostState {
+  readonly removed?: boolean | undefined;
+  readonly removalReason?: string | undefined;
+  readonly sensitive?: boolean | undefined;
+  readonly editedAt?: number | undefined;
+  /** Only the first post of a thread has these two. */
+  readonly replyRule?: ReplyRule | undefined;
+  readonly locked?: boolean | undefined;
+}
+
+export interface PostRow extends Common, PostState {
   readonly type: 'post';
   readonly id: string;
   /** Only a deleted post can lack an author and a date. */

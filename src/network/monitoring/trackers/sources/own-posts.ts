@@ -3,6 +3,7 @@ import { streamOwner } from '../../../../events/ids.ts';
 import { lastPositionOf, packPosition, unpackPosition, type Position } from '../../../../events/position.ts';
 import { BatchBuilder, type Batch, type Source } from '../message.ts';
 import { isPublic } from '../../../content/posts/details.ts';
+import { createsRemovedPost } from '../../../content/posts/created-removed.ts';
 
 /**
  * Reads this site's public posts from the event log. The cursor is a position without the log id, so it stays valid after a restore.
@@ -29,6 +30,7 @@ export function ownPosts(log: EventLog, untilReadable: (position: Position, sign
 function toBatch(commits: readonly RecordedCommit[], cursor: string): Batch {
   const batch = new BatchBuilder();
   for (const { stream, time, events } of commits) {
+    if (createsRemovedPost(events)) continue;
     const author = streamOwner(stream);
     for (const event of events) {
       if (event.type === 'PostDeleted') batch.delete(event.postId);
