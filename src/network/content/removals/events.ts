@@ -1,4 +1,4 @@
-import { field } from '../../../events/fields.ts';
+import { field, type ValuesOf } from '../../../events/fields.ts';
 import { postKey, votesKey } from '../posts/redaction.ts';
 import { type EventOf, defineEvent } from '../../../events/event-types.ts';
 import { parseChannelId } from '../../model/values/channel.ts';
@@ -26,6 +26,9 @@ export const removalFields = {
   silent: field.flag,
 };
 
+/** The other silent removals and restorations are those that take a manager's actions back. */
+export const isByMigration = ({ authority, silent }: ValuesOf<typeof removalFields>): boolean => silent === true && authority === 'SERVER';
+
 const reasonKey = ({ postId }: { readonly postId: string }) => `removal ${postId}`;
 
 export const removedPostEvents = {
@@ -45,8 +48,11 @@ export const removedPostEvents = {
       rules: [
         {
           fields: ['reason'],
-          // A channel's log keeps the reason.
-          until: (event) => (event.channelId ? { stream: userStreamOf(event.channelId) } : [reasonKey(event), postKey(event)]),
+          // A channel's log keeps the reason, unless a migration gave it.
+          until: (event) => [
+            ...(event.channelId ? [{ stream: userStreamOf(event.channelId) }] : []),
+            ...(!event.channelId || isByMigration(event) ? [reasonKey(event), postKey(event)] : []),
+          ],
           repair: { noneBecause: 'a removal needs no reason' },
         },
       ],
