@@ -35,7 +35,7 @@ test.each(['', 'history'])('a post that arrives as removed reaches nobody, and r
     vi.waitFor(async () => (await act(ann, 'createPost', `text: "${text}"`), expect(JSON.stringify(entries)).toContain(text)), 20_000);
   await pushMarker('Before');
   const notifications = await product.watchFeed();
-  const row = post(id, ann, 2, { text: 'Pending', mentions: [ben] });
+  const row = post(id, ann, 2, { text: 'Pending' });
   const others = [
     post(`first${query}`, ann, 1),
     post(`third${query}`, ann, 3),
@@ -51,7 +51,7 @@ test.each(['', 'history'])('a post that arrives as removed reaches nobody, and r
     expect.objectContaining({ data: expect.objectContaining({ externalId: id, removed: true }) }),
   );
 
-  const restored = { ...row, text: 'Approved', updatedAt: day(9) };
+  const restored = { ...row, text: 'Approved', mentions: [ben], updatedAt: day(9) };
   expect([await codes([restored], 'compare'), await codes([restored])]).toEqual([['different'], ['conflict']]);
   await agreeOn([restored, ...others]);
   const { author, ...counts } = await find(id, 'likeCount replyCount repostCount author { posts(first: 100) { edges { node { text } } } }');
