@@ -18,9 +18,13 @@ export async function* readEvents(context: ClientContext, options: EventsOptions
   yield* readFeed<FeedEvent>(context, url, 'events', options);
 }
 
-export function readNotifications(context: ClientContext, options: NotificationsOptions = {}): AsyncGenerator<FeedNotification, void> {
+export function readNotifications(
+  context: ClientContext,
+  options: NotificationsOptions & { readonly includeModeration?: boolean } = {},
+): AsyncGenerator<FeedNotification, void> {
   const url = new URL('events/notifications', context.url);
   if (options.includeChannels) url.searchParams.set('includeChannels', 'true');
+  if (options.includeModeration) url.searchParams.set('includeModeration', 'true');
   return readFeed(context, url, 'notifications', options);
 }
 

@@ -2,7 +2,7 @@ import type { StarlingError } from './error.ts';
 import type { FeedEvent } from './events.ts';
 import type { MigrateOptions, MigrationTotals } from './migrate.ts';
 import type { MigrationRow, RejectedRow, RowOfType } from './migration-rows.ts';
-import type { ChannelNotificationKind, FeedNotification } from './notifications.ts';
+import type { ChannelNotificationKind, FeedNotification, ModerationNotificationKind } from './notifications.ts';
 
 /** Returns a user's token, or null if nobody is logged in. It is called on first use, and again when Starling rejects the token. */
 export type TokenProvider = () => string | null | Promise<string | null>;
@@ -164,6 +164,10 @@ export interface ServerClient extends Client {
   events<Type extends FeedEvent['type'] = FeedEvent['type']>(
     options?: EventsOptions<Type>,
   ): AsyncIterableIterator<Extract<FeedEvent, { readonly type: Type }>>;
+  /** With `includeModeration`, also reads the kinds `POST_RESTORED` and `OWNERSHIP_TRANSFERRED`. */
+  notifications<OtherKind extends string = never>(
+    options: NotificationsOptions & { readonly includeModeration: boolean },
+  ): AsyncIterableIterator<FeedNotification<ChannelNotificationKind | ModerationNotificationKind | OtherKind>>;
   /** Reads every user's notifications in order, with blocks, mutes and filters applied. */
   notifications<OtherKind extends string = never>(
     options?: FeedOptions & { readonly includeChannels?: false | undefined },

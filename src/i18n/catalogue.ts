@@ -9,6 +9,8 @@ import { channelNoticesTexts } from './catalogue/channel-notices.ts';
 import { channelActivityTexts } from './catalogue/channel-activity.ts';
 import { channelMentionsTexts } from './catalogue/channel-mentions.ts';
 import { channelsTexts } from './catalogue/channels.ts';
+import { removalsTexts } from './catalogue/removals.ts';
+import { channelLogTexts } from './catalogue/channel-log.ts';
 import { generalTexts } from './catalogue/general.ts';
 import { composerTexts } from './catalogue/composer.ts';
 import { dashboardTexts } from './catalogue/dashboard.ts';
@@ -78,6 +80,8 @@ export const catalogue = {
   ...channelActivityTexts,
   ...channelMentionsTexts,
   ...channelsTexts,
+  ...removalsTexts,
+  ...channelLogTexts,
   ...generalTexts,
   ...composerTexts,
   ...dashboardTexts,

@@ -8,6 +8,7 @@ const messages = {
   CHANNEL_REQUEST_APPROVED: 'channelNotices.requestApproved',
   CHANNEL_REQUEST_DECLINED: 'channelNotices.requestDeclined',
   CHANNEL_POST_REMOVED: 'channelNotices.postRemoved',
+  OWNERSHIP_TRANSFERRED: 'channelNotices.ownership',
 } as const;
 
 export type DescribedKind = keyof typeof messages;

@@ -3,7 +3,7 @@
 const actionMessages = {
   MESSAGE: 'moderationLog.message',
   WARN: 'moderationLog.warning',
-  DELETE: 'moderationLog.postDeleted',
+  DELETE: 'removals.done',
   REMOVE_AVATAR: 'moderationLog.avatarRemoved',
   REMOVE_HEADER: 'moderationLog.headerRemoved',
   CLEAR_PROFILE: 'profileFields.cleared',
@@ -30,7 +30,7 @@ const kindMessages = {
   APPEAL: 'appeals.appeal',
   APPEAL_GRANTED: 'appeals.approved',
   APPEAL_DECLINED: 'appeals.rejected',
-  POST_RESTORED: 'moderationLog.postRestored',
+  POST_RESTORED: 'removals.restored',
   ROLE_GIVEN: 'moderationLog.roleGranted',
   ROLE_TAKEN: 'moderationLog.roleRevoked',
   RESET_LINK: 'moderationLog.resetLink',

@@ -16,6 +16,7 @@ export function privacyParagraphs(t: Translate, { erasedWithinDays, isMembersOnl
     ...(federates ? [t('fediverse.privacy'), t('fediverse.copies')] : []),
     t('privacy.browser'),
     t('privacy.deletion'),
+    t('privacy.removal'),
     erasureParagraph(t, erasedWithinDays),
     t('privacy.afterErasure'),
   ];

@@ -21,6 +21,7 @@ import { privateNotes } from './features/private-notes.ts';
 import { threads } from './features/threads.ts';
 import { composing } from './features/posts.ts';
 import { reading } from './features/reading.ts';
+import { removals } from './features/removals.ts';
 import { unsavedChanges } from './features/unsaved-changes.ts';
 import type { Stage } from './features/stage.ts';
 
@@ -37,6 +38,7 @@ const suites = {
   'search and media in a channel': channelSearch,
   'posts that change on an open page': postStates,
   'a reported channel on phones': channelCases,
+  'undoing removals on phones': removals,
   'mutes and notification filters': mutes,
   'filters on the site': filters,
   'private accounts': privateAccounts,

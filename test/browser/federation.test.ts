@@ -286,7 +286,7 @@ describe.skipIf((await findBrowser()) === undefined)('federation on a phone (ski
     const staff = await open(site.root, '/moderation');
     await staff.locator('main a[href*="moderation/case"]').click();
     await inspect(staff, 'case', '.mod-action');
-    expect(await staff.locator('.mod-action, .mod-foot button').allTextContents()).toEqual(['Delete post', 'Limit', 'Suspend']);
+    expect(await staff.locator('.mod-action, .mod-foot button').allTextContents()).toEqual(['Remove post', 'Limit', 'Suspend']);
     await staff.getByLabel('Suspend').check();
     await staff.getByLabel('Reason').fill('Spam');
     await click(staff, 'Suspend');

@@ -155,6 +155,7 @@ function valuesFor({ handle }: UserClient): Values {
     ...each('* :part message.id conversation.id', ['none']),
     others: ['moth', ids.at(-1)!, numbers.at(-1)!],
     includeChannels: [true],
+    includeModeration: [true],
     'rolesOf.users': ['fellow'],
     'node.id': [...ids.slice(1, 4), ...channelIds],
     // Each combination costs about 70 requests, and `moderation` refuses everyone but staff before it reads them.

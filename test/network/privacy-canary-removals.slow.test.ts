@@ -78,6 +78,7 @@ beforeAll(async () => {
     'media/:id': [media[0]!.id],
     ':variant': ['small'],
     includeChannels: [true],
+    includeModeration: [true],
     url: gone.map((post) => post.url),
     since: [since],
   };

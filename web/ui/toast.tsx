@@ -3,18 +3,18 @@ import './toast.css';
 
 interface Toast {
   readonly text: string;
-  readonly link?: { readonly text: string; readonly href: string };
+  readonly action?: { readonly text: string; readonly href?: string; readonly run?: () => void };
 }
 
 const shownMs = 5_000;
 const toast = signal<Toast | null>(null);
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-/** Shows a short message that disappears after a few seconds. */
-export function showToast(text: string, link?: Toast['link']): void {
-  toast.value = { text, ...(link && { link }) };
+/** Shows a short message that disappears after a few seconds. One with a button stays twice as long. */
+export function showToast(text: string, action?: Toast['action']): void {
+  toast.value = { text, ...(action && { action }) };
   clearTimeout(timer);
-  timer = setTimeout(() => (toast.value = null), shownMs);
+  timer = setTimeout(() => (toast.value = null), action?.run ? 2 * shownMs : shownMs);
 }
 
 export function Toasts() {
@@ -24,7 +24,12 @@ export function Toasts() {
       {value && (
         <p class="toast" key={value.text}>
           {value.text}
-          {value.link && <a href={value.link.href}>{value.link.text}</a>}
+          {value.action?.href && <a href={value.action.href}>{value.action.text}</a>}
+          {value.action?.run && (
+            <button type="button" onClick={value.action.run}>
+              {value.action.text}
+            </button>
+          )}
         </p>
       )}
     </div>

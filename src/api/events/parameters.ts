@@ -11,7 +11,7 @@ interface Accepted {
 
 export const eventParameters: Accepted = { names: ['after', 'types', 'user', 'limit', 'wait'], limitMax: limits.feedPageSizeMax };
 export const notificationParameters: Accepted = {
-  names: ['after', 'limit', 'wait', 'includeChannels'],
+  names: ['after', 'limit', 'wait', 'includeChannels', 'includeModeration'],
   limitMax: limits.notificationFeedPageSizeMax,
 };
 
@@ -19,22 +19,32 @@ export const notificationParameters: Accepted = {
 export function parseParameters(
   query: QueryString,
   { names, limitMax }: Accepted,
-): EventsInput & { readonly limit: number; readonly waitMs: number; readonly includeChannels: boolean } {
+): EventsInput & {
+  readonly limit: number;
+  readonly waitMs: number;
+  readonly includeChannels: boolean;
+  readonly includeModeration: boolean;
+} {
   for (const [name, value] of Object.entries(query)) {
     if (!names.includes(name)) throw badUserInput(`Unknown parameter "${name.slice(0, 50)}". The parameters are ${names.join(', ')}.`);
     if (Array.isArray(value))
       throw badUserInput(`Specify "${name}" only once.${name === 'types' ? ' Separate the types with commas.' : ''}`);
   }
-  const { after, types, user, limit, wait, includeChannels = 'false' } = query as Readonly<Record<string, string>>;
-  if (includeChannels !== 'true' && includeChannels !== 'false') throw badUserInput('"includeChannels" must be true or false.');
+  const { after, types, user, limit, wait, includeChannels, includeModeration } = query as Readonly<Record<string, string>>;
   return {
     after,
-    includeChannels: includeChannels === 'true',
+    includeChannels: parseFlag('includeChannels', includeChannels),
+    includeModeration: parseFlag('includeModeration', includeModeration),
     types: types?.split(',').map((type) => type.trim()),
     user,
     limit: limit === undefined ? limits.feedPageSizeDefault : parseCount('limit', limit, 'events', 1, limitMax),
     waitMs: wait === undefined ? 0 : parseCount('wait', wait, 'seconds', 0, limits.feedWaitSecondsMax) * 1_000,
   };
+}
+
+function parseFlag(name: string, text = 'false'): boolean {
+  if (text !== 'true' && text !== 'false') throw badUserInput(`"${name}" must be true or false.`);
+  return text === 'true';
 }
 
 function parseCount(name: string, text: string, unit: string, min: number, max: number): number {

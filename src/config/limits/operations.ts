@@ -18,6 +18,8 @@ export const operationsLimits = {
   mailBackoffMsMax: 5 * 60_000,
   /** Maximum backoff for Web Push. */
   pushBackoffMsMax: 3_600_000,
+  /** A restored post alerts no device if another post of its author was restored within this time before it. */
+  restorationAlertGapMs: 10 * 60_000,
   /** Longest `Retry-After` that is respected. One wrong header must not disable a destination permanently. */
   deliveryRetryAfterMsMax: 24 * 3_600_000,
   /** How long a destination's failures are remembered after the latest one. Some users are rarely notified. */

@@ -189,4 +189,12 @@ export const aboutTexts = {
     ja: '消去後も、ユーザー名、操作の日時、返信・メッセージ・ブロック・招待・フォロー承認の相手、モデレーションの記録はサーバーに残ります。あなたをメンションした他の人の投稿も残ります。',
     ar: 'بعد المحو، يحتفظ الخادم باسم المستخدم وأوقات نشاطك ومن رددت عليهم أو راسلتهم أو حظرتهم أو دعوتهم أو قبلت متابعتهم وسجلات الإشراف. وتبقى أيضًا منشورات الآخرين التي تذكرك.',
   },
+  'privacy.removal': {
+    en: 'If someone else removes your post, it is kept for up to 30 days, so that a mistake can be undone. You and those who can restore it can still read it, and you can delete it sooner. After that, it is erased like a deleted post.',
+    de: 'Entfernt jemand anderes deinen Beitrag, wird er bis zu 30 Tage aufbewahrt, damit sich ein Fehler rückgängig machen lässt. Du und alle, die ihn wiederherstellen dürfen, können ihn weiter lesen, und du kannst ihn früher löschen. Danach wird er wie ein gelöschter Beitrag endgültig vom Server entfernt.',
+    es: 'Si otra persona quita tu publicación, se conserva hasta 30 días para poder corregir un error. Sigue siendo visible para ti y para quienes pueden restaurarla, y puedes eliminarla antes. Después se borra como una publicación eliminada.',
+    fr: 'Si quelqu’un d’autre retire ta publication, elle est conservée jusqu’à 30 jours pour qu’une erreur puisse être corrigée. Elle reste lisible par toi et par les personnes qui peuvent la restaurer, et tu peux la supprimer plus tôt. Elle est ensuite effacée comme une publication supprimée.',
+    ja: '他の人があなたの投稿を取り下げた場合、誤りを取り消せるよう最長30日間保管されます。その間はあなたと復元できる人が読むことができ、あなたは期限前に削除することもできます。その後は削除した投稿と同じように消去されます。',
+    ar: 'إذا أزال شخص آخر منشورك، يُحتفظ به مدة أقصاها 30 يومًا ليمكن التراجع عن الخطأ. يمكنك أنت ومن يحق لهم استعادته قراءته، ويمكنك حذفه قبل ذلك. بعدها يُمحى مثل أي منشور محذوف.',
+  },
 } as const satisfies Texts;

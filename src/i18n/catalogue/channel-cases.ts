@@ -228,4 +228,20 @@ export const channelCasesTexts = {
     ja: '通報はモデレーターと管理者だけが見られます。誰が通報したかはチャンネルのマネージャーに知らされません。',
     ar: 'لا يرى بلاغك إلا المشرفون والمسؤولون، ولن يُخبَر مديرو القناة بمن أبلغ عنها.',
   },
+  'channelCases.ownerHint': {
+    en: 'Do this if the owner is gone. All managers keep their role, and are notified.',
+    de: 'Tu das, wenn der Eigentümer nicht mehr da ist. Alle in der Leitung behalten ihre Rolle und werden benachrichtigt.',
+    es: 'Hazlo si el propietario ya no está. Todos los gestores conservan su rol y reciben una notificación.',
+    fr: 'Fais-le si le propriétaire n’est plus là. Tous les gestionnaires gardent leur rôle et sont prévenus.',
+    ja: 'オーナーが不在の場合に行ってください。マネージャーは全員そのまま残り、通知を受け取ります。',
+    ar: 'افعل ذلك إذا غاب المالك. يحتفظ جميع المديرين بدورهم ويتلقون إشعارًا.',
+  },
+  'channelCases.newOwnerIs': {
+    en: 'New owner: {name}',
+    de: 'Neuer Eigentümer: {name}',
+    es: 'Nuevo propietario: {name}',
+    fr: 'Nouveau propriétaire : {name}',
+    ja: '新しいオーナー：{name}',
+    ar: 'المالك الجديد: {name}',
+  },
 } as const satisfies Texts;

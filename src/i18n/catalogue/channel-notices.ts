@@ -62,7 +62,7 @@ export const channelNoticesTexts = {
     de: 'Dein Beitrag wurde aus dem Kanal {channel} entfernt',
     es: 'Se quitó tu publicación de {channel}',
     fr: 'Ta publication a été retirée du canal {channel}',
-    ja: 'あなたの投稿が{channel}から削除されました',
+    ja: 'あなたの投稿が{channel}から取り下げられました',
     ar: 'أُزيل منشورك من {channel}',
   },
   'channelNotices.open': {
@@ -90,12 +90,12 @@ export const channelNoticesTexts = {
     ar: 'السبب (اختياري)',
   },
   'channelNotices.reasonHint': {
-    en: 'The author is notified, and sees the reason but not your name.',
-    de: 'Die Person wird benachrichtigt und sieht die Begründung, aber nicht deinen Namen.',
-    es: 'Su autor recibe una notificación y ve el motivo, pero no tu nombre.',
-    fr: 'Son auteur reçoit une notification et voit le motif, mais pas ton nom.',
-    ja: '投稿者に通知されます。理由は表示されますが、あなたの名前は表示されません。',
-    ar: 'يتلقى الكاتب إشعارًا ويرى السبب دون اسمك.',
+    en: 'The author is notified, and sees the reason. Only managers see your name.',
+    de: 'Die Person wird benachrichtigt und sieht die Begründung. Deinen Namen sieht nur die Kanalleitung.',
+    es: 'Su autor recibe una notificación y ve el motivo. Solo los gestores ven tu nombre.',
+    fr: 'Son auteur reçoit une notification et voit le motif. Seuls les gestionnaires voient ton nom.',
+    ja: '投稿者に通知され、理由が表示されます。あなたの名前はマネージャーにだけ表示されます。',
+    ar: 'يتلقى الكاتب إشعارًا ويرى السبب. لا يرى اسمك إلا المديرون.',
   },
   'channelNotices.invitedBy': {
     en: '{name} invited you to this channel.',
@@ -120,5 +120,13 @@ export const channelNoticesTexts = {
     fr: 'Pour les invitations et demandes des canaux, et leurs réponses',
     ja: 'チャンネルの招待や参加申請、その返答があったとき',
     ar: 'عند دعوات القنوات وطلباتها والرد عليها',
+  },
+  'channelNotices.ownership': {
+    en: 'You are now the owner of {channel}',
+    de: 'Der Kanal {channel} gehört jetzt dir',
+    es: 'Ahora eres el propietario de {channel}',
+    fr: 'Tu es maintenant propriétaire du canal {channel}',
+    ja: 'あなたが{channel}のオーナーになりました',
+    ar: 'أصبحت مالك {channel}',
   },
 } as const satisfies Texts;

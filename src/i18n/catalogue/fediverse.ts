@@ -194,12 +194,12 @@ export const fediverseTexts = {
     ar: 'يتوقف الحساب أيضًا عن متابعة أعضاء موقعك. رفع الإيقاف لا يعيد هذه المتابعات.',
   },
   'fediverse.suspendLocalHint': {
-    en: 'Other servers are told, but some go on showing its posts. Delete a post to remove it there too.',
-    de: 'Andere Server werden informiert, aber manche zeigen die Beiträge weiter. Lösche einen Beitrag, um ihn auch dort zu entfernen.',
-    es: 'Se avisa a los otros servidores, pero algunos siguen mostrando sus publicaciones. Elimina una publicación para quitarla también allí.',
-    fr: 'Les autres serveurs sont prévenus, mais certains affichent toujours ses publications. Supprime une publication pour l’y retirer aussi.',
-    ja: '他のサーバーにも通知されますが、投稿を表示し続けるサーバーもあります。そこからも取り除くには投稿を削除してください。',
-    ar: 'تُبلَّغ الخوادم الأخرى، لكن بعضها يواصل عرض منشوراته. احذف المنشور لإزالته هناك أيضًا.',
+    en: 'Other servers are told, but some go on showing its posts. Remove a post to delete it there too.',
+    de: 'Andere Server werden informiert, aber manche zeigen die Beiträge weiter. Entferne einen Beitrag, um ihn auch dort zu löschen.',
+    es: 'Se avisa a los otros servidores, pero algunos siguen mostrando sus publicaciones. Quita una publicación para eliminarla también allí.',
+    fr: 'Les autres serveurs sont prévenus, mais certains affichent toujours ses publications. Retire une publication pour l’y supprimer aussi.',
+    ja: '他のサーバーにも通知されますが、投稿を表示し続けるサーバーもあります。そこからも削除するには投稿を取り下げてください。',
+    ar: 'تُبلَّغ الخوادم الأخرى، لكن بعضها يواصل عرض منشوراته. أزل المنشور لحذفه هناك أيضًا.',
   },
   'fediverse.suspendDeletionHint': {
     en: 'If the suspension has no end, Mastodon servers delete the account permanently after 30 days, even if you lift it later. If it has an end, other servers hide the account for at most 28 days.',

@@ -179,4 +179,20 @@ export const threadsTexts = {
     ar: 'عرض مزيد من الردود',
   },
   'threads.replies': { en: 'Replies', de: 'Antworten', es: 'Respuestas', fr: 'Réponses', ja: '返信', ar: 'الردود' },
+  'threads.lock': {
+    en: 'Lock thread',
+    de: 'Thread sperren',
+    es: 'Cerrar hilo',
+    fr: 'Verrouiller le fil',
+    ja: 'スレッドをロック',
+    ar: 'قفل السلسلة',
+  },
+  'threads.unlock': {
+    en: 'Unlock thread',
+    de: 'Thread entsperren',
+    es: 'Reabrir hilo',
+    fr: 'Déverrouiller le fil',
+    ja: 'スレッドのロックを解除',
+    ar: 'إلغاء قفل السلسلة',
+  },
 } as const satisfies Texts;

@@ -134,7 +134,7 @@ export function channels(stage: () => Stage): void {
     await choose(manager, post(manager, 'binoculars').getByRole('button', { name: 'More' }), 'Remove from channel');
     await manager.getByLabel('Reason (optional)').fill('No <b>ads</b>, please.');
     await confirm(manager, 'Remove from channel');
-    await manager.getByText('Deleted.').waitFor();
+    await manager.getByText('Post removed').waitFor();
     const author = await open(users[2], '/notifications');
     await author.locator('article', { hasText: 'Your post was removed from Hide committee' }).getByText('No <b>ads</b>, please.').waitFor();
     await link(author, 'Your request to join Hide committee was approved').waitFor();

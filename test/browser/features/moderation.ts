@@ -51,13 +51,13 @@ export function moderation(stage: () => Stage): void {
     const card = operator.getByRole('link', { name: 'Something rude that stays' });
     await card.waitFor();
     await card.press('Enter');
-    await operator.getByLabel('Delete post').press('Space');
+    await operator.getByLabel('Remove post').press('Space');
     for (const key of ['Tab', 'Tab', 'Space']) await operator.keyboard.press(key);
     await operator.getByLabel('Duration').selectOption('3 days');
     await operator.getByLabel('Rule violated').selectOption('Be kind');
     await operator.getByLabel('Message to the user').fill(hostile);
     await expectUsable(operator, 'main form');
-    await button(operator, 'Delete post · Suspend').press('Enter');
+    await button(operator, 'Remove post · Suspend').press('Enter');
     await operator.getByRole('link', { name: 'pretends to be me' }).waitFor();
     expect(await card.count()).toBe(0);
 

@@ -113,7 +113,7 @@ test(
     expect((await ask('witness', `{ post(id: "${postId}") { id } }`)).post).toBeNull();
     const mail = {
       to: ['rude@example.org'],
-      subject: 'Starling: Verwarnung · Beitrag gelöscht',
+      subject: 'Starling: Verwarnung · Beitrag entfernt',
       text: expect.stringMatching(
         /Die Moderation von Starling.*Regel: Be kind.*innerhalb von 30 Tagen.*Einspruch erheben:\s+\S+\/standing/s,
       ),

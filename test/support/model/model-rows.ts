@@ -47,6 +47,7 @@ export interface ModelChannel extends ModelUser {
 export interface ModelNotice {
   readonly recipient: UserId;
   readonly kind: ChannelKind;
+  readonly removedId?: PostId;
   readonly actor: UserId;
   readonly place: string;
 }

@@ -1,5 +1,6 @@
 import { useMemo } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
+import { siteUrl } from '../../base/urls.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { Empty } from '../components/empty.tsx';
 import { PageHeader } from '../components/page-header.tsx';
@@ -9,6 +10,7 @@ import { ChannelsOverview } from '../content/channels/overview.tsx';
 import { ChannelPage } from '../content/channels/page.tsx';
 import type { ChannelProps } from '../content/channels/state.ts';
 import { PostRow } from '../content/posts/post.tsx';
+import { restorations } from '../content/removals/restore.ts';
 import { ChannelSearch } from '../feeds/search/channel-search.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { getTimeline } from '../feeds/timelines/timeline.ts';
@@ -55,7 +57,7 @@ function ChannelPosts(props: ChannelProps) {
 
 function ChannelTimeline({ channel, reload, tab }: ChannelProps & { readonly tab: TimelineTab }) {
   const { id, name } = channel;
-  const timelineName = `channel ${id} ${tab} ${isMember(channel)} ${route.value.key}`;
+  const timelineName = `channel ${id} ${tab} ${isMember(channel)} ${restorations.value} ${route.value.key}`;
   const timeline = useMemo(
     () =>
       getTimeline(timelineName, {
@@ -88,7 +90,14 @@ function OwnPosts() {
   return (
     <>
       <PageHeader title={t('channels.ownPosts')} hasBack parentPath="/channels" />
-      <p class="channel-intro">{t('channels.ownPostsHint')}</p>
+      <div class="channel-intro">
+        <p>{t('channels.ownPostsHint')}</p>
+        <div>
+          <a class="button small" href={siteUrl('/standing/removed')}>
+            {t('removals.title')}
+          </a>
+        </div>
+      </div>
       <TimelineView label={t('channels.ownPosts')} timeline={timeline} empty={<Empty title={t('common.empty')} />} />
     </>
   );

@@ -71,6 +71,7 @@ const loggedInRoutes: Routes = {
   '/settings/joining': lazy(async () => (await import('../identity/registration/manage.tsx')).RegistrationSettings),
   '/lists': lazy(async () => (await import('../feeds/lists/overview.tsx')).ListsOverview),
   '/channels/posts': ChannelsPage,
+  '/standing/removed': lazy(async () => (await import('../content/removals/pages.tsx')).RemovedPostsPage),
   '/scheduled': lazy(async () => (await import('../content/scheduled-posts/page.tsx')).ScheduledPosts),
   '/likes': () => <Saved name="liked" title={t('posts.likes')} />,
   '/settings': Settings,

@@ -75,7 +75,7 @@ export const channelErrorTexts = {
   },
   'error.channelRevertInProgress': {
     en: 'Other actions in this channel are still being taken back. Try again when that has finished.',
-    de: 'In diesem Kanal werden noch andere Aktionen zurückgenommen. Versuche es danach erneut.',
+    de: 'In diesem Kanal werden noch andere Aktionen zurückgenommen. Versuch es danach erneut.',
     es: 'Aún se están deshaciendo otras acciones en este canal. Inténtalo de nuevo cuando termine.',
     fr: 'D’autres actions sont en cours d’annulation dans ce canal. Réessaie quand ce sera terminé.',
     ja: 'このチャンネルでは、ほかの操作を取り消しています。完了してからもう一度お試しください。',

@@ -4,7 +4,7 @@ import { type EventOf, defineEvent } from '../../../events/event-types.ts';
 import { parseChannelId } from '../../model/values/channel.ts';
 import { parsePostId } from '../../model/values/post-id.ts';
 import { removalAuthorities } from './authority.ts';
-import { userStreamOf } from '../../../events/ids.ts';
+import { type UserId, userStreamOf } from '../../../events/ids.ts';
 
 // The life of a removed post, in its author's stream:
 //
@@ -80,3 +80,6 @@ export type PostRemoved = EventOf<typeof removedPostEvents, 'PostRemoved'>;
 /** The staff's decision has a notice of its own. */
 export const notifiesOfRemoval = ({ channelId, authority, silent }: PostRemoved): boolean =>
   channelId !== undefined && authority !== 'STAFF' && !silent;
+
+export const notifiesOfRestoration = ({ by, silent }: EventOf<typeof removedPostEvents, 'PostRestored'>, author: UserId): boolean =>
+  by !== author && !silent;

@@ -9,7 +9,7 @@ import { readInbox } from '../../messaging/inbox/messages.ts';
 import type { PushMessage } from '../../model/ports/push-notifier.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
 import type { NotificationFilter } from '../notifications/filter.ts';
-import { channelKinds } from '../notifications/notification.ts';
+import { channelKinds, moderationKinds } from '../notifications/notification.ts';
 import { describeChannelNotification } from '../notifications/of-channels/message.ts';
 import { readNotifications } from '../notifications/queries.ts';
 import { buildPushMessage, truncateMessage, type Reads } from '../web-push/message.ts';
@@ -52,9 +52,9 @@ export async function findMissedPosts(ports: Ports, digest: Digest, t: Translate
   return items;
 }
 
-/** Like `findMissedPosts`, for invitations to channels, requests to join, their answers and removed posts. */
+/** Like `findMissedPosts`, for invitations to channels, requests to join, their answers, new owners, and removed and restored posts. */
 export async function findMissedChannelNotifications(ports: Ports, digest: Digest, t: Translate): Promise<MissedItem[]> {
-  const rows = await readUnread(ports, digest, { kinds: channelKinds });
+  const rows = await readUnread(ports, digest, { kinds: [...channelKinds, ...moderationKinds] });
   const messages = rows.flatMap((row) => describeChannelNotification(row, t) ?? []).slice(0, limits.digestItemsMax + 1);
   return messages.map((message) => ({ title: truncateMessage(message).title, path: message.path }));
 }

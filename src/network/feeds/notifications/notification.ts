@@ -22,14 +22,18 @@ export const channelKinds = [
   'CHANNEL_POST_REMOVED',
 ] as const;
 
+export const moderationKinds = ['POST_RESTORED', 'OWNERSHIP_TRANSFERRED'] as const;
+
 export type CommonKind = (typeof notificationKinds)[number];
 export type ChannelKind = (typeof channelKinds)[number];
-export type NotificationKind = CommonKind | ChannelKind | 'RECORD';
+export type ModerationKind = (typeof moderationKinds)[number];
+export type NotificationKind = CommonKind | ChannelKind | ModerationKind | 'RECORD';
 
 /** The further kinds that a client has asked for. */
 export interface Inclusions {
   readonly includeRecords?: boolean | null | undefined;
   readonly includeChannels?: boolean | null | undefined;
+  readonly includeModeration?: boolean | null | undefined;
 }
 
 export interface KindSelection extends Inclusions {
@@ -38,16 +42,19 @@ export interface KindSelection extends Inclusions {
 }
 
 /** The result has no duplicates. */
-export function selectedKinds({ kinds, includeRecords, includeChannels }: KindSelection): NotificationKind[] {
+export function selectedKinds({ kinds, includeRecords, includeChannels, includeModeration }: KindSelection): NotificationKind[] {
   if (kinds) return [...new Set(kinds)];
-  return [...notificationKinds, ...(includeRecords ? (['RECORD'] as const) : []), ...(includeChannels ? channelKinds : [])];
+  return [
+    ...notificationKinds,
+    ...(includeRecords ? (['RECORD'] as const) : []),
+    ...(includeChannels ? channelKinds : []),
+    ...(includeModeration ? moderationKinds : []),
+  ];
 }
 
-export const everyInclusion = { includeRecords: true, includeChannels: true } satisfies Required<Inclusions>;
+export const everyInclusion = { includeRecords: true, includeChannels: true, includeModeration: true } satisfies Required<Inclusions>;
 
 export const isCommonKind = (kind: NotificationKind): kind is CommonKind => (notificationKinds as readonly string[]).includes(kind);
-
-export const isChannelKind = (kind: NotificationKind): kind is ChannelKind => (channelKinds as readonly string[]).includes(kind);
 
 export interface Notification {
   readonly recipient: UserId;
@@ -57,6 +64,8 @@ export interface Notification {
   readonly postId: PostId | null;
   readonly record?: NotifyingRecord;
   readonly channel?: ChannelNotice;
+  /** It is listed but alerts no device: an invitation from a stranger, or a restoration that closely follows another. */
+  readonly isQuiet?: boolean;
   readonly createdAt: number;
   readonly position: Position;
 }
@@ -78,8 +87,6 @@ export interface NotifyingRecord {
 export interface ChannelNotice {
   readonly id: UserId;
   readonly name: string;
-  /** Like a message request, an invitation from a stranger is listed but alerts no device. */
-  readonly isQuiet: boolean;
   readonly removal: { readonly postId: PostId; readonly reason: string | null } | null;
 }
 

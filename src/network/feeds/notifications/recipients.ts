@@ -13,7 +13,7 @@ import { type Position, positionParameter } from '../../../events/position.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { isChannelId } from '../../model/values/channel.ts';
-import { notifiesOfRemoval } from '../../content/removals/events.ts';
+import { notifiesOfRemoval, notifiesOfRestoration } from '../../content/removals/events.ts';
 
 // Whom an event may notify. Subscriptions, Web Push, email and the notification feed all start here. Blocks, mutes, filters and audiences
 // are applied later, when the notification is read with `findNotifications`.
@@ -33,7 +33,7 @@ export interface Cause {
  * - `addressed`: a post replies to, quotes or mentions the recipient, or continues their thread.
  * - `backdated`: the same, for a post that was imported with its date. It appears among the notifications, but should alert no device.
  * - `update`: a post that the recipient reposted, quoted or voted in was edited, or its poll has ended.
- * - `channel`: an invitation, a request to join, the answer to either, or the removal of the recipient's post.
+ * - `channel`: an invitation, a request to join, the answer to either, a new ownership, or the removal or restoration of the recipient's post.
  * - `new-post`: the recipient has asked to be notified about the posts of the author or of the channel.
  */
 export type Reason = 'addressed' | 'backdated' | 'message' | 'follow' | 'reaction' | 'record' | 'update' | 'new-post' | 'channel';
@@ -108,6 +108,10 @@ export function namedRecipients(
       return ['channel', [event.userId]];
     case 'PostRemoved':
       return ['channel', notifiesOfRemoval(event) ? [user] : []];
+    case 'PostRestored':
+      return ['channel', notifiesOfRestoration(event, user) ? [user] : []];
+    case 'ChannelOwnerChanged':
+      return ['channel', event.by === event.userId ? [] : [event.userId]];
     case 'ChannelPostRemoved':
       return ['channel', event.channelId ? [user] : []];
     default:

@@ -23,6 +23,9 @@ export interface NotificationColumns extends UserColumns {
 interface Details {
   readonly record?: NotifyingRecord;
   readonly channel?: ChannelNotice;
+  readonly isQuiet?: boolean;
+  /** A post to which the rules in rules-sql.ts do not apply. */
+  readonly postId?: PostId;
   readonly filterCheck?: FilterCheck;
 }
 

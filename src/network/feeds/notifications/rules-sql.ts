@@ -6,6 +6,7 @@ import { doesFollow, isHidden, isLimited, type UserSql } from '../../visibility/
 import { canBeNotifiedOf } from '../../visibility/sql.ts';
 import { hasAcceptedSender } from './accepted-senders.ts';
 import { matchesFilter, type FilterSql } from './filter.ts';
+import { moderationKinds } from './notification.ts';
 import { ofPost } from './source.ts';
 import { wasNotifiedAt } from './table.ts';
 
@@ -30,13 +31,13 @@ const passesRulesOfPost = (recipient: UserSql): string => `${canBeNotifiedOf(rec
 
 /**
  * A limited account notifies only its own followers. With `strangersApart`, the actors whom the recipient neither follows nor has accepted
- * go to the list `STRANGERS`. Neither applies to updates of a post that the recipient chose, or to the answers of a channel.
+ * go to the list `STRANGERS`. Neither applies to updates of a post that the recipient chose, or to decisions of moderators and channels.
  */
 function isInWantedList(recipient: UserSql, { includesOrdinary, includesStrangers }: FilterSql): string {
   const isFollowed = doesFollow(recipient, 'event.actor');
   return `case
     when event.kind in ('EDIT', 'POLL') then true
-    when starts_with(event.kind, 'CHANNEL_') and event.kind <> 'CHANNEL_REQUEST'
+    when event.kind = any('{${moderationKinds.join()}}') or starts_with(event.kind, 'CHANNEL_') and event.kind <> 'CHANNEL_REQUEST'
       and (event.kind <> 'CHANNEL_INVITATION' or event.actor = ${recipient}) then ${includesOrdinary}
     when ${isLimited('event.actor')} then ${includesOrdinary} and ${isFollowed}
     when event.kind in ('POST', 'CHANNEL_REQUEST') then ${includesOrdinary}

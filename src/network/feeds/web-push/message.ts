@@ -39,15 +39,23 @@ export async function buildPushMessage(
   const { recipient } = key;
   const [notification] = (await findNotifications(database, key.position.logId, [key])).notifications;
   const countUnread = async () =>
-    countNotifications(database, recipient, await readMarkers.find(recipient), unreadMax, { includeChannels: channels });
+    countNotifications(database, recipient, await readMarkers.find(recipient), unreadMax, {
+      includeChannels: channels,
+      includeModeration: channels,
+    });
   const aboutChannel = notification && channels && describeChannelNotification(notification, t);
-  if (aboutChannel) return { ...aboutChannel, tag: `${notification.channel!.id} ${notification.actor.id}`, unread: await countUnread() };
+  if (aboutChannel)
+    return {
+      ...aboutChannel,
+      tag: `${notification.channel?.id ?? notification.kind} ${notification.actor.id}`,
+      unread: await countUnread(),
+    };
   if (notification?.kind === 'FOLLOW_REQUEST' && mentions) {
     const { actor } = notification;
     const title = t('push.followRequest', { name: actor.name });
     return { title, body: `@${actor.handle}`, path: 'notifications', tag: actor.id, unread: await countUnread() };
   }
-  if (!notification?.postId) return undefined;
+  if (!notification?.postId || notification.kind === 'POST_RESTORED') return undefined;
   const { kind } = notification;
   if (kind !== 'POST' && !(kind === 'MENTION' || kind === 'QUOTE' ? mentions : answers)) return undefined;
   const [post] = await findPosts(database, key.position.logId, [{ id: notification.postId, viewer: recipient }]);

@@ -8,6 +8,7 @@ import { LogReaders } from '../event-feed/log-readers.ts';
 import { NotificationCursors, type Stop } from './cursor.ts';
 import { loadItems, type FeedNotification, type ItemPorts } from './items.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
+import { selectedKinds, type Inclusions } from '../../feeds/notifications/notification.ts';
 
 // The feed has no queue and no table. It finds the candidates in the log, and asks the read model which of them are notified. Unlike an
 // event, a notification is therefore decided when it is read: one that was undone or hidden in the meantime is left out.
@@ -18,14 +19,12 @@ interface Ports extends ItemPorts {
   readonly caughtUp: CaughtUp;
 }
 
-export interface NotificationQuery {
+export interface NotificationQuery extends Omit<Inclusions, 'includeRecords'> {
   /** A cursor, or `now`. By default, the page starts at the beginning of the log. */
   readonly after?: string | null | undefined;
   readonly limit: number;
   /** How long to wait at the end of the log for a notification. */
   readonly waitMs: number;
-  /** Adds the kinds about channels. */
-  readonly includeChannels?: boolean | undefined;
   /** Ends the page early. It is still valid. */
   readonly signal: AbortSignal;
 }
@@ -57,8 +56,9 @@ export class NotificationFeed {
   }
 
   /** @throws {FeedError}, {LogUnavailable}, NOT_CAUGHT_UP */
-  async read({ after, limit, waitMs, includeChannels, signal }: NotificationQuery): Promise<NotificationPage> {
+  async read({ after, limit, waitMs, signal, ...inclusions }: NotificationQuery): Promise<NotificationPage> {
     const { log, clock, caughtUp } = this.#ports;
+    const kinds = new Set(['MESSAGE', ...selectedKinds({ ...inclusions, includeRecords: true })]);
     const deadline = clock.monotonicMs() + waitMs;
     let reached = await this.#cursors.resolve(after ?? undefined);
     const scanEnd = commitNumberOf(reached) + limits.feedScanCommitsMax;
@@ -73,7 +73,7 @@ export class NotificationFeed {
       if (hasMore() ? ++steps > stepsMax : notifications.length > 0 || timeoutMs <= 0) break;
       const step = await this.#step(reached, limit - notifications.length, timeoutMs, signal);
       if (step === undefined && hasMore() && !signal.aborted) throw new LogUnavailable('the event log is not delivering commits');
-      notifications.push(...(step?.notifications.filter(({ channel }) => includeChannels || !channel) ?? []));
+      notifications.push(...(step?.notifications.filter(({ kind }) => kinds.has(kind)) ?? []));
       reached = step?.reached ?? reached;
     }
     return { notifications, next: this.#cursors.format(reached), hasMore: hasMore() };

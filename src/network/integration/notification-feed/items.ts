@@ -117,7 +117,7 @@ async function loadNotifications({ database, numericIds }: ItemPorts, candidates
   // The read model can briefly move backwards when a replay replaces its tables.
   if (position === null || comparePositions(position, last) < 0) throw apiError('NOT_CAUGHT_UP');
   for (const [index, row] of notifications.entries()) {
-    if (row === null || row.channel?.isQuiet) continue;
+    if (row === null || row.isQuiet) continue;
     const { kind, actor, postId, channel } = row;
     const record = row.record ? { ...row.record, data: decodeData(row.record.data) } : null;
     found.set(candidates[index]!, {

@@ -58,7 +58,7 @@ export type MemberState = 'ACTIVE' | 'LIMITED' | 'SUSPENDED';
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
-export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST' | 'RECORD' | 'CHANNEL_INVITATION' | 'CHANNEL_INVITATION_ACCEPTED' | 'CHANNEL_INVITATION_DECLINED' | 'CHANNEL_REQUEST' | 'CHANNEL_REQUEST_APPROVED' | 'CHANNEL_REQUEST_DECLINED' | 'CHANNEL_POST_REMOVED';
+export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST' | 'RECORD' | 'CHANNEL_INVITATION' | 'CHANNEL_INVITATION_ACCEPTED' | 'CHANNEL_INVITATION_DECLINED' | 'CHANNEL_REQUEST' | 'CHANNEL_REQUEST_APPROVED' | 'CHANNEL_REQUEST_DECLINED' | 'CHANNEL_POST_REMOVED' | 'POST_RESTORED' | 'OWNERSHIP_TRANSFERRED';
 
 export type PlaybackType = 'VIDEO' | 'AUDIO';
 
@@ -3459,6 +3459,7 @@ export interface FieldArguments {
     readonly kinds?: ReadonlyArray<NotificationKind> | null;
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
+    readonly includeModeration: boolean | null;
   };
   'Query.ownChannelPosts': {
     readonly first?: number | null;
@@ -3587,6 +3588,7 @@ export interface FieldArguments {
     readonly kinds?: ReadonlyArray<NotificationKind> | null;
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
+    readonly includeModeration: boolean | null;
   };
   'Query.unreadStanding': {
     readonly includeChannels: boolean | null;
@@ -3605,6 +3607,7 @@ export interface FieldArguments {
     readonly kinds?: ReadonlyArray<NotificationKind> | null;
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
+    readonly includeModeration: boolean | null;
   };
   'StandingChange.unread': {
     readonly includeChannels: boolean | null;
@@ -3647,6 +3650,7 @@ export interface FieldArguments {
     readonly kinds?: ReadonlyArray<NotificationKind> | null;
     readonly includeRecords: boolean | null;
     readonly includeChannels: boolean | null;
+    readonly includeModeration: boolean | null;
   };
   'Subscription.postChanges': {
     readonly ids?: ReadonlyArray<string> | null;

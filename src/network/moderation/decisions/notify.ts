@@ -27,6 +27,7 @@ export async function notifyUser(services: NotificationServices, users: UserId |
   const measures: readonly AnyMeasure[] | undefined = channel?.measures ?? notice.measures;
   if (kind === 'DECISION' && measures?.length === 0) return;
   const canAppeal = kind === 'DECISION' && isStrike(measures ?? []) && !isFinal;
+  const removesPost = notice.measures?.includes('DELETE') && !notice.post?.isMessage;
   const restricts = measures?.some((measure) => measure === 'LIMIT' || measure === 'SUSPEND');
   await notify(services, [users].flat(), {
     path: 'standing',
@@ -39,6 +40,7 @@ export async function notifyUser(services: NotificationServices, users: UserId |
       ...(canAppeal
         ? [t(restricts ? 'mail.moderation.restrictionPeriod' : 'mail.moderation.appealPeriod', { days: limits.appealDays })]
         : []),
+      ...(canAppeal && removesPost ? [t('removals.appealHint')] : []),
       t(canAppeal ? 'mail.moderation.appeal' : 'mail.moderation.details'),
     ],
   });

@@ -153,6 +153,55 @@ test('the author of a removed post is told why, even if they block the manager a
   ]);
 });
 
+async function moderationNoticesOf(user: Member) {
+  const { notifications } = await user.ask(
+    '{ notifications(includeModeration: true) { edges { node { kind post { text } channel { name } } } } }',
+  );
+  return notifications.edges.map(({ node }: { node: object }) => node);
+}
+
+const restored = (text: string) => ({ kind: 'POST_RESTORED', post: { text }, channel: null });
+
+test('a restoration replaces the notification of the removal for clients that ask, and a series alerts once', async () => {
+  const { manager, ann, ben, post } = await openClub('INVITATION');
+  const server = userClient(site.system.urls[0], 'server', serverKey);
+  const [first, second, outside] = [await post(ann, 'One'), await post(ann, 'Two'), await ann.post('Three')].map(({ id }) => id);
+  const actOnAll = async (mutation: string) => {
+    for (const id of [first, second, outside]) await (id === outside ? server : manager).act(mutation, `id: "${id}"`);
+    await site.system.caughtUp();
+  };
+  await ann.act('changePrivacy', 'strangersApart: true');
+  await ann.act('follow', `handle: "${ben.handle}"`);
+  await ann.act('leaveThread', `id: "${first}"`);
+  await actOnAll('removePost');
+  const [readFeed, readPushes] = [await watchFeed(), await subscribeDevice(ann, true)];
+  await actOnAll('restorePost');
+  expect(await moderationNoticesOf(ann)).toEqual(['Three', 'Two', 'One'].map(restored));
+  expect([await channelNotificationsOf(ann), await readFeed()]).toEqual([[], []]);
+  expect(await readFeed('&includeModeration=true')).toMatchObject([{ kind: 'POST_RESTORED', postId: first }]);
+  expect((await readPushes(ben)).filter((title) => !title.includes('removed'))).toEqual(['Your post was restored']);
+
+  await manager.act('removePost', `id: "${first}"`);
+  await ann.act('deletePost', `id: "${second}"`);
+  expect((await moderationNoticesOf(ann)).slice(1)).toEqual([restored('Three')]);
+  expect((await channelNotificationsOf(ann))[0]).toBe(`CHANNEL_POST_REMOVED ${ann.handle}`);
+});
+
+test('a manager who restores their own post is not notified, and a new owner is', async () => {
+  const { manager, ann, ben, post, setRole, act } = await openClub('INVITATION');
+  await setRole(ann, 'MANAGER');
+  const { id } = await post(ann, 'Mine');
+  expect([await manager.act('removePost', `id: "${id}"`), await ann.act('restorePost', `id: "${id}"`)]).toEqual(['ok', 'ok']);
+  const [readFeed, readPushes] = [await watchFeed(), await subscribeDevice(ann, true)];
+  await act(manager, 'transferChannel', `user: "${ann.handle}"`);
+  expect(await moderationNoticesOf(ann)).toEqual([{ kind: 'OWNERSHIP_TRANSFERRED', post: null, channel: { name: 'The <Committee>' } }]);
+  expect([await channelNotificationsOf(ann), await readFeed()]).toEqual([[], []]);
+  expect(await readFeed('&includeModeration=true')).toMatchObject([{ kind: 'OWNERSHIP_TRANSFERRED' }]);
+  expect(await readPushes(ben)).toEqual([expect.stringContaining('You are now the owner of')]);
+  await act(ann, 'transferChannel', `user: "${manager.handle}"`);
+  expect(await moderationNoticesOf(ann)).toMatchObject([{ kind: 'MENTION' }]);
+});
+
 test('a server key invites without a sender, even after a refusal, and adds members silently', async () => {
   const { id, ann, outsider, setRole, act, roleOf } = await openClub('INVITATION');
   const [added, server] = [await join(), userClient(site.system.urls[0], 'server', serverKey)];

@@ -104,7 +104,15 @@ export function randomActions(
   async function postAndRemove([user, channel] = [oneOf(users), oneOf(channels)]): Promise<void> {
     await on('joinChannel', channel, user);
     const id = await create(user, 'createPost', 'post', `text: "Buy now" channel: "${channel.id}"`);
-    if (id) await channel.owner.act('removeChannelPost', `id: "${id}"`);
+    const steps = ['removeChannelPost', 'restorePost', 'removeChannelPost'].slice(0, oneOf([1, 2, 2, 3]));
+    if (id) for (const step of steps) await channel.owner.act(step, `id: "${id}"`);
+  }
+
+  async function lendChannel([user, channel] = [oneOf(users), oneOf(channels)]): Promise<void> {
+    await on('joinChannel', channel, user);
+    await on('setChannelRole', channel, channel.owner, `user: "${user.handle}" role: MANAGER`);
+    await on('transferChannel', channel, channel.owner, `user: "${user.handle}"`);
+    await on('transferChannel', channel, user, `user: "${channel.owner.handle}"`);
   }
 
   /** Each action with its relative frequency. */
@@ -139,7 +147,8 @@ export function randomActions(
     [5, () => on('leaveChannel', oneOf(channels))],
     [12, () => setRole(oneOf(['MEMBER', 'MEMBER', 'INVITED', 'INVITED', 'INVITED', 'MANAGER', 'NONE', 'NONE', 'BANNED']))],
     [5, () => on('setChannelOptions', oneOf(channels), oneOf(users), `notify: ${chance(0.85)}`)],
-    [3, postAndRemove],
+    [5, postAndRemove],
+    [2, lendChannel],
     [8, askToJoin],
     [5, askToFollow],
     [0.5, createChannel],

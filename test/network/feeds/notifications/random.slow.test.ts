@@ -3,7 +3,12 @@ import type { UserId } from '../../../../src/events/ids.ts';
 import { startOfLog } from '../../../../src/gateway/connections.ts';
 import type { NotificationFilter } from '../../../../src/network/feeds/notifications/filter.ts';
 import { groupOf } from '../../../../src/network/feeds/notifications/group.ts';
-import { everyInclusion, selectedKinds, type NotificationRow } from '../../../../src/network/feeds/notifications/notification.ts';
+import {
+  everyInclusion,
+  isCommonKind,
+  selectedKinds,
+  type NotificationRow,
+} from '../../../../src/network/feeds/notifications/notification.ts';
 import { countNotifications, findNotifications, readNotifications } from '../../../../src/network/feeds/notifications/queries.ts';
 import { findRules } from '../../../../src/network/graph/filters/queries.ts';
 import type { Queryable } from '../../../../src/projections/postgres/database.ts';
@@ -86,7 +91,7 @@ async function checkLists(recipient: UserId): Promise<readonly NotificationRow[]
   const cases: readonly (readonly [NotificationFilter, readonly NotificationRow[]])[] = [
     [everyInclusion, ordinary],
     [{ ...everything, kinds }, all.filter(({ kind }) => kinds.includes(kind))],
-    [{ includesStrangers: true, actorId: actor.id }, all.filter((row) => row.actor.id === actor.id && !row.record && !row.channel)],
+    [{ includesStrangers: true, actorId: actor.id }, all.filter((row) => row.actor.id === actor.id && isCommonKind(row.kind))],
     [
       { ...everything, except: [{ position }, ...groups.map((group) => ({ group }))] },
       all.filter((row) => row.position !== position && !groups.includes(groupOf(row, everyInclusion)!)),

@@ -6,7 +6,7 @@ import { UserRow } from '../../graph/relationships/user-row.tsx';
 import type { ListedUser } from '../../model/fragments.generated.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { ConfirmationDialog, type Confirmation } from './confirmation.tsx';
-import { setChannelRoleMutation, type ChannelRole } from './operations.generated.ts';
+import { setChannelRoleMutation, transferChannelMutation, type ChannelRole } from './operations.generated.ts';
 import { showError, type ChannelProps } from './state.ts';
 
 const roleNames: Partial<Record<ChannelRole, string>> = {
@@ -60,6 +60,18 @@ export function MemberRow({ channel, change, user, listedAs, role: loadedRole, c
   const items: MenuItem[] = [];
   if (role === 'MEMBER')
     items.push(item('up', t('channels.makeManager'), 'MANAGER', t('channels.confirmManager', { handle }), t('channels.managerHint')));
+  if (role === 'MANAGER' && channel.viewerIsOwner && !isOwner)
+    items.push({
+      icon: 'up',
+      text: t('channels.makeOwner'),
+      run: () =>
+        setConfirmation({
+          title: t('channels.confirmOwner', { handle }),
+          text: t('channels.ownerHint'),
+          submit: t('channels.makeOwner'),
+          run: () => change(transferChannelMutation, { id: channel.id, user: user.id }),
+        }),
+    });
   if (role === 'MANAGER')
     items.push(
       item(

@@ -43,6 +43,8 @@ export type SetChannelRoleInput = {
   readonly user: string;
 };
 
+export type TransferChannelInput = { readonly commandId?: string | null; readonly id: string; readonly user: string };
+
 export type UpdateChannelInput = {
   readonly access?: ChannelAccess | null;
   readonly commandId?: string | null;
@@ -159,6 +161,11 @@ export type SetChannelRoleMutation = { readonly result: ChannelResult };
 export const setChannelRoleMutation = (
   "mutation($input:SetChannelRoleInput!){result:setChannelRole(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
 ) as Operation<SetChannelRoleMutation, { readonly input: SetChannelRoleInput }>;
+
+export type TransferChannelMutation = { readonly result: ChannelResult };
+export const transferChannelMutation = (
+  "mutation($input:TransferChannelInput!){result:transferChannel(input:$input){...ChannelResult}}" + channelResultFragment + channelFragment + userErrorFragment + listedChannelFragment + postFragment + postContentFragment + userFragment + mediaFragment
+) as Operation<TransferChannelMutation, { readonly input: TransferChannelInput }>;
 
 export type SetChannelOptionsMutation = { readonly result: ChannelResult };
 export const setChannelOptionsMutation = (

@@ -2,6 +2,7 @@ import type { ComponentType } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { rich, t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
+import { lazy } from '../../../ui/lazy.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { LongText } from '../../components/long-text.tsx';
@@ -25,6 +26,8 @@ import { AccessLabel, ChannelImage } from './summary.tsx';
 import { channelDraftKey, draftOf, isDraftEmpty } from '../../model/drafts.ts';
 import { ReportChannelButton } from './report.tsx';
 
+const ChannelLog = lazy(async () => (await import('../channel-log/page.tsx')).ChannelLog);
+
 /** `Posts` renders the timeline, which belongs to a later area. */
 export function ChannelPage({ id, Posts }: { readonly id: string; readonly Posts: ComponentType<ChannelProps> }) {
   const { channel, error, ...actions } = useChannel(id);
@@ -43,6 +46,7 @@ export function ChannelPage({ id, Posts }: { readonly id: string; readonly Posts
       </>
     );
   const props = { channel, ...actions };
+  if (route.value.query.has('log') && canRead(channel) && channel.viewerRole === 'MANAGER') return <ChannelLog {...props} />;
   if (route.value.query.has('people') && canRead(channel)) return <ChannelMembers {...props} />;
   return (
     <>
@@ -97,6 +101,11 @@ function Card(props: ChannelProps) {
           {isManager && (
             <a class="button small" href={siteUrl(membersPath(id, 'INVITED'))}>
               {t('channels.invitePeople')}
+            </a>
+          )}
+          {isManager && (
+            <a class="button small" href={siteUrl(`/channels/${id}?log`)}>
+              {t('channelLog.title')}
             </a>
           )}
           {maySetDefault && <DefaultChannelButton id={id} onChange={props.reload} />}

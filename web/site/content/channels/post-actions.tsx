@@ -1,13 +1,15 @@
+import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form, type FormValues } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate, mutateOnce } from '../../model/mutate.ts';
-import { cachedPost, markDeleted } from '../../model/posts.ts';
+import { cachedPost } from '../../model/posts.ts';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { summaryOf } from '../posts/summary.ts';
-import { pinChannelPostMutation, removeChannelPostMutation } from './operations.generated.ts';
+import { pinChannelPostMutation, removeChannelPostMutation, setChannelRoleMutation } from './operations.generated.ts';
 import { showError, storeChannel } from './state.ts';
+import { restorePost } from '../removals/restore.ts';
 
 export function setPinnedInChannel(id: string, pinned: boolean): Promise<void> {
   return mutate(pinChannelPostMutation, { id, pinned }).then(({ channel }) => {
@@ -17,25 +19,36 @@ export function setPinnedInChannel(id: string, pinned: boolean): Promise<void> {
 }
 
 export function RemovePostDialog({ id, onClose }: PostDialogProps) {
-  const post = cachedPost(id).value;
-  const remove = async ({ reason = '' }: FormValues) => {
+  // Another manager may remove the post while the dialog is open.
+  const [post] = useState(cachedPost(id).peek());
+  if (!post?.channel) return null;
+  const { author, channel } = post;
+  const remove = async ({ reason = '', ban }: FormValues) => {
+    // The ban comes first, so that nothing has changed if it is refused.
+    if (ban) await mutate(setChannelRoleMutation, { id: channel.id, user: author.id, role: 'BANNED' });
     await mutateOnce(removeChannelPostMutation, { input: { id }, reason });
-    markDeleted(id);
     onClose();
     cachedPost(id).value = null;
-    showToast(t('posts.deleted'));
+    showToast(ban ? t('removals.doneAndBanned', { handle: author.handle }) : t('removals.done'), {
+      text: ban ? t('removals.restore') : t('removals.undo'),
+      run: () => void restorePost(id),
+    });
   };
   return (
     <Dialog title={t('channels.removePost')} onClose={onClose}>
       <Form submit={t('channels.removePost')} kind="danger" onSubmit={remove}>
         <blockquote class="post-excerpt" dir="auto">
-          {post && summaryOf(post)}
+          {summaryOf(post)}
         </blockquote>
         <p>{t('channels.removePostHint')}</p>
         <label class="field">
           <span>{t('channelNotices.reason')}</span>
-          <textarea class="input" name="reason" dir="auto" rows={3} />
+          <textarea class="input" name="reason" dir="auto" rows={2} />
           <small>{t('channelNotices.reasonHint')}</small>
+        </label>
+        <label class="check">
+          <input type="checkbox" name="ban" data-unguarded />
+          {t('removals.alsoBan', { handle: author.handle })}
         </label>
       </Form>
     </Dialog>

@@ -3,6 +3,8 @@ import type { Operation } from '../../../base/operation.ts';
 import { mediaFragment, postContentFragment, postFragment, type Post, userFragment } from '../../model/fragments.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
+export type LockThreadInput = { readonly commandId?: string | null; readonly id: string; readonly locked?: boolean };
+
 export type ThreadInput = { readonly commandId?: string | null; readonly id: string };
 
 export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
@@ -54,6 +56,16 @@ export type SetReplyControlMutation = {
 export const setReplyControlMutation = (
   "mutation($input:WhoMayAnswerInput!){result:setWhoMayAnswer(input:$input){post{id}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<SetReplyControlMutation, { readonly input: WhoMayAnswerInput }>;
+
+export type LockThreadMutation = {
+  readonly result: {
+    readonly post: { readonly id: string } | null;
+    readonly userErrors: ReadonlyArray<UserError>;
+  };
+};
+export const lockThreadMutation = (
+  "mutation($input:LockThreadInput!){result:lockThread(input:$input){post{id}userErrors{...UserError}}}" + userErrorFragment
+) as Operation<LockThreadMutation, { readonly input: LockThreadInput }>;
 
 export type HideReplyMutation = {
   readonly result: {

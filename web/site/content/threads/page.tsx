@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { siteUrl } from '../../../base/urls.ts';
 import { ApiError } from '../../../base/api.ts';
@@ -23,6 +24,7 @@ import { lazy } from '../../../ui/lazy.tsx';
 import { mustJoin } from '../channels/membership.ts';
 import './page.css';
 
+const RemovedPostAt = lazy(async () => (await import('../removals/pages.tsx')).RemovedPostAt);
 const ThreadBackfill = lazy(async () => (await import('./backfill.tsx')).ThreadBackfill, { hideSpinner: true });
 
 /** Shows a post with its ancestors above and its replies below. */
@@ -50,11 +52,19 @@ export function Thread({ path }: { readonly path: string }) {
     if (above.length > 0) focal.current?.scrollIntoView();
   }, [lines?.focal.id]);
 
+  const removedOr = (fallback: ComponentChildren) =>
+    viewer.value && (!error || error.code === 'NOT_FOUND') ? (
+      <RemovedPostAt path={path} onChange={() => thread.more()}>
+        {fallback}
+      </RemovedPostAt>
+    ) : (
+      fallback
+    );
   if (id === undefined || (!post && ids.length <= 1 && isDraftEmpty(draftOf(id)))) {
     return (
       <>
         <PageHeader title={t('posts.post')} hasBack />
-        {error || lines ? <MissingPost error={error} /> : <Spinner />}
+        {error || lines ? removedOr(<MissingPost error={error} />) : <Spinner />}
       </>
     );
   }
@@ -66,7 +76,8 @@ export function Thread({ path }: { readonly path: string }) {
         <LineRow key={line.id} line={line} joins isParentClear />
       ))}
       <div ref={focal} class="focal-anchor">
-        {lines && (!post || lines.focal.hidden) && <Placeholder line={lines.focal} />}
+        {lines && !post && removedOr(<Placeholder line={lines.focal} />)}
+        {post && lines?.focal.hidden && <Placeholder line={lines.focal} />}
         {post && <FocalPost post={post} joins={above.length > 0} more={() => (lines ? lineMenuItems(lines.focal) : [])} />}
       </div>
       {post && <ThreadBar post={post} />}

@@ -13,11 +13,13 @@ export type ParticipationQuery = {
     readonly viewerBeganThread: boolean;
     readonly viewerLeftThread: boolean;
     readonly viewerInThread: boolean;
+    readonly threadLocked: boolean;
+    readonly viewerCanLockThread: boolean;
     readonly othersInTalk: ReadonlyArray<{ readonly id: string; readonly handle: string }>;
   } | null;
 };
 export const participationQuery = (
-  "query($id:ID!){post(id:$id){whoMayAnswer viewerMayAnswer viewerBeganThread viewerLeftThread viewerInThread othersInTalk{id handle}}}"
+  "query($id:ID!){post(id:$id){whoMayAnswer viewerMayAnswer viewerBeganThread viewerLeftThread viewerInThread threadLocked viewerCanLockThread othersInTalk{id handle}}}"
 ) as Operation<ParticipationQuery, { readonly id: string }>;
 
 export type LeaveThreadMutation = {

@@ -4,13 +4,14 @@ import { siteUrl } from '../../../base/urls.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { NameWithHost } from '../../components/names.tsx';
+import { Excerpt } from '../../components/rich-text.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { isMutedOrBlocked } from '../../model/users.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { cardLinkProps } from '../../navigation/router.ts';
 import type { Notification } from './live.ts';
 
-/** An invitation, a request to join, the answer to either, or the removal of the viewer's post. */
+/** An invitation, a request to join, the answer to either, a transfer of ownership, or the removal of the viewer's post. */
 export function ChannelNotificationRow({
   notification: { kind, actor, channel, removal, createdAt },
 }: {
@@ -20,7 +21,8 @@ export function ChannelNotificationRow({
   // Where the managers stay unnamed, the viewer is given as the actor.
   const isNamed = !isViewer(actor.handle);
   const text = channelNotificationMessage(kind as DescribedKind, isNamed);
-  const path = `/channels/${channel.id}${kind === 'CHANNEL_REQUEST' ? '?people=requested' : ''}`;
+  const excerpt = removal?.post?.contentWarning ?? removal?.post?.text;
+  const path = removal?.post ? '/standing/removed' : `/channels/${channel.id}${kind === 'CHANNEL_REQUEST' ? '?people=requested' : ''}`;
   const values = {
     name: (
       <b>
@@ -53,11 +55,13 @@ export function ChannelNotificationRow({
           </p>
         )}
         {removal?.reason && (
-          <blockquote class="notification-reason" dir="auto">
-            {removal.reason}
-          </blockquote>
+          <blockquote class="notification-reason">{rich('removals.reason', { reason: <bdi>{removal.reason}</bdi> })}</blockquote>
         )}
-        {removal && <p class="notification-post">{t('channelNotices.postedAt', { time: fullTime(removal.postedAt) })}</p>}
+        {removal && (
+          <p class="notification-post">
+            {excerpt ? <Excerpt text={excerpt} /> : t('channelNotices.postedAt', { time: fullTime(removal.postedAt) })}
+          </p>
+        )}
       </div>
     </article>
   );

@@ -46,6 +46,19 @@ effect(() => {
 const recountMs = 30_000;
 setInterval(() => unread.peek() > 0 && document.visibilityState === 'visible' && void refreshUnreadCount(), recountMs);
 
+const resyncDelayMs = 1_000;
+let resyncTimer: ReturnType<typeof setTimeout> | undefined;
+
+/** Hundreds of posts can be restored at once, and must not each reload the list. */
+function resyncSoon(): void {
+  resyncTimer ??= setTimeout(() => {
+    resyncTimer = undefined;
+    resyncCount.value += 1;
+    void refreshPendingChannels();
+    void refreshUnreadCount();
+  }, resyncDelayMs);
+}
+
 /** Returns a function that unsubscribes. */
 function subscribeToNotifications(): () => void {
   let isStopped = false;
@@ -62,12 +75,8 @@ function subscribeToNotifications(): () => void {
         batch(() => {
           resumeFrom = { after: cursor };
           unread.value += 1;
-          // The subscription has no room for the fields of these kinds, so the list loads them.
-          if (node.kind.startsWith('CHANNEL_')) {
-            resyncCount.value += 1;
-            void refreshPendingChannels();
-            return;
-          }
+          // The subscription has no room for the fields of these kinds, and a restoration replaces an older notification.
+          if (/^(CHANNEL_|OWNERSHIP_|POST_RESTORED)/.test(node.kind)) return resyncSoon();
           liveNotifications.value = [
             ...liveNotifications.peek(),
             storeNotification({ cursor, node: { ...node, isNew: true, reply: null, channel: null, removal: null } }),

@@ -9,25 +9,21 @@ export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'T
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
-export type NotificationKind = 'CHANNEL_INVITATION' | 'CHANNEL_INVITATION_ACCEPTED' | 'CHANNEL_INVITATION_DECLINED' | 'CHANNEL_POST_REMOVED' | 'CHANNEL_REQUEST' | 'CHANNEL_REQUEST_APPROVED' | 'CHANNEL_REQUEST_DECLINED' | 'CONVERSATION' | 'EDIT' | 'FOLLOW' | 'FOLLOW_REQUEST' | 'LIKE' | 'MENTION' | 'POLL' | 'POST' | 'QUOTE' | 'RECORD' | 'REPLY' | 'REPOST';
-
-export type NotificationFields = {
-  readonly id: string;
-  readonly kind: NotificationKind;
-  readonly group: string | null;
-  readonly createdAt: string;
-  readonly isNewMember: boolean;
-  readonly actor: User;
-  readonly post: Post | null;
-};
-export const notificationFieldsFragment = "fragment NotificationFields on Notification{id kind group createdAt isNewMember actor{...User}post{...Post}}";
+export type NotificationKind = 'CHANNEL_INVITATION' | 'CHANNEL_INVITATION_ACCEPTED' | 'CHANNEL_INVITATION_DECLINED' | 'CHANNEL_POST_REMOVED' | 'CHANNEL_REQUEST' | 'CHANNEL_REQUEST_APPROVED' | 'CHANNEL_REQUEST_DECLINED' | 'CONVERSATION' | 'EDIT' | 'FOLLOW' | 'FOLLOW_REQUEST' | 'LIKE' | 'MENTION' | 'OWNERSHIP_TRANSFERRED' | 'POLL' | 'POST' | 'POST_RESTORED' | 'QUOTE' | 'RECORD' | 'REPLY' | 'REPOST';
 
 export type NotificationsQuery = {
   readonly page: {
     readonly edges: ReadonlyArray<{
       readonly cursor: string;
-      readonly node: NotificationFields & {
+      readonly node: {
+        readonly id: string;
+        readonly kind: NotificationKind;
+        readonly group: string | null;
+        readonly createdAt: string;
+        readonly isNewMember: boolean;
         readonly isNew: boolean;
+        readonly actor: User;
+        readonly post: Post | null;
         readonly reply: {
           readonly parent: {
             readonly text: string;
@@ -42,14 +38,18 @@ export type NotificationsQuery = {
           } | null;
         } | null;
         readonly channel: { readonly id: string; readonly name: string } | null;
-        readonly removal: { readonly postedAt: string; readonly reason: string | null } | null;
+        readonly removal: {
+          readonly postedAt: string;
+          readonly reason: string | null;
+          readonly post: { readonly text: string; readonly contentWarning: string | null } | null;
+        } | null;
       };
     }>;
     readonly pageInfo: PageInfo;
   };
 };
 export const notificationsQuery = (
-  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups includeChannels:true first:$first after:$after){edges{cursor node{...NotificationFields isNew(since:$since)reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}channel{id name}removal{postedAt reason}}}pageInfo{...PageInfo}}}" + notificationFieldsFragment + pageInfoFragment + userFragment + postFragment + postContentFragment + mediaFragment
+  "query($only:NotificationFilter$exceptGroups:[String!]$since:Position$first:Int$after:String){page:notifications(only:$only exceptGroups:$exceptGroups includeChannels:true includeModeration:true first:$first after:$after){edges{cursor node{id kind group createdAt isNewMember isNew(since:$since)actor{...User}post{...Post}reply:post{parent:inReplyTo{text contentWarning sensitive viewerFilters{title action contexts}media{description}}}channel{id name}removal{postedAt reason post{text contentWarning}}}}pageInfo{...PageInfo}}}" + userFragment + postFragment + pageInfoFragment + postContentFragment + mediaFragment
 ) as Operation<NotificationsQuery, {
   readonly only?: NotificationFilter | null;
   readonly exceptGroups?: ReadonlyArray<string> | null;
@@ -68,9 +68,22 @@ export const readMarkerQuery = (
   "{since:notificationsReadUpTo}"
 ) as Operation<ReadMarkerQuery, Record<string, never>>;
 
-export type NewNotificationsSubscription = { readonly edge: { readonly cursor: string; readonly node: NotificationFields } };
+export type NewNotificationsSubscription = {
+  readonly edge: {
+    readonly cursor: string;
+    readonly node: {
+      readonly id: string;
+      readonly kind: NotificationKind;
+      readonly group: string | null;
+      readonly createdAt: string;
+      readonly isNewMember: boolean;
+      readonly actor: User;
+      readonly post: Post | null;
+    };
+  };
+};
 export const newNotificationsSubscription = (
-  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since includeChannels:true){cursor node{...NotificationFields}}}" + notificationFieldsFragment + userFragment + postFragment + postContentFragment + mediaFragment
+  "subscription($after:String$since:Position){edge:notifications(after:$after since:$since includeChannels:true includeModeration:true){cursor node{id kind group createdAt isNewMember actor{...User}post{...Post}}}}" + userFragment + postFragment + postContentFragment + mediaFragment
 ) as Operation<NewNotificationsSubscription, { readonly after?: string | null; readonly since?: string | null }>;
 
 export type MarkNotificationsReadMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };

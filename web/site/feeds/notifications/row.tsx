@@ -21,6 +21,7 @@ const displayByKind = {
   EDIT: { icon: 'feather', text: 'notifications.edit' },
   POST: { icon: 'bell', text: 'notifications.newPost' },
   POLL: { icon: 'poll', text: 'notifications.pollEnded' },
+  POST_RESTORED: { icon: 'check', text: 'removals.restoredNotice' },
 } as const;
 
 const newMember = { icon: 'person', text: 'notifications.newMember' } as const;

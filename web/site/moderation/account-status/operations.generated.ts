@@ -2,6 +2,7 @@
 import type { Operation } from '../../../base/operation.ts';
 import { entryFragment, type Entry } from '../record/operations.generated.ts';
 import { evidenceFragment } from '../evidence/fragments.generated.ts';
+import { removalFragment } from '../../content/removals/operations.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type AppealInput = {
@@ -39,7 +40,7 @@ export type AccountStatusQuery = {
   };
 };
 export const accountStatusQuery = (
-  "query($pass:String){standing(pass:$pass includeChannels:true){handle limited suspended history{...Entry}reports{id at handle reason outcome channel{name}}}}" + entryFragment + evidenceFragment
+  "query($pass:String){standing(pass:$pass includeChannels:true){handle limited suspended history{...Entry}reports{id at handle reason outcome channel{name}}}}" + entryFragment + evidenceFragment + removalFragment
 ) as Operation<AccountStatusQuery, { readonly pass?: string | null }>;
 
 export type UnreadNoticesQuery = {

@@ -57,8 +57,18 @@ function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQ
   return (
     <div class="mod-page">
       <p class="mod-hint">{suspended ? t('accountStatus.suspended') : statusText}</p>
+      {!suspended && (
+        <div>
+          <a class="button small" href={siteUrl('/standing/removed')}>
+            {t('removals.title')}
+          </a>
+        </div>
+      )}
       {history.map((entry) => (
         <RecordEntry key={entry.id} entry={entry} where="standing">
+          {entry.post?.removed && (entry.appealable || entry.appeal === 'OPEN') && entry.measures.includes('DELETE') && (
+            <p class="mod-meta">{t('removals.appealHint')}</p>
+          )}
           <AppealPeriod entry={entry} />
           {entry.appealable && entry.decisionId && (
             <AppealButton decisionId={entry.decisionId} channelId={entry.channel?.id} reload={reload} />

@@ -12,12 +12,13 @@ import { AppealCard } from '../decisions/appeal-card.tsx';
 import { DecisionForm } from '../decisions/decide.tsx';
 import { Handle, MessageField } from '../evidence/text.tsx';
 import { AccountOrigin, PostEvidence, UserSummary } from '../evidence/evidence.tsx';
-import { RecordEntry } from '../record/entry.tsx';
+import { RecordEntry, RemovalOf } from '../record/entry.tsx';
 import { AccountActions } from '../administration/account-actions.tsx';
 import { makeNoteMutation, lookAtCaseMutation, caseQuery, type Case } from './operations.generated.ts';
 import { isRemoteHandle } from '../../../../src/text/addresses.ts';
 import { ProfileEvidence, ProfileImages } from '../evidence/profile.tsx';
 import { Reports } from '../reports/list.tsx';
+import { RemovalActions } from '../../content/removals/actions.tsx';
 
 interface CaseTarget {
   readonly handle: string;
@@ -36,7 +37,7 @@ export function CasePage({ handle, postId }: CaseTarget) {
             <Empty title={missing} />
           ) : (
             <div class="mod-page">
-              <Reported {...found} />
+              <Reported {...found} reload={reload} />
               <OtherViewers handle={handle} postId={postId} />
               {found.appeals.length > 0 && <h2>{t('appeals.title')}</h2>}
               {found.appeals.map((appeal) => (
@@ -48,7 +49,7 @@ export function CasePage({ handle, postId }: CaseTarget) {
                 <DecisionForm found={found} rules={about.rules} reload={reload} />
               )}
               <Reports title={t('moderation.otherReports')} reports={found.otherReports} />
-              <History person={found.person} reload={reload} />
+              <History postId={found.post?.postId ?? null} person={found.person} reload={reload} />
               {!found.person.deleted && !isRemoteHandle(handle) && (
                 <AccountActions person={found.person} isOperator={viewerRole === 'OPERATOR'} reload={reload} />
               )}
@@ -60,7 +61,7 @@ export function CasePage({ handle, postId }: CaseTarget) {
   );
 }
 
-function Reported({ person, post, above, quoted, profiles, reports }: Case) {
+function Reported({ person, post, above, quoted, profiles, reports, reload }: Case & { readonly reload: Reload }) {
   const strikes = person.history.filter(({ isStrike }) => isStrike);
   return (
     <>
@@ -79,6 +80,7 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
           <PostEvidence post={post} />
         </div>
       )}
+      {post?.removed && <RemovalActions removal={post.removed} onChange={reload} />}
       {post?.isQuote && <p class="mod-meta">{quoted ? t('moderation.quotedPost') : t('quotes.unavailable')}</p>}
       {quoted && <PostEvidence post={quoted} />}
       {profiles.map((profile, index) => (
@@ -120,13 +122,19 @@ function OtherViewers(target: CaseTarget) {
   );
 }
 
-function History({ person: { handle, history, deleted }, reload }: { readonly person: Case['person']; readonly reload: Reload }) {
+function History({
+  person: { handle, history, deleted },
+  postId,
+  reload,
+}: Pick<CaseTarget, 'postId'> & { readonly person: Case['person']; readonly reload: Reload }) {
   return (
     <>
       <h2>{t('moderation.history')}</h2>
       {history.length === 0 && <p class="mod-meta">{t('common.empty')}</p>}
       {history.map((entry) => (
-        <RecordEntry key={entry.id} entry={entry} where="case" />
+        <RecordEntry key={entry.id} entry={entry} where="case">
+          {entry.post?.postId !== postId && <RemovalOf entry={entry} />}
+        </RecordEntry>
       ))}
       {!deleted && (
         <Form

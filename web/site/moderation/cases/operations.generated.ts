@@ -4,6 +4,7 @@ import { appealFragment, type Appeal } from '../decisions/operations.generated.t
 import { entryFragment, type Entry } from '../record/operations.generated.ts';
 import { evidenceFragment, moderatedUserFragment, reportedProfileFragment, type Evidence, type ModeratedUser, type ReportedProfile } from '../evidence/fragments.generated.ts';
 import { queuedChannelFragment, type QueuedChannel } from '../channel-cases/operations.generated.ts';
+import { removalFragment } from '../../content/removals/operations.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type MakeNoteInput = { readonly commandId?: string | null; readonly handle: string; readonly words: string };
@@ -64,7 +65,7 @@ export type QueueQuery = {
   }>;
 };
 export const queueQuery = (
-  "{moderation{waiting(includeChannels:true)cases(first:50){...QueuedCase}channelCases(first:50){...QueuedChannel}appeals(includeChannels:true){...Appeal}}applications{id handle reason createdAt}}" + queuedCaseFragment + queuedChannelFragment + appealFragment + moderatedUserFragment + evidenceFragment + reportedProfileFragment + entryFragment
+  "{moderation{waiting(includeChannels:true)cases(first:50){...QueuedCase}channelCases(first:50){...QueuedChannel}appeals(includeChannels:true){...Appeal}}applications{id handle reason createdAt}}" + queuedCaseFragment + queuedChannelFragment + appealFragment + moderatedUserFragment + evidenceFragment + reportedProfileFragment + entryFragment + removalFragment
 ) as Operation<QueueQuery, Record<string, never>>;
 
 export type CaseQuery = {
@@ -73,7 +74,7 @@ export type CaseQuery = {
   readonly moderation: { readonly case: Case | null };
 };
 export const caseQuery = (
-  "query($handle:String!$postId:ID){viewerRole about{rules}moderation{case(handle:$handle postId:$postId){...Case}}}" + caseFragment + moderatedUserFragment + entryFragment + evidenceFragment + appealFragment + reportedProfileFragment
+  "query($handle:String!$postId:ID){viewerRole about{rules}moderation{case(handle:$handle postId:$postId){...Case}}}" + caseFragment + moderatedUserFragment + entryFragment + evidenceFragment + appealFragment + reportedProfileFragment + removalFragment
 ) as Operation<CaseQuery, { readonly handle: string; readonly postId?: string | null }>;
 
 export type LookAtCaseMutation = { readonly lookAtCase: ReadonlyArray<string> };

@@ -1,8 +1,9 @@
+import type { ComponentChildren } from 'preact';
 import { t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { Empty } from '../../components/empty.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
-import { Query } from '../../components/query.tsx';
+import { Query, type Reload } from '../../components/query.tsx';
 import { casePath } from '../../identity/roles/role.ts';
 import { AppealCard } from '../decisions/appeal-card.tsx';
 import { UserSummary } from '../evidence/evidence.tsx';
@@ -12,6 +13,8 @@ import { Reports } from '../reports/list.tsx';
 import { ChannelDecisionForm } from './decide.tsx';
 import { channelCaseQuery, type ChannelCase } from './operations.generated.ts';
 import { ChannelSummary } from './summary.tsx';
+import { Ownership } from './ownership.tsx';
+import type { ModeratedUser } from '../evidence/fragments.generated.ts';
 
 /** A case about a channel: what was reported, who manages it, the decision form and its history. */
 export function ChannelCasePage({ id }: { readonly id: string }) {
@@ -24,7 +27,7 @@ export function ChannelCasePage({ id }: { readonly id: string }) {
             <Empty title={t('channels.notFound')} />
           ) : (
             <div class="mod-page">
-              <Reported {...found} />
+              <Reported found={found} reload={reload} />
               {found.appeals.length > 0 && <h2>{t('appeals.title')}</h2>}
               {found.appeals.map((appeal) => (
                 <AppealCard key={appeal.decision.id} appeal={appeal} reload={reload} />
@@ -44,7 +47,7 @@ export function ChannelCasePage({ id }: { readonly id: string }) {
   );
 }
 
-function Reported(found: ChannelCase) {
+function Reported({ found, reload }: { readonly found: ChannelCase; readonly reload: Reload }) {
   const { id, name, description, picture, status, profiles, reports, managers, formerManagers } = found;
   const isShown = profiles.some((each) => each.name === name && each.bio === description && each.avatar?.url === picture?.url);
   const present = { name, bio: description, fields: [], avatar: picture, header: null };
@@ -62,21 +65,34 @@ function Reported(found: ChannelCase) {
       ))}
       {status !== 'DELETED' && !isShown && <ProfileEvidence profile={present} title={t('channelCases.presentProfile')} />}
       <Reports title={t('moderation.reportCount', { count: reports.length })} reports={reports} />
-      <Accounts title={t('channelCases.managers')} people={managers} />
+      <Accounts
+        title={t('channelCases.managers')}
+        people={managers}
+        renderAfter={(person) => <Ownership found={found} person={person} reload={reload} />}
+      />
       {status !== 'DELETED' && managers.length === 0 && <p class="mod-meta">{t('channelCases.noManagers')}</p>}
       <Accounts title={t('channelCases.formerManagers')} people={formerManagers} />
     </>
   );
 }
 
-function Accounts({ title, people }: { readonly title: string; readonly people: ChannelCase['managers'] }) {
+interface AccountsProps {
+  readonly title: string;
+  readonly people: readonly ModeratedUser[];
+  readonly renderAfter?: (person: ModeratedUser) => ComponentChildren;
+}
+
+function Accounts({ title, people, renderAfter }: AccountsProps) {
   return (
     <>
       {people.length > 0 && <h2>{title}</h2>}
       {people.map((person) => (
-        <a key={person.handle} href={siteUrl(casePath(person.handle))}>
-          <UserSummary person={person} />
-        </a>
+        <div key={person.handle} class="mod-row mod-account">
+          <a href={siteUrl(casePath(person.handle))}>
+            <UserSummary person={person} />
+          </a>
+          {renderAfter?.(person)}
+        </div>
       ))}
     </>
   );

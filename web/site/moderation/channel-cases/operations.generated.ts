@@ -3,6 +3,7 @@ import type { Operation } from '../../../base/operation.ts';
 import { appealFragment, type Appeal } from '../decisions/operations.generated.ts';
 import { entryFragment, type Entry } from '../record/operations.generated.ts';
 import { evidenceFragment, moderatedUserFragment, reportedProfileFragment, type ModeratedUser, type ReportedProfile } from '../evidence/fragments.generated.ts';
+import { removalFragment } from '../../content/removals/operations.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
@@ -40,20 +41,21 @@ export const queuedChannelFragment = "fragment QueuedChannel on ChannelCase{id n
 export type ChannelCase = QueuedChannel & {
   readonly description: string;
   readonly viewerIsManager: boolean;
+  readonly owner: { readonly handle: string } | null;
   readonly managers: ReadonlyArray<ModeratedUser>;
   readonly formerManagers: ReadonlyArray<ModeratedUser>;
   readonly candidates: ReadonlyArray<{ readonly handle: string; readonly name: string }>;
   readonly appeals: ReadonlyArray<Appeal>;
   readonly history: ReadonlyArray<Entry>;
 };
-export const channelCaseFragment = "fragment ChannelCase on ChannelCase{...QueuedChannel description viewerIsManager managers{...ModeratedUser}formerManagers{...ModeratedUser}candidates{handle name}appeals{...Appeal}history{...Entry}}";
+export const channelCaseFragment = "fragment ChannelCase on ChannelCase{...QueuedChannel description viewerIsManager owner{handle}managers{...ModeratedUser}formerManagers{...ModeratedUser}candidates{handle name}appeals{...Appeal}history{...Entry}}";
 
 export type ChannelCaseQuery = {
   readonly about: { readonly rules: ReadonlyArray<string> };
   readonly moderation: { readonly channelCase: ChannelCase | null };
 };
 export const channelCaseQuery = (
-  "query($id:ID!){about{rules}moderation{channelCase(id:$id){...ChannelCase}}}" + channelCaseFragment + queuedChannelFragment + moderatedUserFragment + appealFragment + entryFragment + reportedProfileFragment + evidenceFragment
+  "query($id:ID!){about{rules}moderation{channelCase(id:$id){...ChannelCase}}}" + channelCaseFragment + queuedChannelFragment + moderatedUserFragment + appealFragment + entryFragment + reportedProfileFragment + evidenceFragment + removalFragment
 ) as Operation<ChannelCaseQuery, { readonly id: string }>;
 
 export type DecideChannelMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };

@@ -16,7 +16,7 @@ import { ProfileEvidence } from '../evidence/profile.tsx';
 
 export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly reload: Reload }) {
   const [granted, setGranted] = useState<boolean>();
-  const { handle, decisionId, measures, channel } = appeal.decision;
+  const { handle, decisionId, measures, channel, post } = appeal.decision;
   const decide = async ({ words }: FormValues) => {
     if (decisionId === null || granted === undefined) return;
     try {
@@ -68,7 +68,9 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
       {granted !== undefined && (
         <Dialog title={t('appeals.appeal')} onClose={() => setGranted(undefined)}>
           <Form submit={granted ? approveLabel : rejectLabel} onSubmit={decide}>
-            {granted && measures.includes('DELETE') && <p>{t('decisions.deleteHint')}</p>}
+            {granted && measures.includes('DELETE') && post?.deleted !== false && (
+              <p>{t(post?.removed ? 'removals.approvalRestores' : 'decisions.deleteHint')}</p>
+            )}
             <MessageField
               label={channel ? t('channelCases.message') : t('decisions.message')}
               hint={channel ? t('channelCases.messageHint') : t('decisions.messageHint')}

@@ -13,6 +13,7 @@ import type { Case } from '../cases/operations.generated.ts';
 import { decideMutation, type Measure } from './operations.generated.ts';
 import { isRemoteHandle } from '../../../../src/text/addresses.ts';
 import { site } from '../../../base/site.ts';
+import { restorePost } from '../../content/removals/restore.ts';
 
 const verbs = {
   MESSAGE: 'decisions.sendMessage',
@@ -28,7 +29,6 @@ const verbs = {
 } as const;
 
 const effects = {
-  DELETE: 'decisions.deleteHint',
   LIMIT: 'decisions.limitHint',
   SUSPEND: 'decisions.suspendHint',
 } as const;
@@ -51,6 +51,7 @@ export function DecisionForm({
   const isRemote = isRemoteHandle(person.handle);
   const available = availableActions(found);
   const measures = available.filter((action) => selected.includes(action));
+  const removesPost = measures.includes('DELETE') && post !== null && !post.isMessage && !post.deleted;
   const latestDecision = person.history.find(({ kind, decisionId }) => kind === 'DECISION' && decisionId === person.lastDecision);
 
   const decide = async ({ rule, words, hours }: FormValues) => {
@@ -68,7 +69,10 @@ export function DecisionForm({
       if ((error as ApiError).code === 'already-decided') await reload();
       throw error;
     }
-    showToast(headlineOf({ kind: 'DECISION', measures, post }, t));
+    showToast(
+      headlineOf({ kind: 'DECISION', measures, post }, t),
+      removesPost ? { text: t('removals.restore'), run: () => void restorePost(post.postId) } : undefined,
+    );
     navigate('/moderation', { replace: true });
   };
   const verbOf = (action: Measure) => t(action === 'DELETE' && post?.isMessage ? 'messages.delete' : verbs[action]);
@@ -88,6 +92,9 @@ export function DecisionForm({
         </div>
         {isRemote && <p class="mod-meta">{t('fediverse.moderationNote')}</p>}
         {!person.viewerMayChangeSuspension && <p class="mod-meta">{t('decisions.suspendedByOperator')}</p>}
+        {measures.includes('DELETE') && (
+          <p class="mod-meta">{t(removesPost ? 'removals.staffHint' : post?.deleted ? 'removals.takeOverHint' : 'decisions.deleteHint')}</p>
+        )}
         {measures.length > 0 && <ActionDetails measures={measures} rules={rules} />}
         {measures.includes('SUSPEND') && (isRemote || site.federates) && (
           <p class="mod-meta">{isRemote ? t('fediverse.suspendRemoteHint') : t('fediverse.suspendLocalHint')}</p>
@@ -150,7 +157,8 @@ export function RuleField({ rules }: { readonly rules: readonly string[] }) {
 function availableActions({ person, post }: Case): Measure[] {
   if (person.deleted) return [];
   const available: Measure[] = isRemoteHandle(person.handle) ? [] : ['MESSAGE', 'WARN'];
-  if (post && !post.deleted) available.push('DELETE');
+  // A post that a channel's manager removed looks deleted to staff, who can still take that removal over.
+  if (post && (!post.deleted || (post.channel && !post.erased && post.removed?.removedBy !== 'STAFF'))) available.push('DELETE');
   if (person.avatar) available.push('REMOVE_AVATAR');
   if (person.header) available.push('REMOVE_HEADER');
   if (!post) available.push('CLEAR_PROFILE');

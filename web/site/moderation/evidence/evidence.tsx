@@ -5,6 +5,8 @@ import { fullTime, Time } from '../../../ui/time.tsx';
 import { ChannelLabel } from '../../content/channels/label.tsx';
 import { Handle, PlainText } from './text.tsx';
 import type { ModeratedUser, Evidence } from './fragments.generated.ts';
+import { outcomeOf } from '../../content/removals/actions.tsx';
+import { CollapsedMedia } from '../../content/removals/collapsed-media.tsx';
 
 export function UserSummary({ person }: { readonly person: ModeratedUser }) {
   const { handle, name, role, limited, suspended, deleted } = person;
@@ -46,13 +48,16 @@ function PostData({ data }: { readonly data: unknown }) {
 
 /** The text is not linked and the images are collapsed, because either may be harmful. */
 export function PostEvidence({ post }: { readonly post: Evidence }) {
+  const outcome = post.removed && outcomeOf(post.removed);
   return (
     <blockquote class="mod-quote">
       <p class="mod-meta">
         <Handle of={post.handle} /> <Time at={post.createdAt} />
         {post.isMessage && <span class="mod-tag">{t('moderation.directMessage')}</span>}
-        {post.deleted && (
-          <span class="mod-tag severe">{post.isMessage ? t('moderationLog.messageDeleted') : t('moderationLog.postDeleted')}</span>
+        {post.deleted && outcome !== 'restored' && (
+          <span class="mod-tag severe">
+            {t(post.isMessage ? 'moderationLog.messageDeleted' : post.removed && !outcome ? 'removals.done' : 'moderationLog.postDeleted')}
+          </span>
         )}
         {post.url && <a href={siteUrl(post.url.slice(post.url.lastIndexOf('/@')))}>{t('moderation.viewPost')}</a>}
       </p>
@@ -77,21 +82,7 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
           ))}
         </details>
       )}
-      {post.pictures.length > 0 && (
-        <details>
-          <summary>{t('moderation.imageCount', { count: post.pictures.length })}</summary>
-          {post.pictures.map(({ url, description, playback }) => (
-            <figure key={url}>
-              {playback ? (
-                <video src={playback.url} poster={url} controls playsInline preload="none" />
-              ) : (
-                <img src={url} alt="" loading="lazy" />
-              )}
-              <figcaption dir="auto">{description}</figcaption>
-            </figure>
-          ))}
-        </details>
-      )}
+      <CollapsedMedia media={post.pictures} />
     </blockquote>
   );
 }

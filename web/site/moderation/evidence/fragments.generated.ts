@@ -1,4 +1,5 @@
 // Generated from fragments.graphql by `npm run generate`. Do not edit.
+import type { Removal } from '../../content/removals/operations.generated.ts';
 
 export type ChannelAccess = 'APPROVAL' | 'INVITATION' | 'OPEN';
 
@@ -17,6 +18,7 @@ export type Evidence = {
   readonly deleted: boolean;
   readonly erased: boolean;
   readonly channel: { readonly id: string; readonly name: string; readonly access: ChannelAccess } | null;
+  readonly removed: Removal | null;
   readonly pictures: ReadonlyArray<{
     readonly url: string;
     readonly description: string | null;
@@ -35,7 +37,7 @@ export type Evidence = {
     readonly createdAt: string;
   }>;
 };
-export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted erased channel{id name access}pictures{url description playback{url}}linkPreview{url title description siteName}edits{text contentWarning data createdAt}}";
+export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted erased channel{id name access}removed{...Removal}pictures{url description playback{url}}linkPreview{url title description siteName}edits{text contentWarning data createdAt}}";
 
 export type ModeratedUser = {
   readonly handle: string;

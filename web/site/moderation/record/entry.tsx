@@ -8,6 +8,7 @@ import { casePath, channelCasePath } from '../../identity/roles/role.ts';
 import { ChannelName, Handle, PlainText } from '../evidence/text.tsx';
 import { PostEvidence } from '../evidence/evidence.tsx';
 import type { Entry } from './operations.generated.ts';
+import { RemovalActions } from '../../content/removals/actions.tsx';
 
 interface EntryProps {
   readonly entry: Entry;
@@ -43,7 +44,13 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
           {appeal && <span class="mod-tag">{t(appealStates[appeal])}</span>}
         </p>
       </header>
-      {channel?.manager && <p>{rich('channelCases.newManagerIs', { name: <Handle of={channel.manager} /> })}</p>}
+      {channel?.manager && (
+        <p>
+          {rich(channel.measures.includes('TRANSFER_OWNERSHIP') ? 'channelCases.newOwnerIs' : 'channelCases.newManagerIs', {
+            name: <Handle of={channel.manager} />,
+          })}
+        </p>
+      )}
       {rule && <p>{rich('moderationLog.rule', { rule: <bdi>{rule}</bdi> })}</p>}
       <PlainText text={entry.words} />
       {entry.people !== null && <p>{t('moderationLog.people', { count: entry.people })}</p>}
@@ -52,4 +59,9 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
       {children}
     </article>
   );
+}
+
+/** The actions for the post that a decision removed. */
+export function RemovalOf({ entry: { measures, post } }: Pick<EntryProps, 'entry'>) {
+  return post?.removed && measures.includes('DELETE') ? <RemovalActions removal={post.removed} /> : null;
 }

@@ -1,6 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import { evidenceFragment, type Evidence } from '../evidence/fragments.generated.ts';
+import { removalFragment } from '../../content/removals/operations.generated.ts';
 
 export type AppealState = 'DECLINED' | 'GRANTED' | 'OPEN';
 
@@ -38,5 +39,5 @@ export const entryFragment = "fragment Entry on RecordEntry{id at kind handle by
 
 export type RecordQuery = { readonly moderation: { readonly record: ReadonlyArray<Entry> } };
 export const recordQuery = (
-  "query($first:Int!$after:ID){moderation{record(first:$first after:$after includeChannels:true){...Entry}}}" + entryFragment + evidenceFragment
+  "query($first:Int!$after:ID){moderation{record(first:$first after:$after includeChannels:true){...Entry}}}" + entryFragment + evidenceFragment + removalFragment
 ) as Operation<RecordQuery, { readonly first: number; readonly after?: string | null }>;

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Query } from '../../components/query.tsx';
-import { RecordEntry } from './entry.tsx';
+import { RecordEntry, RemovalOf } from './entry.tsx';
 import { recordQuery } from './operations.generated.ts';
 
 const recordPageSize = 30;
@@ -15,7 +15,9 @@ export function RecordPage({ after }: { readonly after?: string }) {
         <>
           {record.length === 0 && !after && <Empty title={t('common.empty')} />}
           {record.map((entry) => (
-            <RecordEntry key={entry.id} entry={entry} where="record" />
+            <RecordEntry key={entry.id} entry={entry} where="record">
+              <RemovalOf entry={entry} />
+            </RecordEntry>
           ))}
           {showsOlder && <RecordPage after={record.at(-1)!.id} />}
           {!showsOlder && record.length === recordPageSize && (

@@ -3,13 +3,18 @@ import type { EventContext } from '../../../../projections/tables/table.ts';
 import { wasDeleted } from '../../../identity/accounts/inactive-accounts.ts';
 import { readModelTable } from '../../../model/declarations/table.ts';
 import { isChannelId } from '../../../model/values/channel.ts';
-import type { ChannelKind } from '../notification.ts';
-import { type PostRemoved, notifiesOfRemoval } from '../../../content/removals/events.ts';
+import type { ChannelKind, ModerationKind } from '../notification.ts';
+import { type PostRemoved, notifiesOfRemoval, notifiesOfRestoration } from '../../../content/removals/events.ts';
 
-const keyOf = (recipient: UserId, channel: UserId, kind: ChannelKind, about: string) => ({ recipient, channel_id: channel, kind, about });
+const keyOf = (recipient: UserId, channel: UserId, kind: ChannelKind | ModerationKind, about: string) => ({
+  recipient,
+  channel_id: channel,
+  kind,
+  about,
+});
 
 /** Where the managers decide, they act for the channel and stay unnamed. The recipient is then given as the actor. */
-const rowOf = (recipient: UserId, kind: ChannelKind, actor: UserId, { user, time }: EventContext) => ({
+const rowOf = (recipient: UserId, kind: ChannelKind | ModerationKind, actor: UserId, { user, time }: EventContext) => ({
   ...keyOf(recipient, user, kind, actor),
   actor,
   reason: null,
@@ -19,12 +24,15 @@ const rowOf = (recipient: UserId, kind: ChannelKind, actor: UserId, { user, time
 const toRemovalRow = ({ postId, channelId, reason }: Pick<PostRemoved, 'postId' | 'channelId' | 'reason'>, { user, time }: EventContext) =>
   channelId ? { ...keyOf(user, channelId, 'CHANNEL_POST_REMOVED', postId), actor: user, reason: reason || null, notified_at: time } : [];
 
+/** A restored post need not be in a channel, so its author takes the channel's place. */
+const restorationKey = (author: UserId, postId: string) => keyOf(author, author, 'POST_RESTORED', postId);
+
 const invitationAnswer = (accepted: boolean) => (accepted ? 'CHANNEL_INVITATION_ACCEPTED' : 'CHANNEL_INVITATION_DECLINED');
 const requestAnswer = (accepted: boolean) => (accepted ? 'CHANNEL_REQUEST_APPROVED' : 'CHANNEL_REQUEST_DECLINED');
 
 /**
- * The notifications about channels, except requests to join. A new answer replaces the earlier ones. The row of an invitation stays until the
- * user joins, so that withdrawing and repeating it notifies nobody again.
+ * The notifications about restored posts and about channels, except requests to join. A new answer replaces the earlier ones. The row of an
+ * invitation stays until the user joins, so that withdrawing and repeating it notifies nobody again.
  */
 export const channelNotifications = readModelTable({
   name: 'channel_notifications',
@@ -32,7 +40,7 @@ export const channelNotifications = readModelTable({
     recipient: 'uuid not null',
     channel_id: 'uuid not null',
     kind: 'text collate "C" not null',
-    // The id of the removed post, and otherwise the actor.
+    // The id of the removed or restored post, and otherwise the actor.
     about: 'uuid not null',
     actor: 'uuid not null',
     reason: 'text',
@@ -55,6 +63,9 @@ export const channelNotifications = readModelTable({
     ChannelRequestAnswered: ({ userId, accepted }, context) => rowOf(userId, requestAnswer(accepted), userId, context),
     ChannelPostRemoved: toRemovalRow,
     PostRemoved: (event, context) => (notifiesOfRemoval(event) ? toRemovalRow(event, context) : []),
+    PostRestored: (event, { user, time }) =>
+      notifiesOfRestoration(event, user) ? { ...restorationKey(user, event.postId), actor: user, reason: null, notified_at: time } : [],
+    ChannelOwnerChanged: ({ userId, by }, context) => (by === userId ? [] : rowOf(userId, 'OWNERSHIP_TRANSFERRED', userId, context)),
   },
   unless: [wasDeleted('new.recipient'), wasDeleted('new.channel_id'), wasDeleted('new.actor')],
   removedBy: {
@@ -63,6 +74,9 @@ export const channelNotifications = readModelTable({
     ChannelInvitationAnswered: ({ userId, senderId }, { user }) =>
       senderId ? [true, false].map((accepted) => keyOf(senderId, user, invitationAnswer(accepted), userId)) : [],
     ChannelRequestAnswered: ({ userId }, { user }) => [true, false].map((accepted) => keyOf(userId, user, requestAnswer(accepted), userId)),
+    PostRemoved: ({ postId }, { user }) => restorationKey(user, postId),
+    PostRestored: ({ postId, channelId }, { user }) => (channelId ? keyOf(user, channelId, 'CHANNEL_POST_REMOVED', postId) : []),
+    ChannelOwnerChanged: (_, { user }) => ({ channel_id: user, kind: 'OWNERSHIP_TRANSFERRED' }),
   },
   onAccountDeletion: { deleteBy: ['recipient', 'channel_id', 'actor'] },
 });

@@ -187,9 +187,11 @@ export function Composer({
         {isReplyForbidden && (
           <p class="replies-closed">
             <span class="error" role="alert">
-              {participation.whoMayAnswer === 'EVERYBODY'
-                ? t('threads.limitedByAuthor')
-                : describeReplyControl(participation.whoMayAnswer, channel !== undefined)}
+              {participation.threadLocked
+                ? t('error.threadLocked')
+                : participation.whoMayAnswer === 'EVERYBODY'
+                  ? t('threads.limitedByAuthor')
+                  : describeReplyControl(participation.whoMayAnswer, channel !== undefined)}
             </span>
             {hasContent && (
               <button class="button small" type="button" onClick={() => onDetach?.(draftKey)}>
