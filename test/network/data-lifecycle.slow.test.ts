@@ -249,6 +249,7 @@ async function runChannel({ node }: WholeSystem, handle: (typeof handles)[number
   await execute('CreatePost', { postId: removedId, text: 'said_out_of_turn', channel: { id } }, other);
   await execute('RemoveChannelPost', { postId: removedId, managerId: me, byOperator: true, channelId: id, reason: secret }, other);
   for (const text of ['Read', 'Unread']) await execute('CreatePost', { postId: newId(), text, channel: { id } }, other);
+  for (const userId of [other, me]) await execute('TransferChannel', { userId, ineligible: [] });
   await execute('SetChannelRole', { by: me, userId: other, role: 'BANNED', absent: [] });
   await execute('SetChannelRole', { by: me, userId: other, role: 'INVITED', absent: [], notifies: true });
   await execute('LeaveChannel', { userId: other, absent: [], byOperator: true, declines: true, senderId: me });
@@ -265,7 +266,6 @@ async function runChannel({ node }: WholeSystem, handle: (typeof handles)[number
   await execute('RequestChannelRevert', { revertId, managerId: other, since: 0, ineligible: [] });
   await execute('RevertChannelPin', { revertId, undoes: 1, postId: removedId, pinned: false, deleted: [] });
   await execute('AdvanceChannelRevert', { revertId, batches: 1, results: [] });
-  await execute('TransferChannel', { by: me, userId: other, ineligible: [] });
   await execute('RevokeChannelLink', { by: me, code: 'revoked' });
   for (const suspended of [true, false]) await execute('SuspendChannel', { suspended, byOperator: true });
   if (handle !== handles[0]) await execute('DeleteChannel', { by: me });

@@ -93,7 +93,7 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Channel.log', 'star', ofChannel(`log($page) ${logEntries} latestRevert { reverted }`, '<closed>')),
   fieldPages('Channel.log, of one manager', 'star', ofChannel(`log(by: "star", $page) ${logEntries}`, '<closed>')),
   fieldPages('Channel.log, removed spam', 'warden', ofChannel(`log($page) ${logEntries}`, '<flooded>')),
-  field('Channel.log, of an idle manager', 'star', ofChannel(`log(by: "member") ${logEntries}`, '<closed>')),
+  field('Channel.log, of an idle manager', 'star', ofChannel(`log(by: "member") ${logEntries}`, '<closed>'), { isZero: true }),
   fieldPages('Channel.members', 'member', ofChannel(`members($page) ${users}`)),
   field('Channel.members, managers', 'member', ofChannel(`members(role: MANAGER) ${users}`)),
   fieldPages('Channel.members, requests', 'star', ofChannel(`members(role: REQUESTED, $page) ${users}`, '<forum>')),
