@@ -249,6 +249,11 @@ async function runChannel({ node }: WholeSystem, handle: (typeof handles)[number
   await execute('CreatePost', { postId: removedId, text: 'said_out_of_turn', channel: { id } }, other);
   await execute('RemoveChannelPost', { postId: removedId, managerId: me, byOperator: true, channelId: id, reason: secret }, other);
   for (const text of ['Read', 'Unread']) await execute('CreatePost', { postId: newId(), text, channel: { id } }, other);
+  const asManager = { authority: 'MANAGER', by: me, channelId: id };
+  const disputed = { postId: newId(), ...asManager, byOperator: true };
+  await execute('CreatePost', { postId: disputed.postId, text: 'said_out_of_turn', channel: { id } }, other);
+  for (const type of ['RemovePost', 'RestorePost', 'RemovePost', 'PurgePost'] as const) await execute(type, disputed, other);
+  for (const locked of [true, false]) await execute('LockThread', { threadId: postId, ...asManager, locked });
   for (const userId of [other, me]) await execute('TransferChannel', { userId, ineligible: [] });
   await execute('SetChannelRole', { by: me, userId: other, role: 'BANNED', absent: [] });
   await execute('SetChannelRole', { by: me, userId: other, role: 'INVITED', absent: [], notifies: true });
