@@ -9,6 +9,8 @@ import { comparable, copyWith, processSpecific } from '../support/other-world.ts
 import { eventually } from '../support/wait-for.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { withoutUndo } from '../support/model/without-undo.ts';
+import { register } from '../support/graphql-client.ts';
+import { password } from '../support/lived-in/people.ts';
 
 // The canary test for removed and restored posts. `fan` follows Ada, is in her channel, and has reacted to her posts in every way. Two of them
 // are then removed (`canarygone`). Two more are removed and restored: a public one (`canaryback`), and one in the private channel (`canaryinside`).
@@ -26,7 +28,8 @@ beforeAll(async () => {
   system = await startWholeSystem(settings);
   const [url] = system.urls;
   const server = userClient(url, 'server', serverKey);
-  [ada, fan] = await signUp(url, 'ada', 'fan');
+  [ada] = await signUp(url, 'ada');
+  fan = userClient(url, 'fan', (await register(url, 'fan', password)).token);
   const channel = (await server.ask('mutation { createChannel(input: { name: "Club", access: APPROVAL }) { channel { id } } }'))
     .createChannel.channel.id;
   for (const user of ['ada', 'fan']) await act(server, 'setChannelRole', `id: "${channel}", user: "${user}", role: MEMBER`);

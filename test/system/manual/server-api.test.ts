@@ -30,6 +30,7 @@ test("the moderation examples suspend a product's user, who can then read the re
 
   const program = [
     `const starling = (await import('starling-client')).createClient(${JSON.stringify({ url, serverKey })});`,
+    `const id = '${data.createPost.post.id}';`,
     ...codeBlocksOf(readPage('docs/building/moderation.md')).flatMap(({ language, code }) => (language === 'js' ? code : [])),
     'console.log(person.externalId, standing.history[0].words);',
   ];

@@ -49,6 +49,21 @@ test('a row is deleted with its record or post, and a record that arrives after 
   expect(await read('runs', 'all_runs', 'kudos', 'all_kudos')).toEqual([[], [], [3], [3]]);
 });
 
+test('a removed post and the records on it are hidden until it is restored, and deleted when it is purged', async () => {
+  const { run, give, act, read } = await start();
+  const postId = postIdOf(1);
+  const remove = () => act(1, { type: 'PostDeleted', postId, byOperator: true, restorable: true });
+  await run(1, 1, 1);
+  await give(2, 1, 1, 2);
+  await remove();
+  expect(await read('runs', 'all_runs', 'kudos', 'all_kudos')).toEqual([[], [], [], []]);
+  await act(1, { type: 'PostRestored', postId, authority: 'SERVER' });
+  expect(await read('runs', 'kudos')).toEqual([[1], [2]]);
+  await remove();
+  await act(1, { type: 'PostPurged', postId });
+  expect(await read('_all_runs', '_all_kudos')).toEqual([[], []]);
+});
+
 test.each(['followers', 'unlisted'] as const)(
   'a post with the visibility %s, and records on it, need includeNonPublic',
   async (visibility) => {

@@ -53,8 +53,7 @@ export async function deleteRemovedPost(context: Context, input: PostActionInput
   const isOwn = post.authorId === context.viewerId;
   if (!isOwn && !isProduct(context) && !viewerIsOperator(context))
     return fail((await loadRemovedPost(context, post.id)) ? 'not-the-author' : 'post-not-found', 'id');
-  // No scope covers the work of staff.
-  if (!isOwn) requireScope(context);
+  if (!isOwn) requireScope(context, 'MODERATION');
   const [removal] = isOwn ? [] : await findRemovals(context.services.database, [post.id]);
   if (removal && !(await loadRemovedPost(context, post.id))?.viewerCanDelete) return fail('post-not-found', 'id');
   // The record shows its posts to all staff, who may not read what a manager removed.

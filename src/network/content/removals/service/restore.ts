@@ -23,8 +23,7 @@ export async function restorePost(context: Context, input: PostActionInput): Pro
   const [[removal], held] = await Promise.all([findRemovals(database, [postId]), findAuthorities(context, post)]);
   const authority = held.find((each) => removal && mayRestore(each, removal.removedBy)) ?? held[0];
   if (authority === undefined) return explainRefusal(context, post, removal);
-  // No scope covers the work of staff.
-  if (authority === 'STAFF') requireScope(context);
+  if (authority === 'STAFF') requireScope(context, 'MODERATION');
   if (channelId && (await loadChannel(context, channelId))?.status === 'DELETED') return fail('channel-not-found', 'id');
   if (removal && removal.restorableUntil <= clock.now()) return fail('post-not-restorable', 'id');
   const command = {
