@@ -8,7 +8,7 @@ import { plainArray, type Database } from '../../../projections/postgres/databas
 import { live } from '../../model/sql/live-schema.ts';
 import { imagesInEvent } from './images-in-event.ts';
 import { recountStorage } from './quota.ts';
-import { insertMissingUploads } from './uploads.ts';
+import { insertMissingUploads, isLastingUse } from './uploads.ts';
 import type { PeriodicJob } from '../../model/jobs/job.ts';
 
 // If the database is lost, the log still describes every image that was ever posted, and the store still has the files. This job rebuilds
@@ -56,7 +56,7 @@ async function scanStoreOnce(database: Database, store: MediaStore, signal: Abor
 async function completeRows({ database, log }: Ports, store: MediaStore, signal: AbortSignal): Promise<void> {
   for (let after = ''; ;) {
     const rows = await database.query<{ id: string; place: string | null }>({
-      text: `select id, (select min(place) from ${live}.picture_uses uses where uses.id = uploads.id and ended is null) as place
+      text: `select id, (select min(place) from ${live}.picture_uses uses where uses.id = uploads.id and ${isLastingUse('uses')}) as place
         from starling.uploads where files is null and state <> 'going' and id > $1 order by id limit ${imagesPerBatch}`,
       values: [after],
     });

@@ -9,7 +9,7 @@ import { positionParameter } from '../../../events/position.ts';
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import type { Storage } from '../../../media/storage.ts';
-import { deleteUploadRow, insertMissingUploads, newLease, wasUsed, type Uploads } from './uploads.ts';
+import { deleteUploadRow, insertMissingUploads, newLease, wasUsed, type Uploads, isLastingUse } from './uploads.ts';
 import { live } from '../../model/sql/live-schema.ts';
 import type { PeriodicJob } from '../../model/jobs/job.ts';
 import { isHeldImage } from '../../visibility/holds-sql.ts';
@@ -83,10 +83,8 @@ export async function takeSweeperLock(db: Queryable): Promise<void> {
   await db.query({ text: `select pg_advisory_xact_lock(hashtext('starling.sweeper'))` });
 }
 
-/** SQL condition on a `picture_uses` row: the use is current, returns if its post is restored, or is held as evidence. */
-const isRetained = (now?: string): string => `(picture_uses.ended is null
-  or exists (select from ${live}.hidden_post_ids hidden where (hidden.id, hidden.place) = (picture_uses.shown_by, picture_uses.ended))
-  or ${isHeldImage(now)})`;
+/** SQL condition on a `picture_uses` row: the use lasts, or is held as evidence. Deleting a post must not destroy the evidence. */
+const isRetained = (now?: string): string => `(${isLastingUse('picture_uses')} or ${isHeldImage(now)})`;
 
 /** SQL condition on an `uploads` row: its files must be kept. By default, holds are evaluated by PostgreSQL's clock. */
 export const isInUseAt = (now?: string): string =>

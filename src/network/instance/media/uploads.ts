@@ -46,6 +46,10 @@ export const newLease = `now() + interval '${limits.uploadLeaseMs} milliseconds'
 /** SQL condition on an `uploads` row: the image has been used at least once. */
 export const wasUsed = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id)`;
 
+/** SQL condition on a row of `picture_uses`: the use is current, or will be again if its post is restored. */
+export const isLastingUse = (use: string): string =>
+  `(${use}.ended is null or exists (select from ${live}.hidden_post_ids hidden where (hidden.id, hidden.place) = (${use}.shown_by, ${use}.ended)))`;
+
 /** SQL that recreates lost rows for the images whose row in `picture_uses` meets the condition. */
 export const insertMissingUploads = (condition: string): string => `insert into starling.uploads (id, owner, purpose, state)
   select id, owner, case when purpose in ('message', 'scheduled') then 'post' else purpose end, 'claimed' from ${live}.picture_uses

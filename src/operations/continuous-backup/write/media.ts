@@ -3,7 +3,7 @@ import { digestOf } from '../../../media/digest.ts';
 import { variants } from '../../../media/image.ts';
 import { storeAt } from '../../../media/storage.ts';
 import type { MediaKey } from '../../../media/store/media-store.ts';
-import { readUploads } from '../../../network/instance/media/uploads.ts';
+import { readUploads, isLastingUse } from '../../../network/instance/media/uploads.ts';
 import { live } from '../../../network/model/sql/live-schema.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { mediaName, scanMedia } from '../format/media-files.ts';
@@ -99,7 +99,7 @@ export function createMediaCopier(source: ContinuousSource, claim: Claim): Media
 
 /** The ids of the images that were posted, and have not been cleaned up. After a restore or the loss of the database, some have no row yet. */
 export async function listUsedMedia(db: Queryable): Promise<Set<string>> {
-  const text = `select id from ${live}.picture_uses uses where ended is null
+  const text = `select id from ${live}.picture_uses uses where ${isLastingUse('uses')}
     and not exists (select from starling.uploads where uploads.id = uses.id and state = 'claimed')`;
   const ids = new Set((await db.query<{ id: string }>({ text })).map(({ id }) => id));
   for await (const page of readUploads(db)) for (const { id, state } of page) if (state === 'claimed') ids.add(id);

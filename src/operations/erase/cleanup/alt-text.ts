@@ -4,6 +4,7 @@ import { imagesInEvent } from '../../../network/instance/media/images-in-event.t
 import type { Image } from '../../../network/model/values/image.ts';
 import { live } from '../../../network/model/sql/live-schema.ts';
 import type { ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
+import { isLastingUse } from '../../../network/instance/media/uploads.ts';
 
 const imagesPerBatch = 500;
 
@@ -15,8 +16,9 @@ export async function eraseFormerAltText(log: EventLog, { database, signal, paus
   for (let after = ''; ;) {
     const reused = await database.query<{ id: string; picture: string; place: string }>({
       text: `select id, picture, place from starling.uploads join (
-          select id, max(place) filter (where ended is null) as place from ${live}.picture_uses
-          where id > $1 group by id having count(ended) between 1 and count(*) - 1) reused using (id)
+          select id, max(place) filter (where lasts) as place
+          from (select id, place, ${isLastingUse('uses')} as lasts from ${live}.picture_uses uses) uses
+          where id > $1 group by id having bool_or(lasts) and not bool_and(lasts)) reused using (id)
         where id > $1 and picture like '%"description":%' order by id limit ${imagesPerBatch}`,
       values: [after],
     });
