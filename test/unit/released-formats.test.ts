@@ -30,6 +30,9 @@ const newFields: Readonly<Record<string, Command>> = {
   'UpdateChannel.changed[]': { type: 'UpdateChannel', changed: [] } as unknown as Command,
   'PinChannelPost.logged': { type: 'PinChannelPost', logged: true } as unknown as Command,
   'DecideChannel.measures[]': { type: 'DecideChannel', measures: ['TRANSFER_OWNERSHIP'] } as unknown as Command,
+  'Decide.removal.channelId': { type: 'Decide', removal: {} } as Command,
+  'AnswerAppeal.restores.postId': { type: 'AnswerAppeal', restores: {} } as Command,
+  'AnswerAppeal.restores.channelId': { type: 'AnswerAppeal', restores: {} } as Command,
   'LikePost.channelId': { type: 'LikePost', channelId: 'a' } as Command,
   'CreateRecord.channelId': { type: 'CreateRecord', channelId: 'a' } as Command,
 };

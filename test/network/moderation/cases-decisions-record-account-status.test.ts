@@ -133,6 +133,7 @@ test(
     await ask('witness2', 'mutation { markStandingRead { position } }');
     expect(await ask('witness2', '{ unreadStanding }')).toEqual({ unreadStanding: 0 });
 
+    await act('rude', 'deletePost', { id: postId });
     expect(await logAfterErasure()).not.toContain('You fool');
     const decisionId = (await accountOf('rude', 'lastDecision')).lastDecision;
     expect(await codeOf('witness', 'appeal', { decisionId, words: 'Not mine' })).toBe('cannot-appeal');

@@ -10,12 +10,12 @@ export function applyToChannels(channels: ReadonlyMap<UserId, ModelChannel>, own
     const counts = channels.get(event.followeeId)?.requestCounts;
     counts?.set(owner, (counts.get(owner) ?? 0) + 1);
   }
+  if (event.type === 'PostRestored' || event.type === 'PostRemoved')
+    for (const each of channels.values()) each.notices = each.notices.filter(({ removedId }) => removedId !== event.postId);
   if ((event.type === 'ChannelPostRemoved' || event.type === 'PostRemoved') && event.channelId)
     channels
       .get(event.channelId)!
       .notices.push({ recipient: owner, kind: 'CHANNEL_POST_REMOVED', actor: owner, place, removedId: event.postId });
-  if (event.type === 'PostRestored')
-    for (const each of channels.values()) each.notices = each.notices.filter(({ removedId }) => removedId !== event.postId);
   const channel = channels.get(owner);
   if (channel === undefined) return;
   if (event.type === 'ChannelRulesChanged') Object.assign(channel, { access: event.access, posting: event.posting });

@@ -5,6 +5,7 @@ import { readModelTable } from '../../model/declarations/table.ts';
 import { isChannelId } from '../../model/values/channel.ts';
 import type { Subject, SubjectKind } from './events.ts';
 import { changeTypes, subjectsOf, switched, type Change } from './subjects.ts';
+import { membershipTables } from './revert/memberships.ts';
 
 export type EntryKind = SubjectKind | 'OWNER' | 'REVERT' | 'DECISION';
 
@@ -145,4 +146,4 @@ const reverts = readModelTable({
   onAccountDeletion: { deleteBy: ['channel_id'] },
 });
 
-export const channelLogTables = [entries, changes, reverts];
+export const channelLogTables = [entries, changes, reverts, ...membershipTables];

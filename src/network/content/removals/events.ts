@@ -22,12 +22,12 @@ export const removalFields = {
   /** The manager or staff member. */
   by: field.userId.optional(),
   channelId: field.id(parseChannelId).optional(),
-  /** The author is not notified. */
+  /** A migration made the change, so the author is not notified. */
   silent: field.flag,
 };
 
 /** The other silent removals and restorations are those that take a manager's actions back. */
-export const isByMigration = ({ authority, silent }: ValuesOf<typeof removalFields>): boolean => silent === true && authority === 'SERVER';
+export const isByMigration = ({ silent }: ValuesOf<typeof removalFields>): boolean => silent === true;
 
 const reasonKey = ({ postId }: { readonly postId: string }) => `removal ${postId}`;
 
@@ -48,10 +48,11 @@ export const removedPostEvents = {
       rules: [
         {
           fields: ['reason'],
-          // A channel's log keeps the reason, unless a migration gave it.
+          // The author's notification shows the reason even after the post is gone.
           until: (event) => [
+            reasonKey(event),
             ...(event.channelId ? [{ stream: userStreamOf(event.channelId) }] : []),
-            ...(!event.channelId || isByMigration(event) ? [reasonKey(event), postKey(event)] : []),
+            ...(notifiesOfRemoval(event) ? [] : [postKey(event)]),
           ],
           repair: { noneBecause: 'a removal needs no reason' },
         },
@@ -78,7 +79,7 @@ export const removedPostEvents = {
 export type PostRemoved = EventOf<typeof removedPostEvents, 'PostRemoved'>;
 
 /** The staff's decision has a notice of its own. */
-export const notifiesOfRemoval = ({ channelId, authority, silent }: PostRemoved): boolean =>
+export const notifiesOfRemoval = ({ channelId, authority, silent }: ValuesOf<typeof removalFields>): boolean =>
   channelId !== undefined && authority !== 'STAFF' && !silent;
 
 export const notifiesOfRestoration = ({ by, silent }: EventOf<typeof removedPostEvents, 'PostRestored'>, author: UserId): boolean =>

@@ -3,6 +3,7 @@ import { isHidden, isLimited, type UserSql } from '../../visibility/accounts-sql
 import { hasChosen } from './table.ts';
 import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/sql/live-schema.ts';
+import { isChannel } from '../../model/values/channel.ts';
 
 // The rules for lists that people are in merely because they have an account: the directory, the members of a default channel, and the
 // follows and memberships that came with an invitation.
@@ -22,7 +23,12 @@ export const isListedFor = (viewer: UserSql, member: UserSql): string =>
 
 const commitOf = (row: string): string => `${row}.place / ${limits.eventsPerCommitMax}`;
 
+/** A membership that came with the account, and that a revert has brought back. */
+const isReassigned = `(${isChannel('follows.followee')} and exists (select from ${live}.assigned_memberships assigned
+  where (assigned.user_id, assigned.channel_id) = (follows.follower, follows.followee) and exists (select from ${live}.channel_log step
+    where (step.channel_id, kind, target_id) = (follows.followee, 'ROLE', follows.follower) and undoes is not null offset 0) offset 0))`;
+
 /** An SQL condition on the row `follows`. A follow in the commit that created the account was not the follower's choice. */
 export const isShownFollow = (viewer: UserSql): string =>
-  `(${commitOf('follows')} <> (select ${commitOf('account')} from ${live}.users account where account.id = follows.follower)
+  `(${commitOf('follows')} <> (select ${commitOf('account')} from ${live}.users account where account.id = follows.follower) and not ${isReassigned}
     or follows.followee = ${viewer} or ${isListedFor(viewer, 'follows.follower')})`;

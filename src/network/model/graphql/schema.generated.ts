@@ -1323,7 +1323,7 @@ export interface ObjectTypes {
     readonly linkPreview?: Source<'LinkPreview'> | null;
     readonly pictures: ReadonlyArray<Source<'EvidencePicture'>>;
     readonly postId: string;
-    readonly removed?: Source<'RemovedPost'> | null;
+    readonly removed?: Source<'PostRemoval'> | null;
     readonly text: string;
     readonly url?: string | null;
   };
@@ -2031,6 +2031,14 @@ export interface ObjectTypes {
     readonly position?: Position | null;
     readonly post?: Source<'Post'> | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  PostRemoval: {
+    readonly id: string;
+    readonly removedAt: number;
+    readonly removedBy: RemovalAuthority;
+    readonly restorableUntil: number;
+    readonly viewerCanDelete: boolean;
+    readonly viewerCanRestore: boolean;
   };
   PostRemoved: {
     readonly cursor: string;

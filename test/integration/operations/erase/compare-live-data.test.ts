@@ -27,12 +27,14 @@ beforeAll(async () => {
   await ada.ask(`mutation { sendMessage(input: { to: ["${ben.handle}"] text: "<message>" }) { position } }`);
   await ada.act('follow', 'handle: "mod" commandId: "<follow>"');
 
-  await decide(mod, ada, 'DELETE', `postId: "${(await ada.post('<appealable>')).id}"`);
+  const [removed, appealable] = [await ada.post('<removed post>'), await ada.post('<appealable>')];
+  for (const { id } of [removed, appealable]) await decide(mod, ada, 'DELETE', `postId: "${id}"`);
   const appealed = await ada.post('<appealed>');
   await daysAgo(40, async () => {
     await decide(mod, ada, 'DELETE', `postId: "${appealed.id}"`);
     await ada.act('appeal', `decisionId: "${(await caseOf(mod, ada, 'person { lastDecision }')).person.lastDecision}" words: "Unfair"`);
   });
+  for (const { id } of [appealable, appealed]) await ada.act('deletePost', `id: "${id}"`);
 
   const reported = await ben.post('<reported history>');
   await ben.act('editPost', `id: "${reported.id}" text: "<reported post>"`);
@@ -79,6 +81,7 @@ test.for([
   ['<reported history>', 'evidence for report'],
   ['<reported post>', 'evidence for report'],
   ['<reported bio>', 'evidence for report'],
+  ['<removed post>', 'a version of a post that has not been deleted'],
   ['<reported message>', 'evidence for report'],
 ] as const)('rejects a copy without %s', async ([marker, what]) => {
   expect(await failureAfter(marker, (commit) => JSON.parse(JSON.stringify(commit).replace(marker, '')))).toContain(what);

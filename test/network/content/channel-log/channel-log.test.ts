@@ -7,7 +7,8 @@ import { password } from '../../../support/lived-in/people.ts';
 import { quietOperation, type Member } from '../../../support/moderated-site.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { createLink } from '../channel-links/links.ts';
-import { channelNotificationsOf, useClubSite } from '../channels/club-site.ts';
+import { channelNotificationsOf, useClubSite, handlesOf } from '../channels/club-site.ts';
+import { registerAnn } from '../../../support/given.ts';
 
 const { site, join, decide, openClub } = useClubSite({ serverKeys: serverKey });
 
@@ -50,14 +51,15 @@ async function openManagedClub(access: Parameters<typeof openClub>[0] = 'APPROVA
   };
 }
 
-test('the owner sees what a manager did, and takes it all back without notifying anyone', { tags: 'journey' }, async () => {
+test('the owner sees what a manager did, and takes it all back, which notifies only authors', { tags: 'journey' }, async () => {
   const { manager, ann, ben, outsider, addMember, setRole, act, read, roleOf, page, post, log, revert } = await openManagedClub();
   const cy = await addMember();
   const [rules, agenda] = [await post(ben, 'Rules'), await post(cy, 'Agenda')];
   await actOn(rules, manager, 'pinChannelPost');
   await act(manager, 'updateChannel', `picture: "${(await manager.upload('avatar')).id}"`);
   const state =
-    'name description picture { id } access posting memberCount pinnedPosts { text } posts { edges { node { text threadLocked } } }';
+    'name description picture { id } access posting memberCount viewerOptions { notify hideFromHome } pinnedPosts { text } posts { edges { node { text threadLocked } } }';
+  await act(ben, 'setChannelOptions', 'notify: true hideFromHome: true');
   const before = await read(ben, state);
 
   await act(outsider, 'joinChannel');
@@ -85,11 +87,23 @@ test('the owner sees what a manager did, and takes it all back without notifying
   expect(results).toMatchObject({ 'ROLE REVERTED': 3, 'POST REVERTED': 1, 'LOCK REVERTED': 1, 'PICTURE REVERTED': 1 });
   expect([await read(ben, state), await page(cy), await roleOf(outsider)]).toEqual([before, ['Agenda', 'Rules'], 'NONE']);
   expect(known).toEqual(expect.arrayContaining(await notifications()));
+  expect(await ben.ask('{ unreadNotifications(kinds: [POST_RESTORED]) }')).toEqual({ unreadNotifications: 1 });
   expect(await log(manager, 'first: 2', 'action revert { skipped }')).toEqual([
     { action: 'ACTIONS_REVERTED', revert: { skipped: 0 } },
     { action: 'MANAGER_DEMOTED', revert: null },
   ]);
   expect([await revert({ more: 'commandId: "once"' }), await revert()]).toEqual([results, {}]);
+});
+
+test('a member who did not choose the channel stays hidden from visitors after a readmission', async () => {
+  const { id, ann, ben, act, read, revert } = await openManagedClub('OPEN');
+  await directWrites(site.system.node).send('guest', { ...registerAnn, handle: 'guest', channelIds: [id] });
+  for (const user of ['guest', ben.handle]) await act(ann, 'setChannelRole', `user: "${user}" role: BANNED`);
+  expect(await revert()).toEqual({ 'ROLE REVERTED': 2 });
+  const listedFor = async (user: Pick<Member, 'ask'>) => handlesOf((await read(user, 'members { edges { node { handle } } }')).members);
+  const all = await listedFor(server);
+  expect(all).toContain('guest');
+  expect(await listedFor({ ask: (query) => gql(site.system.urls[0], query) })).toEqual(all.filter((handle) => handle !== 'guest'));
 });
 
 test('only present managers and the server key read the log, and it names no staff', async () => {

@@ -8,6 +8,7 @@ import { checkedErasure, dayMs, daysAgo, eraseLog } from '../../../support/redac
 import { userClient } from '../../../support/user-client.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { download } from '../../../support/images.ts';
+import { directWrites } from '../../../support/direct-writes.ts';
 
 const { site, join, caseOf, decide } = useModeratedSite();
 
@@ -89,10 +90,17 @@ describe('an open report', () => {
   });
 });
 
+/** Only then can a hold be the reason why a removed post is kept. */
+async function purge({ handle }: Member, postId: string): Promise<void> {
+  await directWrites(site.system.node).send(handle, { type: 'PurgePost', postId, byOperator: true });
+  await site.system.caughtUp();
+}
+
 async function removedPost(measures = 'DELETE', days = 0) {
   const ada = await join();
   const { id } = await ada.post('<removed>');
   expect(await daysAgo(days, () => decide(site.mod, ada, measures, `postId: "${id}"`))).toBe('ok');
+  await purge(ada, id);
   return { ada, id, decisionId: await lastDecision(ada) };
 }
 
@@ -205,6 +213,7 @@ test('the record and the command line say that the evidence of closed cases is e
   await edit(ada, id, 'ruder');
   for (const target of [aboutPost(ada, id), `messageId: "${message}"`]) await report(ben, target);
   for (const postId of [id, message]) await daysAgo(31, () => decide(site.mod, ada, 'DELETE', `postId: "${postId}"`));
+  await purge(ada, id);
   expect(await history(ada, 'post { erased }')).toEqual([{ post: { erased: false } }, { post: { erased: false } }]);
   await eraseLog(site.system);
   const post = { erased: true, text: '', edits: [], pictures: [] };
@@ -234,6 +243,7 @@ test('the images of a post, a message and a profile are kept and shown to staff 
     expect(await decide(site.mod, ada, measures, more)).toBe('ok');
     decisions.push(await lastDecision(ada));
   }
+  await purge(ada, post.id);
   async function sweptImages(): Promise<string[]> {
     const { database } = site.system.services;
     for (let round = 0; round < 2; round += 1) {

@@ -1,7 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import { pageInfoFragment, type PageInfo } from '../../model/fragments.generated.ts';
-import { removalFragment, removedPostFragment, type RemovedPost } from '../removals/operations.generated.ts';
+import { removedPostFragment, type RemovedPost } from '../removals/operations.generated.ts';
 import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ChannelLogAction = 'ACCESS_CHANGED' | 'ACTIONS_REVERTED' | 'CHANNEL_MODERATED' | 'DESCRIPTION_CHANGED' | 'INVITATION_WITHDRAWN' | 'MANAGER_DEMOTED' | 'MEMBER_ADMITTED' | 'MEMBER_BANNED' | 'MEMBER_INVITED' | 'MEMBER_PROMOTED' | 'MEMBER_REMOVED' | 'MEMBER_UNBANNED' | 'NAME_CHANGED' | 'OWNER_CHANGED' | 'PICTURE_CHANGED' | 'POSTING_CHANGED' | 'POST_PINNED' | 'POST_REMOVED' | 'POST_RESTORED' | 'POST_UNPINNED' | 'REQUEST_DECLINED' | 'THREAD_LOCKED' | 'THREAD_UNLOCKED';
@@ -49,7 +49,7 @@ export type ChannelLogQuery = {
   } | null;
 };
 export const channelLogQuery = (
-  "query($id:ID!$first:Int$after:String$atLeast:Position){parent:channel(id:$id atLeast:$atLeast){page:log(first:$first after:$after){edges{node{...LogEntry}}pageInfo{...PageInfo}}}}" + logEntryFragment + pageInfoFragment + removedPostFragment + revertFragment + removalFragment
+  "query($id:ID!$first:Int$after:String$atLeast:Position){parent:channel(id:$id atLeast:$atLeast){page:log(first:$first after:$after){edges{node{...LogEntry}}pageInfo{...PageInfo}}}}" + logEntryFragment + pageInfoFragment + removedPostFragment + revertFragment
 ) as Operation<ChannelLogQuery, {
   readonly id: string;
   readonly first?: number | null;

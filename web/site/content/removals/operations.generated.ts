@@ -19,9 +19,15 @@ export type Removal = {
   readonly viewerCanRestore: boolean;
   readonly viewerCanDelete: boolean;
 };
-export const removalFragment = "fragment Removal on RemovedPost{id removedAt removedBy restorableUntil viewerCanRestore viewerCanDelete}";
+export const removalFragment = "fragment Removal on PostRemoval{id removedAt removedBy restorableUntil viewerCanRestore viewerCanDelete}";
 
-export type RemovedPost = Removal & {
+export type RemovedPost = {
+  readonly id: string;
+  readonly removedAt: string;
+  readonly removedBy: RemovalAuthority;
+  readonly restorableUntil: string;
+  readonly viewerCanRestore: boolean;
+  readonly viewerCanDelete: boolean;
   readonly text: string;
   readonly contentWarning: string | null;
   readonly pollOptions: ReadonlyArray<string>;
@@ -35,11 +41,11 @@ export type RemovedPost = Removal & {
     readonly playback: { readonly url: string } | null;
   }>;
 };
-export const removedPostFragment = "fragment RemovedPost on RemovedPost{...Removal text contentWarning pollOptions createdAt reason author{handle}channel{id name access}media{url description playback{url}}}";
+export const removedPostFragment = "fragment RemovedPost on RemovedPost{id removedAt removedBy restorableUntil viewerCanRestore viewerCanDelete text contentWarning pollOptions createdAt reason author{handle}channel{id name access}media{url description playback{url}}}";
 
 export type RemovedPostQuery = { readonly removedPost: RemovedPost | null };
 export const removedPostQuery = (
-  "query($url:String!){removedPost(url:$url){...RemovedPost}}" + removedPostFragment + removalFragment
+  "query($url:String!){removedPost(url:$url){...RemovedPost}}" + removedPostFragment
 ) as Operation<RemovedPostQuery, { readonly url: string }>;
 
 export type RemovedPostsQuery = {
@@ -49,7 +55,7 @@ export type RemovedPostsQuery = {
   };
 };
 export const removedPostsQuery = (
-  "query($first:Int$after:String){page:removedPosts(first:$first after:$after){edges{node{...RemovedPost}}pageInfo{...PageInfo}}}" + removedPostFragment + pageInfoFragment + removalFragment
+  "query($first:Int$after:String){page:removedPosts(first:$first after:$after){edges{node{...RemovedPost}}pageInfo{...PageInfo}}}" + removedPostFragment + pageInfoFragment
 ) as Operation<RemovedPostsQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type RestorePostMutation = {

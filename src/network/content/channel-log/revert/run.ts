@@ -5,11 +5,11 @@ import { toCommandResult } from '../../../../gateway/send-command.ts';
 import { groupBy } from '../../../../platform/group-by.ts';
 import type { NetworkServices } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { completeAdmissionsTo } from '../../channel-admissions/complete.ts';
 import type { RevertResult, SubjectKind } from '../events.ts';
 import { planStep, type Outcome } from './plan.ts';
 import { findNextBatch, findRevert, findUnfinishedReverts, readHistories, type Batch, type Revert, type RevertKey } from './queries.ts';
 import { prepareSteps, type Prepared } from './steps.ts';
+import { readmit } from './readmit.ts';
 
 // A revert begins with its request in the channel's stream, and then handles the subjects that the manager has changed, in batches:
 //
@@ -69,7 +69,7 @@ async function revertBatch(services: NetworkServices, revert: Revert, batch: Bat
   );
   await Promise.all([...groupBy(requests, ({ to }) => to)].map(([to, own]) => sendSteps(services, to, own)));
   await waitForLogTail(services);
-  if (batch.kind === 'ROLE') await completeAdmissionsTo(services, revert.channelId, batch.targetIds);
+  if (batch.kind === 'ROLE') await readmit(services, revert.channelId, batch.targetIds);
   return (await plan()).map((left) => {
     const step = typeof left === 'string' ? left : byTarget.get(left.targetId);
     return typeof step === 'string' ? step : 'UNAVAILABLE';

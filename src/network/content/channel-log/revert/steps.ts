@@ -64,7 +64,7 @@ async function prepareRoles({ database }: NetworkServices, { id: revertId, chann
 /** It has only a manager's authority, even for a server key, so that it cannot undo a higher removal that overtakes it. */
 async function preparePost(services: NetworkServices, { channelId }: Revert, { targetId, last, previous }: Step): Promise<Prepared> {
   const to = last.userId!;
-  const fields = { postId: targetId as PostId, authority: 'MANAGER', channelId, silent: true, byOperator: true } as const;
+  const fields = { postId: targetId as PostId, authority: 'MANAGER', channelId, byOperator: true } as const;
   if (last.after === 'ON')
     return last.at! + limits.removalUndoMs > services.clock.now() ? { to, command: { type: 'RestorePost', ...fields } } : 'UNAVAILABLE';
   const removal = previous && (await readEventAt(services, previous.place));

@@ -24,6 +24,9 @@ const rowOf = (recipient: UserId, kind: ChannelKind | ModerationKind, actor: Use
 const toRemovalRow = ({ postId, channelId, reason }: Pick<PostRemoved, 'postId' | 'channelId' | 'reason'>, { user, time }: EventContext) =>
   channelId ? { ...keyOf(user, channelId, 'CHANNEL_POST_REMOVED', postId), actor: user, reason: reason || null, notified_at: time } : [];
 
+const removalKeys = ({ postId, channelId }: Pick<PostRemoved, 'postId' | 'channelId'>, author: UserId) =>
+  channelId ? [keyOf(author, channelId, 'CHANNEL_POST_REMOVED', postId)] : [];
+
 /** A restored post need not be in a channel, so its author takes the channel's place. */
 const restorationKey = (author: UserId, postId: string) => keyOf(author, author, 'POST_RESTORED', postId);
 
@@ -74,8 +77,8 @@ export const channelNotifications = readModelTable({
     ChannelInvitationAnswered: ({ userId, senderId }, { user }) =>
       senderId ? [true, false].map((accepted) => keyOf(senderId, user, invitationAnswer(accepted), userId)) : [],
     ChannelRequestAnswered: ({ userId }, { user }) => [true, false].map((accepted) => keyOf(userId, user, requestAnswer(accepted), userId)),
-    PostRemoved: ({ postId }, { user }) => restorationKey(user, postId),
-    PostRestored: ({ postId, channelId }, { user }) => (channelId ? keyOf(user, channelId, 'CHANNEL_POST_REMOVED', postId) : []),
+    PostRemoved: (event, { user }) => [restorationKey(user, event.postId), ...removalKeys(event, user)],
+    PostRestored: (event, { user }) => removalKeys(event, user),
     ChannelOwnerChanged: (_, { user }) => ({ channel_id: user, kind: 'OWNERSHIP_TRANSFERRED' }),
   },
   onAccountDeletion: { deleteBy: ['recipient', 'channel_id', 'actor'] },
