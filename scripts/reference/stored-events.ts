@@ -65,7 +65,11 @@ export function storedEventsPage(): string {
 /** A projection keeps only the SQL of its tables, so this checks that no declaration is missing. */
 function searchTables(): Table[] {
   const tables = [...wordTables, deletedAccounts, hiddenPostIds];
-  assert.deepEqual(namesOf([...tables, ...tables.flatMap((each) => hiddenTableOf(each) ?? [])]), namesOf(searchProjection.tables), 'list every table of the search projection here');
+  assert.deepEqual(
+    namesOf([...tables, ...tables.flatMap((each) => hiddenTableOf(each) ?? [])]),
+    namesOf(searchProjection.tables),
+    'list every table of the search projection here',
+  );
   return tables.map((each) => ({ ...each, name: `search.${each.name}` }));
 }
 

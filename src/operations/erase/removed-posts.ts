@@ -65,7 +65,7 @@ export async function purgeRemovedPosts(node: Node, operation: OperationContext)
     operation.signal.throwIfAborted();
     operation.report({ phase: 'deleting removed posts', done, total: posts.length, unit: 'posts' });
     const group = posts.slice(done, done + concurrentPurges);
-await Promise.all(group.map(({ postId, userId }) => operator.send(userId, { type: 'PurgePost', postId, byOperator: true })));
+    await Promise.all(group.map(({ postId, userId }) => operator.send(userId, { type: 'PurgePost', postId, byOperator: true })));
   }
   return posts.length;
 }

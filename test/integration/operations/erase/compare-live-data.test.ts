@@ -27,8 +27,8 @@ beforeAll(async () => {
   await ada.ask(`mutation { sendMessage(input: { to: ["${ben.handle}"] text: "<message>" }) { position } }`);
   await ada.act('follow', 'handle: "mod" commandId: "<follow>"');
 
-  const [removed, appealable] = [await ada.post('<removed post>'), await ada.post('<appealable>')];
-  for (const { id } of [removed, appealable]) await decide(mod, ada, 'DELETE', `postId: "${id}"`);
+  const [restorable, appealable] = [await ada.post('<removed post>'), await ada.post('<appealable>')];
+  for (const { id } of [restorable, appealable]) await decide(mod, ada, 'DELETE', `postId: "${id}"`);
   const appealed = await ada.post('<appealed>');
   await daysAgo(40, async () => {
     await decide(mod, ada, 'DELETE', `postId: "${appealed.id}"`);
