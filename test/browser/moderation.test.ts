@@ -5,6 +5,7 @@ import { useModeratedSite, type Member } from '../support/moderated-site.ts';
 import { daysAgo, eraseLog } from '../support/redacted-copy.ts';
 import { userClient } from '../support/user-client.ts';
 import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
+import { removalExpiry } from '../../src/network/content/removals/jobs.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
 
@@ -126,6 +127,8 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
     const { id } = await ben.post('Buy now');
     await daysAgo(31, () => decide(site.mod, ben, 'DELETE', `postId: "${id}"`));
     for (const measure of ['WARN', 'LIMIT']) await decide(site.mod, ben, measure);
+    await removalExpiry(site.system.services).run(new AbortController().signal);
+    await site.system.caughtUp();
     await eraseLog(site.system);
     const window = await open(ben, '/standing');
     for (const text of ['as long as this restriction applies', 'You can appeal until', 'appeal period has ended', 'has been erased'])
