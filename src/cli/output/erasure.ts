@@ -42,7 +42,7 @@ export function describePreview(preview: ErasurePreview): string[] {
 
 function describeDetails({ graceSeconds, deletedBy, events, holds, removedPosts }: ErasureSummary): string[] {
   // A server of an earlier release does not report them.
-  const { deleted = 0, kept = 0 } = { ...removedPosts };
+  const { deleted, kept } = removedPosts ?? { deleted: 0, kept: 0 };
   const counts = Object.entries(events).toSorted(([, a], [, b]) => b - a);
   return [
     ...(graceSeconds > 0

@@ -7,7 +7,7 @@ import type { UserId } from '../../events/ids.ts';
 import { allRemovedPosts, decisionOfRemoval } from '../../network/content/removals/queries.ts';
 import { appealStatusSql, isContestable, isInEffect } from '../../network/visibility/decisions-sql.ts';
 import { asOperator } from '../admin/as-operator.ts';
-import { assertNoObstacle, requireEditions, waitForReadModels } from './preconditions.ts';
+import { assertNoObstacle, requireEditions } from './preconditions.ts';
 import { requireReadSide } from '../runtime/operation.ts';
 import { withoutTimeouts } from '../../projections/postgres/database.ts';
 import { waitUntilReadable } from '../runtime/wait.ts';

@@ -13,7 +13,7 @@ export interface ErasureSummary {
   readonly events: EventCounts;
   readonly holds: readonly NamedHold[];
   /** How many removed posts it deletes for good, and how many without a hold it keeps restorable. */
-  readonly removedPosts: { readonly deleted: number; readonly kept: number };
+  readonly removedPosts?: { readonly deleted: number; readonly kept: number };
 }
 
 export interface NamedHold extends Omit<Hold, 'until'> {

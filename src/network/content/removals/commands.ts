@@ -50,7 +50,7 @@ const removePost = defineCommand('RemovePost', {
   },
   fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,
-  decide: ({ byOperator: _, ...removal }, state: RemovalsState) => accept(...decideRemoval(removal, state)),
+  decide: ({ byOperator: _byOperator, ...removal }, state: RemovalsState) => accept(...decideRemoval(removal, state)),
 });
 
 const restorePost = defineCommand('RestorePost', {
@@ -59,7 +59,7 @@ const restorePost = defineCommand('RestorePost', {
   fields: { ...removalFields, byOperator: operatorOnly },
   fingerprint: ['postId'],
   conflictKey: ({ postId }) => postId,
-  decide({ byOperator: _, ...restoration }, state: RemovalsState) {
+  decide({ byOperator: _byOperator, ...restoration }, state: RemovalsState) {
     const { postId, authority } = restoration;
     const removedBy = removalAuthorityOf(state, postId);
     if (removedBy === undefined) return state.posts?.has(postId) ? accept() : reject('post-not-restorable');

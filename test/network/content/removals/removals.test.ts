@@ -224,7 +224,7 @@ test.for(['in a channel', 'on a profile'])('a restoration %s resets home timelin
   const { position } = (await ben.ask('{ homeTimeline { pageInfo { position } } }')).homeTimeline.pageInfo;
   const listen = (user: Member) => {
     const { entries } = user.listen(`homeTimelineChanges(since: "${position}") { __typename }`);
-    return () => entries.map((entry) => (entry as unknown as { __typename: string }).__typename);
+    return () => entries.map((entry) => (entry as { __typename: string }).__typename);
   };
   const [live, outside] = [listen(ben), listen(outsider)];
   await on(server, 'removePost', target);

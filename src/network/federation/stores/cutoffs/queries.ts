@@ -49,8 +49,8 @@ export function findDueAuthors(db: Queryable, now: number): Promise<readonly Due
 
 export function listDatedPosts(db: Queryable, userId: UserId): Promise<readonly DatedPost[]> {
   // A removed post must not return after its cutoff.
-  const selectOwn = (table: string) =>
-    `select id, remote, closed, created_at, ${authorIndexOrder} from ${live}.${table} where author_id = $1`;
+  const selectOwn = (name: string) =>
+    `select id, remote, closed, created_at, ${authorIndexOrder} from ${live}.${name} where author_id = $1`;
   return db.query({
     text: `select id as "postId", remote::json ->> 'uri' as uri, closed as "isRestricted",
         coalesce((remote::json ->> 'publishedAt')::float8, created_at) as "publishedAt"
