@@ -1,7 +1,15 @@
 // Generated from each feature's public-events.ts by `npm run generate`. Do not edit.
 
-/** An event of the feed. Check `type` to narrow `data`, and ignore unknown types, because later versions add more. */
-export type FeedEvent<Type extends keyof EventData = keyof EventData> = {
+/** Every type of event that this version knows. Later versions add more. */
+export type FeedEventType = keyof EventData;
+
+type DefaultType = Exclude<FeedEventType, 'post.purged' | 'post.restored' | 'thread.locked' | 'thread.unlocked'>;
+
+/**
+ * An event of the feed. Check `type` to narrow `data`, and ignore unknown types. Without a type argument, the union never grows, so it
+ * lacks the newest types. `FeedEvent<FeedEventType>` has them all.
+ */
+export type FeedEvent<Type extends FeedEventType = DefaultType> = {
   [Each in Type]: {
     readonly type: Each;
     readonly data: EventData[Each];
@@ -21,8 +29,8 @@ export type FeedEvent<Type extends keyof EventData = keyof EventData> = {
 }[Type];
 
 /** The response of `GET /events`, and the body of a webhook. */
-export interface FeedPage {
-  readonly events: readonly FeedEvent[];
+export interface FeedPage<Type extends FeedEventType = DefaultType> {
+  readonly events: readonly FeedEvent<Type>[];
   /** The `after` of the next request. It advances even if no event matched. */
   readonly next: string;
   /** False if the page reached the end of the log. */

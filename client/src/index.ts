@@ -3,7 +3,7 @@ import type { CreateClient } from './types.ts';
 
 export { StarlingError } from './error.ts';
 export type { GraphqlError, UserError } from './error.ts';
-export type { FeedEvent, FeedPage } from './events.ts';
+export type { FeedEvent, FeedEventType, FeedPage } from './events.ts';
 export type { MigrateOptions, MigrationTotals } from './migrate.ts';
 export type { MigrationRow } from './migration-rows.ts';
 export type { ChannelNotificationKind, FeedNotification, ModerationNotificationKind } from './notifications.ts';

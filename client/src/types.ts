@@ -1,5 +1,5 @@
 import type { StarlingError } from './error.ts';
-import type { FeedEvent } from './events.ts';
+import type { FeedEvent, FeedEventType } from './events.ts';
 import type { MigrateOptions, MigrationTotals } from './migrate.ts';
 import type { MigrationRow, RejectedRow, RowOfType } from './migration-rows.ts';
 import type { ChannelNotificationKind, FeedNotification, ModerationNotificationKind } from './notifications.ts';
@@ -164,6 +164,10 @@ export interface ServerClient extends Client {
   events<Type extends FeedEvent['type'] = FeedEvent['type']>(
     options?: EventsOptions<Type>,
   ): AsyncIterableIterator<Extract<FeedEvent, { readonly type: Type }>>;
+  /** The same, for the types that `FeedEvent` lacks by default. */
+  events<Type extends FeedEventType = FeedEvent['type']>(
+    options?: EventsOptions<Type>,
+  ): AsyncIterableIterator<Extract<FeedEvent<FeedEventType>, { readonly type: Type }>>;
   /** With `includeModeration`, also reads the kinds `POST_RESTORED` and `OWNERSHIP_TRANSFERRED`. */
   notifications<OtherKind extends string = never>(
     options: NotificationsOptions & { readonly includeModeration: boolean },

@@ -27,6 +27,9 @@ export function describeFields(fields: PublicFields): { name: string; type: stri
   }));
 }
 
+/** These came after 0.5.0. In the default union, they would keep an exhaustive `switch` from compiling. */
+const laterTypes = ['post.purged', 'post.restored', 'thread.locked', 'thread.unlocked'];
+
 /** The client's types of the event feed. */
 export function eventTypesModule(): string {
   const members = (fields: PublicFields): string =>
@@ -39,8 +42,16 @@ export function eventTypesModule(): string {
   });
   return `// Generated from each feature's public-events.ts by \`npm run generate\`. Do not edit.
 
-/** An event of the feed. Check \`type\` to narrow \`data\`, and ignore unknown types, because later versions add more. */
-export type FeedEvent<Type extends keyof EventData = keyof EventData> = {
+/** Every type of event that this version knows. Later versions add more. */
+export type FeedEventType = keyof EventData;
+
+type DefaultType = Exclude<FeedEventType, '${laterTypes.join("' | '")}'>;
+
+/**
+ * An event of the feed. Check \`type\` to narrow \`data\`, and ignore unknown types. Without a type argument, the union never grows, so it
+ * lacks the newest types. \`FeedEvent<FeedEventType>\` has them all.
+ */
+export type FeedEvent<Type extends FeedEventType = DefaultType> = {
   [Each in Type]: {
     readonly type: Each;
     readonly data: EventData[Each];
@@ -48,8 +59,8 @@ ${members(envelopeFields)}  };
 }[Type];
 
 /** The response of \`GET /events\`, and the body of a webhook. */
-export interface FeedPage {
-  readonly events: readonly FeedEvent[];
+export interface FeedPage<Type extends FeedEventType = DefaultType> {
+  readonly events: readonly FeedEvent<Type>[];
   /** The \`after\` of the next request. It advances even if no event matched. */
   readonly next: string;
   /** False if the page reached the end of the log. */

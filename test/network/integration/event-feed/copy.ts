@@ -32,12 +32,6 @@ export class Copy {
     const { users, posts, records, reports, blocks, likes, reposts } = this;
     const user = users.get(userId)!;
     switch (type) {
-      // Like a consumer from before these existed, this copy takes a removal for a deletion.
-      case 'post.restored':
-      case 'post.purged':
-      case 'thread.locked':
-      case 'thread.unlocked':
-        return;
       case 'user.created':
       case 'user.discovered':
         return users.set(userId, { ...data, externalId, bio: '', avatarId: null, locked: false, suspended: false, limited: false });
