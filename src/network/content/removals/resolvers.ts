@@ -36,7 +36,8 @@ export const resolvers = {
     data: ({ data }) => decodeData(data ?? undefined),
     pollOptions: ({ poll }) => poll?.options ?? [],
     // The URL of a removed image would let its author keep sharing it.
-    media: ({ media, viewerCanRestore }) => (viewerCanRestore ? uploadsAmong(media ?? []) : []),
+    media: ({ media, viewerCanRestore }) =>
+      viewerCanRestore ? uploadsAmong(media ?? []).map((image) => ({ ...image, isOfRemovedPost: true })) : [],
   },
 
   Evidence: {

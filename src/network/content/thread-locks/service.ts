@@ -7,14 +7,14 @@ import type { Context } from '../../model/context.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { fail, toResult } from '../../model/result.ts';
 import type { PostRow } from '../../model/rows/post-row.ts';
-import { parsePostId } from '../../model/values/post-id.ts';
+import { parsePostId, type PostId } from '../../model/values/post-id.ts';
 import { isStaff, loadMembership } from '../channels/service/access.ts';
 import { managerOf, scopedCommandId } from '../channels/service/send.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
 import { loadThreadState } from '../threads/state.ts';
 import { rankOf, type LockAuthority } from './events.ts';
-import { findLockTarget } from './queries.ts';
+import { findLockTarget, isLockedAgainst } from './queries.ts';
 
 /**
  * Locks or unlocks the thread that contains a post.
@@ -36,7 +36,8 @@ export async function lockThread(context: Context, input: PostActionInput & { re
 
   const { threadId, lockedBy } = await loadThreadState(postId, context);
   const authority = own.find((each) => locked || rankOf(each) >= rankOf(lockedBy));
-  if (authority === undefined) return fail('locked-by-staff', 'id');
+  if (authority === undefined || (!locked && lockedBy && authority === 'STAFF' && (await isOwnCase(context, threadId))))
+    return fail('locked-by-staff', 'id');
   if (authority === 'STAFF') requireScope(context, 'MODERATION');
   const changesNothing = locked ? rankOf(lockedBy) >= rankOf(authority) : lockedBy === null;
   const lock = { threadId, authority, ...actor, ...(channelId && { channelId }) };
@@ -49,8 +50,15 @@ export async function lockThread(context: Context, input: PostActionInput & { re
 
 /** Whether the viewer can lock the post's thread or, if it is locked, unlock it. */
 export async function canChangeLock(context: Context, { id, channel }: PostRow): Promise<boolean> {
-  const [own, { lockedBy }] = await Promise.all([findAuthorities(context, channel?.id ?? null), loadThreadState(id, context)]);
-  return own.some((each) => rankOf(each) >= rankOf(lockedBy));
+  const [own, { threadId, lockedBy }] = await Promise.all([findAuthorities(context, channel?.id ?? null), loadThreadState(id, context)]);
+  const authority = own.find((each) => rankOf(each) >= rankOf(lockedBy));
+  return authority !== undefined && !(lockedBy && authority === 'STAFF' && (await isOwnCase(context, threadId)));
+}
+
+/** A moderator cannot use their role to lift someone else's lock on a thread that they started. */
+async function isOwnCase({ services, viewerId, loaders }: Context, threadId: PostId): Promise<boolean> {
+  if (services.operators.named.includes(viewerId!)) return false;
+  return loaders.once(`own case ${threadId}`, () => isLockedAgainst(services.database, threadId, viewerId!));
 }
 
 /** In rising rank, so that staff act as managers in their own channel wherever that is enough. */

@@ -132,6 +132,11 @@ export function createUploads(database: Database) {
       return found && { purpose: found.purpose, picture: JSON.parse(found.picture) as Image };
     },
 
+    async isInRemovedPost(id: string): Promise<boolean> {
+      const select = `select from ${live}.picture_uses join ${live}.post_removals on post_id = shown_by where id = $1`;
+      return (await query('image-of-removed-post', select, id)).length > 0;
+    },
+
     /** Returns one result per id, in order. Once an image has been used, only the read model determines access. */
     async accessTo(ids: readonly string[]): Promise<Access[]> {
       const select = `select coalesce(

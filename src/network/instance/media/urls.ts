@@ -38,7 +38,14 @@ export const redraftSigningInput = (imageId: string): string => `${imageId} for 
 /** The text to sign for a URL that shows an image even though its post or owner is gone. */
 export const evidenceSigningInput = (imageId: string): string => `${imageId} as evidence`;
 
-export function evidenceUrl({ services: { images }, clientInfo }: Context, image: Image, name: FileName): string {
-  const signature = images.signatures.sign(evidenceSigningInput(image.id));
+/** The text to sign for a URL that shows an image for as long as its post is removed, and not after it is deleted. */
+export const removalSigningInput = (imageId: string): string => `${imageId} while removed`;
+
+export interface EvidenceImage extends Image {
+  readonly isOfRemovedPost?: boolean;
+}
+
+export function evidenceUrl({ services: { images }, clientInfo }: Context, image: EvidenceImage, name: FileName): string {
+  const signature = images.signatures.sign((image.isOfRemovedPost ? removalSigningInput : evidenceSigningInput)(image.id));
   return `${images.urlOf(image.id, withPoster(image, name), clientInfo.publicUrl)}?signature=${signature}`;
 }

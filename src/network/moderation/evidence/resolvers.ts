@@ -1,6 +1,5 @@
-import { evidenceUrl } from '../../instance/media/urls.ts';
+import { evidenceUrl, type EvidenceImage } from '../../instance/media/urls.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import type { Image } from '../../model/values/image.ts';
 import type { Evidence } from './posts.ts';
 import { listEvidenceVersions } from './service.ts';
 import { decodeData } from '../../model/values/data.ts';
@@ -9,7 +8,7 @@ import { formatPlayback } from '../../instance/media/clips/playback.ts';
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
     Evidence: Evidence;
-    EvidencePicture: Image;
+    EvidencePicture: EvidenceImage;
   }
 }
 

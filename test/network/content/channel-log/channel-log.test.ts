@@ -106,6 +106,13 @@ test('a member who did not choose the channel stays hidden from visitors after a
   expect(await listedFor({ ask: (query) => gql(site.system.urls[0], query) })).toEqual(all.filter((handle) => handle !== 'guest'));
 });
 
+test('an intruder cannot stay by stepping down', async () => {
+  const { ann, outsider, setRole, act, roleOf, revert } = await openManagedClub();
+  await act(outsider, 'joinChannel');
+  expect([await setRole(outsider, 'MANAGER', ann), await setRole(outsider, 'MEMBER', outsider)]).toEqual(['ok', 'ok']);
+  expect([await revert(), await roleOf(outsider)]).toEqual([{ 'ROLE REVERTED': 1 }, 'NONE']);
+});
+
 test('only present managers and the server key read the log, and it names no staff', async () => {
   const { manager, ann, ben, outsider, setRole, act, read, post, log, revert } = await openManagedClub('OPEN');
   await revert();

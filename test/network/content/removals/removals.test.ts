@@ -147,6 +147,15 @@ test.for(Object.keys(deletions))('a removed post that %s deletes never returns',
   ]);
 });
 
+test('an operator deletes what a manager removed without reading it, which ends the URLs of its media', async () => {
+  const { manager, ann, post } = await openClub('APPROVAL');
+  const illegal = await post(ann, 'Illegal', { media: [{ id: (await ann.upload()).id }] });
+  await on(manager, 'removePost', illegal);
+  const [{ url }] = (await removedAs(manager, illegal, 'media { url }')).media;
+  expect([(await download(url)).status, await removedAs(site.root, illegal)]).toEqual([200, null]);
+  expect([await on(site.root, 'deleteRemovedPost', illegal), (await download(url)).status]).toEqual(['ok', 404]);
+});
+
 test('a deletion wins over a removal or a restoration at the same moment', async () => {
   const author = await join();
   for (const mutation of ['removePost', 'restorePost']) {

@@ -129,3 +129,14 @@ test('open screens and the event feed learn of each change, and a retry does not
     { type: 'thread.locked', data: { threadId: outside.id, channelId: null } },
   ]);
 });
+
+test('a moderator lifts only their own lock on a thread that they started', async () => {
+  const { mod, root } = site;
+  const own = await mod.post('Mine');
+  expect([await lock(mod, own), await unlock(mod, own), await lock(root, own), await lock(mod, own)]).toEqual(['ok', 'ok', 'ok', 'ok']);
+  expect([await unlock(mod, own), await read(mod, own, 'viewerCanLockThread')]).toEqual([
+    'locked-by-staff',
+    { viewerCanLockThread: false },
+  ]);
+  expect(await unlock(site.mod2, own)).toBe('ok');
+});

@@ -47,7 +47,10 @@ export function planStep(targetId: string, history: readonly Action[], { manager
   const later = history.filter(isLater);
   if (later.some(({ undoes }) => undoes !== null)) return 'REVERTED';
   if (!standing.some(isCovered)) return 'UNCHANGED';
-  const start = standing.findLastIndex((action) => !isCovered(action)) + 1;
+  // Someone whom the manager let in and promoted could otherwise stay by stepping down.
+  const stepsDown = ({ actorId, after }: Action) => actorId === targetId && after === 'MEMBER';
+  const decidedAt = standing.findLastIndex((action) => !isCovered(action) && !stepsDown(action));
+  const start = standing.findIndex((action, index) => index > decidedAt && isCovered(action));
   const [first, last] = [standing[start], later.at(-1) ?? standing.at(-1)!];
   const isBack = ({ before }: Action) => before !== null && before === last.after;
   if (first === undefined || later.length > 0) return isBack(standing.find(isCovered)!) ? 'UNCHANGED' : 'SUPERSEDED';

@@ -55,7 +55,7 @@ export async function deleteRemovedPost(context: Context, input: PostActionInput
     return fail((await loadRemovedPost(context, post.id)) ? 'not-the-author' : 'post-not-found', 'id');
   if (!isOwn) requireScope(context, 'MODERATION');
   const [removal] = isOwn ? [] : await findRemovals(context.services.database, [post.id]);
-  if (removal && !(await loadRemovedPost(context, post.id))?.viewerCanDelete) return fail('post-not-found', 'id');
+  if (removal?.removedBy === 'STAFF' && isProduct(context)) return fail('post-not-found', 'id');
   // The record shows its posts to all staff, who may not read what a manager removed.
   const isRecorded = removal?.removedBy === 'STAFF';
   const result = await sendToAuthor(

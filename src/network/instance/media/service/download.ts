@@ -2,7 +2,7 @@ import DataLoader from 'dataloader';
 import type { NetworkServices } from '../../../model/context.ts';
 import { isImageId, isRemoteImage } from '../../../model/values/image.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { evidenceSigningInput, memberSigningInput, redraftSigningInput } from '../urls.ts';
+import { evidenceSigningInput, memberSigningInput, redraftSigningInput, removalSigningInput } from '../urls.ts';
 
 /** Returns how the response may be cached, or undefined if the URL does not give access to the image. */
 export type AuthorizeDownload = (imageId: string, signature: unknown) => Promise<'public' | 'private' | undefined>;
@@ -19,6 +19,7 @@ export function createDownloadAuthorizer(services: NetworkServices): AuthorizeDo
     // Only other servers have such URLs.
     if (isMembersOnly && signatures.isPermanent(signature)) return undefined;
     if (signatures.verify(evidenceSigningInput(id), signature)) return 'private';
+    if (signatures.verify(removalSigningInput(id), signature)) return (await uploads.isInRemovedPost(id)) ? 'private' : undefined;
     let access = await (services.remoteMedia && isRemoteImage({ id }) ? services.remoteMedia.accessTo(id) : accesses.load(id));
     if (signatures.verify(redraftSigningInput(id), signature)) return access === 'none' ? undefined : 'private';
     if (signatures.verify(id, signature)) return access === 'none' || access === 'redraft' ? undefined : 'private';
