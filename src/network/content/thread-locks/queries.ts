@@ -30,10 +30,11 @@ export async function findLockTarget(db: Queryable, viewer: UserId | null, postI
   return (await db.query<LockTarget>({ text, values: [viewer, postId] }))[0];
 }
 
-/** Whether the user started the thread, and it has a lock that they did not set as a staff member. */
+/** Whether the user started the thread, and it has a lock that someone else set. */
 export async function isLockedAgainst(db: Queryable, threadId: PostId, userId: UserId): Promise<boolean> {
   const text = `select from ${live}.entries where (post_id, owner_id) = ($1, $2) and not reposted and exists (
     select from ${live}.thread_locks lock where thread_id = $1 and locked
-      and not exists (select from ${live}.mod_record entry where entry.place = lock.place and by_id = $2))`;
+      and not exists (select from ${live}.mod_record entry where entry.place = lock.place and by_id = $2)
+      and not exists (select from ${live}.channel_log entry where entry.place = lock.place and actor_id = $2))`;
   return (await db.query({ text, values: [threadId, userId] })).length > 0;
 }

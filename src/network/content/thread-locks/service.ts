@@ -36,8 +36,8 @@ export async function lockThread(context: Context, input: PostActionInput & { re
 
   const { threadId, lockedBy } = await loadThreadState(postId, context);
   const authority = own.find((each) => locked || rankOf(each) >= rankOf(lockedBy));
-  if (authority === undefined || (!locked && lockedBy && authority === 'STAFF' && (await isOwnCase(context, threadId))))
-    return fail('locked-by-staff', 'id');
+  if (authority === undefined) return fail('locked-by-staff', 'id');
+  if (!locked && (await isOwnCase(context, threadId, channelId, lockedBy))) return fail('not-your-own', 'id');
   if (authority === 'STAFF') requireScope(context, 'MODERATION');
   const changesNothing = locked ? rankOf(lockedBy) >= rankOf(authority) : lockedBy === null;
   const lock = { threadId, authority, ...actor, ...(channelId && { channelId }) };
@@ -51,14 +51,15 @@ export async function lockThread(context: Context, input: PostActionInput & { re
 /** Whether the viewer can lock the post's thread or, if it is locked, unlock it. */
 export async function canChangeLock(context: Context, { id, channel }: PostRow): Promise<boolean> {
   const [own, { threadId, lockedBy }] = await Promise.all([findAuthorities(context, channel?.id ?? null), loadThreadState(id, context)]);
-  const authority = own.find((each) => rankOf(each) >= rankOf(lockedBy));
-  return authority !== undefined && !(lockedBy && authority === 'STAFF' && (await isOwnCase(context, threadId)));
+  return own.some((each) => rankOf(each) >= rankOf(lockedBy)) && !(await isOwnCase(context, threadId, channel?.id ?? null, lockedBy));
 }
 
-/** A moderator cannot use their role to lift someone else's lock on a thread that they started. */
-async function isOwnCase({ services, viewerId, loaders }: Context, threadId: PostId): Promise<boolean> {
-  if (services.operators.named.includes(viewerId!)) return false;
-  return loaders.once(`own case ${threadId}`, () => isLockedAgainst(services.database, threadId, viewerId!));
+/** A role does not let a thread's author lift someone else's lock, unless there is nobody above them to ask. */
+async function isOwnCase(context: Context, threadId: PostId, channelId: UserId | null, lockedBy: LockAuthority | null): Promise<boolean> {
+  const { services, viewerId, loaders } = context;
+  if (lockedBy === null || viewerId === null || services.operators.named.includes(viewerId)) return false;
+  if (lockedBy === 'MANAGER' && channelId && (await loadMembership(context, channelId))?.ownerId === viewerId) return false;
+  return loaders.once(`own case ${threadId}`, () => isLockedAgainst(services.database, threadId, viewerId));
 }
 
 /** In rising rank, so that staff act as managers in their own channel wherever that is enough. */

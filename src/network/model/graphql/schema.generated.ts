@@ -2245,6 +2245,7 @@ export interface ObjectTypes {
     readonly url: string;
   };
   RemovedPost: {
+    readonly attachments: number;
     readonly author?: Source<'User'> | null;
     readonly channel?: Source<'Channel'> | null;
     readonly contentWarning?: string | null;

@@ -5,6 +5,7 @@ import { serverMessage, type ServerMessage } from '../../../i18n/server-message.
 import type { NetworkServices } from '../../model/context.ts';
 import { isErasedContent } from '../evidence/posts.ts';
 import { isFinalDeletion } from '../../content/posts/final-deletion.ts';
+import { createsRemovedPost } from '../../content/posts/created-removed.ts';
 
 const hourMs = 60 * 60 * 1000;
 
@@ -20,7 +21,8 @@ export async function explainUnreportable(
   const created = await log.commitAt(unpackPosition(log.id, place));
   if (created === undefined) return undefined;
   const hours = limits.reportDeletedHours;
-  let deletedAt: number | undefined;
+  // Nobody has seen a post that was migrated as removed.
+  let deletedAt = createsRemovedPost(created.events) ? 0 : undefined;
   const explainDelay = () =>
     clock.now() - (deletedAt ?? Infinity) > hours * hourMs ? serverMessage('error.reportTooLate', { hours }) : undefined;
   for await (const batch of log.read(created.stream, created.firstVersion))

@@ -113,6 +113,15 @@ test('an intruder cannot stay by stepping down', async () => {
   expect([await revert(), await roleOf(outsider)]).toEqual([{ 'ROLE REVERTED': 1 }, 'NONE']);
 });
 
+test('a revert finishes what the owner began by demoting an intruder and lifting a ban', async () => {
+  const { ann, ben, outsider, setRole, act, roleOf, revert } = await openManagedClub();
+  await act(outsider, 'joinChannel');
+  await setRole(outsider, 'MANAGER', ann);
+  await setRole(ben, 'BANNED', ann);
+  expect([await setRole(outsider, 'MEMBER'), await setRole(ben, 'NONE')]).toEqual(['ok', 'ok']);
+  expect([await revert(), await roleOf(outsider), await roleOf(ben)]).toEqual([{ 'ROLE REVERTED': 2 }, 'NONE', 'MEMBER']);
+});
+
 test('only present managers and the server key read the log, and it names no staff', async () => {
   const { manager, ann, ben, outsider, setRole, act, read, post, log, revert } = await openManagedClub('OPEN');
   await revert();

@@ -11,6 +11,7 @@ import { removalExpiry } from '../../../../src/network/content/removals/jobs.ts'
 import { runOnce } from '../../../support/run-job.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { userClient } from '../../../support/user-client.ts';
+import { newPostId } from '../../../../src/network/model/values/post-id.ts';
 
 const { site, join, decide, caseOf, openClub } = useClubSite({ serverKeys: serverKey, rates: 'off' });
 
@@ -154,6 +155,14 @@ test('an operator deletes what a manager removed without reading it, which ends 
   const [{ url }] = (await removedAs(manager, illegal, 'media { url }')).media;
   expect([(await download(url)).status, await removedAs(site.root, illegal)]).toEqual([200, null]);
   expect([await on(site.root, 'deleteRemovedPost', illegal), (await download(url)).status]).toEqual(['ok', 404]);
+});
+
+test('a post that was migrated as removed cannot be reported, which would show it to staff', async () => {
+  const [{ handle }, { node }] = [await join(), site.system];
+  const postId = newPostId(node.clock, node.random);
+  await directWrites(node).send(handle, { type: 'MigratePost', postId, text: 'Never seen', removal: {} });
+  await site.system.caughtUp();
+  expect(await site.mod.act('report', `postId: "${postId}" author: "${handle}" reason: "Curious"`)).toBe('post-not-found');
 });
 
 test('a deletion wins over a removal or a restoration at the same moment', async () => {

@@ -130,13 +130,18 @@ test('open screens and the event feed learn of each change, and a retry does not
   ]);
 });
 
-test('a moderator lifts only their own lock on a thread that they started', async () => {
-  const { mod, root } = site;
-  const own = await mod.post('Mine');
-  expect([await lock(mod, own), await unlock(mod, own), await lock(root, own), await lock(mod, own)]).toEqual(['ok', 'ok', 'ok', 'ok']);
-  expect([await unlock(mod, own), await read(mod, own, 'viewerCanLockThread')]).toEqual([
-    'locked-by-staff',
-    { viewerCanLockThread: false },
+test.for(['moderator', 'manager'])('a %s lifts only their own lock on a thread that they started', async (role) => {
+  const { manager, ann, setRole, post } = await openClub('OPEN');
+  await setRole(ann, 'MANAGER');
+  const [user, superior] = role === 'manager' ? [ann, manager] : [site.mod, site.root];
+  const write = (author: Member) => (role === 'manager' ? post(author, 'Mine') : author.post('Mine'));
+  const [own, superiors] = [await write(user), await write(superior)];
+  expect([await lock(user, own), await unlock(user, own), await lock(superior, own), await lock(user, own)]).toEqual([
+    'ok',
+    'ok',
+    'ok',
+    'ok',
   ]);
-  expect(await unlock(site.mod2, own)).toBe('ok');
+  expect([await unlock(user, own), await read(user, own, 'viewerCanLockThread')]).toEqual(['not-your-own', { viewerCanLockThread: false }]);
+  expect([await lock(user, superiors), await unlock(superior, superiors)]).toEqual(['ok', 'ok']);
 });

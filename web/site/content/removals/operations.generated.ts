@@ -31,6 +31,7 @@ export type RemovedPost = {
   readonly text: string;
   readonly contentWarning: string | null;
   readonly pollOptions: ReadonlyArray<string>;
+  readonly attachments: number;
   readonly createdAt: string;
   readonly reason: string | null;
   readonly author: { readonly handle: string } | null;
@@ -41,7 +42,7 @@ export type RemovedPost = {
     readonly playback: { readonly url: string } | null;
   }>;
 };
-export const removedPostFragment = "fragment RemovedPost on RemovedPost{id removedAt removedBy restorableUntil viewerCanRestore viewerCanDelete text contentWarning pollOptions createdAt reason author{handle}channel{id name access}media{url description playback{url}}}";
+export const removedPostFragment = "fragment RemovedPost on RemovedPost{id removedAt removedBy restorableUntil viewerCanRestore viewerCanDelete text contentWarning pollOptions attachments createdAt reason author{handle}channel{id name access}media{url description playback{url}}}";
 
 export type RemovedPostQuery = { readonly removedPost: RemovedPost | null };
 export const removedPostQuery = (

@@ -47,12 +47,25 @@ export function planStep(targetId: string, history: readonly Action[], { manager
   const later = history.filter(isLater);
   if (later.some(({ undoes }) => undoes !== null)) return 'REVERTED';
   if (!standing.some(isCovered)) return 'UNCHANGED';
-  // Someone whom the manager let in and promoted could otherwise stay by stepping down.
-  const stepsDown = ({ actorId, after }: Action) => actorId === targetId && after === 'MEMBER';
-  const decidedAt = standing.findLastIndex((action) => !isCovered(action) && !stepsDown(action));
-  const start = standing.findIndex((action, index) => index > decidedAt && isCovered(action));
+  const start = findStart(standing, isCovered);
   const [first, last] = [standing[start], later.at(-1) ?? standing.at(-1)!];
   const isBack = ({ before }: Action) => before !== null && before === last.after;
   if (first === undefined || later.length > 0) return isBack(standing.find(isCovered)!) ? 'UNCHANGED' : 'SUPERSEDED';
   return isBack(first) ? 'UNCHANGED' : { targetId, first, last, previous: standing[start - 1], undoes: standing.length - start };
+}
+
+const isDemotionOrUnban = ({ before, after }: Action): boolean =>
+  (before === 'MANAGER' && after === 'MEMBER') || (before === 'BANNED' && after === 'NONE');
+
+/**
+ * Returns the index of the first action to take back, or -1. Demoting an intruder, or lifting a member's ban, only begins the revert by hand. It
+ * is no decision that the intruder may stay, or that the member must stay out.
+ */
+function findStart(standing: readonly Action[], isCovered: (action: Action) => boolean): number {
+  let start = -1;
+  for (const [index, action] of standing.entries()) {
+    if (isCovered(action)) start = start < 0 ? index : start;
+    else if (!isDemotionOrUnban(action) || action.before === standing[start]?.before) start = -1;
+  }
+  return start;
 }
