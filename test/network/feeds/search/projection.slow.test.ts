@@ -74,7 +74,7 @@ test('the rows are the same for any batch size, for duplicate batches, and after
   const rowsOf = (schema: string): Promise<object[][]> =>
     Promise.all(searchProjection.tables.map(({ name }) => database.query({ text: `table ${schema}.${name} order by 1` })));
   const expected = await rowsOf(searchSchema);
-  expect(expected.map(({ length }) => length)).toEqual([9, 9, 0, 0, 0]);
+  expect(expected.map(({ length }) => length)).toEqual([9, 9, 0, 0, 0, 0, 0, 0, 0, 0]);
   const commits = await readAll(log);
   for (const size of [1, 7, commits.length]) {
     const schema = `batches${size}`;
