@@ -74,7 +74,7 @@ export const channelLogTexts = {
     ar: 'تعود المنشورات والأعضاء الذين أُزيلوا، وتُلغى تغييرات المدير الأخرى. ويبقى ما غيّره شخص آخر بعد ذلك كما هو.',
   },
   'channelLog.since': {
-    en: 'Starting from',
+    en: 'Starting',
     de: 'Beginn',
     es: 'Desde',
     fr: 'Point de départ',

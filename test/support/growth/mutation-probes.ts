@@ -73,7 +73,7 @@ export const mutationProbes: readonly Probe[] = [
   write('createPost, reply in a channel', () => [['member', 'createPost', { text, inReplyTo: '<thread>' }]]),
   write('removeChannelPost', async (_, site) => [['star', 'removeChannelPost', { id: await postInChannel(site) }]]),
   write('restorePost', async (_, site) => {
-    const id = await postInChannel(site);
+    const id = await site.direct.post('member', { channel: site.ids['channel']! });
     return ['removePost', 'restorePost'].map((mutation) => ['star', mutation, { id }]);
   }),
   write('pinChannelPost', async (_, site) => {
