@@ -73,12 +73,18 @@ async function underLoad<T>({ url }: Site, keeper: Client, work: () => Promise<T
   }
   const [result] = await Promise.all([work().finally(() => finished.abort()), generateLoad()]);
 
+  // An urgent erasure first deletes the removed posts.
+  const posted = () => feed.entries.filter(({ type }) => !type.endsWith('.purged'));
   for (const subscription of [timeline, feed]) {
-    await eventually(() => subscription.failure ?? subscription.entries.length >= ids.length, 'the subscription has every post', 30_000);
+    await eventually(
+      () => subscription.failure ?? JSON.stringify(subscription.entries).includes(ids.at(-1)!),
+      'the subscription has every post',
+      30_000,
+    );
     expect(subscription.failure).toBeUndefined();
   }
   expect(timeline.entries.map(({ node }) => node.id)).toEqual(ids);
-  expect(feed.entries).toMatchObject(ids.map((postId) => ({ data: { postId } })));
+  expect(posted()).toMatchObject(ids.map((postId) => ({ data: { postId } })));
   return result;
 }
 

@@ -29,6 +29,8 @@ const unmarkable = new Set([
   'AliasAdded.handle',
   // Only an extension's rule writes this. The random histories of the redaction tests cover it.
   'ScheduledPostFailed.ruleMessage',
+  // They also cover this, which is written only beside a node of 0.5.0.
+  'ChannelPostRemoved.reason',
 ]);
 
 export async function readSiteLog({ directory }: Site): Promise<{ logId: LogId; commits: RecordedCommit[] }> {
