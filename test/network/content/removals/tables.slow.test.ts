@@ -18,7 +18,7 @@ const users = [0, 1, 2, 3];
 async function writeHistory(seed: number): Promise<readonly RecordedCommit[]> {
   const writer = createWriter();
   const { pick, oneIn } = createChoices(seed);
-  const append = (user: UserId, events: UserEvent[]) => writer.append(userStreamOf(user), events as [UserEvent]);
+  const append = (user: UserId, events: UserEvent[]) => writer.append(userStreamOf(user), events);
   const posts: { postId: PostId; authorId: UserId; edits: number; isRemoved: boolean }[] = [];
   for (const user of users) await writer.register(user);
   for (let step = 0; step < 240; step += 1) {
