@@ -143,7 +143,7 @@ export const contentLimits = {
   reportsPerDecisionMax: 1_000,
   /** Days within which a moderation decision can be appealed. A limit or suspension can also be appealed for as long as it applies. */
   appealDays: 30,
-  /** How long a post that someone else removed can be restored. It is then deleted for good. */
+  /** How long a post that someone else removed can be restored. It is then deleted permanently. */
   removalUndoMs: 30 * 24 * 60 * 60 * 1000,
   /** Hours for which a deleted post or direct message can still be reported. */
   reportDeletedHours: 24,

@@ -12,7 +12,7 @@ export interface ErasureSummary {
   readonly deletedBy: string;
   readonly events: EventCounts;
   readonly holds: readonly NamedHold[];
-  /** How many removed posts it deletes for good, and how many without a hold it keeps restorable. */
+  /** How many removed posts it deletes permanently, and how many without a hold it keeps restorable. */
   readonly removedPosts?: { readonly deleted: number; readonly kept: number };
 }
 

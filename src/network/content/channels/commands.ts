@@ -135,7 +135,7 @@ export const channelCommands = {
   guard: checkChannelCommand,
 } as const;
 
-/** Deletes a post for good: a manager's own, or any beside nodes that lack `RemovePost`. It is sent to the author's actor. */
+/** Deletes a post permanently: a manager's own, or any beside nodes that lack `RemovePost`. It is sent to the author's actor. */
 const removeChannelPost = defineCommand('RemoveChannelPost', {
   rateLimit: 'unlimited',
   format: 8,

@@ -2,7 +2,7 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 import type { EventHandlers } from '../../../actors/decider.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 
-/** Whether the event deletes a post for good. */
+/** Whether the event deletes a post permanently. */
 export function isFinalDeletion(
   event: DomainEvent,
 ): event is Extract<DomainEvent, { type: 'PostDeleted' | 'PostPurged' }> & { restorable?: never } {

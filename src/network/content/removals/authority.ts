@@ -3,8 +3,7 @@ export const removalAuthorities = ['MANAGER', 'SERVER', 'STAFF'] as const;
 
 export type RemovalAuthority = (typeof removalAuthorities)[number];
 
-export const outranks = (one: RemovalAuthority, other: RemovalAuthority): boolean =>
-  removalAuthorities.indexOf(one) > removalAuthorities.indexOf(other);
+export const rankOf = (authority: RemovalAuthority | null): number => (authority === null ? -1 : removalAuthorities.indexOf(authority));
 
 /** Whoever may restore a post can read it, so staff get no say over the others' removals: they cannot read private channels. */
 export const mayRestore = (authority: RemovalAuthority, removedBy: RemovalAuthority): boolean =>

@@ -5,7 +5,7 @@ import { IdSet } from '../../../actors/id-set.ts';
 import type { PostId } from '../../model/values/post-id.ts';
 import { type PostRemoved, removalFields } from './events.ts';
 import type { PostsState } from '../posts/commands.ts';
-import { type RemovalAuthority, mayRestore, outranks } from './authority.ts';
+import { type RemovalAuthority, mayRestore, rankOf } from './authority.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
 import { limits } from '../../../config/limits.ts';
 import { onFinalDeletion } from '../posts/final-deletion.ts';
@@ -37,7 +37,7 @@ export const removalEvents = (removal: Omit<PostRemoved, 'type'>): UserEvent[] =
 export function decideRemoval(removal: Omit<PostRemoved, 'type'>, state: RemovalsState): UserEvent[] {
   if (state.posts?.has(removal.postId)) return removalEvents(removal);
   const current = removalAuthorityOf(state, removal.postId);
-  return current && (removal.decisionId || outranks(removal.authority, current)) ? [{ ...removal, type: 'PostRemoved' }] : [];
+  return current && (removal.decisionId || rankOf(removal.authority) > rankOf(current)) ? [{ ...removal, type: 'PostRemoved' }] : [];
 }
 
 const removePost = defineCommand('RemovePost', {
@@ -64,7 +64,7 @@ const restorePost = defineCommand('RestorePost', {
     const removedBy = removalAuthorityOf(state, postId);
     if (removedBy === undefined) return state.posts?.has(postId) ? accept() : reject('post-not-restorable');
     if (mayRestore(authority, removedBy)) return accept({ ...restoration, type: 'PostRestored' });
-    return reject(outranks(removedBy, authority) ? 'removed-by-staff' : 'post-not-found');
+    return reject(rankOf(removedBy) > rankOf(authority) ? 'removed-by-staff' : 'post-not-found');
   },
 });
 

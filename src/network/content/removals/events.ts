@@ -26,9 +26,6 @@ export const removalFields = {
   silent: field.flag,
 };
 
-/** The other silent removals and restorations are those that take a manager's actions back. */
-export const isByMigration = ({ silent }: ValuesOf<typeof removalFields>): boolean => silent === true;
-
 const reasonKey = ({ postId }: { readonly postId: string }) => `removal ${postId}`;
 
 export const removedPostEvents = {
@@ -66,7 +63,7 @@ export const removedPostEvents = {
     ifUndone: { warn: 'post restoration' },
     redaction: { ends: reasonKey },
   }),
-  /** The removed post is now deleted for good. */
+  /** The removed post is now deleted permanently. */
   PostPurged: defineEvent('PostPurged', {
     generation: removalsGeneration,
     fields: { postId: removalFields.postId, byOperator: field.flag },

@@ -8,7 +8,7 @@ import { readModelTable } from '../../model/declarations/table.ts';
 
 const matchPost = ({ postId }: { readonly postId: PostId }) => ({ id: postId });
 
-/** The posts that are removed but not yet deleted for good. Each projection that hides rows has its own copy. */
+/** The posts that are removed but not yet deleted permanently. Each projection that hides rows has its own copy. */
 export const hiddenPostIds = readModelTable({
   name: 'hidden_post_ids',
   columns: { id: 'uuid not null', author_id: 'uuid not null', place: 'bigint not null' },

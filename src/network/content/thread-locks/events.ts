@@ -10,8 +10,6 @@ import { removalAuthorities } from '../removals/authority.ts';
 export const lockAuthorities = removalAuthorities;
 export type LockAuthority = (typeof lockAuthorities)[number];
 
-export const rankOf = (authority: LockAuthority | null): number => (authority === null ? -1 : lockAuthorities.indexOf(authority));
-
 export const lockFields = {
   threadId: field.id(parsePostId),
   authority: field.oneOf(lockAuthorities),

@@ -13,8 +13,9 @@ import { managerOf, scopedCommandId } from '../channels/service/send.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
 import { loadThreadState } from '../threads/state.ts';
-import { rankOf, type LockAuthority } from './events.ts';
+import type { LockAuthority } from './events.ts';
 import { findLockTarget, isLockedAgainst } from './queries.ts';
+import { rankOf } from '../removals/authority.ts';
 
 /**
  * Locks or unlocks the thread that contains a post.

@@ -1,7 +1,8 @@
 import type { EventOf } from '../../../events/event-types.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
-import { lockAuthorities, rankOf, type threadLockEvents } from './events.ts';
+import { lockAuthorities, type threadLockEvents } from './events.ts';
+import { rankOf } from '../removals/authority.ts';
 
 type Change = EventOf<typeof threadLockEvents, 'ThreadLocked' | 'ThreadUnlocked'>;
 

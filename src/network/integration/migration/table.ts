@@ -1,11 +1,11 @@
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { readModelTable } from '../../model/declarations/table.ts';
-import { isByMigration, type PostRemoved } from '../../content/removals/events.ts';
+import type { PostRemoved } from '../../content/removals/events.ts';
 
-type Change = Pick<PostRemoved, 'postId' | 'authority' | 'silent'>;
+type Change = Pick<PostRemoved, 'postId' | 'silent'>;
 
 const keyOf = ({ postId }: Change) => ({ post_id: postId });
-const rowOf = (change: Change, { time }: EventContext) => (isByMigration(change) ? [] : { ...keyOf(change), changed_at: time });
+const rowOf = (change: Change, { time }: EventContext) => (change.silent ? [] : { ...keyOf(change), changed_at: time });
 
 /** When each post was last removed or restored, unless a migration did that. An older row must not undo it. */
 export const removalChanges = readModelTable({

@@ -7,7 +7,7 @@ import { sendCommand } from '../../../../gateway/send-command.ts';
 import { shortHash } from '../../stores/actors/commands.ts';
 
 /**
- * A removed post cannot be edited, so it is deleted for good if its author deletes, edits or narrows it. A restoration would otherwise publish
+ * A removed post cannot be edited, so it is deleted permanently if its author deletes, edits or narrows it. A restoration would otherwise publish
  * what the author has taken back. `context` is that of the author, and `version` is absent for a deletion.
  */
 export async function purgeOutdatedCopy(context: Context, uri: string, version?: Note): Promise<void> {
