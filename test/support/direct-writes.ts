@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { setTimeout } from 'node:timers/promises';
 import type { Command } from '../../src/actors/decider.ts';
 import { userIdOf, type UserId } from '../../src/events/ids.ts';
 import { deriveChannelId } from '../../src/network/model/values/channel.ts';
@@ -28,6 +29,8 @@ export function directWrites(node: Node) {
 
   async function sendTo(id: UserId, command: object): Promise<void> {
     const { reply } = await node.commands.send(id, command as Command);
+    // On a busy machine, the node sheds load, and tells its clients when to come back.
+    if (reply.outcome === 'overloaded') return setTimeout(reply.retryAfterMs).then(() => sendTo(id, command));
     if (reply.outcome !== 'accepted') throw new Error(`${JSON.stringify(command)} to ${id}: ${JSON.stringify(reply)}`);
   }
 

@@ -287,8 +287,9 @@ test("rejects a domain's media, whether it has the author or the file", async ()
 test('a permanent URL stops working while the site is members-only', async () => {
   const { images, systemStreams } = system.services;
   const { id } = await upload(system.origin, ada.token!, formOf(sample('location.jpg')));
+  // `system.services` belongs to the second gateway. The first one learns of a setting a moment later.
   const urls = [images.signatures.signPermanently(id), images.signatures.sign(id)].map(
-    (signature) => `${system.origin}/media/${id}/original?signature=${signature}`,
+    (signature) => `${system.urls[1]}/media/${id}/original?signature=${signature}`,
   );
   const setMembersOnly = (enabled: boolean) =>
     membersOnlySetting.change(systemStreams, () => [{ type: enabled ? 'MembersOnlyEnabled' : 'MembersOnlyDisabled' }]);

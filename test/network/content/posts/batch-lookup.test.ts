@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { quiet } from '../../../support/archives.ts';
+import { directWrites } from '../../../support/direct-writes.ts';
 import { signUp, userClient, type UserClient } from '../../../support/user-client.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
@@ -55,9 +56,12 @@ describe.each([
     const query = vi.spyOn(system.node.readSide!.database, 'query');
     const fields = 'id text data url createdAt likeCount media { url } author { handle name viewerMutes } mentions { handle }';
     const { posts } = await cold.ask(`query ($ids: [ID!]!) { posts(ids: $ids) { ${fields} } }`, { ids });
-    const statements = query.mock.calls.length;
+    // Background jobs share the database, and send many statements at once.
+    const subjects = [...ids, ...['author', 'reader'].map(directWrites(system.node).idOf)];
+    const statements = query.mock.calls.filter(([{ values }]) => subjects.some((id) => String(values).includes(id)));
     query.mockRestore();
     expect(posts.map(({ id }: { id: string }) => id)).toEqual(ids);
-    expect(statements).toBeLessThan(20);
+    expect(statements.length).toBeGreaterThan(0);
+    expect(statements.length).toBeLessThan(20);
   });
 });
