@@ -1,6 +1,7 @@
 import { live } from '../model/sql/live-schema.ts';
 import { profileMeasures } from '../model/values/strikes.ts';
 import { isContestable } from './decisions-sql.ts';
+import { isReportOfDecision } from './reports-sql.ts';
 
 // The rule for holds: content is kept for an open report, and for a decision whose appeal is open or still possible. It decides which
 // images the sweeper keeps and staff see. `HoldTracker` applies it to the log for an erasure, which stops unless the two agree.
@@ -8,10 +9,6 @@ import { isContestable } from './decisions-sql.ts';
 // `now` is an SQL expression for the time at which appeal deadlines are evaluated, in milliseconds since the epoch.
 
 const databaseNow = 'extract(epoch from now()) * 1000';
-
-/** SQL condition: the `reports` row was open when the decision in the `mod_record` row `entry` was made, and belongs to its case. */
-const isReportOfDecision = `reports.user_id = entry.user_id and reports.post_id is not distinct from entry.post_id
-  and reports.place < entry.place and (reports.closed_place is null or reports.closed_place >= entry.place)`;
 
 /**
  * SQL query for what a decision was about: a post or message, or the profile if `post_id` is null, as it was just before `place`. That is

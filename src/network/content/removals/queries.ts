@@ -37,6 +37,8 @@ export interface Removal extends PostOwners {
   readonly media: readonly Image[] | null;
   readonly poll: Poll | null;
   readonly data: DataJson | null;
+  /** The post was edited, and not everyone could read it. */
+  readonly hasPrivateEdits: boolean;
 }
 
 export const removedPostTime = ({ id, storedAt, migratedId, remote }: Removal): number =>
@@ -51,7 +53,8 @@ export const decisionOfRemoval = `(select * from ${live}.mod_record where remova
 const columns = `removal.place, post.id, post.author_id as "authorId", post.channel_id as "channelId", authority as "removedBy",
   coalesce(reason, (select coalesce(nullif(words, ''), nullif(rule, '')) from ${decisionOfRemoval})) as reason,
   removed_at::float8 as "removedAt", ${deadline}::float8 as "restorableUntil", created_at::float8 as "storedAt", migrated_id as "migratedId",
-  remote::json, text, content_warning as "contentWarning", sensitive, media::json, poll::json, data`;
+  remote::json, text, content_warning as "contentWarning", sensitive, media::json, poll::json, data,
+  (closed and not in_open_channel and edit_count > 0) is true as "hasPrivateEdits"`;
 
 const from = `removal cross join lateral (select * from ${live}.hidden_posts where id = removal.post_id offset 0) post`;
 

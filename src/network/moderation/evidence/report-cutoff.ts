@@ -1,11 +1,8 @@
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
+import { reportCutoff } from '../../visibility/reports-sql.ts';
 import type { Case } from '../decisions/case.ts';
 import type { Cutoff } from './posts.ts';
-
-/** SQL expression on a `reports` row: the log position before which the reporter could read the post's versions. */
-export const reportCutoff = `least(reports.place, (select edit.place from ${live}.post_edits edit
-  where edit.post_id = reports.post_id and reports.last_version is not null order by edit.place offset reports.last_version limit 1))`;
 
 /** Returns the versions covered by the reports that were open at `place`, or are open now if it is null. Undefined if there are none. */
 export async function findReportCutoff(db: Queryable, { userId, postId }: Case, place: string | null): Promise<Cutoff | undefined> {

@@ -6,7 +6,7 @@ import { cutoffAt, findEvidence, isErasedVersion, isPubliclyReadable, type Evide
 import { findReportCutoff } from './report-cutoff.ts';
 import { isAppealable, type RecordEntry } from '../record/entry.ts';
 import { readDecidedProfiles, type ReportedProfile } from './profiles.ts';
-import type { EvidenceServices } from '../../model/read-event.ts';
+import { readEventAt, type EvidenceServices } from '../../model/read-event.ts';
 
 // Moderators may read the version of a post that was reported, or that action was taken against. Beyond that, their role gives them no access to
 // restricted or deleted text.
@@ -32,8 +32,12 @@ export async function findCaseEvidence(context: Context, { userId, postId }: Cas
 /** The post or message of an entry in the moderation record, or undefined if the viewer may not read it. */
 export async function findRecordEvidence(context: Context, entry: RecordedAction): Promise<Evidence | undefined> {
   const post = await findActionEvidence(context.services, entry, (found) => isReadableNow(found, context));
+  if (!post?.deleted) return post;
   // The URL of a removed image would let its author keep sharing it.
-  return post?.deleted && entry.userId === context.viewerId ? { ...post, pictures: [] } : post;
+  if (entry.userId === context.viewerId) return { ...post, pictures: [] };
+  // Making a removal final must not show staff a private post, or a version of it, that they could not read before.
+  const endsRemoval = post.isPrivate && (await readEventAt(context.services, entry.id))?.type === 'PostPurged';
+  return endsRemoval ? undefined : post;
 }
 
 /** The versions of the profile that a decision was about. Its owner is not shown them, for the same reason. */

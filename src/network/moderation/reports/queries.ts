@@ -5,7 +5,7 @@ import type { PostId } from '../../model/values/post-id.ts';
 import type { ReportId } from '../../model/values/report-id.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/sql/live-schema.ts';
-import { reportCutoff } from '../evidence/report-cutoff.ts';
+import { reportCutoff } from '../../visibility/reports-sql.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import { isChannel } from '../../model/values/channel.ts';
 

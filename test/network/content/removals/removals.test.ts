@@ -108,6 +108,32 @@ test('only its author and those who may restore a post can read it, and a higher
   expect((await caseOf(site.mod, ann, 'person { history { kind } }')).person.history[0]).toEqual({ kind: 'POST_RESTORED' });
 });
 
+test.for([0, 1])('removing a private post shows staff no edit that came after its report (%i edits before it)', async (edits) => {
+  const { ann, ben, post } = await openClub('APPROVAL');
+  const secret = await post(ann, 'Version 0');
+  if (edits > 0) await on(ann, 'editPost', secret, 'text: "Version 1"');
+  await ben.act('report', `postId: "${secret.id}" reason: "Rude"`);
+  expect(await on(ann, 'editPost', secret, `text: "Later" media: [{ id: "${(await ann.upload()).id}" }]`)).toBe('ok');
+  await decide(site.mod, ann, 'DELETE', `postId: "${secret.id}"`);
+  const fields = 'text attachments media { url }';
+  expect(await removedAs(site.mod, secret, fields)).toEqual({ text: `Version ${edits}`, attachments: 0, media: [] });
+  expect(await removedAs(ann, secret, fields)).toEqual({ text: 'Later', attachments: 1, media: [] });
+  expect([await on(site.mod, 'restorePost', secret), await postAs(ben, secret)]).toEqual(['ok', { text: 'Later' }]);
+});
+
+test.for(['staff', 'a manager'])('deleting a private post that %s removed does not show it in the moderation log', async (remover) => {
+  const { manager, ann, ben, post } = await openClub('APPROVAL');
+  const secret = await post(ann, 'Reported');
+  if (remover === 'staff') await ben.act('report', `postId: "${secret.id}" reason: "Rude"`);
+  await on(ann, 'editPost', secret, 'text: "Later"');
+  if (remover === 'staff') await decide(site.mod, ann, 'DELETE', `postId: "${secret.id}"`);
+  else await on(manager, 'removePost', secret);
+  await operate('delete-post', { id: secret.id });
+  await site.system.caughtUp();
+  const { record } = (await site.mod.ask('{ moderation { record(first: 1) { measures post { text } } } }')).moderation;
+  expect(record).toEqual([{ measures: ['DELETE'], post: null }]);
+});
+
 test.for([true, false])('an appeal restores the post if it is granted: %s', async (granted) => {
   const author = await join();
   const post = await author.post('Contested');

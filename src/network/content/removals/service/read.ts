@@ -12,6 +12,7 @@ import { managerOf } from '../../channels/service/send.ts';
 import { mayRestore } from '../authority.ts';
 import { parsePostPath } from '../../posts/path.ts';
 import { unpackPosition } from '../../../../events/position.ts';
+import { withReportedVersion } from './reported-version.ts';
 
 export interface RemovedPost extends Removal {
   readonly viewerCanRestore: boolean;
@@ -32,7 +33,8 @@ export async function loadRemovedPost(context: Context, id: PostId): Promise<Rem
 async function withRights(context: Context, removal: Removal): Promise<RemovedPost> {
   const viewerCanRestore = (await findAuthorities(context, removal)).some((authority) => mayRestore(authority, removal.removedBy));
   const viewerCanDelete = removal.authorId === context.viewerId || (viewerCanRestore && (isProduct(context) || viewerIsOperator(context)));
-  return { ...removal, viewerCanRestore, viewerCanDelete };
+  const readsAsStaff = viewerCanRestore && removal.removedBy === 'STAFF';
+  return { ...(readsAsStaff ? await withReportedVersion(context.services, removal) : removal), viewerCanRestore, viewerCanDelete };
 }
 
 /** @throws UNAUTHENTICATED, BAD_USER_INPUT */
