@@ -73,6 +73,14 @@ export const channelLogTexts = {
     ja: '取り下げられた投稿と退出させられたメンバーが戻り、このマネージャーによる他の変更も取り消されます。その後に他の人が変更したものはそのままです。',
     ar: 'تعود المنشورات والأعضاء الذين أُزيلوا، وتُلغى تغييرات المدير الأخرى. ويبقى ما غيّره شخص آخر بعد ذلك كما هو.',
   },
+  'channelLog.revertAdmissions': {
+    en: 'Everyone this manager let into the channel during that time is removed again. You can invite them back.',
+    de: 'Wen diese Person in dem Zeitraum in den Kanal aufgenommen hat, wird wieder entfernt. Du kannst diese Mitglieder erneut einladen.',
+    es: 'Se expulsa a todas las personas que este gestor admitió en el canal en ese periodo. Puedes volver a invitarlas.',
+    fr: 'Toutes les personnes que ce gestionnaire a admises dans le canal pendant cette période en sont exclues. Tu peux les inviter à nouveau.',
+    ja: 'この期間にこのマネージャーがチャンネルに参加させた人は、全員退出になります。あらためて招待することもできます。',
+    ar: 'يُزال كل من أدخله هذا المدير إلى القناة خلال تلك المدة. يمكنك دعوتهم من جديد.',
+  },
   'channelLog.since': {
     en: 'Starting',
     de: 'Beginn',
@@ -232,6 +240,14 @@ export const channelLogTexts = {
     fr: 'Règle de publication modifiée',
     ja: '投稿できる人を変更',
     ar: 'غُيّرت قاعدة النشر',
+  },
+  'channelLog.undone': {
+    en: 'Undone',
+    de: 'Rückgängig gemacht',
+    es: 'Acción deshecha',
+    fr: 'Action annulée',
+    ja: '取り消し済み',
+    ar: 'تم التراجع عنه',
   },
   'channelLog.reverted': {
     en: 'Actions undone',

@@ -81,6 +81,7 @@ export function removals(stage: () => Stage): void {
     await expectAccessible(phone, 'dialog');
     await confirm(phone, 'Undo actions');
     await phone.getByText('Changes undone: 3').waitFor();
+    expect(await phone.getByText('Undone', { exact: true }).count()).toBe(3);
     expect(await Promise.all([member, rogue, spammer].map(roleOf))).toEqual(['MEMBER', 'MEMBER', 'BANNED']);
 
     await reader.goto(url + new URL(posts[0]!.url).pathname);

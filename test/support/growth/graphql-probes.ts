@@ -12,7 +12,7 @@ const ofUser = (handle: string, selection: string) => `user(handle: "${handle}")
 const channelNotices = edges('kind channel { name viewerInvitedBy { handle } }');
 const ofChannel = (selection: string, id = '<channel>') => `channel(id: "${id}") { ${selection} }`;
 const channels = edges('name viewerRole memberCount hasManager');
-const logEntries = edges('action actor { handle } user { handle } post { id } removedPost { id }');
+const logEntries = edges('action isReverted actor { handle } user { handle } post { id } removedPost { id }');
 const search = (type: string, text: string) => `search(type: ${type}, text: "${text}", $page) ${edges('__typename')}`;
 
 export const graphqlProbes: readonly Probe[] = [

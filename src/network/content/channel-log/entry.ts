@@ -14,6 +14,7 @@ export interface LogEntry {
   readonly actorId: UserId | null;
   readonly before: string | null;
   readonly after: string | null;
+  readonly isReverted: boolean;
 }
 
 export function actionOf({ kind, before, after }: LogEntry) {

@@ -38,7 +38,7 @@ export async function lockThread(context: Context, input: PostActionInput & { re
   const { threadId, lockedBy } = await loadThreadState(postId, context);
   const authority = own.find((each) => locked || rankOf(each) >= rankOf(lockedBy));
   if (authority === undefined) return fail('locked-by-staff', 'id');
-  if (!locked && (await isOwnCase(context, threadId, channelId, lockedBy))) return fail('not-your-own', 'id');
+  if (!locked && (await isOwnCase(context, threadId, channelId, lockedBy))) return fail('own-thread-locked', 'id');
   if (authority === 'STAFF') requireScope(context, 'MODERATION');
   const changesNothing = locked ? rankOf(lockedBy) >= rankOf(authority) : lockedBy === null;
   const lock = { threadId, authority, ...actor, ...(channelId && { channelId }) };

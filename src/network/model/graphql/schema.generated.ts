@@ -1129,6 +1129,7 @@ export interface ObjectTypes {
     readonly authority: ChannelLogAuthority;
     readonly createdAt: number;
     readonly id: string;
+    readonly isReverted: boolean;
     readonly measures: ReadonlyArray<ChannelMeasure>;
     readonly post?: Source<'Post'> | null;
     readonly postId?: string | null;

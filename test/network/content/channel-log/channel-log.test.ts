@@ -122,6 +122,31 @@ test('a revert finishes what the owner began by demoting an intruder and lifting
   expect([await revert(), await roleOf(outsider), await roleOf(ben)]).toEqual([{ 'ROLE REVERTED': 2 }, 'NONE', 'MEMBER']);
 });
 
+test('the log marks the actions that were taken back, which shows who has to be invited again', async () => {
+  const { manager, ann, ben, outsider, setRole, act, roleOf, log, revert } = await openManagedClub();
+  await act(ann, 'updateChannel', 'name: "Early"');
+  await act(outsider, 'joinChannel');
+  await setRole(outsider, 'MEMBER', ann);
+  const [{ createdAt: since }] = await log(manager, 'first: 1', 'createdAt');
+  for (const name of ['Late', 'Later']) await act(ann, 'updateChannel', `name: "${name}"`);
+  await setRole(ben, 'NONE', ann);
+  await setRole(ben, 'BANNED');
+  await revert({ since });
+  await act(ann, 'updateChannel', 'name: "Afterward"');
+  expect((await log(manager, 'first: 8', 'action isReverted')).map(Object.values).toReversed()).toEqual([
+    ['NAME_CHANGED', false],
+    ['MEMBER_ADMITTED', true],
+    ['NAME_CHANGED', true],
+    ['NAME_CHANGED', true],
+    ['MEMBER_REMOVED', false],
+    ['MEMBER_BANNED', false],
+    ['ACTIONS_REVERTED', false],
+    ['NAME_CHANGED', false],
+  ]);
+  await setRole(outsider, 'INVITED');
+  expect([await act(outsider, 'joinChannel'), await roleOf(outsider)]).toEqual(['ok', 'MEMBER']);
+});
+
 test('only present managers and the server key read the log, and it names no staff', async () => {
   const { manager, ann, ben, outsider, setRole, act, read, post, log, revert } = await openManagedClub('OPEN');
   await revert();

@@ -142,6 +142,9 @@ test.for(['moderator', 'manager'])('a %s lifts only their own lock on a thread t
     'ok',
     'ok',
   ]);
-  expect([await unlock(user, own), await read(user, own, 'viewerCanLockThread')]).toEqual(['not-your-own', { viewerCanLockThread: false }]);
+  expect([await unlock(user, own), await read(user, own, 'viewerCanLockThread')]).toEqual([
+    'own-thread-locked',
+    { viewerCanLockThread: false },
+  ]);
   expect([await lock(user, superiors), await unlock(superior, superiors)]).toEqual(['ok', 'ok']);
 });

@@ -39,7 +39,7 @@ const headlines = {
 const unnamedActors = { MANAGER: 'channelLog.byInactive', SERVER: 'channelLog.bySite', STAFF: 'channelLog.byStaff' } as const;
 
 export function LogRow({ entry, children }: { readonly entry: LogEntry; readonly children: ComponentChildren }) {
-  const { action, measures, createdAt, authority, actor, user, post } = entry;
+  const { action, measures, createdAt, authority, actor, user, post, isReverted } = entry;
   const removed = action === 'POST_REMOVED' && entry.removedPost;
   return (
     <article class="removal">
@@ -56,6 +56,12 @@ export function LogRow({ entry, children }: { readonly entry: LogEntry; readonly
           </p>
           <p class="removal-note">
             {actor ? rich('common.by', { name: <UserHandle handle={actor.handle} /> }) : t(unnamedActors[authority])}
+            {isReverted && (
+              <>
+                {' '}
+                · <b>{t('channelLog.undone')}</b>
+              </>
+            )}
           </p>
         </div>
         <Time at={createdAt} />
@@ -66,7 +72,7 @@ export function LogRow({ entry, children }: { readonly entry: LogEntry; readonly
           <Excerpt text={post.contentWarning || post.text || t('moderation.viewPost')} />
         </a>
       )}
-      {post && action === 'POST_REMOVED' && <p class="removal-note">{t('removals.restored')}</p>}
+      {post && action === 'POST_REMOVED' && !isReverted && <p class="removal-note">{t('removals.restored')}</p>}
       {removed && <RemovedContent post={removed} />}
       {removed && <RemovalActions removal={removed} />}
       {children}

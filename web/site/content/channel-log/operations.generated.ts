@@ -32,13 +32,14 @@ export type LogEntry = {
   readonly authority: ChannelLogAuthority;
   readonly actorId: string | null;
   readonly measures: ReadonlyArray<ChannelMeasure>;
+  readonly isReverted: boolean;
   readonly actor: { readonly handle: string } | null;
   readonly user: { readonly handle: string } | null;
   readonly post: { readonly url: string; readonly text: string; readonly contentWarning: string | null } | null;
   readonly removedPost: RemovedPost | null;
   readonly revert: Revert | null;
 };
-export const logEntryFragment = "fragment LogEntry on ChannelLogEntry{id action createdAt authority actorId measures actor{handle}user{handle}post{url text contentWarning}removedPost{...RemovedPost}revert{...Revert}}";
+export const logEntryFragment = "fragment LogEntry on ChannelLogEntry{id action createdAt authority actorId measures isReverted actor{handle}user{handle}post{url text contentWarning}removedPost{...RemovedPost}revert{...Revert}}";
 
 export type ChannelLogQuery = {
   readonly parent: {

@@ -22,7 +22,7 @@ export function ChannelLog(props: ChannelProps) {
   const renderItem = (entry: LogEntry) => (
     <LogRow key={entry.id} entry={entry}>
       {entry.revert && <RevertProgress key={entry.revert.isFinished} channelId={id} revert={entry.revert} onFinished={showChanges} />}
-      {viewerIsOwner && entry.actorId && entry.actorId !== owner?.id && (
+      {viewerIsOwner && entry.actorId && entry.actorId !== owner?.id && !entry.isReverted && (
         <div>
           <button class="button small" type="button" onClick={() => choose(entry)}>
             {t('channelLog.revertStart')}

@@ -21,7 +21,13 @@ interface RevertDialogProps extends ChannelProps {
   readonly onClose: () => void;
 }
 
-export function RevertDialog({ channel: { id }, change, entry: { actor, actorId, createdAt }, onStarted, onClose }: RevertDialogProps) {
+export function RevertDialog({
+  channel: { id, access },
+  change,
+  entry: { actor, actorId, createdAt },
+  onStarted,
+  onClose,
+}: RevertDialogProps) {
   const periods = periodsInHours.filter((hours) => hoursAgo(hours) < new Date(createdAt));
   const revert = async ({ hours, demote }: FormValues) => {
     // The demotion comes first, so that the manager cannot go on in the meantime.
@@ -37,6 +43,11 @@ export function RevertDialog({ channel: { id }, change, entry: { actor, actorId,
         {({ channel }) => (
           <Form submit={t('channelLog.revert')} isGuarded={false} onSubmit={revert}>
             <p>{t('channelLog.revertHint')}</p>
+            {access !== 'OPEN' && (
+              <p>
+                <b>{t('channelLog.revertAdmissions')}</b>
+              </p>
+            )}
             <label class="field">
               <span>{t('channelLog.since')}</span>
               <select class="input" name="hours">
