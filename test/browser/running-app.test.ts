@@ -119,7 +119,7 @@ describe.skipIf(chromium === undefined)('the running app (skipped without Chromi
   test('nothing changes after kill -9, a replay and a redelivery of all events', async () => {
     await app.stop('SIGKILL');
     app = await startApp(directory.path);
-    expect(await starling('replay')).toContain('extension: the rows are equal, swapped\n  10 rows in 5 tables');
+    expect(await starling('replay')).toContain('extension: the rows are equal, swapped\n  10 rows in 6 tables');
     await starling('webhook seek start');
     await eventually(async () => JSON.parse(await starling('status --json')).webhook.lagSeconds === 0, 'the webhook catches up', 30_000);
     expect((await starling('events --user club --types post.created')).split('\n')).toEqual([expect.stringContaining('Well done')]);
