@@ -81,6 +81,14 @@ export const channelLogTexts = {
     ja: 'この期間にこのマネージャーがチャンネルに参加させた人は、全員退出になります。あらためて招待することもできます。',
     ar: 'يُزال كل من أدخله هذا المدير إلى القناة خلال تلك المدة. يمكنك دعوتهم من جديد.',
   },
+  'channelLog.linksRemain': {
+    en: 'Their links to the channel keep working unless you remove them as a manager.',
+    de: 'Die Links dieser Person zum Kanal bleiben gültig, solange du sie nicht aus der Leitung entfernst.',
+    es: 'Sus enlaces al canal siguen funcionando si no le quitas el rol de gestor.',
+    fr: 'Ses liens vers le canal restent valables si tu ne lui retires pas le rôle de gestionnaire.',
+    ja: 'マネージャーから外さない限り、この人が作成したチャンネルへのリンクは有効なままです。',
+    ar: 'تبقى روابطه إلى القناة صالحة ما لم تُعفِه من الإدارة.',
+  },
   'channelLog.since': {
     en: 'Starting',
     de: 'Beginn',

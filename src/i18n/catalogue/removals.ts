@@ -73,6 +73,14 @@ export const removalsTexts = {
     ja: '{time}まで復元できます。',
     ar: 'يمكن استعادته حتى {time}.',
   },
+  'removals.earlierVersion': {
+    en: 'This is the reported version. The author edited the post later, and restoring it brings back the edited version.',
+    de: 'Das ist die gemeldete Fassung. Der Beitrag wurde später bearbeitet, und beim Wiederherstellen kommt die bearbeitete Fassung zurück.',
+    es: 'Esta es la versión denunciada. La publicación se editó después, y al restaurarla vuelve la versión editada.',
+    fr: 'Voici la version signalée. La publication a été modifiée ensuite, et c’est la version modifiée qui revient si tu la restaures.',
+    ja: 'これは報告された時点の内容です。投稿はその後編集されており、復元すると編集後の内容が戻ります。',
+    ar: 'هذه هي النسخة المُبلَّغ عنها. عُدّل المنشور لاحقًا، واستعادته تعيد النسخة المعدّلة.',
+  },
   'removals.deleteHint': {
     en: 'No one will be able to restore it, even after an appeal.',
     de: 'Danach kann ihn niemand wiederherstellen, auch nicht nach einem Einspruch.',

@@ -39,6 +39,8 @@ export interface Removal extends PostOwners {
   readonly data: DataJson | null;
   /** The post was edited, and not everyone could read it. */
   readonly hasPrivateEdits: boolean;
+  /** The content is that of an earlier version. */
+  readonly isEarlierVersion?: boolean;
 }
 
 export const removedPostTime = ({ id, storedAt, migratedId, remote }: Removal): number =>

@@ -34,6 +34,7 @@ export const resolvers = {
     channel: ({ channelId }, _, context) => channelId && loadChannel(context, channelId),
     createdAt: removedPostTime,
     data: ({ data }) => decodeData(data ?? undefined),
+    isEarlierVersion: ({ isEarlierVersion }) => isEarlierVersion ?? false,
     attachments: ({ media }) => media?.length ?? 0,
     pollOptions: ({ poll }) => poll?.options ?? [],
     // The URL of a removed image would let its author keep sharing it.

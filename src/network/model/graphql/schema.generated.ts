@@ -2253,6 +2253,7 @@ export interface ObjectTypes {
     readonly createdAt: number;
     readonly data?: object | string | number | boolean | null;
     readonly id: string;
+    readonly isEarlierVersion: boolean;
     readonly media: ReadonlyArray<Source<'EvidencePicture'>>;
     readonly pollOptions: ReadonlyArray<string>;
     readonly reason?: string | null;

@@ -31,7 +31,7 @@ export interface ReportRow {
   readonly isMessage: boolean;
   /** Null if there is no post, or it was deleted. */
   readonly postText: string | null;
-  /** The ids of the post's images, even if it was deleted. */
+  /** The ids of the images that the post had up to the reported version, even if it was deleted. */
   readonly postPictures: readonly string[];
   /** The log position of the event that contains the text, even if the post was deleted. */
   readonly postPlace: string | null;
@@ -45,7 +45,8 @@ const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_a
   coalesce(posts.text, messages.text) as "postText",
   coalesce((select max(place) from ${live}.post_edits where post_id = reports.post_id and place < ${reportCutoff}),
     created.place, sent.place) as "postPlace",
-  array(select distinct uses.id from ${live}.picture_uses uses where shown_by = reports.post_id order by uses.id) as "postPictures"
+  array(select distinct uses.id from ${live}.picture_uses uses where shown_by = reports.post_id and uses.place < ${reportCutoff}
+    order by uses.id) as "postPictures"
   from ${live}.reports
     left join ${live}.users reporter on reporter.id = reporter_id and not ${isDeleted('reporter.id')}
     left join ${live}.users reported on reported.id = reports.user_id

@@ -8,6 +8,7 @@ import type { ErasureSummary } from '../../../../src/operations/erase/summary.ts
 import { directWrites } from '../../../support/direct-writes.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { removalExpiry } from '../../../../src/network/content/removals/jobs.ts';
+import { readReports } from '../../../../src/network/moderation/reports/queries.ts';
 import { runOnce } from '../../../support/run-job.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { userClient } from '../../../support/user-client.ts';
@@ -114,10 +115,17 @@ test.for([0, 1])('removing a private post shows staff no edit that came after it
   if (edits > 0) await on(ann, 'editPost', secret, 'text: "Version 1"');
   await ben.act('report', `postId: "${secret.id}" reason: "Rude"`);
   expect(await on(ann, 'editPost', secret, `text: "Later" media: [{ id: "${(await ann.upload()).id}" }]`)).toBe('ok');
+  const { reports } = await readReports(site.system.services.database, { onlyOpen: true, after: null, count: 1 });
+  expect(reports).toMatchObject([{ postId: secret.id, postPictures: [] }]);
   await decide(site.mod, ann, 'DELETE', `postId: "${secret.id}"`);
-  const fields = 'text attachments media { url }';
-  expect(await removedAs(site.mod, secret, fields)).toEqual({ text: `Version ${edits}`, attachments: 0, media: [] });
-  expect(await removedAs(ann, secret, fields)).toEqual({ text: 'Later', attachments: 1, media: [] });
+  const fields = 'text attachments media { url } isEarlierVersion';
+  expect(await removedAs(site.mod, secret, fields)).toEqual({
+    text: `Version ${edits}`,
+    attachments: 0,
+    media: [],
+    isEarlierVersion: true,
+  });
+  expect(await removedAs(ann, secret, fields)).toEqual({ text: 'Later', attachments: 1, media: [], isEarlierVersion: false });
   expect([await on(site.mod, 'restorePost', secret), await postAs(ben, secret)]).toEqual(['ok', { text: 'Later' }]);
 });
 

@@ -60,10 +60,13 @@ export function RevertDialog({
               </select>
             </label>
             {channel?.members.edges.some(({ node }) => node.id === actorId) && (
-              <label class="check">
-                <input type="checkbox" name="demote" />
-                {t('channels.unmakeManager')}
-              </label>
+              <>
+                <label class="check">
+                  <input type="checkbox" name="demote" />
+                  {t('channels.unmakeManager')}
+                </label>
+                {access !== 'OPEN' && <p class="removal-note">{t('channelLog.linksRemain')}</p>}
+              </>
             )}
           </Form>
         )}

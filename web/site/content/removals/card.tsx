@@ -34,7 +34,7 @@ export function RemovalReason({ reason }: { readonly reason: string | null }) {
 
 /** The text is not linked and the media are collapsed, because either may be harmful. */
 export function RemovedContent({ post }: { readonly post: RemovedPost }) {
-  const { author, createdAt, contentWarning, text, pollOptions, media, attachments } = post;
+  const { author, createdAt, contentWarning, text, pollOptions, media, attachments, isEarlierVersion } = post;
   if (outcomeOf(post) === 'deleted') return null;
   const lines = [contentWarning, text, ...pollOptions.map((option) => `○ ${option}`)].filter(Boolean);
   return (
@@ -50,6 +50,7 @@ export function RemovedContent({ post }: { readonly post: RemovedPost }) {
       <p dir="auto">{lines.join('\n')}</p>
       <CollapsedMedia media={media} />
       {media.length < attachments && <p class="removal-note">{t('moderation.imageCount', { count: attachments })}</p>}
+      {isEarlierVersion && <p class="removal-note">{t('removals.earlierVersion')}</p>}
     </blockquote>
   );
 }

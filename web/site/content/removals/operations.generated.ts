@@ -34,6 +34,7 @@ export type RemovedPost = {
   readonly attachments: number;
   readonly createdAt: string;
   readonly reason: string | null;
+  readonly isEarlierVersion: boolean;
   readonly author: { readonly handle: string } | null;
   readonly channel: { readonly id: string; readonly name: string; readonly access: ChannelAccess } | null;
   readonly media: ReadonlyArray<{
@@ -42,7 +43,7 @@ export type RemovedPost = {
     readonly playback: { readonly url: string } | null;
   }>;
 };
-export const removedPostFragment = "fragment RemovedPost on RemovedPost{id removedAt removedBy restorableUntil viewerCanRestore viewerCanDelete text contentWarning pollOptions attachments createdAt reason author{handle}channel{id name access}media{url description playback{url}}}";
+export const removedPostFragment = "fragment RemovedPost on RemovedPost{id removedAt removedBy restorableUntil viewerCanRestore viewerCanDelete text contentWarning pollOptions attachments createdAt reason isEarlierVersion author{handle}channel{id name access}media{url description playback{url}}}";
 
 export type RemovedPostQuery = { readonly removedPost: RemovedPost | null };
 export const removedPostQuery = (

@@ -19,7 +19,18 @@ export async function withReportedVersion(services: EvidenceServices, removal: R
   const [edits] = await services.database.query<{ count: number }>({ text: countReportedEdits, values: [removal.id] });
   // Without a report, the moderator had the same access as any reader.
   if (edits === undefined) return removal;
-  const version = withPolls(await readVersions(services, removal.id)).at(-1 - edits.count);
+  const versions = withPolls(await readVersions(services, removal.id));
+  const version = versions.at(-1 - edits.count);
+  if (version !== undefined && version === versions[0]) return removal;
   const { text = '', contentWarning = null, sensitive = false, media = [], poll = null, data = null } = version ?? {};
-  return { ...removal, text, contentWarning, sensitive, media: media.filter((image) => !isErasedImage(image)), poll, data };
+  return {
+    ...removal,
+    isEarlierVersion: true,
+    text,
+    contentWarning,
+    sensitive,
+    media: media.filter((image) => !isErasedImage(image)),
+    poll,
+    data,
+  };
 }
