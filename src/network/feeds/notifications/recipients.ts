@@ -13,7 +13,7 @@ import { type Position, positionParameter } from '../../../events/position.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { isChannelId } from '../../model/values/channel.ts';
-import { notifiesOfRemoval, notifiesOfRestoration } from '../../content/removals/events.ts';
+import { recipientsInChannel } from './of-channels/recipients.ts';
 
 // Whom an event may notify. Subscriptions, Web Push, email and the notification feed all start here. Blocks, mutes, filters and audiences
 // are applied later, when the notification is read with `findNotifications`.
@@ -100,28 +100,12 @@ export function namedRecipients(
       return ['reaction', event.originalTime === undefined ? [event.authorId] : []];
     case 'RecordCreated':
       return ['record', event.notifies ? [event.notifies.userId] : []];
-    case 'ChannelInvitationSent':
-      return ['channel', event.by ? [event.userId] : []];
-    case 'ChannelInvitationAnswered':
-      return ['channel', event.senderId ? [event.senderId] : []];
-    case 'ChannelRequestAnswered':
-      return ['channel', [event.userId]];
-    case 'PostRemoved':
-      return ['channel', notifiesOfRemoval(event) ? [user] : []];
-    case 'PostRestored':
-      return ['channel', notifiesOfRestoration(event, user) ? [user] : []];
-    case 'ChannelOwnerChanged':
-      return ['channel', event.by === event.userId ? [] : [event.userId]];
-    case 'ChannelPostRemoved':
-      return ['channel', event.channelId ? [user] : []];
     default:
-      return nobody;
+      return ['channel', recipientsInChannel(event, user)];
   }
 }
 
 const storedReasons: Partial<Record<DomainEvent['type'], Reason>> = { PostCreated: 'new-post', UserFollowed: 'channel' };
-
-const nobody = ['update', []] as const;
 
 /** The users who are replied to, quoted, mentioned or part of the thread, each once. */
 export function addresseesOf(post: PostCreated, namespace: string): UserId[] {
