@@ -11,7 +11,7 @@ export type ChannelNotificationKind =
   | 'CHANNEL_POST_REMOVED';
 
 /** The kinds that only a call with `includeModeration` returns. */
-export type ModerationNotificationKind = 'POST_RESTORED' | 'OWNERSHIP_TRANSFERRED';
+export type ModerationNotificationKind = 'POST_RESTORED' | 'OWNERSHIP_TRANSFERRED' | 'JOINED_BY_LINK';
 
 /**
  * An item of the notification feed. By default, the optional kinds are a pattern, so a `Record` by kind may list or omit them. For an exhaustive
@@ -52,6 +52,6 @@ export interface FeedNotification<OptionalKind extends string = `CHANNEL_${strin
   readonly conversationId: string | null;
   /** Set for the kind `RECORD`. */
   readonly record: { readonly collection: string; readonly key: string; readonly data: Data | null } | null;
-  /** Present for the kinds that begin with `CHANNEL_`, and for `OWNERSHIP_TRANSFERRED`. `reason` says why a post was removed. */
+  /** Present for the kinds that begin with `CHANNEL_`, `OWNERSHIP_TRANSFERRED` and `JOINED_BY_LINK`. `reason` says why a post was removed. */
   readonly channel?: { readonly id: string; readonly externalId: string | null; readonly name: string; readonly reason: string | null };
 }

@@ -168,7 +168,7 @@ export interface ServerClient extends Client {
   events<Type extends FeedEventType = FeedEvent['type']>(
     options?: EventsOptions<Type>,
   ): AsyncIterableIterator<Extract<FeedEvent<FeedEventType>, { readonly type: Type }>>;
-  /** With `includeModeration`, also reads the kinds `POST_RESTORED` and `OWNERSHIP_TRANSFERRED`. */
+  /** With `includeModeration`, also reads the kinds `POST_RESTORED`, `OWNERSHIP_TRANSFERRED` and `JOINED_BY_LINK`. */
   notifications<OtherKind extends string = never>(
     options: NotificationsOptions & { readonly includeModeration: boolean },
   ): AsyncIterableIterator<FeedNotification<ChannelNotificationKind | ModerationNotificationKind | OtherKind>>;

@@ -9,13 +9,15 @@ const messages = {
   CHANNEL_REQUEST_DECLINED: 'channelNotices.requestDeclined',
   CHANNEL_POST_REMOVED: 'channelNotices.postRemoved',
   OWNERSHIP_TRANSFERRED: 'channelNotices.ownership',
+  JOINED_BY_LINK: 'channelNotices.joinedByLink',
 } as const;
 
 export type DescribedKind = keyof typeof messages;
 
-type MessageId = (typeof messages)[DescribedKind] | 'channelNotices.invitationFromSite';
+type MessageId = (typeof messages)[DescribedKind] | 'channelNotices.invitationFromSite' | 'channelNotices.someoneJoinedByLink';
 
 /** `isNamed` is false if the notification does not say who acted. */
 export function channelNotificationMessage(kind: DescribedKind, isNamed: boolean): MessageId {
+  if (kind === 'JOINED_BY_LINK' && !isNamed) return 'channelNotices.someoneJoinedByLink';
   return kind === 'CHANNEL_INVITATION' && !isNamed ? 'channelNotices.invitationFromSite' : messages[kind];
 }

@@ -129,4 +129,20 @@ export const channelNoticesTexts = {
     ja: 'あなたが{channel}のオーナーになりました',
     ar: 'أصبحت مالك {channel}',
   },
+  'channelNotices.joinedByLink': {
+    en: '{name} joined {channel} with your link',
+    de: '{name} ist dem Kanal {channel} über deinen Link beigetreten',
+    es: '{name} se unió a {channel} con tu enlace',
+    fr: '{name} a rejoint {channel} avec ton lien',
+    ja: '{name}さんがあなたのリンクから{channel}に参加しました',
+    ar: 'انضمام {name} إلى {channel} عبر رابطك',
+  },
+  'channelNotices.someoneJoinedByLink': {
+    en: 'Someone joined {channel} with your link',
+    de: 'Jemand ist dem Kanal {channel} über deinen Link beigetreten',
+    es: 'Alguien se unió a {channel} con tu enlace',
+    fr: 'Une personne a rejoint {channel} avec ton lien',
+    ja: '誰かがあなたのリンクから{channel}に参加しました',
+    ar: 'انضم شخص إلى {channel} عبر رابطك',
+  },
 } as const satisfies Texts;

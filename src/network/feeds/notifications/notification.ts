@@ -22,7 +22,7 @@ export const channelKinds = [
   'CHANNEL_POST_REMOVED',
 ] as const;
 
-export const moderationKinds = ['POST_RESTORED', 'OWNERSHIP_TRANSFERRED'] as const;
+export const moderationKinds = ['POST_RESTORED', 'OWNERSHIP_TRANSFERRED', 'JOINED_BY_LINK'] as const;
 
 export type CommonKind = (typeof notificationKinds)[number];
 export type ChannelKind = (typeof channelKinds)[number];

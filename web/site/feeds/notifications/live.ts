@@ -76,7 +76,7 @@ function subscribeToNotifications(): () => void {
           resumeFrom = { after: cursor };
           unread.value += 1;
           // The subscription has no room for the fields of these kinds, and a restoration replaces an older notification.
-          if (/^(CHANNEL_|OWNERSHIP_|POST_RESTORED)/.test(node.kind)) return resyncSoon();
+          if (/^(CHANNEL_|OWNERSHIP_|JOINED_|POST_RESTORED)/.test(node.kind)) return resyncSoon();
           liveNotifications.value = [
             ...liveNotifications.peek(),
             storeNotification({ cursor, node: { ...node, isNew: true, reply: null, channel: null, removal: null } }),
