@@ -40,8 +40,9 @@ describe.skipIf((await findBrowser()) === undefined).each(['en', 'ar'] as const)
       await newcomer.getByText('Closed on Saturday').waitFor();
 
       const staff = await open(site.mod, `/channels/${news.id}`);
-      await inspect(staff, `card-${locale}`, `button:text("${t('defaultChannels.open')}")`);
-      await button(staff, t('defaultChannels.open')).click();
+      await inspect(staff, `card-${locale}`, '.channel-card');
+      await staff.locator('.head .menu > button').click();
+      await staff.getByRole('menuitem', { name: t('defaultChannels.open') }).click();
       await staff.getByLabel(t('defaultChannels.enable')).check();
       await inspectDialog(staff, 'default', '.default-channel form');
       await button(staff, t('defaultChannels.addExisting')).click();
@@ -96,6 +97,7 @@ describe.skipIf((await findBrowser()) === undefined).each(['en', 'ar'] as const)
       await inspect(guest, `link-join-${locale}`, '.channel-joining form');
       await button(guest, t('channels.join')).click();
       await guest.getByText('The roof will cost 900.').waitFor();
+      await guest.getByRole('button', { name: t('channels.about') }).click();
       await guest.locator('.channel-card .folded').waitFor();
 
       await button(manager, t('invitations.revoke')).click();

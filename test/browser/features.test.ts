@@ -5,6 +5,7 @@ import { openWindows } from '../support/windows.ts';
 import { postStates } from './features/post-states.ts';
 import { channelActivity } from './features/channel-activity.ts';
 import { channelCases } from './features/channel-cases.ts';
+import { channelPage } from './features/channel-page.ts';
 import { channels } from './features/channels.ts';
 import { channelSearch } from './features/channel-search.ts';
 import { edits } from './features/edits.ts';
@@ -34,6 +35,7 @@ const suites = {
   'direct messages, in two browsers': messages,
   'group conversations, in two browsers': groups,
   'a private channel on phones': channels,
+  'the first screen of a channel': channelPage,
   'unread posts and mentions in channels': channelActivity,
   'search and media in a channel': channelSearch,
   'posts that change on an open page': postStates,

@@ -11,6 +11,8 @@ export interface MenuItem {
   readonly isDanger?: boolean;
   /** The item stays focusable, so that its text can say why. */
   readonly isDisabled?: boolean;
+  /** Makes the item a checkbox. The menu stays open when it is toggled, and shows the result. */
+  readonly isChecked?: boolean;
 }
 
 interface MenuProps {
@@ -25,7 +27,7 @@ interface MenuProps {
 export function Menu({ label, items, buttonClass = 'round-button', children }: MenuProps) {
   const [isOpen, setOpen] = useState(false);
   const container = useRef<HTMLDivElement>(null);
-  const buttons = () => [...container.current!.querySelectorAll<HTMLElement>('[role=menuitem]')];
+  const buttons = () => [...container.current!.querySelectorAll<HTMLElement>('[role^=menuitem]')];
   const close = () => {
     setOpen(false);
     container.current?.querySelector('button')?.focus();
@@ -69,22 +71,24 @@ export function Menu({ label, items, buttonClass = 'round-button', children }: M
       </button>
       {isOpen && (
         <div role="menu" aria-label={label}>
-          {items().map(({ icon, text, run, isDanger, isDisabled }) => (
+          {items().map(({ icon, text, run, isDanger, isDisabled, isChecked }) => (
             <button
               key={text}
               type="button"
-              role="menuitem"
+              role={isChecked === undefined ? 'menuitem' : 'menuitemcheckbox'}
+              aria-checked={isChecked}
               tabIndex={-1}
               class={isDanger ? 'danger' : ''}
               aria-disabled={isDisabled}
               onClick={() => {
                 if (isDisabled) return;
-                close();
+                if (isChecked === undefined) close();
                 run();
               }}
             >
               <Icon name={icon} />
               {text}
+              {isChecked !== undefined && <Icon name="check" />}
             </button>
           ))}
         </div>

@@ -9,4 +9,20 @@ export const channelActivityTexts = {
     ja: '新しい投稿はここまでです',
     ar: 'هنا تنتهي المنشورات الجديدة',
   },
+  'channels.about': {
+    en: 'About this channel',
+    de: 'Über diesen Kanal',
+    es: 'Acerca de este canal',
+    fr: 'À propos de ce canal',
+    ja: 'このチャンネルについて',
+    ar: 'عن هذه القناة',
+  },
+  'channels.pinnedCount': {
+    en: { other: '{count} pinned' },
+    de: { other: '{count} angeheftet' },
+    es: { one: '{count} fijada', other: '{count} fijadas' },
+    fr: { one: '{count} épinglée', other: '{count} épinglées' },
+    ja: '固定{count}件',
+    ar: 'المثبّتة: {count}',
+  },
 } as const satisfies Texts;

@@ -43,12 +43,13 @@ export function channels(stage: () => Stage): void {
     await chair.getByLabel('Private, by approval').check();
     expect(await axeViolations(chair, 'dialog')).toEqual([]);
     await confirm(chair, 'Create');
-    await chair.getByLabel('What’s happening?').fill('The roof will cost 900.');
+    await link(chair, 'Invite people').waitFor();
     channelUrl = chair.url();
-    await button(chair, 'Post').click();
+    await button(chair, 'New post').click();
+    await chair.getByLabel('What’s happening?').fill('The roof will cost 900.');
+    await confirm(chair, 'Post');
     await choose(chair, post(chair, 'The roof').getByRole('button', { name: 'More' }), 'Pin in channel');
-    await chair.getByText('Pinned', { exact: true }).waitFor();
-    expect(await chair.getByText('The roof will').count()).toBe(1);
+    await chair.getByRole('button', { name: '1 pinned The roof will' }).waitFor();
     await link(treasurer, 'Notifications').click();
     await treasurer.getByText('Nothing here yet').waitFor();
     await link(chair, 'Invite people').click();
@@ -64,7 +65,8 @@ export function channels(stage: () => Stage): void {
     await treasurer.getByText('New members can read all earlier posts').waitFor();
     await button(treasurer, 'Accept invitation').click();
     await post(treasurer, 'The roof').waitFor();
-    await expect.poll(() => treasurer.getByLabel('Notify me').isChecked()).toBe(true);
+    await button(treasurer, 'More options for Hide committee').click();
+    await treasurer.getByRole('menuitemcheckbox', { name: 'Notify me', checked: true }).press('Escape');
 
     await guest.follow(channelUrl);
     await button(guest, 'Ask to join').press('Enter');
@@ -186,8 +188,9 @@ export function channels(stage: () => Stage): void {
   });
 
   test('a member who is removed while writing keeps the text and its audience, on the page and on Home', async () => {
+    await treasurer.setViewportSize({ width: 1280, height: 800 });
     await treasurer.follow(channelUrl);
-    await treasurer.locator('.channel-card').waitFor();
+    await treasurer.locator('.channel-about').waitFor();
     await post(treasurer, 'The roof').getByRole('button', { name: 'Reply' }).click();
     await treasurer.getByRole('dialog').getByRole('textbox').fill('Too dear.');
     await confirm(treasurer, 'Close');

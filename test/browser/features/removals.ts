@@ -68,12 +68,13 @@ export function removals(stage: () => Stage): void {
     await expectAccessible(author);
     await button(author, 'Delete permanently').click();
     await confirm(author, 'Delete permanently');
-    expect(await spammer.ask('{ removedPosts { edges { cursor } } }')).toEqual({ removedPosts: { edges: [] } });
+    await expect.poll(() => spammer.ask('{ removedPosts { edges { cursor } } }')).toEqual({ removedPosts: { edges: [] } });
 
     for (const { id: postId } of posts) await rogue.act('removePost', `id: "${postId}"`);
     await rogue.act('setChannelRole', `id: "${id}" user: "${member.handle}" role: BANNED`);
     const phone = await open(owner.token, path);
-    await phone.getByRole('link', { name: 'Channel log' }).click();
+    await button(phone, 'More options for Mudflats').click();
+    await phone.getByRole('menuitem', { name: 'Channel log' }).click();
     await button(row(phone, 'Bring boots'), 'Restore post').waitFor();
     await expectAccessible(phone);
     await button(phone, 'Undo this manager’s actions…').first().click();

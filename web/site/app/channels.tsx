@@ -5,11 +5,11 @@ import { Icon } from '../../ui/icon.tsx';
 import { Empty } from '../components/empty.tsx';
 import { PageHeader } from '../components/page-header.tsx';
 import { useReading } from '../content/channels/activity/reading.tsx';
-import { isMember, pinnedIds } from '../content/channels/membership.ts';
+import { isMember } from '../content/channels/membership.ts';
 import { ChannelsOverview } from '../content/channels/overview.tsx';
 import { ChannelPage } from '../content/channels/page.tsx';
+import { PinnedPosts } from '../content/channels/pinned.tsx';
 import type { ChannelProps } from '../content/channels/state.ts';
-import { PostRow } from '../content/posts/post.tsx';
 import { restorations } from '../content/removals/restore.ts';
 import { ChannelSearch } from '../feeds/search/channel-search.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
@@ -34,6 +34,7 @@ function ChannelPosts(props: ChannelProps) {
   const [tab, setTab] = useHistoryState<TimelineTab | 'search'>('tab', 'posts');
   return (
     <>
+      <PinnedPosts channelId={id} />
       <div class="tabs channel-page-tabs" role="group" aria-label={name}>
         {(Object.keys(timelineTabs) as TimelineTab[]).map((each) => (
           <button key={each} type="button" aria-pressed={tab === each} onClick={() => setTab(each)}>
@@ -72,16 +73,8 @@ function ChannelTimeline({ channel, reload, tab }: ChannelProps & { readonly tab
   );
   // The media tab skips posts, so it marks none as read.
   const renderAfter = useReading(channel, tab === 'media' ? undefined : timeline.pages.value.flat()[0]?.key);
-  const pinned = tab === 'posts' ? pinnedIds.value[id] : undefined;
   const empty = <Empty title={tab === 'media' ? t('profile.noMedia') : t('common.empty')} />;
-  return (
-    <>
-      {pinned?.map((postId) => (
-        <PostRow key={postId} id={postId} isPinned />
-      ))}
-      <TimelineView key={timelineName} label={name} timeline={timeline} pinnedIds={pinned} renderAfter={renderAfter} empty={empty} />
-    </>
-  );
+  return <TimelineView key={timelineName} label={name} timeline={timeline} renderAfter={renderAfter} empty={empty} />;
 }
 
 function OwnPosts() {

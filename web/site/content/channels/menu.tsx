@@ -5,11 +5,13 @@ import { Menu, type MenuItem } from '../../../ui/menu.tsx';
 import { copyToClipboard } from '../../components/clipboard.ts';
 import { channelCasePath, role } from '../../identity/roles/role.ts';
 import { navigate } from '../../navigation/router.ts';
+import { DefaultChannelDialog } from '../default-channels/settings.tsx';
 import { ConfirmationDialog, type Confirmation } from './confirmation.tsx';
 import { EditDialog } from './editor.tsx';
 import { membersPath } from './members.tsx';
 import { isMember } from './membership.ts';
 import { deleteChannelMutation, leaveChannelMutation } from './operations.generated.ts';
+import { useOptionItem } from './options.ts';
 import { canRead, type ChannelProps } from './state.ts';
 import { viewer } from '../../model/viewer.ts';
 import { reportChannel } from './report.tsx';
@@ -18,10 +20,11 @@ import { reportChannel } from './report.tsx';
 export function ChannelMenu(props: ChannelProps) {
   const { channel, change } = props;
   const { id, name, access, status, viewerRole, viewerIsOwner } = channel;
-  const [dialog, setDialog] = useState<'edit' | Confirmation>();
+  const [dialog, setDialog] = useState<'edit' | 'default' | Confirmation>();
   const close = () => setDialog(undefined);
   const isActive = status === 'ACTIVE';
   const isManaging = isActive && viewerRole === 'MANAGER';
+  const options = [useOptionItem('notify', props), useOptionItem('hideFromHome', props)];
   const showOverview = () => navigate('/channels', { replace: true });
   const confirmed = (icon: MenuItem['icon'], title: string, text: string, run: Confirmation['run']): MenuItem => ({
     icon,
@@ -34,9 +37,13 @@ export function ChannelMenu(props: ChannelProps) {
     const url = new URL(siteUrl(`/channels/${id}`), location.origin).href;
     const isStaff = role.peek() !== null;
     const all: (MenuItem | false)[] = [
+      ...(isActive && isMember(channel) ? options : []),
+      isManaging && { icon: 'people', text: t('channels.invitePeople'), run: () => navigate(membersPath(id, 'INVITED')) },
       { icon: 'link', text: t('common.copyLink'), run: () => void copyToClipboard(url) },
       canRead(channel) && { icon: 'person', text: t('directory.title'), run: () => navigate(membersPath(id)) },
       isManaging && { icon: 'feather', text: t('channels.edit'), run: () => setDialog('edit') },
+      isManaging && { icon: 'list', text: t('channelLog.title'), run: () => navigate(`/channels/${id}?log`) },
+      isActive && isStaff && access === 'OPEN' && { icon: 'settings', text: t('defaultChannels.open'), run: () => setDialog('default') },
       isMember(channel) &&
         confirmed('leave', t('channels.leave'), access === 'OPEN' ? t('channels.leaveOpenHint') : t('channels.leavePrivateHint'), leave),
       viewer.peek() !== null && !viewerIsOwner && { icon: 'warning', text: t('channelCases.report'), run: () => reportChannel(id) },
@@ -51,6 +58,7 @@ export function ChannelMenu(props: ChannelProps) {
     <>
       <Menu label={t('common.moreOptions', { name })} items={items} />
       {dialog === 'edit' && <EditDialog {...props} onClose={close} />}
+      {dialog === 'default' && <DefaultChannelDialog id={id} onChange={props.reload} onClose={close} />}
       {typeof dialog === 'object' && <ConfirmationDialog {...dialog} onClose={close} />}
     </>
   );

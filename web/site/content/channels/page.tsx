@@ -5,24 +5,19 @@ import { siteUrl } from '../../../base/urls.ts';
 import { lazy } from '../../../ui/lazy.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { LongText } from '../../components/long-text.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
+import { isPhone } from '../../components/screen.ts';
 import { UserHandle } from '../../components/user-handle.tsx';
 import { viewer } from '../../model/viewer.ts';
 import { route } from '../../navigation/router.ts';
 import { Composer, Outbox } from '../posts/composer/lazy.tsx';
 import { channelInView } from '../posts/composer/open.ts';
-import { role } from '../../identity/roles/role.ts';
-import { DefaultChannelButton } from '../default-channels/settings.tsx';
+import { About } from './about.tsx';
 import { toDraftChannel } from './audience.tsx';
-import { Joining } from './joining.tsx';
-import { ChannelMembers, membersPath } from './members.tsx';
-import { isMember } from './membership.ts';
+import { ChannelMembers } from './members.tsx';
 import { ChannelMenu } from './menu.tsx';
 import type { Channel } from './operations.generated.ts';
-import { Options } from './options.tsx';
 import { canRead, useChannel, type ChannelProps } from './state.ts';
-import { AccessLabel, ChannelImage } from './summary.tsx';
 import { channelDraftKey, draftOf, isDraftEmpty } from '../../model/drafts.ts';
 import { ReportChannelButton } from './report.tsx';
 
@@ -51,11 +46,11 @@ export function ChannelPage({ id, Posts }: { readonly id: string; readonly Posts
   return (
     <>
       <PageHeader title={channel.name} hasBack parentPath="/channels">
-        <div class="head-end">
+        <div class="head-end" data-may-post={channel.viewerMayPost}>
           <ChannelMenu {...props} />
         </div>
       </PageHeader>
-      <Card {...props} />
+      <About {...props} />
       {composer}
       {viewer.value && <Outbox channelId={id} />}
       {canRead(channel) ? <Posts {...props} /> : <Unreadable channel={channel} />}
@@ -63,65 +58,12 @@ export function ChannelPage({ id, Posts }: { readonly id: string; readonly Posts
   );
 }
 
-function Card(props: ChannelProps) {
-  const { channel } = props;
-  const { id, name, description, picture, status, posting, memberCount, viewerRole, requestCount, hasManager } = channel;
-  const isActive = status === 'ACTIVE';
-  const isManager = viewerRole === 'MANAGER';
-  const maySetDefault = role.value !== null && channel.access === 'OPEN';
-  const members = memberCount !== null && t('lists.memberCount', { count: memberCount });
-  return (
-    <section class="channel-card">
-      <header>
-        <ChannelImage id={id} source={picture?.previewUrl} />
-        <div>
-          <h2>
-            <bdi>{name}</bdi>
-          </h2>
-          <p class="channel-facts">
-            <AccessLabel channel={channel} />
-            {members && (canRead(channel) ? <a href={siteUrl(membersPath(id))}>{members}</a> : <span>{members}</span>)}
-          </p>
-        </div>
-      </header>
-      {description && (
-        <div>
-          <LongText key={description} text={description} />
-        </div>
-      )}
-      {isActive && posting === 'MANAGERS' && <small>{t('channels.managersPost')}</small>}
-      {isActive && !hasManager && <small>{t('channels.noManager')}</small>}
-      {isActive && (isManager || maySetDefault) && (
-        <div class="channel-buttons">
-          {requestCount > 0 && (
-            <a class="button small main" href={siteUrl(membersPath(id, 'REQUESTED'))}>
-              {t('channels.requestCount', { count: requestCount })}
-            </a>
-          )}
-          {isManager && (
-            <a class="button small" href={siteUrl(membersPath(id, 'INVITED'))}>
-              {t('channels.invitePeople')}
-            </a>
-          )}
-          {isManager && (
-            <a class="button small" href={siteUrl(`/channels/${id}?log`)}>
-              {t('channelLog.title')}
-            </a>
-          )}
-          {maySetDefault && <DefaultChannelButton id={id} onChange={props.reload} />}
-        </div>
-      )}
-      {isActive && (isMember(channel) ? <Options {...props} /> : <Joining {...props} />)}
-    </section>
-  );
-}
-
-/** Stays visible while it has a draft, even if the viewer can no longer post. */
+/** A phone has the floating button instead. If the viewer can no longer post, it appears on every screen while it has a draft. */
 function ChannelComposer({ id, channel }: { readonly id: string; readonly channel: Channel | null }) {
   const draft = draftOf(channelDraftKey(id));
   const mayPost = channel?.viewerMayPost === true;
   const target = channel ? toDraftChannel(channel) : draft.channel;
-  if (!target || (!mayPost && isDraftEmpty(draft))) return null;
+  if (!target || (mayPost ? isPhone.value : isDraftEmpty(draft))) return null;
   return (
     <div class="home-composer">
       <Composer channel={target} obstacle={mayPost ? undefined : t('composer.channelUnavailable')} />

@@ -14,26 +14,25 @@ import './default-channels.css';
 
 const pollMs = 1_000;
 
-/** For staff. `onChange` is called when the dialog closes, because the channel may have more members by then. */
-export function DefaultChannelButton({ id, onChange }: { readonly id: string; readonly onChange: Reload }) {
-  const [isOpen, setOpen] = useState(false);
+interface DialogProps {
+  readonly id: string;
+  /** Called when the dialog closes, because the channel may have more members by then. */
+  readonly onChange: Reload;
+  readonly onClose: () => void;
+}
+
+/** For staff. */
+export function DefaultChannelDialog({ id, onChange, onClose }: DialogProps) {
   const close = () => {
-    setOpen(false);
+    onClose();
     void onChange();
   };
   return (
-    <>
-      <button class="button small" type="button" onClick={() => setOpen(true)}>
-        {t('defaultChannels.open')}
-      </button>
-      {isOpen && (
-        <Dialog title={t('defaultChannels.title')} onClose={close}>
-          <Query query={defaultChannelQuery} variables={{ id }}>
-            {({ channel }, reload) => channel && <Settings {...channel} id={id} reload={reload} />}
-          </Query>
-        </Dialog>
-      )}
-    </>
+    <Dialog title={t('defaultChannels.title')} onClose={close}>
+      <Query query={defaultChannelQuery} variables={{ id }}>
+        {({ channel }, reload) => channel && <Settings {...channel} id={id} reload={reload} />}
+      </Query>
+    </Dialog>
   );
 }
 
